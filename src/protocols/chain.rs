@@ -1,6 +1,8 @@
 //! Chain replication (van Renesse and Schneider, *Chain Replication for Supporting High Throughput and Availability*,
 //! OSDI 2004, section 3).
 //!
+//! The whole algorithm is in this file. The files in `chain/` hold its settings, guarantees and descriptions.
+//!
 //! The nodes form a chain. The first, the **head**, puts all writes in order. Each node applies a write, flushes it to disk
 //! and passes it to its successor. The last node, the **tail**, responds to the client. The tail also serves all reads, so
 //! clients see only writes that every node has.
@@ -88,7 +90,8 @@ impl Chain {
         }
     }
 
-    /// Passes on the writes from this sequence number on. The tail acknowledges them instead.
+    /// Sends the successor a batch of writes that starts at this sequence number. The tail acknowledges them
+    /// instead.
     fn pass_on(&mut self, first: u64, context: &mut Context<'_, Self>) {
         if self.me == self.tail {
             return self.acknowledge(self.disk.sent.end(), context);

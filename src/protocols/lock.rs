@@ -1,6 +1,8 @@
 //! A lock with leases and fencing tokens (Burrows, *The Chubby Lock Service for Loosely-Coupled Distributed Systems*,
 //! OSDI 2006, section 2.4, where a token is called a sequencer).
 //!
+//! The whole algorithm is in this file, and its messages are in `lock/message.rs`.
+//!
 //! n1 is the **storage** node, and n2 is the **lock service**. A node that gets a client's write acts as a **worker**: it
 //! acquires the lock, checks its **lease**, prepares the write, sends it to storage and releases the lock. The service grants
 //! the lock to one worker after another, and takes it back when the lease expires.
@@ -50,13 +52,14 @@ pub struct Lock {
     settings: Settings,
     disk: Disk,
 
-    /// On the lock service: the timer of the current lease.
+    /// On the lock service, this is the timer of the current lease.
     lease: Option<TimerId>,
-    /// On the lock service: the waiting workers, with when each asked by its own clock and by the service's.
+    /// On the lock service, these are the waiting workers. Each has the time of its request by its own clock,
+    /// and the time of the request's arrival by the service's clock.
     queue: Vec<(NodeId, Time, Time)>,
 
     phase: Phase,
-    /// Ends the current phase.
+    /// The timer that ends the worker's current phase.
     timer: Option<TimerId>,
     /// The writes that wait for the next grant.
     waiting: Vec<Request>,
@@ -83,9 +86,9 @@ pub enum Timer {
 /// The state that survives a crash.
 #[derive(Clone, Default)]
 pub struct Disk {
-    /// On the lock service: the last token, and the worker that got it.
+    /// On the lock service, this is the last token and the worker that got it.
     granted: Kept<Option<(u64, NodeId)>>,
-    /// On storage: the highest token that it has accepted.
+    /// On storage, this is the highest token that it has accepted.
     highest: Kept<u64>,
     writes: Kept<u64>,
     machine: StateMachine,

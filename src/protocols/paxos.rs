@@ -1,5 +1,8 @@
 //! Single-decree Paxos (Lamport, *Paxos Made Simple*, 2001, sections 2.2 to 2.4), with a separate instance for each key.
 //!
+//! The algorithm is in `paxos/proposer.rs` and `paxos/acceptor.rs`. This file holds their state, and
+//! dispatches requests and messages to them.
+//!
 //! A **proposer** picks a new proposal number, and sends it to the **acceptors** in a `Prepare`. An acceptor promises to
 //! reject all lower numbers, and reports the last proposal that it accepted. With promises from a majority, the proposer sends
 //! an `Accept` with the highest-numbered value that they reported, or with its own value if they reported none. A value is
@@ -48,7 +51,7 @@ pub use flaws::Flaw;
 pub use message::{Body, Message};
 use proposer::Attempt;
 
-/// How often a proposer tries before it gives up its requests.
+/// How many attempts a proposer makes before it gives up on its requests.
 pub const ATTEMPTS: u8 = 10;
 
 #[derive(Clone)]
@@ -94,7 +97,7 @@ impl Paxos {
         context.sync();
     }
 
-    /// The first nodes are the acceptors.
+    /// The number of acceptors. They are the lowest-numbered nodes.
     fn acceptors(&self) -> u16 {
         self.nodes - self.disk.proposers.get().unwrap_or(self.settings.proposers)
     }
@@ -103,7 +106,8 @@ impl Paxos {
         self.acceptors() / 2 + 1
     }
 
-    /// The last nodes, from this one on, are the proposers. If all nodes are acceptors, all are proposers too.
+    /// The id of the first proposer. All later nodes are proposers too. If every node is an acceptor, this is
+    /// 0.
     fn first_proposer(&self) -> u16 {
         self.acceptors() % self.nodes
     }

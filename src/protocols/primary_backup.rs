@@ -3,6 +3,9 @@
 //! *Distributed Systems*, 1993, section 8.2), with the epochs of Viewstamped Replication (Oki and Liskov, PODC 1988;
 //! Liskov and Cowling, *Viewstamped Replication Revisited*, 2012), there called views.
 //!
+//! The algorithm is in this file and in `primary_backup/`: `primary.rs`, `backup.rs`, `log_shipping.rs` and
+//! `failover.rs`. Its messages are in `message.rs`, and its durable state is in `disk.rs`.
+//!
 //! One node, at first n1, is the **primary**. It alone accepts writes, gives each the next index of its **log**,
 //! makes it durable, and sends it to the **backups**. When `acks` of them have acknowledged an entry, and every entry
 //! before it, the entry is **committed**: the primary applies it to its own copy and answers the client. With `acks =
@@ -63,18 +66,18 @@
 //! (section 4.2) everything that the primary sends shows that it is alive.
 
 mod about;
+mod backup;
 mod captions;
 mod contract;
+mod diagnosis;
 mod disk;
+mod failover;
 mod flaws;
-mod following;
-mod leaderless;
-mod leading;
+mod log_shipping;
 mod message;
 mod portable;
+mod primary;
 pub(crate) mod profile;
-mod shipping;
-mod takeover;
 mod view;
 
 use netsplit_watch_macro::watched;
@@ -92,11 +95,11 @@ use crate::parts::detector::Detector;
 use crate::parts::state_machine::{NO_SETS, StateMachine};
 
 use about::{ReadAt, Settings};
+use backup::Following;
 use disk::{Disk, Epoch};
-use following::Following;
-use leading::Leading;
+use failover::Takeover;
 use message::{Message, Timer};
-use takeover::Takeover;
+use primary::Leading;
 
 pub use about::{command, note};
 pub use contract::{calls, contract};
@@ -276,7 +279,7 @@ impl Protocol for PrimaryBackup {
         match timer {
             Timer::Resend => self.resend(context),
             Timer::Acknowledge => self.acknowledge(context),
-            Timer::Heartbeat => self.beat(context),
+            Timer::Heartbeat => self.on_heartbeat_timer(context),
             Timer::Ask => self.ask_again(context),
         }
     }
@@ -293,7 +296,7 @@ impl Protocol for PrimaryBackup {
         if self.role == Role::Primary {
             self.commit(context);
             self.reread(context);
-            self.watch(context);
+            self.arm_resend_timer(context);
         }
     }
 
@@ -342,7 +345,7 @@ impl Protocol for PrimaryBackup {
     }
 
     fn leaderless(nodes: &[Option<&Self>], carries: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Leaderless> {
-        leaderless::why(nodes, carries)
+        diagnosis::why(nodes, carries)
     }
 
     fn keeps(&self, written: &Written) -> bool {

@@ -1,59 +1,77 @@
 //! Raft (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, USENIX ATC 2014, its extended
 //! version, and Ongaro's thesis, *Consensus: Bridging Theory and Practice*, 2014).
 //!
-//! A cluster keeps one **log**, and every server applies its entries in order to its own copy of the data. Time is
-//! divided into **terms**. In a term at most one server is **leader**: it alone takes requests, gives each an index
-//! and ships it to the **followers** (section 5.3). An entry that a majority has on disk is **committed**, once that
-//! is so for one of the leader's own term too: it is applied and its client is answered.
+//! The algorithm is in this file, `raft/election.rs` and `raft/replication.rs`, with its messages in
+//! `message.rs` and its durable state in `disk.rs`. `clients.rs`, `reads.rs` and `membership.rs` add request
+//! routing, reads that bypass the log, and membership changes.
 //!
-//! **Election** (5.2). A follower that hears from no leader for the election timeout waits a random while more (the
-//! spread) and then asks for votes. A server votes once in a term, and only for a candidate whose log is at least as
-//! new as its own (5.4.1); so the winner has every committed entry. Term and vote are on disk before anybody is told.
-//! When several ask at once nobody may get a majority: a **split vote**, and they try again. With **pre-vote**
-//! (thesis, 9.6) a server first asks whether it could win, and raises no term if not. A server that heard from a
-//! leader within the election timeout votes for nobody (section 6; thesis, 4.2.3), and a leader that hears from no
-//! majority for that long steps down (thesis, 6.2). Both are parameters: without them, and without pre-vote, it is
-//! the algorithm of figure 2, and the outages that it allows can be seen.
+//! The cluster keeps one replicated **log**, and every node applies its entries in order to its own state
+//! machine. Time is divided into **terms**, each with at most one **leader**. Only the leader accepts
+//! requests. It appends them to its log and replicates them to the **followers** (section 5.3). An entry from
+//! the leader's own term is **committed** once a majority has it on disk, and so is every entry before it.
+//! The leader then applies the entry and responds to the client.
 //!
-//! **Replication** (5.3). Each message names the entry before those it brings; a follower that does not have it
-//! refuses, and tells the term that it has there and where that term begins, so that the leader goes back term by
-//! term. Entries that contradict the leader's are cut off. A leader counts copies only for an entry of its own term,
-//! and commits all earlier entries with it (5.4.2, figure 8). It begins its term with an empty entry, so that this
-//! happens soon.
+//! **Election** (5.2). A follower that hears from no leader for the election timeout waits for a random extra
+//! time (up to `spread`), and then requests votes. A node votes once per term, and only for a candidate whose
+//! log is at least as up to date as its own (5.4.1), so the winner has every committed entry. The term and
+//! the vote are on disk before any message reveals them. Candidates that start at the same time can split
+//! the votes so that none gets a majority. After such a **split vote**, they try again.
 //!
-//! **Compaction** (7). After a set number of entries a server saves its data as a **snapshot**, and drops the log up
-//! to there. A follower that would need the dropped part gets the snapshot.
+//! Three extensions are parameters. With **pre-vote** (thesis, 9.6), a node first asks whether it could win,
+//! and starts a new term only if it could. With **leader stickiness** (section 6; thesis, 4.2.3), a node that
+//! has heard from a leader within the election timeout grants no votes. With **check quorum** (thesis, 6.2),
+//! a leader steps down if no majority has responded for that long. Turn all three off to get the algorithm of
+//! figure 2, and to see the outages that it allows.
 //!
-//! **Membership** (thesis, 4) changes by one server at a time, so that any old and any new majority share a server. A
-//! configuration is in force wherever it is in the log. A new server is first brought up to date in rounds; a leader
-//! that removes itself leads until that is committed, not counting itself, and then steps down. A leader first
-//! commits an entry of its own term (the correction of 2015).
+//! **Replication** (5.3). Each `Append` names the entry just before the entries that it carries. A follower
+//! that lacks that entry rejects the message. It reports its own term at that index and where that term
+//! begins, so that the leader can go back a whole term at a time. A follower deletes entries that conflict
+//! with the leader's. A leader counts replicas only for entries of its own term, and commits earlier entries
+//! along with them (5.4.2, figure 8). It begins its term with a no-op entry, so that this happens soon.
 //!
-//! **Leadership transfer** (thesis, 3.10). The leader stops taking requests, brings the target up to date and tells
-//! it to begin an election at once.
+//! **Compaction** (7). After a set number of entries, a node saves its state machine as a **snapshot** and
+//! discards the log up to there. A follower that needs discarded entries gets the snapshot instead.
 //!
-//! **Reads** (thesis, 6.4), as a parameter. *Through the log*: like a write. *ReadIndex*: the leader asks a majority
-//! whether it still leads, after the read came. *Lease*: it relies on that nobody is elected within the election
-//! timeout of a heartbeat that a majority answered; no messages, but clocks must run at the same speed, and all
-//! servers must have the same timeout. *Stale*: any node answers from its own copy.
+//! **Membership** (thesis, 4) changes by one node at a time, so that every old majority overlaps every new
+//! one. A node uses a configuration as soon as it is in its log, committed or not. A new node first catches
+//! up, in rounds. A leader that removes itself stays leader until the removal is committed, without counting
+//! itself in majorities, and then steps down. A leader makes no change until it has committed an entry of its
+//! own term (a correction to the thesis, from 2015).
 //!
-//! A request that a client repeats is applied once ([`crate::parts::state_machine`]). A server that knows no leader
-//! keeps a request for a while; a leader that is deposed keeps those of its waiting clients likewise, and sends them
-//! on: what was carried out meanwhile is answered, not applied again.
+//! **Leadership transfer** (thesis, 3.10). The leader stops accepting requests, brings the target up to date,
+//! and tells it to start an election immediately.
 //!
-//! Where this deviates. A snapshot travels in one message, not in pieces. A message's entries and the disk write of
-//! the leader do not overlap (the thesis, 10.2.1, lets them). An election timeout is counted in two parts, first the
-//! fixed and then the random one, which gives the same sum. A heartbeat interval above half of the election timeout
-//! counts as half of it. At most 256 nodes can be members.
+//! **Reads** (thesis, 6.4) have four modes:
+//!
+//! - *Through the log*: a read is handled like a write.
+//! - *ReadIndex*: after the read arrives, the leader confirms with a majority that it is still the leader.
+//! - *Lease*: once a majority has responded to a heartbeat, no other leader can be elected within an election
+//!   timeout of when it was sent. This needs no extra messages, but all clocks must run at the same speed,
+//!   and all nodes must have the same timeout.
+//! - *Any replica*: a node responds from its own state, which may be stale.
+//!
+//! A retried request is applied only once ([`crate::parts::state_machine`]). A node that knows of no leader
+//! holds a request for a while, and then gives up. A deposed leader holds its waiting requests in the same
+//! way, and routes them to the new leader. If one was applied in the meantime, its client gets the original
+//! response.
+//!
+//! Deviations from the paper:
+//!
+//! - A snapshot is sent in one message, not in chunks.
+//! - The leader writes entries to disk before it sends them. The thesis (10.2.1) does both in parallel.
+//! - The election timeout runs as two timers, first the fixed part and then the random part. The total is the
+//!   same.
+//! - The heartbeat interval is capped at half the election timeout.
+//! - At most 256 nodes can be members.
 
 mod about;
 mod captions;
 mod clients;
 mod contract;
+mod diagnosis;
 mod disk;
 mod election;
 mod flaws;
-mod leaderless;
 mod membership;
 mod message;
 mod portable;
@@ -81,11 +99,11 @@ pub use disk::{Disk, Entry, Members, Snapshot, What};
 pub use flaws::Flaw;
 pub use message::{Campaign, Message, Outcome, version};
 
-use about::{ReadBy, Settings};
+use about::{ReadMode, Settings};
 use clients::Waiting;
 use membership::{Joining, Leaving, Transfer};
 use reads::Reads;
-use replication::{Missing, Peer};
+use replication::{Peer, Shortfall};
 
 #[derive(Clone)]
 pub struct Raft {
@@ -97,48 +115,50 @@ pub struct Raft {
     role: Role,
     /// The leader of this term, if known.
     leader: Option<NodeId>,
-    /// The last entry known to be committed. All up to it are applied.
+    /// The commit index. Every entry up to it has also been applied.
     committed: u64,
     machine: StateMachine,
-    /// The last committed configuration and the later ones, with their indices. The last one counts.
+    /// The last committed configuration and all later ones, with their log indices. The last one is in
+    /// effect.
     configurations: Vec<(u64, Members)>,
-    /// Whether it heard a leader within the election timeout.
-    heard: bool,
-    /// Runs for followers and candidates.
-    election_timer: Option<Running>,
-    /// Numbers the timers.
-    timers: u32,
+    /// Whether it has heard from a leader within the election timeout.
+    hears_leader: bool,
+    /// Only followers and candidates have this timer.
+    election_timer: Option<RunningTimer>,
+    /// The number of the last [`RunningTimer`] that was set.
+    last_timer_number: u32,
 
-    // Of a candidate.
+    // A candidate's state.
     votes: Members,
     kind: Campaign,
-    /// Voters that answered, yes or no.
+    /// The voters that have responded, whether or not they granted their vote.
     answered: Members,
-    ask_timer: Option<Running>,
+    ask_timer: Option<RunningTimer>,
 
-    // Of a leader.
-    /// What the leader knows about the others, by node. Empty if it never led.
+    // A leader's state.
+    /// Each follower's progress, indexed by node id. It is empty until this node first becomes leader.
     peers: Vec<Peer>,
-    /// Until a majority has another entry.
-    copies: Missing,
+    /// How many more acknowledgements are needed before the commit index can advance.
+    commit_shortfall: Shortfall,
     /// The first index of the leader's term.
     term_start: u64,
-    /// Whether it last found itself without a majority.
-    alone: bool,
-    heartbeat_timer: Option<Running>,
-    quorum_timer: Option<Running>,
+    /// Whether the last quorum check failed.
+    lacks_quorum: bool,
+    heartbeat_timer: Option<RunningTimer>,
+    quorum_timer: Option<RunningTimer>,
     reads: Reads,
     joining: Option<Joining>,
     leaving: Option<Leaving>,
     transfer: Option<Transfer>,
-    abandon_timer: Option<Running>,
-    /// A removal that waits for its turn.
+    abandon_timer: Option<RunningTimer>,
+    /// A removal that waits until the configuration may change.
     pending_removal: Option<NodeId>,
+    /// The requests that are in the log and wait to be committed.
     waiting: VecDeque<Waiting>,
 
-    /// Requests waiting until a leader is known.
+    /// The requests that wait until a leader is known, each with how many times it has been forwarded.
     held: Vec<(Request, u8)>,
-    /// A buffer for sorting.
+    /// A reusable buffer for [`Self::majority_value`].
     scratch: Vec<u64>,
 }
 
@@ -155,6 +175,7 @@ pub enum Role {
 
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
+    /// The fixed part of the election timeout has passed without a message from a leader.
     Silence(u32),
     /// The extra random wait is over too, or an election had no winner.
     Election(u32),
@@ -163,35 +184,40 @@ pub enum Timer {
     Quorum(u32),
     Lease(u64),
     GiveUp(OpId),
-    /// Its own disk has the entry, and no other node is needed for a majority.
+    /// This node is a majority by itself, and its vote or entry is now on disk.
     Written,
     Abandon(u32),
 }
 
-/// A numbered timer. Old ones are ignored, because a liar that forgets what it does would otherwise set more and
-/// more.
+/// A timer with a sequence number, so that outdated timers can be ignored. A Byzantine node that forgets its
+/// own actions would otherwise set more and more timers.
 #[derive(Clone, Copy, Debug)]
-struct Running {
+struct RunningTimer {
     id: TimerId,
     number: u32,
 }
 
-impl Running {
-    /// Whether this is the running timer. If so, it stops.
-    fn ends(timer: &mut Option<Self>, number: u32) -> bool {
+impl RunningTimer {
+    /// Clears `timer` if it has this number, and returns whether it did.
+    fn take_if_current(timer: &mut Option<Self>, number: u32) -> bool {
         timer.take_if(|running| running.number == number).is_some()
     }
 }
 
-type To<'a, 'b> = &'a mut Context<'b, Raft>;
+type Ctx<'a, 'b> = &'a mut Context<'b, Raft>;
 
 #[watched]
 impl Raft {
     /// Sets a numbered timer.
-    fn start_timer(&mut self, after: Span, timer: fn(u32) -> Timer, context: To<'_, '_>) -> Option<Running> {
-        self.timers = self.timers.wrapping_add(1);
-        let number = self.timers;
-        Some(Running { id: context.set_timer(after, timer(number)), number })
+    fn start_timer(
+        &mut self,
+        after: Span,
+        timer: fn(u32) -> Timer,
+        context: Ctx<'_, '_>,
+    ) -> Option<RunningTimer> {
+        self.last_timer_number = self.last_timer_number.wrapping_add(1);
+        let number = self.last_timer_number;
+        Some(RunningTimer { id: context.set_timer(after, timer(number)), number })
     }
 
     pub fn role(&self) -> Role {
@@ -202,7 +228,7 @@ impl Raft {
         self.disk.term.get()
     }
 
-    /// The last entry known to be committed. All up to it are applied.
+    /// The commit index. Every entry up to it has also been applied.
     pub fn committed(&self) -> u64 {
         self.committed
     }
@@ -225,8 +251,8 @@ impl Raft {
         self.members().contains(self.me)
     }
 
-    /// Whether the current configuration is committed.
-    fn is_settled(&self) -> bool {
+    /// Whether the latest configuration is committed.
+    fn is_config_committed(&self) -> bool {
         self.configurations.last().is_none_or(|(index, _)| *index <= self.committed)
     }
 
@@ -241,8 +267,8 @@ impl Raft {
         }
     }
 
-    /// Adopts a term, maybe its own. A leader or candidate steps down.
-    fn follow(&mut self, term: u64, context: To<'_, '_>) {
+    /// Becomes a follower, and adopts `term` if it is higher than the current one.
+    fn become_follower(&mut self, term: u64, context: Ctx<'_, '_>) {
         if term > self.term() {
             self.disk.term.set(term);
             self.disk.voted_for.set(None);
@@ -253,15 +279,15 @@ impl Raft {
             self.step_down(context);
         }
         if self.role != Role::Follower {
-            self.stop_asking(context);
+            self.stop_requesting_votes(context);
             self.role = Role::Follower;
             self.leader = None;
-            self.wait(self.settings.timeout, context);
+            self.schedule_election(self.settings.timeout, context);
         }
     }
 
-    /// A leader is none any more. What its clients wait for is held until another leader is known.
-    fn step_down(&mut self, context: To<'_, '_>) {
+    /// Clears the leader's state. The requests that were waiting are held until another leader is known.
+    fn step_down(&mut self, context: Ctx<'_, '_>) {
         context.note(note::STEPPED_DOWN);
         if let Some(change) = self.unfinished_change() {
             context.explain(change);
@@ -296,7 +322,7 @@ impl Protocol for Raft {
     fn boot(me: NodeId, nodes: u16, parameters: &[u64], mut disk: Disk) -> Self {
         let settings = Settings::read(parameters);
         if disk.snapshot.members.count() == 0 {
-            // The first start: nothing is on the disk but the cluster's first configuration.
+            // This is the first start, so the disk is empty and gets the initial configuration.
             let members = Members::first(about::first_members(parameters, nodes));
             Rc::make_mut(&mut disk.snapshot).members = members;
         }
@@ -312,17 +338,17 @@ impl Protocol for Raft {
             committed: disk.snapshot.index,
             machine: disk.snapshot.machine.clone(),
             configurations: Vec::new(),
-            heard: false,
+            hears_leader: false,
             election_timer: None,
-            timers: 0,
+            last_timer_number: 0,
             votes: Members::default(),
             kind: Campaign::Real,
             answered: Members::default(),
             ask_timer: None,
             peers: Vec::new(),
-            copies: Missing::default(),
+            commit_shortfall: Shortfall::default(),
             term_start: 0,
-            alone: false,
+            lacks_quorum: false,
             heartbeat_timer: None,
             quorum_timer: None,
             reads: Reads::default(),
@@ -349,10 +375,10 @@ impl Protocol for Raft {
             // The first configuration must survive a restart.
             context.sync();
         }
-        self.heard_leader(context);
-        // It may have answered a heartbeat just before it went down. Leases rely on that, so it votes for nobody
-        // until the election timeout is over.
-        self.heard = self.settings.reads == ReadBy::Lease;
+        self.reset_election_timer(context);
+        // The node may have responded to a heartbeat just before it crashed. The leader's lease relies on
+        // that response, so with leases the node grants no votes until the election timeout has passed.
+        self.hears_leader = self.settings.reads == ReadMode::Lease;
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
@@ -362,12 +388,12 @@ impl Protocol for Raft {
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
         match message {
             Message::RequestVote { term, last_index, last_term, kind } => {
-                self.vote(from, term, (last_term, last_index), kind, context);
+                self.on_request_vote(from, term, (last_term, last_index), kind, context);
             }
-            Message::Vote { term, granted, pre } => self.voted(from, term, granted, pre, context),
+            Message::Vote { term, granted, pre } => self.on_vote(from, term, granted, pre, context),
             Message::Append { term, prev_index, prev_term, commit, round, entries } => {
-                if self.hears(from, term, round, context) {
-                    let outcome = self.append(prev_index, prev_term, &entries, context);
+                if self.accept_leader(from, term, round, context) {
+                    let outcome = self.append_entries(prev_index, prev_term, &entries, context);
                     if let Outcome::Matched(index) = outcome {
                         self.commit_up_to(commit.min(index), context);
                     }
@@ -376,15 +402,17 @@ impl Protocol for Raft {
                 }
             }
             Message::InstallSnapshot { term, round, snapshot } => {
-                if self.hears(from, term, round, context) {
+                if self.accept_leader(from, term, round, context) {
                     let index = snapshot.index;
-                    self.install(snapshot, context);
+                    self.install_snapshot(snapshot, context);
                     let (term, outcome) = (self.term(), Outcome::Matched(index));
                     context.send(from, Message::Appended { term, round, outcome });
                 }
             }
-            Message::Appended { term, round, outcome } => self.appended(from, term, round, outcome, context),
-            Message::TimeoutNow { term } => self.take_over(from, term, context),
+            Message::Appended { term, round, outcome } => {
+                self.on_appended(from, term, round, outcome, context);
+            }
+            Message::TimeoutNow { term } => self.on_timeout_now(from, term, context),
             Message::Forward { request, hops } => self.request(request, hops, context),
             Message::Command { command, target } => self.command(command, target, true, context),
         }
@@ -392,33 +420,35 @@ impl Protocol for Raft {
 
     fn on_timer(&mut self, timer: Timer, context: &mut Context<'_, Self>) {
         match timer {
-            Timer::Silence(number) if Running::ends(&mut self.election_timer, number) => {
-                self.silence(context);
+            Timer::Silence(number) if RunningTimer::take_if_current(&mut self.election_timer, number) => {
+                self.on_leader_timeout(context);
             }
-            Timer::Election(number) if Running::ends(&mut self.election_timer, number) => {
-                self.election_due(context);
+            Timer::Election(number) if RunningTimer::take_if_current(&mut self.election_timer, number) => {
+                self.on_election_timeout(context);
             }
-            Timer::Ask(number) if Running::ends(&mut self.ask_timer, number) => self.ask_again(context),
-            Timer::Heartbeat(number) if Running::ends(&mut self.heartbeat_timer, number) => {
+            Timer::Ask(number) if RunningTimer::take_if_current(&mut self.ask_timer, number) => {
+                self.request_votes(context);
+            }
+            Timer::Heartbeat(number) if RunningTimer::take_if_current(&mut self.heartbeat_timer, number) => {
                 self.heartbeat(context);
             }
-            Timer::Quorum(number) if Running::ends(&mut self.quorum_timer, number) => {
-                self.look_for_quorum(context);
+            Timer::Quorum(number) if RunningTimer::take_if_current(&mut self.quorum_timer, number) => {
+                self.check_quorum(context);
             }
-            Timer::Abandon(number) if Running::ends(&mut self.abandon_timer, number) => {
+            Timer::Abandon(number) if RunningTimer::take_if_current(&mut self.abandon_timer, number) => {
                 self.abandon_transfer(context);
             }
-            Timer::Lease(round) => self.lease_over(round, context),
+            Timer::Lease(round) => self.on_lease_timeout(round, context),
             Timer::GiveUp(op) => self.give_up(op, context),
-            Timer::Written => self.written(context),
-            // An old timer.
+            Timer::Written => self.on_disk_written(context),
+            // The timer is outdated.
             _ => {}
         }
     }
 
     fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
         self.settings = Settings::read(parameters);
-        // A lease that was counted with another timeout is none.
+        // The current lease may have been measured with a different timeout, so it is no longer valid.
         self.reads.expired = self.reads.round;
     }
 
@@ -467,7 +497,7 @@ impl Protocol for Raft {
         replicas: &[Option<&Self>],
         carries: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Option<Leaderless> {
-        leaderless::why(replicas, carries)
+        diagnosis::why(replicas, carries)
     }
 
     fn unfinished(&self) -> Option<&'static str> {
@@ -480,14 +510,14 @@ impl Protocol for Raft {
 
     fn keeps(&self, written: &Written) -> bool {
         let is_it = |entry: &Entry| matches!(entry.what, What::Operation { op, .. } if op == written.op);
-        // A write's version is its log index. A repeated one may be in the log twice.
+        // A write's version is its log index, but a retried write may be in the log twice.
         self.disk.log.get(written.version.counter).is_some_and(is_it)
             || self.disk.snapshot.machine.past().contains(written.op)
             || self.disk.log.from(0).any(|(_, entry)| is_it(entry))
     }
 
-    /// After a wipe a leader may replace applied entries, which are still in memory here. A waiting request may still
-    /// be carried out.
+    /// After a wipe, a leader may overwrite entries that this node has applied, but their effect is still in
+    /// its memory. A held request may also still be executed.
     fn remembers(&self, written: &Written) -> bool {
         self.machine.past().contains(written.op)
             || self.held.iter().any(|(request, _)| request.op == written.op)

@@ -1,15 +1,17 @@
-//! A single copy: one node, n1, holds the data, and everybody else sends clients there. It is what all
-//! replication is compared with.
+//! No replication: one node, n1, stores all the data. This is the baseline that the other protocols are
+//! compared with.
 //!
-//! The node carries out one operation after the other, makes it durable, and answers. So there is only
-//! one order of operations, and everything that a register can promise holds without any protocol at all:
-//! this is the "single copy" that *linearizable* (Herlihy and Wing, *Linearizability: A Correctness
-//! Condition for Concurrent Objects*, 1990) means, and the "one-copy" of one-copy serializability. What it
-//! does not give is why the other protocols exist: while the node is down nobody is served, a client on
-//! the other side of the world waits for light, and if the disk is gone so is everything.
+//! The whole algorithm is in this file, and its durable state is in `single_copy/disk.rs`.
 //!
-//! A request that reaches another node is forwarded to n1, which answers the client itself, or the client
-//! is told to ask there (`routing`). A request that a client repeats is answered, not applied again.
+//! The node executes one operation at a time, flushes each write to disk, and responds. So operations have a
+//! single order, and every guarantee of a register holds without any coordination. This is the "single copy"
+//! that a *linearizable* system imitates (Herlihy and Wing, *Linearizability: A Correctness Condition for
+//! Concurrent Objects*, 1990), and the "one-copy" of one-copy serializability. Its weaknesses are why the
+//! other protocols exist: the data is unavailable while the node is down, distant clients have high latency,
+//! and losing one disk loses everything.
+//!
+//! Any other node either forwards a request to n1, which responds directly to the client, or redirects the
+//! client to n1 (the parameter `routing`). A retry gets the original response, and isn't executed again.
 
 mod about;
 mod contract;
@@ -31,7 +33,7 @@ pub use contract::{calls, contract};
 pub use disk::Disk;
 pub use flaws::Flaw;
 
-const HOLDER: NodeId = NodeId(0);
+const SERVER: NodeId = NodeId(0);
 /// The index of the parameter `flaw`.
 const FLAW: usize = 1;
 
@@ -43,7 +45,7 @@ pub struct SingleCopy {
     disk: Disk,
 }
 
-/// What nodes send to each other: a client's request, on to the node that holds the data.
+/// The only message between nodes: a client's request, forwarded to the node that stores the data.
 #[derive(Clone, Debug, Hash)]
 pub struct Forward(Request);
 
@@ -52,7 +54,7 @@ pub enum NoTimer {}
 
 #[watched]
 impl SingleCopy {
-    fn carry_out(&mut self, request: Request, context: &mut Context<'_, Self>) {
+    fn execute(&mut self, request: Request, context: &mut Context<'_, Self>) {
         let answer = match request.call {
             Call::Read { key } => self.disk.machine.read(key),
             Call::Insert { .. } | Call::Remove { .. } => NO_SETS,
@@ -70,7 +72,7 @@ impl SingleCopy {
         let counter = self.disk.applied.get() + 1;
         // With the flaw, every request gets a new id, so the state machine can't recognise a retry.
         let op = if self.flaw == Flaw::AppliesRetries { OpId(u32::MAX - counter as u32) } else { request.op };
-        let version = Version { counter, node: HOLDER };
+        let version = Version { counter, node: SERVER };
         let (answer, changed) = self.disk.machine.apply(op, request.call, version);
         self.disk.applied.set(counter);
         if self.flaw != Flaw::AnswersBeforeSync {
@@ -102,17 +104,17 @@ impl Protocol for SingleCopy {
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        if self.me == HOLDER {
-            self.carry_out(request, context);
+        if self.me == SERVER {
+            self.execute(request, context);
         } else if self.redirects {
-            context.reply(request, Answer::Redirect(HOLDER));
+            context.reply(request, Answer::Redirect(SERVER));
         } else {
-            context.send(HOLDER, Forward(request));
+            context.send(SERVER, Forward(request));
         }
     }
 
     fn on_message(&mut self, _from: NodeId, Forward(request): Forward, context: &mut Context<'_, Self>) {
-        self.carry_out(request, context);
+        self.execute(request, context);
     }
 
     fn on_timer(&mut self, timer: NoTimer, _context: &mut Context<'_, Self>) {
@@ -137,28 +139,28 @@ impl Protocol for SingleCopy {
     }
 
     fn view(&self, view: &mut ReplicaView) {
-        view.leads = self.me == HOLDER;
+        view.leads = self.me == SERVER;
         view.role = if view.leads { "server" } else { "proxy" };
-        // A proxy may hold what its group started with, but nobody reads that.
+        // A proxy may have the data that its shard started with, but it never serves that data.
         if view.leads {
             self.disk.machine.view(view);
         }
     }
 
     fn inspect(&self, inspection: &mut Inspection) {
-        if self.me == HOLDER {
+        if self.me == SERVER {
             inspection.fields.push(("operations applied", self.disk.applied.get().to_string()));
         } else {
-            inspection.fields.push(("server", Endpoint::from(HOLDER).to_string()));
+            inspection.fields.push(("server", Endpoint::from(SERVER).to_string()));
         }
     }
 
     fn keeps_key(&self, _key: Key) -> bool {
-        self.me == HOLDER
+        self.me == SERVER
     }
 
     fn keeps(&self, written: &Written) -> bool {
-        self.me == HOLDER && self.disk.machine.past().contains(written.op)
+        self.me == SERVER && self.disk.machine.past().contains(written.op)
     }
 
     fn footprint(&self) -> usize {

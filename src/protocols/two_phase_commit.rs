@@ -1,40 +1,44 @@
-//! Two-phase commit: each node keeps a part of the keys, and what a client writes to several of them is written to all
-//! or to none (Gray, *Notes on Data Base Operating Systems*, 1978, section 5.8).
+//! Two-phase commit (Gray, *Notes on Data Base Operating Systems*, 1978, section 5.8). Each node stores
+//! different keys, and a transaction that writes to several nodes commits on all of them or on none.
 //!
-//! The node that a client asks is the *coordinator*. It asks the *participants*, the nodes that have the keys, whether
-//! they can (`coordinating`). One that says yes has the writes on its disk and has given its word: it can neither
-//! write them nor forget them before it hears the *verdict* (`participating`). Once all have said yes, the coordinator
-//! puts the verdict on its own disk; that is the moment at which all is written. If one says no, or none comes in time,
-//! nothing is.
+//! The algorithm is in `two_phase_commit/coordinator.rs` and `participant.rs`, with its log in `disk.rs`.
+//! This file dispatches messages to the two roles, and executes single-key operations.
 //!
-//! **Where it blocks.** A participant that said yes and does not hear the verdict is *in doubt*. Whatever it did alone
-//! could be wrong, so it holds the keys, and everybody who wants them waits. It asks the coordinator again and again,
-//! and by default the other participants too: one that knows the verdict tells it, and one that has not said yes
-//! promises never to, which settles it (the cooperative termination protocol: Bernstein, Hadzilacos and Goodman,
-//! *Concurrency Control and Recovery in Database Systems*, 1987, section 7.4). If all of them are in doubt, only the
-//! coordinator's disk can tell.
+//! The node that gets the client's request is the **coordinator**. It sends `Prepare` to the
+//! **participants**, which are the nodes that own the keys. A participant that votes yes has its writes on
+//! disk, and can neither apply nor discard them until it learns the **decision** (the message `Verdict`).
+//! Once all have voted yes, the coordinator writes the decision to its own disk, which is the commit point.
+//! If a participant votes no, or doesn't vote in time, the transaction aborts.
 //!
-//! **Forgetting.** What is not in the coordinator's log was aborted (presumed abort: Mohan, Lindsay and Obermarck,
-//! *Transaction Management in the R\* Distributed Database Management System*, 1986, section 3). So an abort is neither
-//! logged nor acknowledged, and a commit is forgotten once every participant has acknowledged it. Here the coordinator
-//! also notes what it has begun: a question that the network doubles must not begin a transaction again that was
-//! already presumed aborted.
+//! **Blocking.** A participant that voted yes and hasn't learned the decision is **in doubt**. Either choice
+//! could be wrong if it decided alone, so it keeps its keys locked, and requests for them wait. It asks the
+//! coordinator repeatedly, and by default the other participants too. A participant that knows the decision
+//! reports it. One that hasn't voted yes promises that it never will, so the transaction can abort. This is
+//! the cooperative termination protocol (Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery
+//! in Database Systems*, 1987, section 7.4). If every participant is in doubt, they all have to wait for the
+//! coordinator.
 //!
-//! **Reads of several keys** are transactions too, so nobody sees half of one. R* lets a participant that only read go
-//! as soon as it has voted, because its locks are all taken by then; here they are taken by the first phase, and so
-//! last until the second. A participant never waits for a key that another transaction holds, but says no: that way no
-//! two wait for each other.
+//! **Presumed abort** (Mohan, Lindsay and Obermarck, *Transaction Management in the R\* Distributed Database
+//! Management System*, 1986, section 3). A transaction with no decision in the coordinator's log counts as
+//! aborted. So an abort is neither logged nor acknowledged, and a commit is forgotten once every participant
+//! has acknowledged it. Here the coordinator also records which transactions it has begun, so that a
+//! duplicated request can't restart one that was presumed aborted.
 //!
-//! Operations on one key need no transaction: the node that has the key carries them out, as a single copy would.
+//! **Reads of several keys** are transactions too, so no client sees half of a transaction. R\* releases a
+//! read-only participant as soon as it has voted, because all locks have been acquired by then. Here locks
+//! are acquired in the first phase, so they have to be held until the second. A participant votes no instead
+//! of waiting for a locked key, which prevents deadlocks.
+//!
+//! An operation on one key needs no transaction. The key's owner executes it, as a single node would.
 
 mod about;
 mod captions;
 mod contract;
-mod coordinating;
+mod coordinator;
 mod disk;
 mod flaws;
 mod message;
-mod participating;
+mod participant;
 pub(crate) mod profile;
 mod view;
 
@@ -51,15 +55,15 @@ use netsplit_watch_macro::watched;
 use crate::texts;
 use about::{Settings, note};
 use captions::Outcome;
-use coordinating::Voting;
+use coordinator::Voting;
 
 pub use contract::{calls, contract};
 pub use disk::Disk;
 pub use flaws::Flaw;
 pub use message::Message;
 
-/// The most requests that wait for a key.
-const WAITING: usize = 4_096;
+/// The most requests that can wait for locked keys on one node.
+const MAX_WAITING: usize = 4_096;
 
 #[derive(Clone)]
 pub struct TwoPhaseCommit {
@@ -67,27 +71,27 @@ pub struct TwoPhaseCommit {
     nodes: u16,
     settings: Settings,
     disk: Disk,
-    /// Transactions that it coordinates and has not decided.
+    /// The transactions that this node coordinates and hasn't decided yet.
     voting: OrderedMap<QueryId, Voting>,
-    /// Requests for keys that a transaction holds, and since when they wait.
+    /// The requests that wait for a locked key, each with its arrival time.
     waiting: Vec<(Time, Request)>,
-    /// Only for display. A crash loses it.
+    /// This is only for display. A crash loses it.
     last_outcome: Option<Outcome>,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// The votes took too long.
+    /// Not every participant has voted in time.
     Votes(QueryId),
-    /// The verdict took too long.
+    /// The decision hasn't arrived in time.
     Verdict(QueryId),
-    /// Not every participant has acknowledged the verdict.
+    /// Not every participant has acknowledged the commit.
     Acknowledgements(QueryId),
 }
 
 #[watched]
 impl TwoPhaseCommit {
-    /// The node that has a key.
+    /// The node that stores a key.
     fn owner(&self, key: Key) -> NodeId {
         NodeId((key.0 % u32::from(self.nodes)) as u16)
     }
@@ -96,31 +100,33 @@ impl TwoPhaseCommit {
         ask.parts.iter().map(|part| self.owner(part.call.key())).collect()
     }
 
-    /// This node's parts of a transaction.
-    fn own(&self, ask: &Ask) -> Vec<Request> {
+    /// The operations of a transaction whose keys this node stores.
+    fn local_parts(&self, ask: &Ask) -> Vec<Request> {
         ask.parts.iter().filter(|part| self.owner(part.call.key()) == self.me).copied().collect()
     }
 
-    /// Sends a message. One to itself takes no time.
-    fn tell(&mut self, to: NodeId, message: Message, context: &mut Context<'_, Self>) {
+    /// A message to one of this node's own roles doesn't use the network.
+    fn send(&mut self, to: NodeId, message: Message, context: &mut Context<'_, Self>) {
         if to == self.me { self.handle(to, message, context) } else { context.send(to, message) }
     }
 
     fn handle(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
         match message {
-            Message::Forward(request) => self.carry_out(request, context),
-            Message::Prepare(ask) => self.prepare(from, ask, context),
-            Message::Vote { transaction, vote } => self.take_vote(from, transaction, vote, context),
-            Message::Verdict { transaction, commits } => self.end(from, transaction, commits, context),
-            Message::Acknowledge(transaction) => self.acknowledged(from, transaction),
-            Message::Inquire { ask, coordinator } => self.inquired(from, &ask, coordinator, context),
+            Message::Forward(request) => self.execute(request, context),
+            Message::Prepare(ask) => self.on_prepare(from, ask, context),
+            Message::Vote { transaction, vote } => self.on_vote(from, transaction, vote, context),
+            Message::Verdict { transaction, commits } => {
+                self.on_decision(from, transaction, commits, context);
+            }
+            Message::Acknowledge(transaction) => self.on_acknowledge(from, transaction),
+            Message::Inquire { ask, coordinator } => self.on_inquire(from, &ask, coordinator, context),
         }
     }
 
-    /// Carries out an operation on one key, or lets it wait for the key.
-    fn carry_out(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        if self.settings.flaw != Flaw::IgnoresHeldKeys && self.holder(request.call).is_some() {
-            if self.waiting.len() < WAITING {
+    /// Executes a single-key operation, or queues it if a transaction has locked the key.
+    fn execute(&mut self, request: Request, context: &mut Context<'_, Self>) {
+        if self.settings.flaw != Flaw::IgnoresHeldKeys && self.lock_holder(request.call).is_some() {
+            if self.waiting.len() < MAX_WAITING {
                 context.note(note::WAITS);
                 self.waiting.push((context.clock(), request));
             } else {
@@ -176,19 +182,19 @@ impl Protocol for TwoPhaseCommit {
         &mut self.disk
     }
 
-    /// After a crash it goes on with what its log says is open.
+    /// After a crash, the node resumes the open transactions in its log.
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
         let decided: Vec<QueryId> = self.disk.decided.as_map().keys().copied().collect();
         let prepared: Vec<QueryId> = self.disk.prepared.as_map().keys().copied().collect();
         if decided.len() + prepared.len() > 0 {
             context.note(note::RECOVERED);
         }
-        decided.into_iter().for_each(|transaction| self.remind(transaction, context));
+        decided.into_iter().for_each(|transaction| self.send_commit(transaction, context));
         prepared.into_iter().for_each(|transaction| self.inquire(transaction, context));
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        self.tell(self.owner(request.call.key()), Message::Forward(request), context);
+        self.send(self.owner(request.call.key()), Message::Forward(request), context);
     }
 
     fn on_ask(&mut self, ask: Ask, context: &mut Context<'_, Self>) {
@@ -203,7 +209,7 @@ impl Protocol for TwoPhaseCommit {
         match timer {
             Timer::Votes(transaction) => self.abort(transaction, texts::VOTES_MISSING, context),
             Timer::Verdict(transaction) => self.inquire(transaction, context),
-            Timer::Acknowledgements(transaction) => self.remind(transaction, context),
+            Timer::Acknowledgements(transaction) => self.send_commit(transaction, context),
         }
     }
 
@@ -247,7 +253,7 @@ impl Protocol for TwoPhaseCommit {
         self.owner(key) == self.me
     }
 
-    /// A write that it promised counts as kept: only a verdict can take it away.
+    /// A prepared write counts as kept, because only a decision to abort can discard it.
     fn keeps(&self, written: &Written) -> bool {
         let promised = || self.disk.prepared.as_map().values().flat_map(|prepared| &prepared.parts);
         self.disk.machine.past().contains(written.op) || promised().any(|(part, _)| part.op == written.op)

@@ -6,7 +6,7 @@ use netsplit_sim::time::Time;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// With the time on the worker's monotonic clock.
+    /// Carries the current time on the worker's monotonic clock.
     Acquire(Time),
     /// The lease lasts until this time on the worker's monotonic clock.
     Grant {

@@ -19,12 +19,12 @@ pub struct Message {
 #[derive(Clone, Copy, Debug, Hash)]
 pub enum Body {
     Prepare,
-    /// With the last proposal that the acceptor accepted, and its number.
+    /// Carries the last proposal that the acceptor accepted, and its number.
     Promise(Option<(u64, Cell)>),
     Accept(Cell),
     /// The value is only for display.
     Accepted(Value),
-    /// With the higher number that the acceptor has promised.
+    /// Carries the higher number that the acceptor has promised.
     Reject(u64),
     Chosen(Cell),
     Query,

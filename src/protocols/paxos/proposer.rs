@@ -33,8 +33,9 @@ pub(super) struct Attempt {
 pub(super) enum Phase {
     /// Only reads are waiting, and no acceptor has reported a value so far.
     Querying,
-    /// With the highest-numbered proposal that the promises have reported.
+    /// Phase 1, with the highest-numbered proposal that the promises have reported so far.
     Preparing(Option<(u64, Cell)>),
+    /// Phase 2, with the proposed value.
     Proposing(Cell),
 }
 

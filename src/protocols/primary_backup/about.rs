@@ -1,4 +1,4 @@
-//! Primary/backup replication in words, and its settings.
+//! The name, parameters, messages, timers and commands of primary/backup replication.
 
 use netsplit_sim::protocol::{About, Command, Parameter};
 use netsplit_sim::time::Span;
@@ -43,7 +43,8 @@ impl Settings {
         }
     }
 
-    /// Whether a primary asks a majority before it answers reads. With manual failover it trusts the person.
+    /// Whether the primary checks with a majority before it serves reads. With manual failover, it relies on
+    /// the operator instead.
     pub(super) fn confirms_reads(&self) -> bool {
         self.automatic && self.epochs && self.reads == ReadAt::Primary
     }

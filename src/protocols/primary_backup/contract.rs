@@ -6,29 +6,29 @@ use netsplit_sim::protocol::{ByHand, Consistency, Contract, Fault, Needs, Promis
 use super::about::{ReadAt, Settings, command};
 use crate::parts::detector::Rule;
 
-/// What failover means for acknowledged writes.
+/// How failover affects acknowledged writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Failover {
-    /// No node takes over by itself, so nothing is lost and nobody helps.
+    /// No node takes over automatically, so no write is lost unless an operator promotes a backup.
     Manual,
-    /// Like `Manual`, but only the primary is sure to have what it acknowledged.
-    ManualAlone,
+    /// Like `Manual`, but replication is asynchronous, so an acknowledged write may be only on the primary.
+    ManualAsync,
     /// Every new primary has seen every acknowledged write.
     Safe,
-    /// A new primary may lack some.
+    /// A new primary may be missing acknowledged writes.
     Lossy,
     /// There may be several primaries.
     SplitBrain,
 }
 
-/// The argument for `Safe`: a write is acknowledged when `acks` + 1 nodes have it, and a primary takes over with
-/// the best log of a majority. If every such majority shares a node with every such set of nodes, the new primary
-/// has every acknowledged write: so `acks` has to be at least the number of nodes that a majority leaves out.
+/// The argument for `Safe`: a write is acknowledged when `acks` + 1 nodes have it, and a new primary adopts
+/// the most up-to-date log of a majority. If these two sets always overlap, the new primary has every
+/// acknowledged write. So `acks` has to be at least the number of nodes that a majority leaves out.
 fn failover(settings: &Settings, nodes: u16) -> Failover {
     let left_out = usize::from(nodes.saturating_sub(1) / 2);
     match (settings.automatic, settings.epochs) {
         _ if nodes == 1 => Failover::Manual,
-        (false, _) if settings.acks == 0 => Failover::ManualAlone,
+        (false, _) if settings.acks == 0 => Failover::ManualAsync,
         (false, _) => Failover::Manual,
         (true, false) => Failover::SplitBrain,
         (true, true) if settings.acks >= left_out => Failover::Safe,
@@ -44,11 +44,11 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
         (Failover::Manual, ReadAt::Primary | ReadAt::Unconfirmed) | (Failover::Safe, ReadAt::Primary) => true,
         _ => false,
     };
-    let lasting = matches!(failover, Failover::Manual | Failover::Safe);
-    // A detector that is wrong about a node at rest every other moment never lets a primary finish.
-    let jumpy = settings.automatic && matches!(settings.rule, Rule::Phi(phi) if phi < 3.0);
-    let mut promises = if jumpy { Vec::new() } else { vec![Promise::Converges] };
-    if lasting {
+    let durable = matches!(failover, Failover::Manual | Failover::Safe);
+    // A detector that often suspects healthy nodes can replace every primary before its backups catch up.
+    let oversensitive = settings.automatic && matches!(settings.rule, Rule::Phi(phi) if phi < 3.0);
+    let mut promises = if oversensitive { Vec::new() } else { vec![Promise::Converges] };
+    if durable {
         promises.insert(0, Promise::NoLostWrites);
     }
     if current {
@@ -67,15 +67,17 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     }
 }
 
-/// With votes and confirmed reads a promotion is safe. By force nobody votes, and a person can't see whether the old
-/// primary is only cut off.
+/// The guarantees that each operator's command puts at risk. A promotion is safe if there is a vote and reads
+/// are confirmed. A forced promotion has no vote, and the operator can't tell a crashed primary from a
+/// partitioned one.
 fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
     let current = [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads];
-    // Two primaries may depose each other. If nobody then takes over by itself, the copies stay as they are.
-    let unled = (!settings.automatic).then_some(Promise::Converges);
+    // Two primaries may depose each other. With manual failover no node then takes over, so the replicas
+    // don't converge.
+    let convergence = (!settings.automatic).then_some(Promise::Converges);
     let ends = |command, then, loses: bool| {
         let lost = loses.then_some(Promise::NoLostWrites);
-        ByHand { command, ends: current.into_iter().chain(lost).chain(unled).collect(), then }
+        ByHand { command, ends: current.into_iter().chain(lost).chain(convergence).collect(), then }
     };
     let not_all = settings.acks + 1 < usize::from(nodes);
     let by_vote = settings.epochs && settings.acks >= usize::from(nodes.saturating_sub(1) / 2);
@@ -84,7 +86,8 @@ fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
     let promote = (!settings.automatic).then(|| ends(command::PROMOTE, promoted, not_all && !by_vote));
     let force = ends(command::FORCE, forced, not_all);
     let then = "The primary was demoted, and the backups can’t catch up without one.";
-    let demote = unled.map(|unled| ByHand { command: command::DEMOTE, ends: vec![unled], then });
+    let demote =
+        convergence.map(|convergence| ByHand { command: command::DEMOTE, ends: vec![convergence], then });
     if nodes == 1 { Vec::new() } else { promote.into_iter().chain(demote).chain([force]).collect() }
 }
 
@@ -102,7 +105,7 @@ pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promis
         (_, Failover::SplitBrain) => {
             "Without epochs there can be two primaries (split brain), and each misses the other’s writes."
         }
-        (_, Failover::ManualAlone | Failover::Lossy) if settings.acks == 0 => {
+        (_, Failover::ManualAsync | Failover::Lossy) if settings.acks == 0 => {
             "Replication is asynchronous, so an acknowledged write is lost if the primary is replaced before a backup has it."
         }
         (_, Failover::Lossy) => {
@@ -121,7 +124,7 @@ pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
 fn durability(failover: Failover, on_all: bool) -> &'static str {
     match failover {
         _ if on_all => "An acknowledged write is on the disk of every node.",
-        Failover::ManualAlone => {
+        Failover::ManualAsync => {
             "An acknowledged write is on the primary's disk. The backups get it a little later. It is lost if the primary is \
              replaced, or loses its disk, before that."
         }
@@ -143,7 +146,7 @@ fn needs(settings: &Settings, failover: Failover, nodes: u16) -> (Needs, Needs) 
     let quorum = settings.acks as u16 + 1;
     let majority = nodes / 2 + 1;
     let (reads, writes) = match failover {
-        Failover::Manual | Failover::ManualAlone => (Needs::Primary(0), Needs::Primary(quorum - 1)),
+        Failover::Manual | Failover::ManualAsync => (Needs::Primary(0), Needs::Primary(quorum - 1)),
         Failover::Safe | Failover::Lossy => (Needs::Any(majority), Needs::Any(majority.max(quorum))),
         Failover::SplitBrain => (Needs::Any(1), Needs::Any(quorum)),
     };
@@ -151,7 +154,7 @@ fn needs(settings: &Settings, failover: Failover, nodes: u16) -> (Needs, Needs) 
 }
 
 fn tolerance(fault: Fault, failover: Failover) -> Tolerance {
-    let manual = matches!(failover, Failover::Manual | Failover::ManualAlone);
+    let manual = matches!(failover, Failover::Manual | Failover::ManualAsync);
     let (survives, then) = match fault {
         Fault::Cut if manual => (
             Survives::Any,
@@ -210,7 +213,7 @@ fn tolerance(fault: Fault, failover: Failover) -> Tolerance {
 
 fn wiped(failover: Failover) -> (Survives, &'static str) {
     match failover {
-        Failover::Manual | Failover::ManualAlone => (
+        Failover::Manual | Failover::ManualAsync => (
             Survives::None,
             "A wiped backup resyncs from the primary. But if the primary is wiped, the backups discard their data too.",
         ),

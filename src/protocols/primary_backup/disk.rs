@@ -1,4 +1,4 @@
-//! What a replica keeps on its disk: the epoch, the log, and a snapshot of what the log began after.
+//! The state that survives a crash: the epoch, the log, and a snapshot of the entries before the log.
 
 use netsplit_watch_macro::watched;
 use std::hash::Hash;
@@ -13,13 +13,14 @@ use netsplit_sim::ids::{NodeId, OpId, Version};
 use crate::parts::log::Log;
 use crate::parts::state_machine::StateMachine;
 
-/// Committed entries kept for backups that were away for a while. After a longer time they get a snapshot.
+/// How many recent entries compaction leaves in the log. A backup that needs older ones gets a snapshot.
 const KEPT: u64 = 64;
 
-/// A period with one primary. Of two with the same number, the higher node id is newer, so epochs are never shared.
+/// A period with one primary. If two epochs have the same number, the one with the higher node id is newer,
+/// so two candidates never share an epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch {
-    /// Higher than every number that the node had heard of.
+    /// A candidate picks a number above every number that it has seen.
     pub number: u64,
     pub node: NodeId,
 }
@@ -33,7 +34,7 @@ impl Default for Epoch {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub epoch: Epoch,
-    /// What to do, and for which operation; `None` for the entry with which a primary begins.
+    /// The client's operation, or `None` for an empty entry such as the one that starts an epoch.
     pub command: Option<(OpId, Call)>,
     /// A digest of this entry and all before it. Logs with the same chain at an index are equal up to there.
     pub chain: u64,
@@ -41,13 +42,14 @@ pub struct Entry {
 
 #[watched]
 impl Entry {
-    /// The version of what it writes at an index: Oki and Liskov's viewstamp, which is newer in a newer epoch.
+    /// The version of the value that this entry writes. It is Oki and Liskov's viewstamp: the epoch, then the
+    /// index.
     pub(super) fn version(&self, index: u64) -> Version {
         Version { counter: (self.epoch.number << 32) | index, node: self.epoch.node }
     }
 }
 
-/// The state after part of a log.
+/// The state after a prefix of the log, with the epoch and digest of that prefix's last entry.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Snapshot {
     pub state: StateMachine,
@@ -71,7 +73,7 @@ impl Snapshot {
 pub struct Disk {
     /// The newest epoch that this node has voted in or heard of.
     pub(super) epoch: Kept<Epoch>,
-    /// Whether a person told this node not to lead.
+    /// Whether an operator demoted this node.
     pub(super) resigned: Kept<bool>,
     pub(super) committed: Kept<u64>,
     log: Log<Entry>,
@@ -94,7 +96,7 @@ impl Disk {
         disk
     }
 
-    /// The index that the snapshot reaches.
+    /// The last index that the snapshot covers.
     pub(super) fn start(&self) -> u64 {
         self.log.start()
     }
@@ -111,12 +113,13 @@ impl Disk {
         &self.base
     }
 
-    /// `None` if it is not known.
+    /// The digest of the log up to an index, or `None` if that is before the snapshot's end or after the
+    /// log's.
     pub(super) fn chain_at(&self, index: u64) -> Option<u64> {
         if index == self.start() { Some(self.base.chain) } else { self.log.get(index).map(|e| e.chain) }
     }
 
-    /// `None` if it is not known.
+    /// The epoch of the entry at an index, or `None` if that is before the snapshot's end or after the log's.
     pub(super) fn epoch_at(&self, index: u64) -> Option<Epoch> {
         if index == self.start() { Some(self.base.epoch) } else { self.log.get(index).map(|e| e.epoch) }
     }
@@ -146,7 +149,7 @@ impl Disk {
         self.committed.set(self.committed.get().min(last));
     }
 
-    /// Replaces everything by a snapshot that reaches this index.
+    /// Replaces the log and the snapshot with a snapshot that ends at this index.
     pub(super) fn replace(&mut self, at: u64, snapshot: Rc<Snapshot>) {
         self.log.reset(at);
         let old = std::mem::replace(&mut self.base, snapshot);
@@ -154,7 +157,8 @@ impl Disk {
         self.committed.set(at);
     }
 
-    /// Moves old committed entries into the snapshot, many at a time, for that copies it.
+    /// Moves old committed entries into the snapshot. It moves many at a time, because each compaction copies
+    /// the snapshot.
     pub(super) fn compact(&mut self) {
         if self.log.len() as u64 <= 2 * KEPT {
             return;

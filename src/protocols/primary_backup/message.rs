@@ -1,4 +1,4 @@
-//! What replicas say to each other, and their timers.
+//! The messages and timers of primary/backup replication.
 
 use std::rc::Rc;
 
@@ -11,57 +11,59 @@ use super::disk::{Entry, Epoch, Snapshot};
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Append(Append),
-    /// Backup to primary: how much of the log it has.
+    /// A backup tells the primary how much of the log it has.
     Ack {
         epoch: Epoch,
-        /// It has the primary's log up to here.
+        /// The backup's log matches the primary's up to this index.
         have: u64,
         next: Next,
     },
-    /// A client's request that only the primary may carry out.
+    /// A client's request that only the primary may execute.
     Forward {
         request: Request,
         hops: u16,
     },
-    /// The state after a prefix of the sender's log, for a node that lacks what the sender has compacted.
+    /// The state after a prefix of the sender's log, for a node that needs entries which the sender has
+    /// compacted.
     Snapshot {
         epoch: Epoch,
         at: u64,
         snapshot: Rc<Snapshot>,
-        /// Whether the receiver's own snapshot is known to belong to another log.
+        /// Whether the receiver's own snapshot is known to come from a different log.
         replaces: bool,
     },
     Heartbeat {
         epoch: Epoch,
-        /// Whether it is the primary of that epoch.
+        /// Whether the sender is the primary of that epoch.
         leads: bool,
-        /// Whether it would lead if it had to.
+        /// Whether the sender is willing to be primary.
         stands: bool,
         end: u64,
         chain: u64,
-        /// The last index that it knows to be committed.
+        /// The sender's commit index.
         committed: u64,
     },
-    /// The sender wants to be primary of this epoch.
+    /// A candidate asks for votes to become primary of this epoch.
     Prepare {
         epoch: Epoch,
     },
-    /// The sender will take nothing of an older epoch any more, and its log ends so.
+    /// A vote. The sender will reject older epochs from now on. `last` and `end` are the epoch and index of
+    /// its last entry.
     Promise {
         epoch: Epoch,
         last: Epoch,
         end: u64,
     },
-    /// A node that is taking over asks for a more complete log.
+    /// A candidate asks a voter for its log, which is more up to date than the candidate's.
     Fetch {
         epoch: Epoch,
         next: Next,
     },
-    /// The receiver's epoch is old. This is the newest that the sender knows.
+    /// The receiver's epoch is out of date. This is the newest epoch that the sender knows.
     Stale {
         epoch: Epoch,
     },
-    /// Is this still your epoch? If so, I may answer the reads of this round.
+    /// Before it serves a round of reads, the primary asks whether this is still the receiver's epoch.
     Confirm {
         epoch: Epoch,
         round: u64,
@@ -72,45 +74,48 @@ pub enum Message {
     },
     /// A backup with an empty disk asks for the log.
     Hello,
-    /// Without epochs: a person made the sender primary, so the receiver is none.
+    /// With epochs off: an operator promoted the sender, so the receiver must follow it.
     StandDown,
     /// The heartbeat of a backup that has lost the primary of this epoch.
     NoPrimary {
         epoch: Epoch,
-        /// Whether it would lead if it had to.
+        /// Whether the sender is willing to be primary.
         stands: bool,
     },
 }
 
-/// Entries of a log.
+/// Consecutive entries of the sender's log.
 #[derive(Clone, Debug, Hash)]
 pub struct Append {
     pub epoch: Epoch,
     /// The index before the first entry.
     pub prev: u64,
+    /// The digest of the sender's log up to `prev`.
     pub chain: u64,
     pub entries: Vec<Entry>,
+    /// The last index of the sender's log.
     pub end: u64,
-    /// The last index that the sender knows to be committed.
+    /// The sender's commit index.
     pub committed: u64,
-    /// Whether the sender wants an answer at once.
+    /// Whether the sender wants an immediate acknowledgement.
     pub answer: bool,
 }
 
-/// What a node needs from another's log.
+/// The part of another node's log that this node needs next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Next {
-    /// Nothing special: the following entries.
+    /// No request: the sender can continue as usual.
     Nothing,
-    /// The entries after this index.
+    /// It needs the entries after this index.
     From(u64),
-    /// It can't go back beyond this snapshot, and does not know whether that is from the same log.
+    /// It needs the entries after its snapshot, or another snapshot if its own comes from a different log. It
+    /// can't compare the logs any further back.
     Base {
-        /// The index that it reaches.
+        /// The last index that the snapshot covers.
         start: u64,
         chain: u64,
     },
-    /// Nothing, but its own log is longer than the sender's.
+    /// It needs nothing, and the other node's log is shorter than its own.
     Shorter,
 }
 

@@ -1,20 +1,21 @@
-//! How a group of a primary and its backups is replaced by another.
+//! How a shard's data moves from one group of a primary and its backups to another. See [`crate::portable`]
+//! for sealing.
 //!
-//! Where nodes take over by vote, a majority is sealed, as it would have voted, and of its logs the best one counts by
-//! the same rule: the last entry of the newest epoch, and the longest of those. So it has every write that a vote
-//! would not have lost (`promises`). With few acknowledgements more have to be sealed, so that too few are left
-//! for a write to be acknowledged by, and one at least of those that acknowledged it is among the sealed. Reads are no
-//! way around that, as a primary asks a majority before it answers them.
+//! If the primary confirms its reads (with automatic failover and epochs), at least a majority is sealed.
+//! Their most up-to-date log counts, by the same rule as in an election, so it has every write that an
+//! election would keep. If `acks` is low, more nodes are sealed, so that the rest are too few to acknowledge
+//! a write, and every acknowledged write is on a sealed node. The rest can't serve reads either, because that
+//! needs a majority.
 //!
-//! In every other case somebody may carry out an operation and ask nobody: all have to be sealed.
+//! With any other settings, a node may serve a request without contacting another, so all nodes are sealed.
 //!
-//! Without epochs there is no such rule: the log of the lowest-numbered primary counts, which would stay if two
-//! of them met, and where nobody leads the longest.
+//! With epochs off, the log of the lowest-numbered primary counts, because that primary would win if two of
+//! them met. If there is no primary, the longest log counts.
 //!
-//! What is handed on is the state after the whole log, committed or not, as a new primary would commit what it finds. In
-//! the new group that is a snapshot which all have, in an epoch that follows, of which the first member is
-//! primary. So nobody has to vote or be promoted at first; if that member is not there, another takes over as it would
-//! from any other primary.
+//! The new group gets the state after the whole log, including uncommitted entries, just as a new primary
+//! would commit the entries that it finds. Every new member starts with that state as a snapshot, in the next
+//! epoch, and the first member is primary. So the group needs no election or promotion to start. If its first
+//! member is down, the usual failover applies.
 
 use netsplit_sim::ids::NodeId;
 
@@ -49,7 +50,7 @@ impl Portable for PrimaryBackup {
     fn rank(&self) -> (u64, u64) {
         let end = self.disk.end();
         if self.settings.epochs {
-            // Of two epochs with one number the node decides.
+            // The node id breaks the tie between two epochs with the same number.
             let Epoch { number, node } = self.disk.last_epoch();
             return (number << 16 | u64::from(node.0), end);
         }

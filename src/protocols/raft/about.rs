@@ -1,4 +1,4 @@
-//! Raft in words, and its settings.
+//! The name, parameters, messages, timers and commands of Raft.
 
 use netsplit_sim::protocol::{About, Command, Parameter};
 use netsplit_sim::time::Span;
@@ -36,7 +36,7 @@ pub(super) mod command {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum ReadBy {
+pub(super) enum ReadMode {
     Log,
     Index,
     Lease,
@@ -56,11 +56,11 @@ pub(super) struct Settings {
     pub(super) spread: Span,
     pub(super) heartbeat: Span,
     pub(super) pre_vote: bool,
-    pub(super) reads: ReadBy,
+    pub(super) reads: ReadMode,
     pub(super) routing: Routing,
     pub(super) snapshot_after: u64,
-    /// Whether a node that hears a leader votes for nobody else.
-    pub(super) keeps_leader: bool,
+    /// Whether a node denies votes while it is in contact with a leader.
+    pub(super) leader_stickiness: bool,
     /// Whether a leader without a majority steps down.
     pub(super) checks_quorum: bool,
     pub(super) flaw: Flaw,
@@ -72,21 +72,21 @@ impl Settings {
         Self {
             timeout,
             spread: Span(parameters[1]),
-            // Slower ones would have the followers give up on a healthy leader.
+            // With less frequent heartbeats, followers would time out on a healthy leader.
             heartbeat: Span(parameters[2].min(timeout.0 / 2).max(1)),
             pre_vote: parameters[3] == 1,
             reads: reads(parameters),
             routing: if parameters[5] == 0 { Routing::Redirect } else { Routing::Forward },
             snapshot_after: parameters[6],
-            keeps_leader: parameters[8] == 1,
+            leader_stickiness: parameters[8] == 1,
             checks_quorum: parameters[9] == 1,
             flaw: Flaw::at(parameters, 10),
         }
     }
 }
 
-fn reads(parameters: &[u64]) -> ReadBy {
-    [ReadBy::Log, ReadBy::Index, ReadBy::Lease, ReadBy::Any][parameters[4].min(3) as usize]
+fn reads(parameters: &[u64]) -> ReadMode {
+    [ReadMode::Log, ReadMode::Index, ReadMode::Lease, ReadMode::Any][parameters[4].min(3) as usize]
 }
 
 /// How many nodes start as members.

@@ -22,7 +22,8 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
         Message::Appended { outcome: Outcome::Matched(_), .. } => {
             Caption::word(Topic::Acknowledgement, "ack")
         }
-        // Every log has the entry before the first, so only an old term is rejected like this.
+        // Every log matches at index 0, so this rejection can only mean that the leader's term is out of
+        // date.
         Message::Appended { term, outcome: Outcome::Missing { prev: 0, .. }, .. } => {
             Caption::new(Topic::Refusal, format!("no, it’s term {term}"), "old term")
         }

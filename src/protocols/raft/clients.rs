@@ -1,19 +1,21 @@
-//! Where a client's request goes: to the leader, by one way or another (paper, section 8; thesis, chapter 6).
+//! Client requests: how they reach the leader, and how they wait if there is none (paper, section 8; thesis,
+//! chapter 6).
 
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Answer, Request};
 use netsplit_watch_macro::watched;
 
-use super::about::{ReadBy, Routing};
-use super::{Message, Raft, Role, Timer, To, What, note};
+use super::about::{ReadMode, Routing};
+use super::{Ctx, Message, Raft, Role, Timer, What, note};
 use crate::parts::state_machine::NO_SETS;
 use crate::texts;
 
-/// How often a request is forwarded before it is kept. Two nodes may take each other for the leader, and must not
-/// send it back and forth for ever.
-const HOPS: u8 = 4;
+/// How many times a request is forwarded before a node holds it. Two nodes may each believe that the other is
+/// the leader, and must not pass the request back and forth forever.
+const MAX_HOPS: u8 = 4;
 
+/// A request whose response waits until its log entry is committed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Waiting {
     pub(super) index: u64,
@@ -23,10 +25,10 @@ pub(super) struct Waiting {
 #[watched]
 impl Raft {
     /// Handles a request from a client or another node.
-    pub(super) fn request(&mut self, request: Request, hops: u8, context: To<'_, '_>) {
+    pub(super) fn request(&mut self, request: Request, hops: u8, context: Ctx<'_, '_>) {
         match request.call {
             Call::Insert { .. } | Call::Remove { .. } => return context.reply(request, NO_SETS),
-            Call::Read { key } if self.settings.reads == ReadBy::Any => {
+            Call::Read { key } if self.settings.reads == ReadMode::Any => {
                 return context.reply(request, self.machine.read(key));
             }
             _ => {}
@@ -34,43 +36,43 @@ impl Raft {
         if self.role == Role::Leader {
             return self.accept(request, context);
         }
-        match (self.leader.or_else(|| self.somebody(request)), self.settings.routing) {
+        match (self.leader.or_else(|| self.member_to_ask(request)), self.settings.routing) {
             (Some(leader), Routing::Redirect) => context.reply(request, Answer::Redirect(leader)),
-            (Some(leader), Routing::Forward) if hops < HOPS => {
+            (Some(leader), Routing::Forward) if hops < MAX_HOPS => {
                 context.send(leader, Message::Forward { request, hops: hops + 1 });
             }
             _ => self.hold(request, hops, context),
         }
     }
 
-    /// A spare node hears no leader, but knows some members, and they know more.
-    fn somebody(&self, request: Request) -> Option<NodeId> {
+    /// A spare node gets no heartbeats, so it sends the request to a member, which may know the leader.
+    fn member_to_ask(&self, request: Request) -> Option<NodeId> {
         let others = self.members().without(self.me);
         let turn = request.op.0.checked_rem(others.count())?;
-        if self.may_stand() { None } else { others.iter().nth(turn as usize) }
+        if self.may_campaign() { None } else { others.iter().nth(turn as usize) }
     }
 
-    fn accept(&mut self, request: Request, context: To<'_, '_>) {
+    fn accept(&mut self, request: Request, context: Ctx<'_, '_>) {
         if self.transfer.is_some() {
             return self.hold(request, 0, context);
         }
         if matches!(request.call, Call::Read { .. }) {
-            if self.settings.reads != ReadBy::Log {
+            if self.settings.reads != ReadMode::Log {
                 return self.read(request, context);
             }
         } else if let Some(answer) = self.machine.answer(request.op) {
             return context.reply(request, answer);
         }
         if self.waiting.iter().any(|waiting| waiting.request.op == request.op) {
-            // It is in the log already; its answer will come.
+            // The request is already in the log, and gets its response when it is committed.
             return;
         }
         let index = self.propose(What::Operation { op: request.op, call: request.call }, context);
         self.waiting.push_back(Waiting { index, request });
     }
 
-    /// An entry was applied. Answers its client, if it is waiting here.
-    pub(super) fn answer(&mut self, index: u64, answer: Answer, context: To<'_, '_>) {
+    /// Responds to the client of an applied entry, if its request is waiting on this node.
+    pub(super) fn answer(&mut self, index: u64, answer: Answer, context: Ctx<'_, '_>) {
         if self.waiting.front().is_some_and(|waiting| waiting.index == index)
             && let Some(waiting) = self.waiting.pop_front()
         {
@@ -78,8 +80,8 @@ impl Raft {
         }
     }
 
-    /// Keeps a request until a leader is known, or until the time is over in which one should be.
-    pub(super) fn hold(&mut self, request: Request, hops: u8, context: To<'_, '_>) {
+    /// Holds a request until a leader is known, but no longer than the longest election timeout.
+    pub(super) fn hold(&mut self, request: Request, hops: u8, context: Ctx<'_, '_>) {
         if self.held.iter().any(|(held, _)| held.op == request.op) {
             return;
         }
@@ -88,15 +90,16 @@ impl Raft {
         context.set_timer(self.settings.timeout + self.settings.spread, Timer::GiveUp(request.op));
     }
 
-    /// Sends the waiting requests to the new leader.
-    pub(super) fn send_held(&mut self, context: To<'_, '_>) {
+    /// Routes the held requests again, now that a leader can accept them.
+    pub(super) fn send_held(&mut self, context: Ctx<'_, '_>) {
         for (request, hops) in std::mem::take(&mut self.held) {
             self.request(request, hops, context);
         }
     }
 
-    /// A request was kept for long enough. What may be in some log may still be carried out, so only a read is refused.
-    pub(super) fn give_up(&mut self, op: OpId, context: To<'_, '_>) {
+    /// A held request has timed out. A read is refused. A write may be in some node's log and still be
+    /// committed, so its outcome is unknown.
+    pub(super) fn give_up(&mut self, op: OpId, context: Ctx<'_, '_>) {
         let Some(place) = self.held.iter().position(|(held, _)| held.op == op) else { return };
         let (request, _) = self.held.remove(place);
         let answer = match request.call {

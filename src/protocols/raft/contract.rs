@@ -3,7 +3,7 @@
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
 
-use super::about::{ReadBy, Settings, first_members};
+use super::about::{ReadMode, Settings, first_members};
 use crate::describe::tolerance as of;
 
 /// See [`crate::profile::Profile::why_not_guaranteed`].
@@ -13,7 +13,7 @@ pub(super) fn why_not_guaranteed(parameters: &[u64], _nodes: u16, promise: Promi
         Promise::Converges => {
             "Some nodes start as spares, and a node that isn’t a member doesn’t get the data."
         }
-        _ if Settings::read(parameters).reads == ReadBy::Any => {
+        _ if Settings::read(parameters).reads == ReadMode::Any => {
             "Any replica can serve reads, and a follower may not have applied the latest write yet."
         }
         _ => {
@@ -30,10 +30,10 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     let members = first_members(parameters, nodes);
     let majority = (members / 2 + 1) as u16;
     let settings = Settings::read(parameters);
-    // Leases rely on no one being elected while a leader is heard.
-    let lease = settings.reads == ReadBy::Lease && settings.keeps_leader;
-    let anywhere = settings.reads == ReadBy::Any;
-    let stale = anywhere || (settings.reads == ReadBy::Lease && !lease);
+    // A lease relies on leader stickiness: no node may be elected while its voters still hear the leader.
+    let lease = settings.reads == ReadMode::Lease && settings.leader_stickiness;
+    let anywhere = settings.reads == ReadMode::Any;
+    let stale = anywhere || (settings.reads == ReadMode::Lease && !lease);
     // Any group of this size plus the spare nodes contains a majority of the members.
     let spare = nodes - members as u16;
     let mut promises = Vec::new();
@@ -42,7 +42,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     }
     promises.push(Promise::NoLostWrites);
     if members == u64::from(nodes) {
-        // A spare node holds nothing.
+        // A spare node doesn't get the data, so the nodes converge only if there are no spares.
         promises.push(Promise::Converges);
     }
     Contract {

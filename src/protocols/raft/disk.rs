@@ -1,4 +1,4 @@
-//! What a server keeps on its disk, and what it is made of: the term, the vote, the log and the snapshot.
+//! The state that survives a crash: the term, the vote, the log and the snapshot.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -23,10 +23,10 @@ pub struct Disk {
     written_snapshot: Rc<Snapshot>,
 }
 
-/// The state after a prefix of the log, and what has to be known of that prefix besides.
+/// The state after a prefix of the log.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Snapshot {
-    /// The index of the last entry in it.
+    /// The last index that the snapshot covers.
     pub(super) index: u64,
     /// The term of that entry.
     pub(super) term: u64,
@@ -43,13 +43,14 @@ pub struct Entry {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum What {
-    /// Nothing: the first entry of a leader's term, by which it learns what is committed (section 8).
+    /// The first entry of a leader's term. By committing it, the leader learns which entries are committed
+    /// (section 8).
     NoOp,
     Operation {
         op: OpId,
         call: Call,
     },
-    /// A new configuration, in force wherever it is in the log (thesis, section 4.1).
+    /// A new configuration. A node uses it as soon as it is in its log (thesis, section 4.1).
     Members(Members),
 }
 
@@ -95,7 +96,7 @@ impl Disk {
         (end, self.term_at(end).unwrap_or(self.snapshot.term))
     }
 
-    /// The term of the entry at an index, if the log or the snapshot's end tells.
+    /// The term of the entry at an index, or `None` if that is before the snapshot's end or after the log's.
     pub fn term_at(&self, index: u64) -> Option<u64> {
         if index == self.snapshot.index {
             return Some(self.snapshot.term);
@@ -127,7 +128,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_snapshot_that_was_not_written_is_lost_with_what_it_dropped() {
+    fn losing_an_unsynced_snapshot_restores_the_compacted_entries() {
         let entry = |term| Entry { term, what: What::NoOp };
         let mut disk = Disk::with(2, None, &[entry(1), entry(1), entry(2)]);
         disk.snapshot = Rc::new(Snapshot { index: 2, term: 1, ..Snapshot::default() });

@@ -1,73 +1,73 @@
-//! How a leader is elected: silence, the random wait, pre-votes and votes (paper, sections 5.2 and 5.4.1;
-//! thesis, sections 3.4, 4.2.3 and 9.6).
+//! Leader election: timeouts, pre-votes and votes (paper, sections 5.2 and 5.4.1; thesis, sections 3.4, 4.2.3
+//! and 9.6).
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;
 
-use super::{Campaign, Entry, Flaw, Members, Message, Missing, Peer, Raft, Role, Timer, To, What, note};
+use super::{Campaign, Ctx, Entry, Flaw, Members, Message, Peer, Raft, Role, Shortfall, Timer, What, note};
 
 #[watched]
 impl Raft {
-    /// Restarts the election timeout.
-    pub(super) fn heard_leader(&mut self, context: To<'_, '_>) {
-        self.heard = true;
+    /// Records that the node has heard from a leader, and restarts the election timeout.
+    pub(super) fn reset_election_timer(&mut self, context: Ctx<'_, '_>) {
+        self.hears_leader = true;
         self.set_election_timer(self.settings.timeout, Timer::Silence, context);
     }
 
-    fn set_election_timer(&mut self, after: Span, timer: fn(u32) -> Timer, context: To<'_, '_>) {
+    fn set_election_timer(&mut self, after: Span, timer: fn(u32) -> Timer, context: Ctx<'_, '_>) {
         self.stop_election_timer(context);
         self.election_timer = self.start_timer(after, timer, context);
     }
 
-    fn stop_election_timer(&mut self, context: To<'_, '_>) {
+    fn stop_election_timer(&mut self, context: Ctx<'_, '_>) {
         if let Some(running) = self.election_timer.take() {
             context.cancel_timer(running.id);
         }
     }
 
-    /// The leader has been silent for the election timeout. The node may vote again, and stands for election after a
-    /// random wait.
-    pub(super) fn silence(&mut self, context: To<'_, '_>) {
+    /// The leader has been silent for the election timeout. The node may grant votes again, and starts its
+    /// own campaign after a random delay.
+    pub(super) fn on_leader_timeout(&mut self, context: Ctx<'_, '_>) {
         self.leader = None;
-        self.wait(Span::ZERO, context);
+        self.schedule_election(Span::ZERO, context);
     }
 
-    /// Stands for election after `first` and a random wait, if it may stand at all.
-    pub(super) fn wait(&mut self, first: Span, context: To<'_, '_>) {
+    /// Schedules a campaign after `first` plus a random delay, if this node may campaign at all.
+    pub(super) fn schedule_election(&mut self, first: Span, context: Ctx<'_, '_>) {
         let random = context.random().span_between(Span::ZERO, self.settings.spread);
-        self.heard = false;
-        if self.may_stand() {
+        self.hears_leader = false;
+        if self.may_campaign() {
             self.set_election_timer(first + random, Timer::Election, context);
         } else {
             self.stop_election_timer(context);
         }
     }
 
-    /// A node outside its configuration may stand only until that is committed, because it may be needed for just
-    /// that (thesis, section 4.2.2).
-    pub(super) fn may_stand(&self) -> bool {
-        self.is_member() || !self.is_settled()
+    /// A node that isn't in its latest configuration may campaign until that configuration is committed,
+    /// because it may be needed to commit it (thesis, section 4.2.2).
+    pub(super) fn may_campaign(&self) -> bool {
+        self.is_member() || !self.is_config_committed()
     }
 
-    pub(super) fn election_due(&mut self, context: To<'_, '_>) {
+    pub(super) fn on_election_timeout(&mut self, context: Ctx<'_, '_>) {
         match self.role {
             Role::Candidate => context.note(note::SPLIT_VOTE),
             Role::PreCandidate => context.note(note::PRE_VOTE_LOST),
             Role::Follower | Role::Leader => {}
         }
-        if !self.may_stand() {
-            self.stop_asking(context);
+        if !self.may_campaign() {
+            self.stop_requesting_votes(context);
             self.role = Role::Follower;
         } else if self.settings.pre_vote {
-            self.stand(Campaign::Pre, context);
+            self.campaign(Campaign::Pre, context);
         } else {
-            self.stand(Campaign::Real, context);
+            self.campaign(Campaign::Real, context);
         }
     }
 
-    /// Asks everybody for a vote, or in a pre-vote whether they would give it.
-    pub(super) fn stand(&mut self, kind: Campaign, context: To<'_, '_>) {
+    /// Starts an election in the next term. A pre-vote leaves the node's term and vote unchanged.
+    pub(super) fn campaign(&mut self, kind: Campaign, context: Ctx<'_, '_>) {
         self.leader = None;
         let term = self.term() + 1;
         if kind == Campaign::Pre {
@@ -79,16 +79,17 @@ impl Raft {
             context.sync();
             context.note(note::CANDIDATE);
         }
-        self.wait(self.settings.timeout, context);
+        self.schedule_election(self.settings.timeout, context);
         self.kind = kind;
         self.answered = Members::default().with(self.me);
-        self.ask_again(context);
+        self.request_votes(context);
         self.votes = Members::default();
         self.count_vote(self.me, context);
     }
 
-    /// Asks those that have not answered, again and again while it is a candidate (section 5.5).
-    pub(super) fn ask_again(&mut self, context: To<'_, '_>) {
+    /// Sends `RequestVote` to the members that haven't responded, and sets a timer to repeat it (section
+    /// 5.5).
+    pub(super) fn request_votes(&mut self, context: Ctx<'_, '_>) {
         let (last_index, last_term) = self.disk.last();
         let term = self.term() + u64::from(self.role == Role::PreCandidate);
         let members = self.members();
@@ -96,63 +97,71 @@ impl Raft {
             let kind = self.kind;
             context.send(node, Message::RequestVote { term, last_index, last_term, kind });
         }
-        self.stop_asking(context);
+        self.stop_requesting_votes(context);
         self.ask_timer = self.start_timer(self.settings.heartbeat, Timer::Ask, context);
     }
 
-    pub(super) fn stop_asking(&mut self, context: To<'_, '_>) {
+    pub(super) fn stop_requesting_votes(&mut self, context: Ctx<'_, '_>) {
         if let Some(running) = self.ask_timer.take() {
             context.cancel_timer(running.id);
         }
     }
 
-    /// How new its log is: the term and the index of its last entry, compared in this order (section 5.4.1).
-    pub(super) fn newness(&self) -> (u64, u64) {
+    /// Of two logs, the one with the greater pair is more up to date (section 5.4.1).
+    pub(super) fn last_term_and_index(&self) -> (u64, u64) {
         let (index, term) = self.disk.last();
         (term, index)
     }
 
-    /// A server was asked for its vote. The log of the candidate comes as the term and the index of its last entry.
-    pub(super) fn vote(
+    /// Grants or denies a vote. `log` is the term and index of the candidate's last entry.
+    pub(super) fn on_request_vote(
         &mut self,
         candidate: NodeId,
         term: u64,
         log: (u64, u64),
         kind: Campaign,
-        context: To<'_, '_>,
+        context: Ctx<'_, '_>,
     ) {
-        // While it hears a leader it takes part in no election, not even to raise its term.
-        let disturbed = (self.heard || self.role == Role::Leader)
+        // A node in contact with a leader denies pre-votes. With leader stickiness it denies real votes too,
+        // and doesn't even adopt the candidate's term.
+        let stays_with_leader = (self.hears_leader || self.role == Role::Leader)
             && match kind {
                 Campaign::Pre => true,
-                Campaign::Real => self.settings.keeps_leader,
+                Campaign::Real => self.settings.leader_stickiness,
                 Campaign::Transfer => false,
             };
-        if kind != Campaign::Pre && term > self.term() && !disturbed {
-            self.follow(term, context);
+        if kind != Campaign::Pre && term > self.term() && !stays_with_leader {
+            self.become_follower(term, context);
         }
-        let new_enough = log >= self.newness() || self.settings.flaw == Flaw::VotesForAnyLog;
-        let free = match kind {
+        let up_to_date = log >= self.last_term_and_index() || self.settings.flaw == Flaw::VotesForAnyLog;
+        let can_vote = match kind {
             Campaign::Pre => term > self.term(),
             Campaign::Real | Campaign::Transfer => {
                 term == self.term() && self.disk.voted_for().is_none_or(|vote| vote == candidate)
             }
         };
-        let granted = free && new_enough && !disturbed;
-        if free && !new_enough && !disturbed {
+        let granted = can_vote && up_to_date && !stays_with_leader;
+        if can_vote && !up_to_date && !stays_with_leader {
             context.note(note::LOG_TOO_OLD);
         }
         if granted && kind != Campaign::Pre {
             self.disk.voted_for.set(Some(candidate));
             context.sync();
-            // It gave its vote away, so it gives the candidate time (figure 2, rules for followers).
-            self.wait(self.settings.timeout, context);
+            // Granting a vote restarts the election timer (figure 2, rules for followers).
+            self.schedule_election(self.settings.timeout, context);
         }
         let term = if granted { term } else { self.term() };
         context.send(candidate, Message::Vote { term, granted, pre: kind == Campaign::Pre });
     }
 
-    pub(super) fn voted(&mut self, from: NodeId, term: u64, granted: bool, pre: bool, context: To<'_, '_>) {
+    pub(super) fn on_vote(
+        &mut self,
+        from: NodeId,
+        term: u64,
+        granted: bool,
+        pre: bool,
+        context: Ctx<'_, '_>,
+    ) {
         let asked = if pre { self.term() + 1 } else { self.term() };
         let role = if pre { Role::PreCandidate } else { Role::Candidate };
         if self.role == role {
@@ -161,46 +170,46 @@ impl Raft {
         if granted && term == asked && self.role == role {
             self.count_vote(from, context);
         } else if !granted && term > self.term() {
-            self.follow(term, context);
+            self.become_follower(term, context);
         }
     }
 
-    fn count_vote(&mut self, from: NodeId, context: To<'_, '_>) {
+    fn count_vote(&mut self, from: NodeId, context: Ctx<'_, '_>) {
         self.votes = self.votes.with(from);
         if self.members().majority_in(self.votes) {
             if self.role == Role::PreCandidate {
-                self.stand(Campaign::Real, context);
+                self.campaign(Campaign::Real, context);
             } else if from == self.me {
-                // Its own vote decides, and is not on disk yet.
+                // Its own vote is a majority, but isn't on disk yet.
                 self.await_own_disk(context);
             } else {
-                self.lead(context);
+                self.become_leader(context);
             }
         }
     }
 
-    /// Its own disk is done, and no other node is needed for a majority.
-    pub(super) fn written(&mut self, context: To<'_, '_>) {
+    /// This node is a majority by itself, and its vote or entry is now on disk.
+    pub(super) fn on_disk_written(&mut self, context: Ctx<'_, '_>) {
         if self.role == Role::Leader {
-            self.advance(context);
+            self.advance_commit_index(context);
         } else if self.role == Role::Candidate && self.members().majority_in(self.votes) {
-            self.lead(context);
+            self.become_leader(context);
         }
     }
 
-    fn lead(&mut self, context: To<'_, '_>) {
+    fn become_leader(&mut self, context: Ctx<'_, '_>) {
         context.note(note::LEADER);
         self.role = Role::Leader;
         self.leader = Some(self.me);
         self.stop_election_timer(context);
-        self.stop_asking(context);
+        self.stop_requesting_votes(context);
         let next = self.disk.log.end() + 1;
         let round = self.reads.round;
         self.peers = vec![Peer::new(next, round); usize::from(self.nodes)];
-        self.copies = Missing::default();
+        self.commit_shortfall = Shortfall::default();
         self.reads.begin();
         self.term_start = next;
-        self.alone = false;
+        self.lacks_quorum = false;
         self.quorum_timer = self.start_timer(self.settings.timeout, Timer::Quorum, context);
         if !matches!(self.settings.flaw, Flaw::BeginsWithoutNoOp | Flaw::CommitsOldTermsByCount) {
             let term = self.term();

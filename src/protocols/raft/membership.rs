@@ -1,56 +1,59 @@
-//! Changes of members: servers added and removed one at a time, and leadership handed on (thesis, sections 3.10 and
-//! 4).
+//! Membership changes, one node at a time (thesis, chapter 4), leadership transfer (section 3.10) and the
+//! leader's quorum check (section 6.2).
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
 
 use super::about::command;
-use super::{Campaign, Flaw, Members, Message, Peer, Raft, Role, Timer, To, What, note};
+use super::{Campaign, Ctx, Flaw, Members, Message, Peer, Raft, Role, Timer, What, note};
 use crate::texts;
 
-/// Rounds in which a new member has to catch up (thesis, section 4.2.1).
-const ROUNDS: u8 = 10;
-/// Election timeouts of silence after which a new member is given up.
-const PATIENCE: u8 = 3;
+/// How many rounds a joining node gets to catch up (thesis, section 4.2.1).
+const MAX_CATCH_UP_ROUNDS: u8 = 10;
+/// After this many election timeouts without a response, the leader gives up on a joining node.
+const MAX_SILENT_TIMEOUTS: u8 = 3;
 
 /// A node that is brought up to date before it becomes a member.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Joining {
     pub(super) node: NodeId,
-    /// It has to get this far in this round: to where the log ended when the round began.
+    /// The index that it must reach in this round: the end of the log when the round began.
     target: u64,
     began: Time,
     pub(super) rounds: u8,
     silent: u8,
 }
 
-/// A removed node. It keeps getting entries until it knows that it was removed, so that it does not start elections.
+/// A removed node. It gets entries until it knows that its removal is committed, so that it doesn't start
+/// elections.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Leaving {
     pub(super) node: NodeId,
-    /// The round of heartbeats whose answer proves that it knows. Unknown until the removal is committed.
-    knows_at: Option<u64>,
+    /// The first round of heartbeats after the removal was committed. A response to it proves that the node
+    /// knows.
+    notice_round: Option<u64>,
 }
 
 /// A transfer of leadership in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Transfer {
     pub(super) target: NodeId,
-    told: bool,
+    sent_timeout_now: bool,
 }
 
 #[watched]
 impl Raft {
-    /// A person tells this server to do something that only the leader can; `passed_on` if another server did.
-    pub(super) fn command(&mut self, command: u8, target: NodeId, passed_on: bool, context: To<'_, '_>) {
+    /// Handles an operator's command, which only the leader can execute. A follower forwards it, unless it
+    /// has already been forwarded once.
+    pub(super) fn command(&mut self, command: u8, target: NodeId, forwarded: bool, context: Ctx<'_, '_>) {
         match (self.role, self.leader) {
             (Role::Leader, _) => {}
-            (_, Some(leader)) if !passed_on => {
+            (_, Some(leader)) if !forwarded => {
                 return context.send(leader, Message::Command { command, target });
             }
             _ => {
-                let reason = if passed_on { texts::NO_LONGER_LEADER } else { texts::KNOWS_NO_LEADER };
+                let reason = if forwarded { texts::NO_LONGER_LEADER } else { texts::KNOWS_NO_LEADER };
                 return Self::refuse(reason, context);
             }
         }
@@ -80,21 +83,21 @@ impl Raft {
         Self::refuse(reason, context);
     }
 
-    fn refuse(reason: &'static str, context: To<'_, '_>) {
+    fn refuse(reason: &'static str, context: Ctx<'_, '_>) {
         context.note(note::REFUSED);
         context.explain(reason);
     }
 
-    /// Says what a change of members is waiting for.
-    fn explain_wait(&self, context: To<'_, '_>) {
-        if !self.is_settled() {
+    /// Explains in the event log why a membership change has to wait.
+    fn explain_wait(&self, context: Ctx<'_, '_>) {
+        if !self.is_config_committed() {
             context.explain(texts::WAITS_FOR_CHANGE);
         } else if !self.may_change() {
             context.explain(texts::WAITS_FOR_OWN_TERM);
         }
     }
 
-    /// What becomes of a change of the members if this server stops leading now, in words.
+    /// Describes what happens to the pending membership change if this node stops being leader now.
     pub(super) fn unfinished_change(&self) -> Option<&'static str> {
         if self.role != Role::Leader {
             None
@@ -102,28 +105,28 @@ impl Raft {
             Some(texts::NOT_ADDED)
         } else if self.pending_removal.is_some() {
             Some(texts::REMOVAL_DROPPED)
-        } else if !self.is_settled() {
+        } else if !self.is_config_committed() {
             Some(texts::CHANGE_NOT_COMMITTED)
         } else {
             None
         }
     }
 
-    /// The members as of an entry.
+    /// The configuration in effect at a log index.
     pub(super) fn members_at(&self, index: u64) -> Members {
         let known = self.configurations.iter().rev().find(|(at, _)| *at <= index);
         known.map_or(self.disk.snapshot.members, |(_, members)| *members)
     }
 
-    /// Whether the configuration may change now: the one before is committed, and so is an entry of this
-    /// term. Without the second, a leader that knows nothing of another's change could commit its own by a
-    /// majority that shares no server with the other's.
+    /// Whether the configuration may change now: the previous change is committed, and so is an entry of this
+    /// term. Without the second condition, a leader that doesn't know of an earlier leader's change could
+    /// commit its own change with a majority that doesn't overlap the other's.
     fn may_change(&self) -> bool {
-        self.is_settled()
+        self.is_config_committed()
             && (self.committed >= self.term_start || self.settings.flaw == Flaw::ChangesMembersEarly)
     }
 
-    fn begin_joining(&mut self, node: NodeId, context: To<'_, '_>) {
+    fn begin_joining(&mut self, node: NodeId, context: Ctx<'_, '_>) {
         context.note(note::JOINING);
         self.explain_wait(context);
         if self.leaving.is_some_and(|leaving| leaving.node == node) {
@@ -132,15 +135,15 @@ impl Raft {
         let target = self.disk.log.end();
         self.joining = Some(Joining { node, target, began: context.clock(), rounds: 1, silent: 0 });
         let peer = &mut self.peers[node.index()];
-        // What it may have is not known: the first message asks.
+        // The leader doesn't know what the node has, so it starts by probing.
         *peer = Peer::new(target + 1, peer.acked_round);
         peer.probing = true;
         self.send_entries(node, context);
     }
 
-    /// A server answered: one that joins may have come far enough, one that is to take over may have it all,
-    /// one that leaves may know it.
-    pub(super) fn caught_up(&mut self, from: NodeId, context: To<'_, '_>) {
+    /// A follower acknowledged entries. A joining node or a transfer's target may now have caught up, and a
+    /// leaving node may now know of its removal.
+    pub(super) fn on_follower_progress(&mut self, from: NodeId, context: Ctx<'_, '_>) {
         let peer = self.peers[from.index()];
         if let Some(joining) = &mut self.joining
             && joining.node == from
@@ -150,15 +153,16 @@ impl Raft {
         }
         if let Some(leaving) = &self.leaving
             && leaving.node == from
-            && leaving.knows_at.is_some_and(|round| peer.acked_round >= round)
+            && leaving.notice_round.is_some_and(|round| peer.acked_round >= round)
         {
             self.leaving = None;
         }
         self.try_transfer(context);
     }
 
-    /// Does what waits for its turn: a removal, or the addition of a server that has caught up.
-    pub(super) fn try_changes(&mut self, context: To<'_, '_>) {
+    /// Proposes the pending removal, or the addition of a node that has caught up, if the configuration may
+    /// change.
+    pub(super) fn try_changes(&mut self, context: Ctx<'_, '_>) {
         if let Some(node) = self.pending_removal
             && self.may_change()
         {
@@ -166,7 +170,7 @@ impl Raft {
             let members = self.members();
             if members.contains(node) && members.count() > 1 {
                 if node != self.me {
-                    self.leaving = Some(Leaving { node, knows_at: None });
+                    self.leaving = Some(Leaving { node, notice_round: None });
                 }
                 self.propose(What::Members(members.without(node)), context);
             }
@@ -177,7 +181,7 @@ impl Raft {
             return;
         }
         let quick = now.since(joining.began) < self.settings.timeout;
-        if !quick && joining.rounds == ROUNDS {
+        if !quick && joining.rounds == MAX_CATCH_UP_ROUNDS {
             self.joining = None;
             context.note(note::JOINING_FAILED);
             context.explain(texts::TOO_SLOW);
@@ -194,7 +198,7 @@ impl Raft {
         }
     }
 
-    pub(super) fn members_committed(&mut self, context: To<'_, '_>) {
+    pub(super) fn members_committed(&mut self, context: Ctx<'_, '_>) {
         context.note(note::MEMBERS_CHANGED);
         let last = self.configurations.iter().rposition(|(index, _)| *index <= self.committed);
         self.configurations.drain(..last.unwrap_or(0));
@@ -202,25 +206,26 @@ impl Raft {
             return;
         }
         if let Some(leaving) = &mut self.leaving
-            && leaving.knows_at.is_none()
+            && leaving.notice_round.is_none()
             && self.configurations.len() == 1
         {
-            leaving.knows_at = Some(self.reads.round + 1);
+            leaving.notice_round = Some(self.reads.round + 1);
         }
-        if self.is_settled() && !self.is_member() {
-            // It led until its own removal was committed, and no longer. The others hear of the commit at once.
+        if self.is_config_committed() && !self.is_member() {
+            // The leader's own removal is committed, so it tells the others and steps down.
             self.begin_round(context);
-            self.follow(self.term(), context);
+            self.become_follower(self.term(), context);
         }
     }
 
-    /// Checks whether a majority answered within the election timeout. A leader without one can serve nobody, so it
-    /// steps down (thesis, section 6.2).
-    pub(super) fn look_for_quorum(&mut self, context: To<'_, '_>) {
+    /// Checks whether a majority responded within the election timeout. If not, the leader can't commit
+    /// anything, so with check quorum it steps down (thesis, section 6.2). This also gives up on a silent
+    /// joining or leaving node.
+    pub(super) fn check_quorum(&mut self, context: Ctx<'_, '_>) {
         let mut heard = Members::default().with(self.me);
         for (n, peer) in self.peers.iter_mut().enumerate() {
             let node = NodeId(n as u16);
-            let silent = !std::mem::take(&mut peer.heard);
+            let silent = !std::mem::take(&mut peer.responded);
             if !silent {
                 heard = heard.with(node);
             }
@@ -234,59 +239,59 @@ impl Raft {
                 joining.silent += 1;
             }
         }
-        if self.joining.is_some_and(|joining| joining.silent >= PATIENCE) {
+        if self.joining.is_some_and(|joining| joining.silent >= MAX_SILENT_TIMEOUTS) {
             self.joining = None;
             context.note(note::JOINING_FAILED);
             context.explain(texts::NOT_RESPONDING);
         }
-        let alone = !self.members().majority_in(heard);
-        if alone && !self.alone {
+        let lacks_quorum = !self.members().majority_in(heard);
+        if lacks_quorum && !self.lacks_quorum {
             context.note(note::NO_QUORUM);
-            let changes = self.pending_removal.is_some() || !self.is_settled();
+            let changes = self.pending_removal.is_some() || !self.is_config_committed();
             if changes && !self.settings.checks_quorum {
                 context.explain(texts::WAITS_FOR_MAJORITY);
             }
         }
-        self.alone = alone;
-        if alone && self.settings.checks_quorum {
-            self.follow(self.term(), context);
+        self.lacks_quorum = lacks_quorum;
+        if lacks_quorum && self.settings.checks_quorum {
+            self.become_follower(self.term(), context);
         } else {
             self.quorum_timer = self.start_timer(self.settings.timeout, Timer::Quorum, context);
         }
     }
 
-    fn begin_transfer(&mut self, target: NodeId, context: To<'_, '_>) {
+    fn begin_transfer(&mut self, target: NodeId, context: Ctx<'_, '_>) {
         self.abandon_timer = self.start_timer(self.settings.timeout, Timer::Abandon, context);
-        self.transfer = Some(Transfer { target, told: false });
+        self.transfer = Some(Transfer { target, sent_timeout_now: false });
         self.try_transfer(context);
     }
 
     /// Tells the target to take over once it has the whole log.
-    fn try_transfer(&mut self, context: To<'_, '_>) {
+    fn try_transfer(&mut self, context: Ctx<'_, '_>) {
         let (term, end) = (self.term(), self.disk.log.end());
         if let Some(transfer) = &mut self.transfer
-            && !transfer.told
+            && !transfer.sent_timeout_now
             && self.peers[transfer.target.index()].matched == end
         {
-            transfer.told = true;
-            self.reads.void = true;
+            transfer.sent_timeout_now = true;
+            self.reads.lease_revoked = true;
             context.note(note::TRANSFER);
             context.send(transfer.target, Message::TimeoutNow { term });
         }
     }
 
-    /// The target did not take over in time, so this leader goes on.
-    pub(super) fn abandon_transfer(&mut self, context: To<'_, '_>) {
+    /// The target didn't take over in time, so this leader accepts requests again.
+    pub(super) fn abandon_transfer(&mut self, context: Ctx<'_, '_>) {
         self.transfer = None;
         context.note(note::TRANSFER_ABANDONED);
         self.send_held(context);
     }
 
     /// The leader told this node to take over.
-    pub(super) fn take_over(&mut self, from: NodeId, term: u64, context: To<'_, '_>) {
+    pub(super) fn on_timeout_now(&mut self, from: NodeId, term: u64, context: Ctx<'_, '_>) {
         if term == self.term() && self.role == Role::Follower && self.leader == Some(from) && self.is_member()
         {
-            self.stand(Campaign::Transfer, context);
+            self.campaign(Campaign::Transfer, context);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What servers say to each other.
+//! The messages of Raft.
 
 use std::rc::Rc;
 
@@ -8,10 +8,12 @@ use netsplit_sim::protocol::{Label, Request};
 
 use super::disk::{Entry, Snapshot, What};
 
-/// The paper's remote procedure calls are two messages here, and each may be lost, duplicated or late.
+/// Each of the paper's remote procedure calls is two messages here, and either can be lost, duplicated or
+/// delayed.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// A candidate asks for a vote (figure 2, `RequestVote`), or whether it would get one.
+    /// A candidate asks for a vote (figure 2, `RequestVote`). In a pre-vote, it asks whether it would get
+    /// one.
     RequestVote {
         /// The candidate's term. In a pre-vote, the term that it would have.
         term: u64,
@@ -20,23 +22,23 @@ pub enum Message {
         kind: Campaign,
     },
     Vote {
-        /// The term that was asked for, if it was granted in a pre-vote; else the voter's.
+        /// The voter's term. If a pre-vote is granted, this is the requested term instead.
         term: u64,
         granted: bool,
         pre: bool,
     },
-    /// A leader's entries, or none of them as a heartbeat (figure 2, `AppendEntries`).
+    /// The leader sends entries (figure 2, `AppendEntries`). With no entries, this is a heartbeat.
     Append {
         term: u64,
         /// The index of the entry before these.
         prev_index: u64,
         prev_term: u64,
         commit: u64,
-        /// The latest round of heartbeats. The answer repeats it.
+        /// The latest round of heartbeats. The response repeats it.
         round: u64,
         entries: Vec<Entry>,
     },
-    /// Answers `Append` and `InstallSnapshot`.
+    /// The response to `Append` and `InstallSnapshot`.
     Appended {
         term: u64,
         round: u64,
@@ -45,11 +47,11 @@ pub enum Message {
     /// A snapshot for a follower that needs entries which the leader has dropped (figure 13).
     InstallSnapshot {
         term: u64,
-        /// The latest round of heartbeats. The answer repeats it.
+        /// The latest round of heartbeats. The response repeats it.
         round: u64,
         snapshot: Rc<Snapshot>,
     },
-    /// A leader tells a follower to begin an election at once (thesis, section 3.10).
+    /// The leader tells a follower to start an election immediately (thesis, section 3.10).
     TimeoutNow {
         term: u64,
     },
@@ -57,7 +59,7 @@ pub enum Message {
         request: Request,
         hops: u8,
     },
-    /// A person's command that only the leader can carry out.
+    /// A follower forwards an operator's command to the leader.
     Command {
         command: u8,
         target: NodeId,
@@ -67,11 +69,11 @@ pub enum Message {
 /// Why a candidate asks for votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Campaign {
-    /// To learn whether it could win (thesis, section 9.6).
+    /// It wants to know whether it could win (thesis, section 9.6).
     Pre,
-    /// It heard no leader for too long.
+    /// Its election timeout has passed.
     Real,
-    /// The leader told it to, so voters don't wait for their own timeouts.
+    /// The leader told it to take over, so voters respond even if they have heard from that leader recently.
     Transfer,
 }
 
@@ -79,11 +81,11 @@ pub enum Campaign {
 pub enum Outcome {
     /// The logs match up to this index.
     Matched(u64),
-    /// The follower lacks the entry before.
+    /// The follower lacks the entry at the message's `prev_index`.
     Missing {
         /// The index of that entry.
         prev: u64,
-        /// The term of the follower's entry there; 0 if it has none.
+        /// The term of the follower's entry at that index, or 0 if it has none.
         conflict_term: u64,
         /// The follower's first index of that term, or the index after its last entry.
         first: u64,
@@ -121,7 +123,7 @@ pub(super) fn label(message: &Message) -> Label {
     }
 }
 
-/// Replaces every value, for a node that lies.
+/// Replaces every value, for a Byzantine node.
 pub(super) fn forge(message: &mut Message, value: Value) {
     match message {
         Message::Append { entries, .. } => {

@@ -1,22 +1,22 @@
-//! How a group of servers is replaced by another.
+//! How a shard's data moves from one Raft group to another. See [`crate::portable`] for sealing.
 //!
-//! The sealed servers are a majority that will vote for nobody and take no entry any more. Among them the one with
-//! the newest log, by the rule of section 5.4.1, has every committed entry: it is the one that they would have elected.
-//! What it hands on is the state after *all* of its log, with the entries that are not known to be committed. A leader
-//! that those servers had elected would have committed these, too: some may have been acknowledged, and the others
-//! belong to clients that do not know what came of them.
+//! The sealed nodes are a majority that no longer votes or accepts entries. The one with the most up-to-date
+//! log (section 5.4.1) has every committed entry, because they could have elected it. The new group gets the
+//! state after *all* of that log, including entries that aren't known to be committed. As leader, that node
+//! would have committed them too: some may have been acknowledged, and the clients of the others don't know
+//! the outcome.
 //!
-//! The new servers begin with that state as a snapshot that they all have, at an index that no entry had and in
-//! a term that follows. Nobody has voted and nobody leads: they elect a leader as a cluster does that was restarted.
-//! It has as many members as a new cluster would have; spare servers get the snapshot too, which is committed, and
-//! go on as any spare server that has an old one.
+//! Every new node starts with that state as a snapshot, at the next index and in the next term. There are no
+//! votes and no leader yet, so the group holds an election, like a cluster that has restarted. It has as many
+//! members as a new cluster would have. Spare nodes get the snapshot too, and behave like any spare node with
+//! an old snapshot.
 //!
-//! What makes a majority has to be known without asking. So in such a group servers are neither added nor removed;
-//! leadership may be handed on.
+//! The size of a majority has to be known without asking the group. So a shard's group can't add or remove
+//! members, but it can transfer leadership.
 
 use netsplit_sim::ids::NodeId;
 
-use super::about::{ReadBy, Settings, command, first_members};
+use super::about::{ReadMode, Settings, command, first_members};
 use super::disk::{Disk, Members, Snapshot, What};
 use super::{Raft, version};
 use crate::parts::pieces::Piece;
@@ -25,12 +25,12 @@ use crate::portable::{Parcels, Part, Portable};
 impl Portable for Raft {
     type Parcel = Piece;
 
-    /// The sealed nodes must include a majority of the members, and some may be spare. With a lease, or with stale
-    /// reads, a single node may answer, so all are sealed.
+    /// The sealed nodes must include a majority of the members, even if they include all the spares. With
+    /// leases or reads from any replica, a single node can serve a read, so all nodes are sealed.
     fn sealed_by(parameters: &[u64], members: u16) -> u16 {
         match Settings::read(parameters).reads {
-            ReadBy::Lease | ReadBy::Any => members,
-            ReadBy::Log | ReadBy::Index => {
+            ReadMode::Lease | ReadMode::Any => members,
+            ReadMode::Log | ReadMode::Index => {
                 let counting = first_members(parameters, members) as u16;
                 members - counting + counting / 2 + 1
             }

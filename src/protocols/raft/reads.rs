@@ -1,36 +1,37 @@
-//! Reads that leave the log alone: `ReadIndex` and leases (thesis, sections 6.4 and 6.4.1).
+//! Reads that bypass the log: `ReadIndex` and leases (thesis, sections 6.4 and 6.4.1).
 //!
-//! A leader numbers its rounds of heartbeats, and every answer repeats the number. A round is **confirmed**
-//! when a majority has answered it: then nobody else had been elected when it began. A read may be answered as
-//! soon as a round that began after it came is confirmed, and an entry of the leader's term is committed, so that its copy
-//! has everything that was ever acknowledged.
+//! A leader numbers its rounds of heartbeats, and every response repeats the number. A round is **confirmed**
+//! once a majority has responded to it, which proves that no newer leader had been elected when it began. The
+//! leader serves a read once it has confirmed a round that began after the read arrived. It must also have
+//! committed an entry of its own term, so that its state machine has every acknowledged write.
 //!
-//! A lease needs no round for each read: while the last confirmed round began less than an election timeout
-//! ago, nobody has been elected, because those who answered it give no vote in that time. The leader counts
-//! that time by a timer that it sets when the round begins.
+//! With a lease, a read doesn't need a round of its own. The nodes that responded to a round grant no votes
+//! for an election timeout, so there is no newer leader while the last confirmed round is younger than that.
+//! The leader measures this with a timer that it sets when the round begins.
 
 use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
 
 use netsplit_sim::protocol::Request;
 
-use super::about::ReadBy;
-use super::replication::Missing;
-use super::{Flaw, Raft, To, note};
+use super::about::ReadMode;
+use super::replication::Shortfall;
+use super::{Ctx, Flaw, Raft, note};
 
 /// Rounds of heartbeats, and the reads that wait for them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
-    /// The latest round. It never goes back while the node runs.
+    /// The latest round. It never decreases while the node runs.
     pub(super) round: u64,
-    /// The latest round that a majority answered.
+    /// The latest round that a majority has responded to.
     pub(super) confirmed: u64,
     /// The latest round that started at least an election timeout ago.
     pub(super) expired: u64,
-    /// Until a majority has answered another round.
-    pub(super) answers: Missing,
-    /// Whether this leader has told another to take over. That may happen at any time, so no lease is valid.
-    pub(super) void: bool,
+    /// How many more responses are needed before a later round can be confirmed.
+    pub(super) shortfall: Shortfall,
+    /// Whether this leader has told another node to take over. That node can be elected at any time, so no
+    /// lease is valid.
+    pub(super) lease_revoked: bool,
     pub(super) waiting: VecDeque<Read>,
 }
 
@@ -43,51 +44,53 @@ pub(super) struct Read {
 
 #[watched]
 impl Reads {
-    /// A new term of this server as leader: no earlier round says anything about it.
+    /// Resets the rounds for a new leader, because those of its earlier terms prove nothing about this term.
     pub(super) fn begin(&mut self) {
         self.confirmed = self.round;
-        self.answers = Missing::default();
+        self.shortfall = Shortfall::default();
         self.expired = self.round;
-        self.void = false;
+        self.lease_revoked = false;
     }
 }
 
 #[watched]
 impl Raft {
-    pub(super) fn read(&mut self, request: Request, context: To<'_, '_>) {
-        let knows_all = self.committed >= self.term_start;
-        if knows_all && (self.has_lease() || self.settings.flaw == Flaw::ReadsWithoutAsking) {
+    pub(super) fn read(&mut self, request: Request, context: Ctx<'_, '_>) {
+        let has_committed_own_term = self.committed >= self.term_start;
+        if has_committed_own_term && (self.has_lease() || self.settings.flaw == Flaw::ReadsWithoutAsking) {
             return context.reply(request, self.machine.read(request.call.key()));
         }
         let first = self.reads.waiting.is_empty();
         self.reads.waiting.push_back(Read { request, round: self.reads.round + 1 });
         if first {
-            // Those that come while this round is on its way share the next one.
+            // Reads that arrive while this round is in flight share the next one.
             self.begin_round(context);
         }
     }
 
     /// Whether its lease is valid.
     pub(super) fn has_lease(&self) -> bool {
-        self.settings.reads == ReadBy::Lease && !self.reads.void && self.reads.confirmed > self.reads.expired
+        self.settings.reads == ReadMode::Lease
+            && !self.reads.lease_revoked
+            && self.reads.confirmed > self.reads.expired
     }
 
-    /// Counts the answers to the rounds.
-    pub(super) fn confirm(&mut self, context: To<'_, '_>) {
-        if self.reads.waiting.is_empty() && self.settings.reads != ReadBy::Lease {
+    /// Finds the latest round that a majority has responded to, and serves the reads that waited for it.
+    pub(super) fn confirm_rounds(&mut self, context: Ctx<'_, '_>) {
+        if self.reads.waiting.is_empty() && self.settings.reads != ReadMode::Lease {
             return;
         }
-        let confirmed = self.majority_has(self.reads.round, |peer| peer.acked_round);
+        let confirmed = self.majority_value(self.reads.round, |peer| peer.acked_round);
         let more = confirmed > self.reads.confirmed;
         self.reads.confirmed = confirmed.max(self.reads.confirmed);
-        self.reads.answers = self.missing(self.reads.confirmed, |peer| peer.acked_round);
+        self.reads.shortfall = self.shortfall(self.reads.confirmed, |peer| peer.acked_round);
         if more {
             self.serve_reads(context);
         }
     }
 
-    /// Answers the reads whose round is confirmed, and begins a round for those that came meanwhile.
-    pub(super) fn serve_reads(&mut self, context: To<'_, '_>) {
+    /// Serves the reads whose round is confirmed, and begins a round for those that arrived in the meantime.
+    pub(super) fn serve_reads(&mut self, context: Ctx<'_, '_>) {
         if self.committed < self.term_start {
             return;
         }
@@ -102,8 +105,8 @@ impl Raft {
         }
     }
 
-    /// This round is too old for a lease.
-    pub(super) fn lease_over(&mut self, round: u64, context: To<'_, '_>) {
+    /// This round began an election timeout ago, so it no longer grants a lease.
+    pub(super) fn on_lease_timeout(&mut self, round: u64, context: Ctx<'_, '_>) {
         let had = self.has_lease();
         self.reads.expired = self.reads.expired.max(round);
         if had && !self.has_lease() {

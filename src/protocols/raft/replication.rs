@@ -1,4 +1,4 @@
-//! How the log gets from the leader to the others, and what is committed (paper, sections 5.3, 5.4.2 and 7).
+//! Log replication, commitment and snapshots (paper, sections 5.3, 5.4.2 and 7).
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -6,27 +6,31 @@ use std::rc::Rc;
 use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::ids::NodeId;
 
-use super::{Entry, Flaw, Message, Outcome, Raft, Role, Snapshot, Timer, To, What, note, version};
+use super::{Ctx, Entry, Flaw, Message, Outcome, Raft, Role, Snapshot, Timer, What, note, version};
 use crate::texts;
 
+/// The most entries in one message.
 const BATCH: usize = 64;
-/// The most unanswered messages with entries for one follower. Later entries then go as one batch.
+/// The most unacknowledged messages with entries that a follower can have. Later entries wait, and are
+/// batched.
 const PIPELINE: u8 = 8;
 
+/// A follower's progress, as the leader sees it.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Peer {
+    /// The next entry to send (the paper's `nextIndex`).
     pub(super) next: u64,
-    /// Its log matches the leader's up to here.
+    /// The follower's log matches the leader's up to this index (the paper's `matchIndex`).
     pub(super) matched: u64,
-    /// The round in which it said so.
+    /// The latest round of heartbeats in which the follower reported a match.
     matched_round: u64,
-    /// The latest round of heartbeats that it answered.
+    /// The latest round of heartbeats that the follower has responded to.
     pub(super) acked_round: u64,
-    /// Whether it answered since the leader last checked.
-    pub(super) heard: bool,
-    /// Whether the leader does not know where their logs part, and tries one message at a time.
+    /// Whether the follower has responded since the last quorum check.
+    pub(super) responded: bool,
+    /// Whether the leader is still looking for the index where their logs match, one message at a time.
     pub(super) probing: bool,
-    /// Unanswered messages with entries, as far as is known.
+    /// An estimate of how many messages with entries are unacknowledged.
     in_flight: u8,
 }
 
@@ -37,15 +41,16 @@ impl Peer {
     }
 }
 
-/// How many more members have to get past a mark before a majority is past it, at least. Until then the leader of many
-/// servers needn't count them all for each answer.
+/// A lower bound on how many more members must pass a mark (a log index or a round) before a majority has
+/// passed it. It saves the leader of a large cluster from recounting all members after every response.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Missing(u32);
+pub(super) struct Shortfall(u32);
 
 #[watched]
-impl Missing {
-    /// A server got from one number to another. Whether a majority may be past the mark now.
-    fn are_here(&mut self, mark: u64, before: u64, now: u64) -> bool {
+impl Shortfall {
+    /// Records that a follower advanced from `before` to `now`. Returns whether a majority may now be past
+    /// the mark.
+    fn record_progress(&mut self, mark: u64, before: u64, now: u64) -> bool {
         if before <= mark && mark < now {
             self.0 = self.0.saturating_sub(1);
         }
@@ -58,29 +63,29 @@ impl Raft {
     // The leader.
 
     /// Adds an entry to the leader's log and sends it.
-    pub(super) fn propose(&mut self, what: What, context: To<'_, '_>) -> u64 {
+    pub(super) fn propose(&mut self, what: What, context: Ctx<'_, '_>) -> u64 {
         let term = self.term();
         let index = self.disk.log.push(Entry { term, what });
         context.sync();
         if let What::Members(members) = what {
             self.configurations.push((index, members));
-            self.copies = Missing::default();
-            self.reads.answers = Missing::default();
+            self.commit_shortfall = Shortfall::default();
+            self.reads.shortfall = Shortfall::default();
         }
         self.send_to_all(context);
         self.await_own_disk(context);
         index
     }
 
-    /// If the leader is a majority by itself, no answer from others will follow.
-    pub(super) fn await_own_disk(&self, context: To<'_, '_>) {
+    /// If the leader is a majority by itself, no response will trigger the next step, so a timer has to.
+    pub(super) fn await_own_disk(&self, context: Ctx<'_, '_>) {
         if self.is_member() && self.members().majority() == 1 {
             context.set_timer(netsplit_sim::time::Span::ZERO, Timer::Written);
         }
     }
 
-    /// All nodes that get the log: the members, a joining node and a leaving one.
-    pub(super) fn audience(&self) -> super::Members {
+    /// The other nodes that get the log: the members, and any node that is joining or leaving.
+    pub(super) fn recipients(&self) -> super::Members {
         let mut all = self.members();
         if let Some(joining) = &self.joining {
             all = all.with(joining.node);
@@ -91,10 +96,10 @@ impl Raft {
         all.without(self.me)
     }
 
-    /// Sends new entries to everybody.
-    pub(super) fn send_to_all(&mut self, context: To<'_, '_>) {
+    /// Sends new entries to every recipient that doesn't have too many messages in flight.
+    pub(super) fn send_to_all(&mut self, context: Ctx<'_, '_>) {
         let end = self.disk.log.end();
-        for node in self.audience().iter() {
+        for node in self.recipients().iter() {
             let peer = &self.peers[node.index()];
             let limit = if peer.probing { 1 } else { PIPELINE };
             if peer.next <= end && peer.in_flight < limit {
@@ -104,28 +109,30 @@ impl Raft {
     }
 
     /// Starts a round of heartbeats, which carry new entries where there are any.
-    pub(super) fn begin_round(&mut self, context: To<'_, '_>) {
+    pub(super) fn begin_round(&mut self, context: Ctx<'_, '_>) {
         self.reads.round += 1;
-        if self.settings.reads == super::about::ReadBy::Lease {
+        if self.settings.reads == super::about::ReadMode::Lease {
             context.set_timer(self.settings.timeout, Timer::Lease(self.reads.round));
         }
-        for node in self.audience().iter() {
+        for node in self.recipients().iter() {
             self.send_entries(node, context);
         }
-        self.confirm(context);
+        self.confirm_rounds(context);
     }
 
-    pub(super) fn heartbeat(&mut self, context: To<'_, '_>) {
+    pub(super) fn heartbeat(&mut self, context: Ctx<'_, '_>) {
         self.heartbeat_timer = self.start_timer(self.settings.heartbeat, Timer::Heartbeat, context);
         for peer in &mut self.peers {
-            // What was not answered within a heartbeat may be lost; it must not hold up the rest.
+            // A message that got no response within a heartbeat interval may be lost, and must not block
+            // later ones.
             peer.in_flight = 0;
         }
         self.begin_round(context);
     }
 
-    /// Sends a node the next entries, an empty heartbeat, or a snapshot if the entries are gone.
-    pub(super) fn send_entries(&mut self, to: NodeId, context: To<'_, '_>) {
+    /// Sends a node its next entries, an empty heartbeat, or the snapshot if those entries have been
+    /// compacted.
+    pub(super) fn send_entries(&mut self, to: NodeId, context: Ctx<'_, '_>) {
         let (term, round) = (self.term(), self.reads.round);
         let peer = &mut self.peers[to.index()];
         let prev_index = peer.next.saturating_sub(1);
@@ -143,58 +150,60 @@ impl Raft {
             peer.in_flight = peer.in_flight.saturating_add(1);
         }
         if !peer.probing {
-            // It will most likely have them: the next ones follow without waiting.
+            // Pipelining: assume that the entries will arrive, so that the next ones don't wait for the
+            // response.
             peer.next += entries.len() as u64;
         }
         let commit = self.committed;
         context.send(to, Message::Append { term, prev_index, prev_term, commit, round, entries });
     }
 
-    pub(super) fn appended(
+    pub(super) fn on_appended(
         &mut self,
         from: NodeId,
         term: u64,
         round: u64,
         outcome: Outcome,
-        context: To<'_, '_>,
+        context: Ctx<'_, '_>,
     ) {
         if term > self.term() {
-            self.follow(term, context);
+            self.become_follower(term, context);
         }
         if self.role != Role::Leader || term != self.term() {
             return;
         }
         let peer = &mut self.peers[from.index()];
-        peer.heard = true;
+        peer.responded = true;
         peer.in_flight = peer.in_flight.saturating_sub(1);
         let confirms = round > peer.acked_round
-            && self.reads.answers.are_here(self.reads.confirmed, peer.acked_round, round);
+            && self.reads.shortfall.record_progress(self.reads.confirmed, peer.acked_round, round);
         peer.acked_round = round.max(peer.acked_round);
         match outcome {
             Outcome::Matched(index) => {
                 let commits = index > peer.matched.max(self.committed)
-                    && self.copies.are_here(self.committed, peer.matched, index);
+                    && self.commit_shortfall.record_progress(self.committed, peer.matched, index);
                 peer.matched = index.max(peer.matched);
                 peer.matched_round = round.max(peer.matched_round);
                 peer.next = peer.next.max(index + 1);
                 peer.probing = false;
                 if commits {
-                    self.advance(context);
+                    self.advance_commit_index(context);
                 }
                 if self.role == Role::Leader {
-                    self.caught_up(from, context);
+                    self.on_follower_progress(from, context);
                 }
             }
             Outcome::Missing { prev, conflict_term, first } => {
-                let next = self.where_logs_part(prev, conflict_term, first);
+                let next = self.next_index_after_conflict(prev, conflict_term, first);
                 let peer = &mut self.peers[from.index()];
-                let news = if peer.probing { prev + 1 == peer.next } else { prev > peer.matched };
-                // A server that lost its disk lacks what it had acknowledged: a later round tells.
-                let lost = prev <= peer.matched && round > peer.matched_round;
-                if lost {
+                let is_current = if peer.probing { prev + 1 == peer.next } else { prev > peer.matched };
+                // If a follower rejects in a later round what it has already acknowledged, it has lost its
+                // disk.
+                let lost_disk = prev <= peer.matched && round > peer.matched_round;
+                if lost_disk {
                     peer.matched = 0;
                 }
-                if news || lost {
+                if is_current || lost_disk {
                     peer.probing = true;
                     peer.in_flight = 0;
                     peer.next = next.max(peer.matched + 1);
@@ -204,20 +213,21 @@ impl Raft {
         }
         if self.role == Role::Leader {
             if confirms {
-                self.confirm(context);
+                self.confirm_rounds(context);
             }
             let end = self.disk.log.end();
             let peer = &self.peers[from.index()];
             let limit = if peer.probing { 1 } else { PIPELINE };
-            if peer.next <= end && peer.in_flight < limit && self.audience().contains(from) {
+            if peer.next <= end && peer.in_flight < limit && self.recipients().contains(from) {
                 self.send_entries(from, context);
             }
         }
     }
 
-    /// Where to try next after a conflict (section 5.3): after the leader's last entry of the follower's term, or
-    /// else at the follower's first.
-    fn where_logs_part(&self, prev: u64, conflict_term: u64, first: u64) -> u64 {
+    /// The index to try after a rejection (section 5.3). If the leader has entries of the conflicting term,
+    /// it continues after the last of them. Otherwise it continues at the follower's first entry of that
+    /// term.
+    fn next_index_after_conflict(&self, prev: u64, conflict_term: u64, first: u64) -> u64 {
         let first = first.clamp(1, prev.max(1));
         if conflict_term == 0 {
             return first;
@@ -235,10 +245,11 @@ impl Raft {
         first
     }
 
-    /// Commits what a majority has, if it is of this term, and all earlier entries with it (section 5.4.2).
-    pub(super) fn advance(&mut self, context: To<'_, '_>) {
+    /// Commits the last entry that a majority has, and all earlier ones, if that entry is from the current
+    /// term (section 5.4.2).
+    pub(super) fn advance_commit_index(&mut self, context: Ctx<'_, '_>) {
         // A handler runs only after the last disk write is done, so the leader's whole log counts.
-        let index = self.majority_has(self.disk.log.end(), |peer| peer.matched);
+        let index = self.majority_value(self.disk.log.end(), |peer| peer.matched);
         let of_this_term = self.disk.term_at(index) == Some(self.term());
         if index > self.committed && (of_this_term || self.settings.flaw == Flaw::CommitsOldTermsByCount) {
             self.commit_up_to(index, context);
@@ -247,18 +258,19 @@ impl Raft {
                 self.try_changes(context);
             }
         }
-        self.copies = self.missing(self.committed, |peer| peer.matched);
+        self.commit_shortfall = self.shortfall(self.committed, |peer| peer.matched);
     }
 
-    /// Counts who has still to get past a mark. The leader itself counts as past it.
-    pub(super) fn missing(&self, mark: u64, of: impl Fn(&Peer) -> u64) -> Missing {
+    /// Counts how many more members must pass a mark to make a majority. The leader counts as past it.
+    pub(super) fn shortfall(&self, mark: u64, of: impl Fn(&Peer) -> u64) -> Shortfall {
         let members = self.members();
         let is_past = |node: &NodeId| *node == self.me || of(&self.peers[node.index()]) > mark;
-        Missing(members.majority().saturating_sub(members.iter().filter(is_past).count() as u32))
+        Shortfall(members.majority().saturating_sub(members.iter().filter(is_past).count() as u32))
     }
 
-    /// The most that a majority has of something, when the leader itself has `own`.
-    pub(super) fn majority_has(&mut self, own: u64, of: impl Fn(&Peer) -> u64) -> u64 {
+    /// The highest value that a majority of the members has reached. The leader's value is `own`, and `of`
+    /// gives a follower's.
+    pub(super) fn majority_value(&mut self, own: u64, of: impl Fn(&Peer) -> u64) -> u64 {
         let members = self.members();
         let mut values = std::mem::take(&mut self.scratch);
         values.clear();
@@ -273,32 +285,39 @@ impl Raft {
 
     // A follower.
 
-    /// A leader spoke: takes it as such, unless its term is over. Then it is told so.
-    pub(super) fn hears(&mut self, from: NodeId, term: u64, round: u64, context: To<'_, '_>) -> bool {
+    /// Accepts the sender of an `Append` or `InstallSnapshot` as leader. If the sender's term is out of date,
+    /// this responds with the current term and returns `false`.
+    pub(super) fn accept_leader(
+        &mut self,
+        from: NodeId,
+        term: u64,
+        round: u64,
+        context: Ctx<'_, '_>,
+    ) -> bool {
         if term < self.term() {
             let outcome = Outcome::Missing { prev: 0, conflict_term: 0, first: 0 };
             context.send(from, Message::Appended { term: self.term(), round, outcome });
             return false;
         }
         if term > self.term() || self.role != Role::Follower {
-            self.follow(term, context);
+            self.become_follower(term, context);
         }
         let new = self.leader != Some(from);
         self.leader = Some(from);
-        self.heard_leader(context);
+        self.reset_election_timer(context);
         if new {
             self.send_held(context);
         }
         true
     }
 
-    /// Adds entries that follow `prev_index`, if that entry is there.
-    pub(super) fn append(
+    /// Appends entries if the log has the entry just before them (figure 2, `AppendEntries`).
+    pub(super) fn append_entries(
         &mut self,
         prev_index: u64,
         prev_term: u64,
         entries: &[Entry],
-        context: To<'_, '_>,
+        context: Ctx<'_, '_>,
     ) -> Outcome {
         let start = self.disk.log.start();
         if prev_index >= start {
@@ -307,7 +326,7 @@ impl Raft {
                 return self.conflict(prev_index, held);
             }
         }
-        // Everything up to `start` is in the snapshot, so it is committed and equal.
+        // Entries up to `start` are in the snapshot, so they are committed and match the leader's.
         let mut changed = false;
         for (index, entry) in (prev_index + 1..).zip(entries) {
             if index <= start {
@@ -315,7 +334,7 @@ impl Raft {
             }
             match self.disk.log.get(index) {
                 Some(held) if held.term == entry.term => continue,
-                Some(_) => self.cut_off_after(index - 1, context),
+                Some(_) => self.truncate_after(index - 1, context),
                 None => {}
             }
             self.disk.log.push(*entry);
@@ -326,7 +345,7 @@ impl Raft {
         }
         let last = prev_index + entries.len() as u64;
         if self.settings.flaw == Flaw::TruncatesAlways && !entries.is_empty() && last < self.disk.log.end() {
-            self.cut_off_after(last, context);
+            self.truncate_after(last, context);
             changed = true;
         }
         if changed && self.settings.flaw != Flaw::AcksBeforeSync {
@@ -335,7 +354,8 @@ impl Raft {
         Outcome::Matched(last)
     }
 
-    /// What to tell a leader whose previous entry is missing or different here.
+    /// The rejection for a leader whose previous entry is missing from this log, or has a different term
+    /// here.
     fn conflict(&self, prev: u64, held: Option<u64>) -> Outcome {
         let Some(conflict_term) = held else {
             let first = self.disk.log.end() + 1;
@@ -348,10 +368,10 @@ impl Raft {
         Outcome::Missing { prev, conflict_term, first }
     }
 
-    /// Removes entries that contradict the leader's.
-    fn cut_off_after(&mut self, last: u64, context: To<'_, '_>) {
+    /// Deletes the entries after `last`, which conflict with the leader's.
+    fn truncate_after(&mut self, last: u64, context: Ctx<'_, '_>) {
         context.note(note::CONFLICT);
-        self.give_up_after(last, context);
+        self.report_discarded_after(last, context);
         self.disk.log.truncate(last);
         while self.configurations.len() > 1
             && self.configurations.last().is_some_and(|(index, _)| *index > last)
@@ -361,7 +381,8 @@ impl Raft {
         }
     }
 
-    fn give_up_after(&self, last: u64, context: To<'_, '_>) {
+    /// Tells the simulator which operations this node is discarding, so that it can detect lost writes.
+    fn report_discarded_after(&self, last: u64, context: Ctx<'_, '_>) {
         for (_, entry) in self.disk.log.from(last + 1) {
             if let What::Operation { op, .. } = entry.what {
                 context.gives_up(op);
@@ -371,8 +392,8 @@ impl Raft {
 
     // Leader and followers.
 
-    /// Commits and applies entries up to this index, and answers their clients.
-    pub(super) fn commit_up_to(&mut self, index: u64, context: To<'_, '_>) {
+    /// Commits and applies the entries up to this index, and responds to their clients.
+    pub(super) fn commit_up_to(&mut self, index: u64, context: Ctx<'_, '_>) {
         if index <= self.committed {
             return;
         }
@@ -393,7 +414,7 @@ impl Raft {
                 }
             }
         }
-        // The copy is in memory: it has nothing that a disk could lose.
+        // This state machine is only in memory, so it doesn't need to track unsynced changes.
         netsplit_sim::durable::Durable::synced(&mut self.machine);
         if changed_members {
             self.members_committed(context);
@@ -404,8 +425,9 @@ impl Raft {
         }
     }
 
-    /// Replaces the log by the data. Until the snapshot is on disk, the disk still has the log.
-    fn take_snapshot(&mut self, context: To<'_, '_>) {
+    /// Replaces the committed entries with a snapshot. If a crash loses the unsynced snapshot, the disk still
+    /// has them.
+    fn take_snapshot(&mut self, context: Ctx<'_, '_>) {
         let index = self.committed;
         let Some(term) = self.disk.term_at(index) else { return };
         let members = self.members_at(index);
@@ -415,8 +437,9 @@ impl Raft {
         context.note(note::SNAPSHOT_TAKEN);
     }
 
-    /// Replaces the log by the leader's snapshot (figure 13).
-    pub(super) fn install(&mut self, snapshot: Rc<Snapshot>, context: To<'_, '_>) {
+    /// Installs the leader's snapshot. Later entries stay in the log only if it matches the snapshot (figure
+    /// 13).
+    pub(super) fn install_snapshot(&mut self, snapshot: Rc<Snapshot>, context: Ctx<'_, '_>) {
         if snapshot.index <= self.committed {
             return;
         }
@@ -431,7 +454,7 @@ impl Raft {
         if self.disk.term_at(snapshot.index) == Some(snapshot.term) {
             self.disk.log.drop_up_to(snapshot.index);
         } else {
-            self.give_up_after(self.committed, context);
+            self.report_discarded_after(self.committed, context);
             self.disk.log.reset(snapshot.index);
         }
         self.committed = snapshot.index;

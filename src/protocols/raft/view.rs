@@ -3,7 +3,7 @@
 use netsplit_sim::frame::{Ballot, EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, TableView};
 use netsplit_sim::ids::NodeId;
 
-use super::about::ReadBy;
+use super::about::ReadMode;
 use super::{Members, Raft, Role, What};
 use crate::describe::call as described;
 
@@ -27,7 +27,7 @@ impl Raft {
                 (votes.count() as u32, members.iter().count() as u32 / 2 + 1)
             }),
             timer: self.election_timer.map(|timer| (timer.id, self.settings.timeout + self.settings.spread)),
-            hears_leader: self.heard,
+            hears_leader: self.hears_leader,
         });
         self.machine.view(view);
     }
@@ -38,14 +38,14 @@ impl Raft {
         fields.push(("voted for", self.disk.voted_for().map_or_else(|| "no node yet".to_owned(), name)));
         fields.push(("leader", self.leader.map_or_else(|| "unknown".to_owned(), name)));
         fields.push(("members", names(self.members())));
-        if !self.is_settled() {
+        if !self.is_config_committed() {
             fields.push(("membership change", "not committed yet".to_owned()));
         }
         fields.push(("last index in snapshot", self.disk.snapshot.index.to_string()));
         if self.role == Role::Leader {
             fields.push(("clients waiting", self.waiting.len().to_string()));
             fields.push(("reads waiting", self.reads.waiting.len().to_string()));
-            if self.settings.reads == ReadBy::Lease {
+            if self.settings.reads == ReadMode::Lease {
                 fields.push(("lease", if self.has_lease() { "valid" } else { "not valid" }.to_owned()));
             }
             if let Some(joining) = &self.joining {
@@ -56,9 +56,9 @@ impl Raft {
                 fields.push(("transferring leadership to", name(transfer.target)));
             }
         } else {
-            let waits = match (self.election_timer, self.heard) {
+            let waits = match (self.election_timer, self.hears_leader) {
                 (None, _) => "off: this node can’t become a candidate",
-                (Some(_), true) if self.settings.keeps_leader => {
+                (Some(_), true) if self.settings.leader_stickiness => {
                     "reset recently, so it rejects vote requests"
                 }
                 (Some(_), true) => "reset recently",
@@ -88,7 +88,7 @@ impl Raft {
         });
         let mut marks = Vec::new();
         if self.role == Role::Leader {
-            for node in self.audience().iter() {
+            for node in self.recipients().iter() {
                 let peer = &self.peers[node.index()];
                 marks.push((format!("match {}", name(node)), peer.matched));
                 marks.push((format!("next {}", name(node)), peer.next));
@@ -107,10 +107,10 @@ impl Raft {
     }
 
     fn followers(&self) -> TableView {
-        let rows = self.audience().iter().map(|node| {
+        let rows = self.recipients().iter().map(|node| {
             let peer = &self.peers[node.index()];
             let counts = if self.members().contains(node) { "yes" } else { "no" };
-            let heard = if peer.heard { "yes" } else { "no" };
+            let heard = if peer.responded { "yes" } else { "no" };
             let sending = if peer.probing { "probing" } else { "pipelined" };
             vec![
                 name(node),

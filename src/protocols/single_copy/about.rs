@@ -1,4 +1,4 @@
-//! The single copy in words.
+//! The name, parameters and messages of a single node.
 
 use netsplit_sim::protocol::About;
 

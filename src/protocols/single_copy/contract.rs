@@ -7,7 +7,7 @@ pub fn contract(_parameters: &[u64], nodes: u16) -> Contract {
     let mut promises =
         vec![Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads, Promise::NoLostWrites];
     if nodes == 1 {
-        // With more nodes there is nothing that could become equal: the others hold nothing.
+        // With more nodes there are no replicas to converge, because the other nodes store nothing.
         promises.push(Promise::Converges);
     }
     Contract {

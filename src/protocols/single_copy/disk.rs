@@ -1,11 +1,11 @@
-//! What survives a crash.
+//! The state that survives a crash.
 
 use netsplit_sim::durable::Kept;
 use netsplit_sim::durable_parts;
 
 use crate::parts::state_machine::StateMachine;
 
-/// What survives a crash: the data, and how many operations made it.
+/// The data, and the number of updates that have been applied to it.
 #[derive(Clone, Default)]
 pub struct Disk {
     pub(super) machine: StateMachine,

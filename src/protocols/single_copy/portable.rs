@@ -1,16 +1,16 @@
-//! How a single copy changes hands: the first member has everything, so it has to be sealed, and so all are.
+//! How a shard's data moves from one single node to another. See [`crate::portable`] for sealing.
 
 use netsplit_sim::durable::Durable;
 use netsplit_sim::ids::NodeId;
 
-use super::{Disk, HOLDER, SingleCopy};
+use super::{Disk, SERVER, SingleCopy};
 use crate::parts::pieces::Piece;
 use crate::portable::{Parcels, Part, Portable};
 
 impl Portable for SingleCopy {
     type Parcel = Piece;
 
-    /// Of any fewer, the one that was left out may be the one that holds the data.
+    /// All members are sealed, because a smaller set might leave out the one that stores the data.
     fn sealed_by(_parameters: &[u64], members: u16) -> u16 {
         members
     }
@@ -19,9 +19,10 @@ impl Portable for SingleCopy {
         Piece::of(&self.disk.machine, part, [self.disk.applied.get(), 0])
     }
 
-    /// The others have what the group started with. That counts only if the first node never started.
+    /// The other members have only the group's initial data, which counts only if the first node never
+    /// started.
     fn rank(&self) -> (u64, u64) {
-        (u64::from(self.me == HOLDER), 0)
+        (u64::from(self.me == SERVER), 0)
     }
 
     fn merge(parcel: &mut Piece, other: &Piece) {

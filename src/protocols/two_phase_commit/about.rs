@@ -1,4 +1,4 @@
-//! Two-phase commit in words.
+//! The name, parameters, messages and timers of two-phase commit.
 
 use netsplit_sim::protocol::About;
 use netsplit_sim::time::Span;
@@ -18,9 +18,9 @@ pub(super) mod note {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Settings {
     /// How long the coordinator waits for votes.
-    pub(super) patience: Span,
-    /// How long until an unanswered message is sent again.
-    pub(super) again: Span,
+    pub(super) vote_timeout: Span,
+    /// How long a node waits for a decision or an acknowledgement before it tries again.
+    pub(super) resend: Span,
     /// Whether a participant in doubt asks the other participants too.
     pub(super) asks_all: bool,
     pub(super) flaw: Flaw,
@@ -28,12 +28,12 @@ pub(super) struct Settings {
 
 impl Settings {
     pub(super) fn new(parameters: &[u64]) -> Self {
-        let &[patience, again, asked, ..] = parameters else {
+        let &[vote_timeout, resend, asked, ..] = parameters else {
             unreachable!("the kernel passes a value for each")
         };
         Self {
-            patience: Span(patience),
-            again: Span(again),
+            vote_timeout: Span(vote_timeout),
+            resend: Span(resend),
             asks_all: asked == 0,
             flaw: Flaw::at(parameters, 3),
         }

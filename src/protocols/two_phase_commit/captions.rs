@@ -8,9 +8,9 @@ use super::message::Message;
 /// How a transaction ended, from one node's point of view.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Outcome {
-    /// As the coordinator.
+    /// The node was the coordinator.
     Decided { commits: bool },
-    /// As a participant.
+    /// The node was only a participant.
     Ended { commits: bool },
 }
 

@@ -11,7 +11,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     Contract {
         consistency: Consistency::Linearizable,
         durability: "An acknowledged write is only on the disk of the node that owns the key. If that disk is lost, so is the write.",
-        // Each has keys that no other has.
+        // Every node is needed, because each stores keys that no other node has.
         reads: Needs::Any(nodes),
         writes: Needs::Any(nodes),
         promises: vec![
@@ -21,7 +21,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
             Promise::NoLostWrites,
             Promise::ReadAtomic,
         ],
-        tolerances: Fault::ALL.map(|fault| survived(fault, asks_everyone)).to_vec(),
+        tolerances: Fault::ALL.map(|fault| fault_tolerance(fault, asks_everyone)).to_vec(),
         overwrites: false,
         by_hand: Vec::new(),
     }
@@ -37,7 +37,7 @@ pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
 }
 
-fn survived(fault: Fault, asks_everyone: bool) -> Tolerance {
+fn fault_tolerance(fault: Fault, asks_everyone: bool) -> Tolerance {
     let (survives, then) = match fault {
         Fault::Cut if asks_everyone => (
             Survives::Any,
@@ -91,11 +91,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn other_participants_are_a_way_out_only_if_they_are_asked() {
-        let ways_out = |asked| {
+    fn the_contract_mentions_other_participants_only_with_cooperative_termination() {
+        let mentions = |asked| {
             let tolerances = contract(&[1, 1, asked], 3).tolerances;
             tolerances.iter().filter(|one| one.then.contains("knows the decision")).count()
         };
-        assert_eq!([0, 1].map(ways_out), [2, 0]);
+        assert_eq!([0, 1].map(mentions), [2, 0]);
     }
 }

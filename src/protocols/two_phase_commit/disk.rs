@@ -1,4 +1,4 @@
-//! What survives a crash: the data, and the log of both roles.
+//! The state that survives a crash: the data, and the logs of the coordinator and the participant.
 
 use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::durable::Kept;
@@ -15,34 +15,36 @@ use crate::parts::state_machine::StateMachine;
 #[derive(Clone, Default)]
 pub struct Disk {
     pub(super) machine: StateMachine,
-    /// How many versions were given out.
+    /// The last version number that this node has assigned.
     pub(super) versions: Kept<u64>,
-    /// As participant: what it has said yes to, until it hears the verdict.
+    /// The participant's log: the transactions that it voted yes for, until it learns the decision.
     pub(super) prepared: DurableMap<QueryId, Prepared>,
-    /// As coordinator: what is committed, until every participant has acknowledged that.
+    /// The coordinator's log: the committed transactions, until every participant has acknowledged them.
     pub(super) decided: DurableMap<QueryId, Decided>,
-    /// The transactions that it began, by their first operation; and refused, those that it will never say yes to, by
-    /// its own first operation in them.
+    /// The transactions that this node began as coordinator, identified by their first operation. It also
+    /// marks as refused those that it will never vote yes for, identified by their first operation on this
+    /// node.
     pub(super) begun: RequestMemory,
 }
 
-/// A promise.
+/// A participant's record of its yes vote.
 #[derive(Clone, Debug)]
 pub(super) struct Prepared {
     pub(super) ask: Ask,
     pub(super) coordinator: NodeId,
-    /// This node's parts, each with what it comes to if the verdict is to commit.
+    /// This node's operations, each with the result that it will have if the transaction commits.
     pub(super) parts: Vec<(Request, Answer)>,
-    /// By this node's clock.
+    /// When the node voted, by its own clock.
     pub(super) since: Time,
 }
 
+/// A coordinator's record of a commit.
 #[derive(Clone, Debug)]
 pub(super) struct Decided {
     pub(super) many: Many,
     /// The participants that have not acknowledged it.
-    pub(super) unheard: OrderedSet<NodeId>,
-    /// By this node's clock.
+    pub(super) unacknowledged: OrderedSet<NodeId>,
+    /// When the node decided, by its own clock.
     pub(super) since: Time,
 }
 

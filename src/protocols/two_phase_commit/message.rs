@@ -1,4 +1,4 @@
-//! What nodes send to each other.
+//! The messages of two-phase commit.
 
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::{NodeId, OpId, Value};
@@ -6,30 +6,31 @@ use netsplit_sim::protocol::{Answer, Ask, Label, Request};
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// A client's request for one key, on its way to the node that has it.
+    /// A client's single-key request, forwarded to the node that stores the key.
     Forward(Request),
     Prepare(Ask),
     Vote {
         transaction: QueryId,
         vote: Vote,
     },
+    /// The decision to commit or abort.
     Verdict {
         transaction: QueryId,
         commits: bool,
     },
-    /// A participant has done what the verdict says.
+    /// A participant has committed.
     Acknowledge(QueryId),
-    /// A participant in doubt asks for the verdict.
+    /// A participant in doubt asks for the decision.
     Inquire {
         ask: Ask,
         coordinator: NodeId,
     },
 }
 
-/// What each part comes to if the verdict is to commit; or why not.
+/// A yes vote has the result of each operation if the transaction commits. A no vote has the reason.
 pub(super) type Vote = Result<Vec<(OpId, Answer)>, &'static str>;
 
-/// Bytes of a message, and of each operation in it.
+/// The size of a message without its operations, and the size of each operation.
 const BYTES: u32 = 32;
 const BYTES_OF_PART: u32 = 24;
 
@@ -48,7 +49,7 @@ impl Message {
         Label { kind, bytes: BYTES + BYTES_OF_PART * parts as u32, op, version: None }
     }
 
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub(super) fn forge(&mut self, value: Value) {
         match self {
             Self::Forward(request) => request.call.forge(value),

@@ -61,7 +61,7 @@ impl TwoPhaseCommit {
         let decided = self.disk.decided.as_map().values().map(|decided| {
             Fact::new(
                 "commit, not acknowledged by",
-                Shape::Replies(decided.unheard.iter().map(|&node| (node, false)).collect()),
+                Shape::Replies(decided.unacknowledged.iter().map(|&node| (node, false)).collect()),
             )
         });
         let meaning = "It keeps a commit on disk until every participant has acknowledged it. It doesn’t record an abort.";
@@ -75,8 +75,13 @@ impl TwoPhaseCommit {
 
     fn doubts(&self) -> TableView {
         let rows = self.in_doubt().map(|prepared| {
-            let others = self.asked(prepared).into_iter().filter(|&node| node != prepared.coordinator);
-            vec![words(prepared.ask.many), names([prepared.coordinator]), names(others), when(prepared.since)]
+            let others = self.nodes_to_ask(prepared).into_iter().filter(|&node| node != prepared.coordinator);
+            vec![
+                describe(prepared.ask.many),
+                names([prepared.coordinator]),
+                names(others),
+                when(prepared.since),
+            ]
         });
         TableView {
             title: "In doubt",
@@ -90,11 +95,11 @@ impl TwoPhaseCommit {
         let voting = self.voting.values().map(|voting| {
             let missing =
                 self.participants(&voting.ask).into_iter().filter(|node| !voting.yes.contains(node));
-            vec![words(voting.ask.many), "votes".to_owned(), names(missing), when(voting.since)]
+            vec![describe(voting.ask.many), "votes".to_owned(), names(missing), when(voting.since)]
         });
         let decided = self.disk.decided.as_map().values().map(|decided| {
-            let unheard = names(decided.unheard.iter().copied());
-            vec![words(decided.many), "acknowledgement".to_owned(), unheard, when(decided.since)]
+            let unacknowledged = names(decided.unacknowledged.iter().copied());
+            vec![describe(decided.many), "acknowledgement".to_owned(), unacknowledged, when(decided.since)]
         });
         TableView {
             title: "Coordinated transactions",
@@ -106,8 +111,8 @@ impl TwoPhaseCommit {
 
     fn blocked(&self) -> TableView {
         let rows = self.waiting.iter().map(|(since, request)| {
-            let holder = self.holder(request.call).and_then(|holder| self.disk.prepared.get(&holder));
-            let holder = holder.map_or_else(String::new, |holder| words(holder.ask.many));
+            let holder = self.lock_holder(request.call).and_then(|holder| self.disk.prepared.get(&holder));
+            let holder = holder.map_or_else(String::new, |holder| describe(holder.ask.many));
             vec![call(request.call), Endpoint::from(request.client).to_string(), holder, when(*since)]
         });
         TableView {
@@ -130,13 +135,13 @@ pub(super) fn in_doubt(
         let meets = other == node.me || carries(node.me, other) && carries(other, node.me);
         meets
             && works.is_some_and(|works| {
-                other == prepared.coordinator || works.testimony(&prepared.ask).is_some()
+                other == prepared.coordinator || works.known_outcome(&prepared.ask).is_some()
             })
     };
     let mut stuck = Vec::new();
     for node in nodes.iter().copied().flatten() {
         for prepared in node.in_doubt() {
-            if !node.asked(prepared).iter().any(|&other| tells(node, prepared, other)) {
+            if !node.nodes_to_ask(prepared).iter().any(|&other| tells(node, prepared, other)) {
                 stuck.push((prepared.ask.query, node.me, prepared.coordinator));
             }
         }
@@ -146,7 +151,7 @@ pub(super) fn in_doubt(
     Some(Leaderless::InDoubt { node, other: other.map(|&(_, other, _)| other), coordinator })
 }
 
-fn words(many: Many) -> String {
+fn describe(many: Many) -> String {
     match many {
         Many::Pair { first, second } => format!("write {} and {}", key_name(first), key_name(second)),
         Many::Scan { from, count } => format!("read {count} keys from {}", key_name(from)),
@@ -159,7 +164,7 @@ fn names(nodes: impl IntoIterator<Item = NodeId>) -> String {
     if names.is_empty() { "none".to_owned() } else { names.join(", ") }
 }
 
-/// By the node's own clock.
+/// Formats a time on the node's own clock.
 fn when(time: Time) -> String {
     format!("{:.1} ms", time.as_ms())
 }

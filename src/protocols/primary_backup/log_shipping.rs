@@ -1,4 +1,5 @@
-//! How one node brings another's log to what its own is: the part that primaries, backups and nodes that take over share.
+//! Log shipping: how one node makes another's log match its own. A primary ships its log to the backups, and
+//! a voter ships its log to a candidate.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -14,29 +15,31 @@ use super::disk::{Entry, Snapshot};
 use super::message::{Append, Message, Next};
 use crate::parts::state_machine::StateMachine;
 
+/// The most entries in one message.
 const BATCH: u64 = 64;
 
-/// What happened to received entries.
+/// The result of trying to append received entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Taken {
-    /// The log now matches the sender's up to the last of them.
+pub(super) enum AppendResult {
+    /// The log now matches the sender's up to the last of the entries.
     All,
-    /// They come after what this node has.
+    /// The entries start after the end of this node's log, which would leave a gap.
     Early,
-    /// This node's log lacks what they follow. This would help.
-    Astray(Next),
+    /// The logs don't match just before the entries. The value says what to ask for instead.
+    Mismatch(Next),
 }
 
 #[watched]
 impl PrimaryBackup {
-    /// Sends entries after an index, or a snapshot if they are gone. Returns how far the receiver's log then reaches.
+    /// Sends a batch of the entries after `prev`, or the snapshot if they have been compacted. Returns the
+    /// last index that it sent. `answer` asks for an immediate acknowledgement.
     pub(super) fn ship(&self, to: NodeId, prev: u64, answer: bool, context: &mut Context<'_, Self>) -> u64 {
         let Some(chain) = self.disk.chain_at(prev) else { return self.ship_snapshot(to, false, context) };
         let (end, epoch) = (self.disk.end(), self.disk.epoch.get());
         let entries: Vec<Entry> =
             self.disk.log().from(prev + 1).take(BATCH as usize).map(|(_, entry)| *entry).collect();
         let last = prev + entries.len() as u64;
-        // A node that is catching up asks for the next batch when it has this one.
+        // A node that is catching up gets the next batch only once it has acknowledged this one.
         let answer = answer || last < end;
         let committed = self.disk.committed.get();
         context.send(to, Message::Append(Append { epoch, prev, chain, entries, end, committed, answer }));
@@ -50,7 +53,7 @@ impl PrimaryBackup {
         at
     }
 
-    /// Sends what a node asked for, and returns how far its log then reaches.
+    /// Sends what a node asked for, and returns the last index that the node will then have.
     pub(super) fn ship_next(&self, to: NodeId, next: Next, context: &mut Context<'_, Self>) -> u64 {
         match next {
             Next::Nothing | Next::Shorter => self.disk.end(),
@@ -62,19 +65,24 @@ impl PrimaryBackup {
         }
     }
 
-    /// Adds entries to the log, after checking that they fit.
-    pub(super) fn take(&mut self, append: &Append, context: &mut Context<'_, Self>) -> Taken {
+    /// Appends entries if the logs match just before them. Conflicting entries in this node's log are
+    /// discarded.
+    pub(super) fn append_entries(
+        &mut self,
+        append: &Append,
+        context: &mut Context<'_, Self>,
+    ) -> AppendResult {
         let Append { prev, entries, .. } = append;
         let (prev, last) = (*prev, prev + entries.len() as u64);
         let start = self.disk.start();
         if prev > self.disk.end() {
-            return Taken::Early;
+            return AppendResult::Early;
         }
-        if last < start && self.following.contact && append.end >= start {
-            // It was on its way for long: this node is past it.
-            return Taken::All;
+        if last < start && self.following.has_match && append.end >= start {
+            // The message was delayed, and this node's snapshot already covers all its entries.
+            return AppendResult::All;
         }
-        // What the snapshot covers can be compared at its end only.
+        // Entries that the snapshot covers can be compared only at the snapshot's last index.
         let skip = start.saturating_sub(prev) as usize;
         let before = match skip.checked_sub(1) {
             None => Some(append.chain),
@@ -82,36 +90,42 @@ impl PrimaryBackup {
         };
         let prev = prev.max(start);
         if before != self.disk.chain_at(prev) {
-            // The sender's log is not the one it was, so nothing is verified any more.
-            self.following.contact = false;
+            // The logs differ, so no earlier match can be trusted.
+            self.following.has_match = false;
             self.following.verified = 0;
             let base = Next::Base { start, chain: self.disk.base().chain };
-            return Taken::Astray(if prev == start { base } else { Next::From(self.before_run(prev)) });
+            return AppendResult::Mismatch(if prev == start {
+                base
+            } else {
+                Next::From(self.before_epoch_of(prev))
+            });
         }
         for (index, entry) in (prev + 1..).zip(entries.iter().skip(skip)) {
             if self.disk.log().get(index).is_some_and(|own| own.chain != entry.chain) {
-                self.throw_away_after(index - 1, context);
+                self.truncate_after(index - 1, context);
             }
             if index > self.disk.end() {
                 self.disk.push(*entry);
             }
         }
-        self.following.contact = true;
+        self.following.has_match = true;
         self.following.verified = self.following.verified.min(self.disk.end()).max(last);
-        Taken::All
+        AppendResult::All
     }
 
-    /// The index before the entries of one epoch that end at an index: where logs that differ here may still agree.
-    fn before_run(&self, index: u64) -> u64 {
+    /// Where to compare the logs next after a mismatch at `index`: just before the first entry of the same
+    /// epoch.
+    fn before_epoch_of(&self, index: u64) -> u64 {
         let epoch = self.disk.epoch_at(index);
         let run = self.disk.log().from(0).rev().skip_while(|(i, _)| *i > index);
         let length = run.take_while(|(_, entry)| Some(entry.epoch) == epoch).count() as u64;
-        // An epoch may be long: without epochs all entries may be of one.
+        // Go back one batch at most, because an epoch can be long. With epochs off, it may span the whole
+        // log.
         (index - length.clamp(1, BATCH)).max(self.disk.start())
     }
 
-    /// Removes entries that another log replaces.
-    pub(super) fn throw_away_after(&mut self, last: u64, context: &mut Context<'_, Self>) {
+    /// Discards the entries after `last`, and undoes those that were already applied.
+    pub(super) fn truncate_after(&mut self, last: u64, context: &mut Context<'_, Self>) {
         let gone = self.disk.log().from(last + 1).filter_map(|(_, entry)| entry.command);
         let gone: Vec<OpId> = gone.map(|(op, _)| op).collect();
         if !gone.is_empty() {
@@ -124,8 +138,9 @@ impl PrimaryBackup {
         }
     }
 
-    /// Puts a snapshot in the place of the log. Answers whether it could be used.
-    pub(super) fn install(
+    /// Replaces the log with a snapshot, unless the log already contains it. Returns `false` if the snapshot
+    /// is out of date.
+    pub(super) fn install_snapshot(
         &mut self,
         at: u64,
         snapshot: Rc<Snapshot>,
@@ -133,13 +148,13 @@ impl PrimaryBackup {
         context: &mut Context<'_, Self>,
     ) -> bool {
         let same = self.disk.chain_at(at) == Some(snapshot.chain);
-        if same || (self.following.contact && at <= self.following.verified) {
-            self.following.contact = true;
+        if same || (self.following.has_match && at <= self.following.verified) {
+            self.following.has_match = true;
             self.following.verified = self.following.verified.max(at);
             return true;
         }
         if !replaces && at < self.disk.start() {
-            // It was on its way for long: this node is past it.
+            // The message was delayed, and this node already has a later snapshot.
             return false;
         }
         if self.disk.end() >= at || replaces {
@@ -155,12 +170,12 @@ impl PrimaryBackup {
             }
         }
         context.note(note::SNAPSHOT);
-        self.following.contact = true;
+        self.following.has_match = true;
         self.following.verified = at;
         true
     }
 
-    /// Rebuilds the state from the disk.
+    /// Rebuilds the state machine from the snapshot and the log up to an index.
     pub(super) fn rebuild(&mut self, up_to: u64) {
         self.machine = self.disk.base().state.clone();
         self.applied = self.disk.start();
@@ -182,7 +197,7 @@ impl PrimaryBackup {
             let (_, changed) = self.machine.apply(op, call, entry.version(self.applied));
             self.machine.synced();
             if changed {
-                context.visible(call.key(), super::leading::asked(op));
+                context.visible(call.key(), super::primary::original_op(op));
             }
         }
     }

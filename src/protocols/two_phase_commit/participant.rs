@@ -1,4 +1,4 @@
-//! A participant: promises, holds the keys, and waits for the verdict.
+//! The participant: it votes, keeps its keys locked, and applies the decision.
 
 use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::history::{Call, QueryId};
@@ -14,27 +14,28 @@ use crate::texts;
 
 #[watched]
 impl TwoPhaseCommit {
-    pub(super) fn prepare(&mut self, coordinator: NodeId, ask: Ask, context: &mut Context<'_, Self>) {
+    pub(super) fn on_prepare(&mut self, coordinator: NodeId, ask: Ask, context: &mut Context<'_, Self>) {
         let transaction = ask.query;
-        // Asked twice, it says the same twice.
+        // A duplicate `Prepare` for a prepared transaction gets the same vote again.
         let promised = self.disk.prepared.get(&transaction).map(Prepared::answers);
-        let vote = match (promised, self.objection(&ask)) {
+        let vote = match (promised, self.reason_to_vote_no(&ask)) {
             (Some(answers), _) => Ok(answers),
             (None, Some(why)) => Err(why),
-            (None, None) => Ok(self.promise(coordinator, ask, context)),
+            (None, None) => Ok(self.prepare(coordinator, ask, context)),
         };
-        self.tell(coordinator, Message::Vote { transaction, vote }, context);
+        self.send(coordinator, Message::Vote { transaction, vote }, context);
     }
 
-    /// Gives its word for its parts, and says what each comes to if the verdict is to commit.
-    fn promise(
+    /// Logs this node's operations, which locks their keys. Returns the result that each will have if the
+    /// transaction commits.
+    fn prepare(
         &mut self,
         coordinator: NodeId,
         ask: Ask,
         context: &mut Context<'_, Self>,
     ) -> Vec<(OpId, Answer)> {
         let transaction = ask.query;
-        let own = self.own(&ask).into_iter();
+        let own = self.local_parts(&ask).into_iter();
         let answer = |part: Request| match part.call {
             Call::Read { key } => (part, self.disk.machine.read(key)),
             _ => (part, Answer::Written(self.next_version())),
@@ -46,35 +47,36 @@ impl TwoPhaseCommit {
         if self.settings.flaw != Flaw::VotesBeforeSync {
             context.sync();
         }
-        context.set_timer(self.settings.again, Timer::Verdict(transaction));
+        context.set_timer(self.settings.resend, Timer::Verdict(transaction));
         answers
     }
 
-    /// Why it can't say yes.
-    fn objection(&self, ask: &Ask) -> Option<&'static str> {
-        let own = self.own(ask);
-        if own.iter().any(|part| self.holder(part.call).is_some()) {
+    /// The reason why this node must vote no, if there is one.
+    fn reason_to_vote_no(&self, ask: &Ask) -> Option<&'static str> {
+        let own = self.local_parts(ask);
+        if own.iter().any(|part| self.lock_holder(part.call).is_some()) {
             return Some(texts::KEY_IS_LOCKED);
         }
-        let has_sworn = |part: &Request| {
+        let is_finished = |part: &Request| {
             matches!(self.disk.begun.of(part.op), Remembered::Refused | Remembered::Forgotten)
                 || self.disk.machine.answer(part.op).is_some()
         };
-        own.first().is_some_and(has_sworn).then_some(texts::GIVEN_UP)
+        own.first().is_some_and(is_finished).then_some(texts::GIVEN_UP)
     }
 
-    /// The transaction in whose way a call would be. Those that only read are in nobody's way who only reads.
-    pub(super) fn holder(&self, call: Call) -> Option<QueryId> {
+    /// The prepared transaction whose lock conflicts with a call. Two reads of the same key don't conflict.
+    pub(super) fn lock_holder(&self, call: Call) -> Option<QueryId> {
         let reads = |call| matches!(call, Call::Read { .. });
-        let in_the_way = |part: Call| part.key() == call.key() && !(reads(part) && reads(call));
+        let conflicts = |part: Call| part.key() == call.key() && !(reads(part) && reads(call));
         let mut prepared = self.disk.prepared.as_map().iter();
         prepared
-            .find(|(_, prepared)| prepared.parts.iter().any(|(part, _)| in_the_way(part.call)))
+            .find(|(_, prepared)| prepared.parts.iter().any(|(part, _)| conflicts(part.call)))
             .map(|(&id, _)| id)
     }
 
-    /// Does what the verdict says, and lets go of the keys.
-    pub(super) fn end(
+    /// Commits or aborts a prepared transaction, releases its locks, and executes the requests that waited
+    /// for them.
+    pub(super) fn on_decision(
         &mut self,
         from: NodeId,
         transaction: QueryId,
@@ -99,25 +101,25 @@ impl TwoPhaseCommit {
                     _ => {}
                 }
             }
-            // An abort that a crash takes back is asked for again.
+            // An abort needs no sync. If a crash undoes it, the participant asks for the decision again.
             if commits {
                 context.sync();
             }
             for (since, request) in std::mem::take(&mut self.waiting) {
-                if self.holder(request.call).is_some() {
+                if self.lock_holder(request.call).is_some() {
                     self.waiting.push((since, request));
                 } else {
-                    self.carry_out(request, context);
+                    self.execute(request, context);
                 }
             }
         }
         if commits {
-            self.tell(coordinator, Message::Acknowledge(transaction), context);
+            self.send(coordinator, Message::Acknowledge(transaction), context);
         }
     }
 
-    /// Who may know the verdict. A coordinator knows it itself.
-    pub(super) fn asked(&self, prepared: &Prepared) -> OrderedSet<NodeId> {
+    /// The nodes to ask for the decision. If this node is the coordinator, it asks only itself.
+    pub(super) fn nodes_to_ask(&self, prepared: &Prepared) -> OrderedSet<NodeId> {
         let all = self.settings.asks_all && prepared.coordinator != self.me;
         let mut asked = if all { self.participants(&prepared.ask) } else { OrderedSet::new() };
         asked.remove(&self.me);
@@ -125,24 +127,24 @@ impl TwoPhaseCommit {
         asked
     }
 
-    /// Asks for a verdict that does not come.
+    /// Asks for a decision that is overdue, and sets a timer to ask again.
     pub(super) fn inquire(&mut self, transaction: QueryId, context: &mut Context<'_, Self>) {
         let Some(prepared) = self.disk.prepared.get(&transaction).cloned() else { return };
         let coordinator = prepared.coordinator;
         if self.settings.flaw == Flaw::DecidesAlone {
-            return self.end(coordinator, transaction, false, context);
+            return self.on_decision(coordinator, transaction, false, context);
         }
         if coordinator != self.me {
             context.note(note::IN_DOUBT);
         }
-        context.set_timer(self.settings.again, Timer::Verdict(transaction));
-        for node in self.asked(&prepared) {
-            self.tell(node, Message::Inquire { ask: prepared.ask.clone(), coordinator }, context);
+        context.set_timer(self.settings.resend, Timer::Verdict(transaction));
+        for node in self.nodes_to_ask(&prepared) {
+            self.send(node, Message::Inquire { ask: prepared.ask.clone(), coordinator }, context);
         }
     }
 
-    /// Somebody is in doubt.
-    pub(super) fn inquired(
+    /// Responds to a participant that is in doubt, if this node knows the decision or can force an abort.
+    pub(super) fn on_inquire(
         &mut self,
         from: NodeId,
         ask: &Ask,
@@ -151,19 +153,19 @@ impl TwoPhaseCommit {
     ) {
         let transaction = ask.query;
         if self.voting.contains_key(&transaction) {
-            // The verdict is still to come.
+            // This node is the coordinator, and hasn't decided yet.
             return;
         }
         if self.me == coordinator {
             // After a crash, a coordinator without a record of the transaction presumes an abort.
             let commits = self.disk.decided.get(&transaction).is_some();
             self.last_outcome.get_or_insert(Outcome::Decided { commits });
-            return self.tell(from, self.verdict(transaction), context);
+            return self.send(from, self.decision(transaction), context);
         }
-        let Some(commits) = self.testimony(ask) else { return };
+        let Some(commits) = self.known_outcome(ask) else { return };
         if !commits
             && self.settings.flaw != Flaw::SwearsNothing
-            && let Some(part) = self.own(ask).first()
+            && let Some(part) = self.local_parts(ask).first()
         {
             self.last_outcome = Some(Outcome::Ended { commits });
             self.disk.begun.refuse(part.op);
@@ -173,15 +175,16 @@ impl TwoPhaseCommit {
         context.send(from, Message::Verdict { transaction, commits });
     }
 
-    /// What it can tell one that is in doubt: whether the transaction was committed. If it has not said yes, it can see to
-    /// it that it never will be.
-    pub(super) fn testimony(&self, ask: &Ask) -> Option<bool> {
-        let part = self.own(ask).first().copied()?;
+    /// Whether the transaction committed, as far as this participant can tell another that is in doubt.
+    /// `None` means that it doesn't know. If it is neither prepared nor has applied its part, it can report
+    /// an abort, but must then never vote yes.
+    pub(super) fn known_outcome(&self, ask: &Ask) -> Option<bool> {
+        let part = self.local_parts(ask).first().copied()?;
         match self.disk.machine.answer(part.op) {
             _ if self.disk.prepared.get(&ask.query).is_some() => None,
             None => Some(false),
             Some(Answer::Written(_)) => Some(true),
-            // Too long ago to tell.
+            // The operation is too old for the state machine to remember.
             Some(_) => None,
         }
     }

@@ -1,4 +1,4 @@
-//! A backup: which primary it obeys, which entries it takes, and what it answers.
+//! The backup: it decides which primary to follow, appends that primary's entries and acknowledges them.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -11,28 +11,30 @@ use netsplit_sim::time::{Span, Time};
 
 use super::about::note;
 use super::disk::{Epoch, Snapshot};
+use super::log_shipping::AppendResult;
 use super::message::{Append, Message, Next, Timer};
-use super::shipping::Taken;
 use super::{Flaw, PrimaryBackup, Role};
 
-/// How many early messages are kept.
-const EARLY: usize = 64;
+/// The most out-of-order messages that a backup buffers.
+const MAX_EARLY: usize = 64;
 
+/// A backup's state. A candidate uses it too, while it fetches a voter's log.
 #[derive(Clone, Default)]
 pub(super) struct Following {
-    /// Whether it has found where its log and the primary's agree.
-    pub(super) contact: bool,
-    /// Its log matches the primary's up to here.
+    /// Whether this node has found an index up to which its log matches the primary's.
+    pub(super) has_match: bool,
+    /// Its log is known to match the primary's up to this index.
     pub(super) verified: u64,
     /// Whether it is catching up.
     behind: bool,
-    /// How far it was when an empty message last showed that there is more. The primary may wrongly believe that this
-    /// node has everything, because an acknowledgement from before a wipe arrived late.
+    /// The value of `verified` when an empty `Append` last showed that entries are missing. If the next one
+    /// finds no progress, the backup asks for them. The primary may wrongly believe that this node has
+    /// everything, because an acknowledgement from before a wipe arrived late.
     stalled_at: Option<u64>,
-    /// Entries that arrived early, by the index that they follow.
+    /// Messages that arrived out of order, by the index before their first entry.
     early: OrderedMap<u64, Append>,
     ack_timer: Option<TimerId>,
-    /// When it heard of the epoch that it is in.
+    /// When this node learned of its current epoch.
     pub(super) since: Time,
 }
 
@@ -54,12 +56,12 @@ impl Following {
 
 #[watched]
 impl PrimaryBackup {
-    /// Whether an epoch is the one that this node is in. Without epochs only the primary counts.
+    /// Whether this is the node's current epoch. With epochs turned off, only the primary is compared.
     pub(super) fn is_current(&self, epoch: Epoch) -> bool {
         if self.settings.epochs { epoch == self.disk.epoch.get() } else { epoch.node == self.leader() }
     }
 
-    /// Follows another primary, or starts over with the same one.
+    /// Becomes a backup of this epoch's primary. If it already follows that primary, it starts over.
     pub(super) fn follow(&mut self, epoch: Epoch, context: &mut Context<'_, Self>) {
         self.disk.epoch.set(epoch);
         self.disk.resigned.set(false);
@@ -68,7 +70,7 @@ impl PrimaryBackup {
         self.following.since = self.now(context);
     }
 
-    /// Stops leading or standing.
+    /// Stops being a primary or a candidate, and resets the backup's state.
     pub(super) fn become_backup(&mut self, context: &mut Context<'_, Self>) {
         if let Some(timer) = std::mem::take(&mut self.following).ack_timer {
             context.cancel_timer(timer);
@@ -77,9 +79,9 @@ impl PrimaryBackup {
             context.note(note::STEPPED_DOWN);
         }
         self.role = Role::Backup;
-        let requests = self.stop_leading(context).into_iter().chain(self.stop_standing(context));
-        // The new primary answers the waiting reads. Writes may have been given up, so their clients have to ask
-        // again.
+        let requests = self.stop_leading(context).into_iter().chain(self.stop_campaigning(context));
+        // Waiting reads go to the new primary. Waiting writes may have been discarded, so their clients have
+        // to retry.
         for request in requests.collect::<Vec<_>>() {
             if matches!(request.call, Call::Read { .. }) {
                 self.route(request, 0, context);
@@ -93,8 +95,13 @@ impl PrimaryBackup {
         }
     }
 
-    /// Refuses a message of an older epoch; `true` if it did.
-    pub(super) fn refuses(&self, from: NodeId, epoch: Epoch, context: &mut Context<'_, Self>) -> bool {
+    /// Rejects a message from an older epoch, and returns whether it did.
+    pub(super) fn rejects_old_epoch(
+        &self,
+        from: NodeId,
+        epoch: Epoch,
+        context: &mut Context<'_, Self>,
+    ) -> bool {
         let mine = self.disk.epoch.get();
         let old = self.settings.epochs && epoch < mine;
         if old {
@@ -104,13 +111,14 @@ impl PrimaryBackup {
         old
     }
 
-    /// Whether to take entries from a node that claims to be primary.
-    fn obeys(&mut self, from: NodeId, epoch: Epoch, context: &mut Context<'_, Self>) -> bool {
+    /// Whether to accept entries from this sender. A backup accepts them from its primary, and a candidate
+    /// from the voter whose log it is fetching.
+    fn accepts_entries_from(&mut self, from: NodeId, epoch: Epoch, context: &mut Context<'_, Self>) -> bool {
         if self.settings.epochs {
             if self.settings.flaw == Flaw::AcceptsOldEpochs && epoch < self.disk.epoch.get() {
                 return self.role == Role::Backup;
             }
-            if self.refuses(from, epoch, context) {
+            if self.rejects_old_epoch(from, epoch, context) {
                 return false;
             }
             self.on_newer(epoch, context);
@@ -123,7 +131,7 @@ impl PrimaryBackup {
         if self.settings.automatic {
             return self.role == Role::Backup && self.leader() == from;
         }
-        // Two primaries meet: the lower-numbered one stays, and tells the other.
+        // When two primaries meet, the lower-numbered one stays primary and sends its log to the other.
         if self.role == Role::Primary && self.me < from {
             self.ship(from, self.disk.end(), false, context);
             return false;
@@ -135,7 +143,7 @@ impl PrimaryBackup {
     }
 
     pub(super) fn on_append(&mut self, from: NodeId, append: Append, context: &mut Context<'_, Self>) {
-        if !self.obeys(from, append.epoch, context) {
+        if !self.accepts_entries_from(from, append.epoch, context) {
             return;
         }
         if self.source_has_lost_log(append.end) {
@@ -143,9 +151,9 @@ impl PrimaryBackup {
         }
         let before = self.disk.end();
         let chain = self.disk.last_chain();
-        let taken = self.take(&append, context);
-        if taken == Taken::All {
-            self.take_early(context);
+        let result = self.append_entries(&append, context);
+        if result == AppendResult::All {
+            self.append_buffered(context);
             self.apply_to(self.following.verified, context);
         }
         if (self.disk.end(), self.disk.last_chain()) != (before, chain)
@@ -153,24 +161,26 @@ impl PrimaryBackup {
         {
             context.sync();
         }
-        self.learn(append.committed);
-        self.respond(from, append, taken, context);
+        self.learn_commit_index(append.committed);
+        self.respond(from, append, result, context);
     }
 
-    fn take_early(&mut self, context: &mut Context<'_, Self>) {
+    /// Appends the buffered messages that now follow on from the log.
+    fn append_buffered(&mut self, context: &mut Context<'_, Self>) {
         while self.following.early.first_key().is_some_and(|&index| index <= self.following.verified)
             && let Some((_, append)) = self.following.early.pop_first()
         {
-            let Following { contact, verified, .. } = self.following;
-            if self.take(&append, context) != Taken::All {
-                // It is left over from another log, and says nothing about this one.
-                self.following.contact = contact;
+            let Following { has_match, verified, .. } = self.following;
+            if self.append_entries(&append, context) != AppendResult::All {
+                // The message is left over from a different log, so its mismatch says nothing about this one.
+                self.following.has_match = has_match;
                 self.following.verified = verified;
             }
         }
     }
 
-    fn learn(&mut self, committed: u64) {
+    /// Advances the commit index, but only over entries that are known to match the primary's.
+    fn learn_commit_index(&mut self, committed: u64) {
         let known = committed.min(self.following.verified);
         if known > self.disk.committed.get() {
             self.disk.committed.set(known);
@@ -178,24 +188,32 @@ impl PrimaryBackup {
         }
     }
 
-    fn respond(&mut self, from: NodeId, append: Append, taken: Taken, context: &mut Context<'_, Self>) {
+    fn respond(
+        &mut self,
+        from: NodeId,
+        append: Append,
+        result: AppendResult,
+        context: &mut Context<'_, Self>,
+    ) {
         let Append { epoch, end, answer, .. } = append;
-        let some = !append.entries.is_empty();
+        let has_entries = !append.entries.is_empty();
         let verified = self.following.verified;
-        let stalled = taken == Taken::Early && !some && self.following.stalled_at == Some(verified);
-        self.following.stalled_at = (taken == Taken::Early && !some && !stalled).then_some(verified);
-        let next = match taken {
-            Taken::Astray(next) => next,
-            Taken::Early if !self.following.contact => Next::From(self.disk.end()),
-            Taken::Early if stalled => Next::From(verified),
-            Taken::All if self.disk.end() > end && append.prev == end => Next::Shorter,
-            Taken::All | Taken::Early => Next::Nothing,
+        let stalled =
+            result == AppendResult::Early && !has_entries && self.following.stalled_at == Some(verified);
+        self.following.stalled_at =
+            (result == AppendResult::Early && !has_entries && !stalled).then_some(verified);
+        let next = match result {
+            AppendResult::Mismatch(next) => next,
+            AppendResult::Early if !self.following.has_match => Next::From(self.disk.end()),
+            AppendResult::Early if stalled => Next::From(verified),
+            AppendResult::All if self.disk.end() > end && append.prev == end => Next::Shorter,
+            AppendResult::All | AppendResult::Early => Next::Nothing,
         };
-        if taken == Taken::Early && self.following.early.len() < EARLY {
+        if result == AppendResult::Early && self.following.early.len() < MAX_EARLY {
             self.following.early.insert(append.prev, append);
         }
         if self.role == Role::Candidate {
-            return self.on_part_of_log(from, next, context);
+            return self.on_fetched(from, next, context);
         }
         let lacks = !matches!(next, Next::Nothing | Next::Shorter);
         self.following.behind |= lacks;
@@ -206,8 +224,9 @@ impl PrimaryBackup {
         if answer || next != Next::Nothing {
             let have = if next == Next::Shorter { end } else { self.following.verified };
             context.send(from, Message::Ack { epoch, have, next });
-        } else if some && self.following.ack_timer.is_none() {
-            // Nobody waits for this acknowledgement, so one serves many entries.
+        } else if has_entries && self.following.ack_timer.is_none() {
+            // The primary isn't waiting for this acknowledgement, so it is delayed and covers several
+            // entries.
             let after = Span(self.settings.resend.0 / 2);
             self.following.ack_timer = Some(context.set_timer(after, Timer::Acknowledge));
         }
@@ -220,20 +239,22 @@ impl PrimaryBackup {
         (at, snapshot, replaces): (u64, Rc<Snapshot>, bool),
         context: &mut Context<'_, Self>,
     ) {
-        if !self.obeys(from, epoch, context) || !self.install(at, snapshot, replaces, context) {
+        if !self.accepts_entries_from(from, epoch, context)
+            || !self.install_snapshot(at, snapshot, replaces, context)
+        {
             return;
         }
         if self.settings.flaw != Flaw::AcknowledgesBeforeSync {
             context.sync();
         }
         if self.role == Role::Candidate {
-            return self.on_part_of_log(from, Next::Nothing, context);
+            return self.on_fetched(from, Next::Nothing, context);
         }
         self.following.behind = true;
         context.send(from, Message::Ack { epoch, have: self.following.verified, next: Next::Nothing });
     }
 
-    /// The end of the primary's log, which a heartbeat tells, shows whether this node lacks something.
+    /// Treats a primary's heartbeat as an empty `Append`, which shows whether this node is missing entries.
     pub(super) fn on_position(
         &mut self,
         from: NodeId,
@@ -262,7 +283,8 @@ impl PrimaryBackup {
         }
     }
 
-    /// A node with an empty disk may have lost everything, so it asks for the log, unless heartbeats will tell it.
+    /// A node with an empty log may have lost its disk, so it asks the primary for the log. With automatic
+    /// failover it doesn't need to, because heartbeats show what it is missing.
     pub(super) fn look_for_primary(&mut self, context: &mut Context<'_, Self>) {
         if self.disk.end() == 0 && !self.settings.automatic && self.leader() != self.me {
             context.send(self.leader(), Message::Hello);
@@ -270,9 +292,9 @@ impl PrimaryBackup {
         }
     }
 
-    /// Asks everybody, because there may be a new primary.
-    pub(super) fn look_further(&mut self, context: &mut Context<'_, Self>) {
-        if !self.following.contact && self.disk.end() == 0 && !self.settings.automatic {
+    /// Repeats the `Hello` to every node, because the primary may have changed.
+    pub(super) fn repeat_hello(&mut self, context: &mut Context<'_, Self>) {
+        if !self.following.has_match && self.disk.end() == 0 && !self.settings.automatic {
             self.to_all(&Message::Hello, context);
             self.takeover.ask_after(self.settings.resend, context);
         }

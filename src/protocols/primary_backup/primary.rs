@@ -1,4 +1,5 @@
-//! A primary: what it accepts, when it answers, and how it keeps its backups up.
+//! The primary: it appends writes to its log, commits them, serves reads and resends entries to lagging
+//! backups.
 
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
@@ -11,18 +12,20 @@ use super::message::{Message, Next, Timer};
 use super::{Flaw, PrimaryBackup, Role};
 use netsplit_sim::collections::node_set::Nodes;
 
+/// A primary's state. A crash loses it.
 #[derive(Clone, Default)]
 pub(super) struct Leading {
-    /// The end of the log that it started with. Before that is committed it can't know the current values.
+    /// The last log index when this node became primary or restarted. It serves no reads until that is
+    /// committed, because its state may be stale until then.
     barrier: u64,
     waiting: Vec<Waiting>,
-    /// By node.
+    /// Indexed by node id.
     pub(super) peers: Vec<Peer>,
     reads: Reads,
     resend_timer: Option<TimerId>,
 }
 
-/// A client waiting until an index is committed.
+/// A write whose response waits until an index is committed.
 #[derive(Clone, Copy)]
 struct Waiting {
     index: u64,
@@ -30,23 +33,26 @@ struct Waiting {
     op: OpId,
 }
 
+/// A backup's progress, as the primary sees it.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Peer {
-    /// How much of the log it has confirmed in this epoch.
+    /// The last index that the backup has acknowledged in this epoch.
     pub(super) matched: Option<u64>,
-    /// How much of the log it was sent.
+    /// The last index that was sent to the backup.
     pub(super) sent: u64,
-    /// The value of `matched` when the primary last looked.
-    looked: Option<u64>,
+    /// The value of `matched` when the resend timer was set.
+    matched_before: Option<u64>,
 }
 
+/// The reads that are waiting. In each round, the primary asks a majority to confirm that it is still
+/// primary.
 #[derive(Clone, Default)]
 struct Reads {
-    /// Waiting until the log that the primary started with is committed.
+    /// These wait until `barrier` is committed.
     held: Vec<Request>,
-    /// Waiting for the current round.
+    /// These wait for the current round.
     asking: Vec<Request>,
-    /// Waiting for the next round.
+    /// These arrived during the current round, so they wait for the next.
     next: Vec<Request>,
     round: u64,
     confirmed: Nodes,
@@ -63,29 +69,29 @@ impl Leading {
     }
 }
 
-/// The operation that a client asked for.
-pub(super) fn asked(op: OpId) -> OpId {
-    OpId(op.0 & !AGAIN)
+/// The client's id for an operation, without [`RETRY_BIT`].
+pub(super) fn original_op(op: OpId) -> OpId {
+    OpId(op.0 & !RETRY_BIT)
 }
 
-/// Makes a repeated request look new: a planted bug.
-const AGAIN: u32 = 1 << 31;
+/// The flaw `applies-retries` sets this bit in a retry's id, so that the state machine doesn't recognise it.
+const RETRY_BIT: u32 = 1 << 31;
 
 #[watched]
 impl PrimaryBackup {
-    /// Whether it was primary when it last ran.
+    /// Whether the disk shows that this node was primary when it stopped.
     pub(super) fn was_primary(&self) -> bool {
         let epoch = self.disk.epoch.get();
-        // An entry of its own epoch proves that it won it. The first epoch needs no proof.
+        // An entry from its own epoch proves that it won the election. The first epoch has no election.
         let won = !self.settings.epochs || epoch == Epoch::default() || self.disk.last_epoch() == epoch;
         epoch.node == self.me && won && !self.disk.resigned.get()
     }
 
-    /// Goes on leading its epoch after a restart.
+    /// Resumes as primary of the same epoch after a restart.
     pub(super) fn resume_leading(&mut self, context: &mut Context<'_, Self>) {
         let end = self.disk.end();
         let matched = (end == 0).then_some(0);
-        let peer = Peer { matched, sent: end, looked: None };
+        let peer = Peer { matched, sent: end, matched_before: None };
         self.leading =
             Leading { barrier: end, peers: vec![peer; usize::from(self.nodes)], ..Leading::default() };
         if end > 0 {
@@ -94,31 +100,31 @@ impl PrimaryBackup {
             }
         }
         self.commit(context);
-        self.watch(context);
+        self.arm_resend_timer(context);
     }
 
-    /// Starts to lead its epoch, with an entry that says so.
-    pub(super) fn lead(&mut self, context: &mut Context<'_, Self>) {
-        let held = self.stop_standing(context);
+    /// Becomes primary, and starts its epoch with an empty entry.
+    pub(super) fn become_primary(&mut self, context: &mut Context<'_, Self>) {
+        let held = self.stop_campaigning(context);
         self.role = Role::Primary;
         context.note(note::LEADS);
         self.disk.resigned.set(false);
         let found = self.disk.end();
         let barrier = self.disk.append(None);
         context.sync();
-        let peer = Peer { matched: None, sent: barrier, looked: None };
+        let peer = Peer { matched: None, sent: barrier, matched_before: None };
         self.leading = Leading { barrier, peers: vec![peer; usize::from(self.nodes)], ..Leading::default() };
         for backup in self.others() {
             self.ship(backup, found, true, context);
         }
         self.commit(context);
-        self.watch(context);
+        self.arm_resend_timer(context);
         for request in held {
             self.accept(request, context);
         }
     }
 
-    /// Stops leading, and returns the waiting requests.
+    /// Clears the primary's state, and returns the requests that were waiting.
     pub(super) fn stop_leading(&mut self, context: &mut Context<'_, Self>) -> Vec<Request> {
         let Leading { waiting, reads, resend_timer, .. } = std::mem::take(&mut self.leading);
         if let Some(timer) = resend_timer {
@@ -128,6 +134,7 @@ impl PrimaryBackup {
         writes.chain(reads.held).chain(reads.asking).chain(reads.next).collect()
     }
 
+    /// Handles a client's request. A retry of a write that is already in the log isn't appended again.
     pub(super) fn accept(&mut self, request: Request, context: &mut Context<'_, Self>) {
         if let Call::Read { .. } = request.call {
             return self.read(request, context);
@@ -143,7 +150,7 @@ impl PrimaryBackup {
             known = Some(self.leading.barrier.min(self.disk.end()));
         }
         if self.settings.flaw == Flaw::AppliesRetries && known.take().is_some() {
-            op = OpId(op.0 | AGAIN);
+            op = OpId(op.0 | RETRY_BIT);
         }
         let index = match known {
             Some(index) => index,
@@ -151,7 +158,7 @@ impl PrimaryBackup {
         };
         self.leading.waiting.push(Waiting { index, request, op });
         self.commit(context);
-        self.watch(context);
+        self.arm_resend_timer(context);
     }
 
     fn write(&mut self, op: OpId, call: Call, context: &mut Context<'_, Self>) -> u64 {
@@ -160,7 +167,7 @@ impl PrimaryBackup {
             context.sync();
         }
         for backup in self.others() {
-            // A backup that is being caught up gets this entry in its turn.
+            // A backup that is catching up gets this entry in a later batch.
             if self.leading.peers[backup.index()].sent + 1 == index {
                 let answer = self.settings.acks > 0;
                 self.leading.peers[backup.index()].sent = self.ship(backup, index - 1, answer, context);
@@ -184,7 +191,8 @@ impl PrimaryBackup {
         let peer = self.leading.peers[from.index()];
         match next {
             Next::Shorter if have == self.disk.end() => {
-                // Without epochs another was primary meanwhile: this entry settles whose log counts.
+                // With epochs off, the backup may have entries from another primary. A new entry conflicts
+                // with them, so the backup discards them.
                 self.disk.append(None);
                 context.sync();
                 self.leading.peers[from.index()].sent = self.ship(from, have, true, context);
@@ -203,10 +211,10 @@ impl PrimaryBackup {
             }
         }
         self.commit(context);
-        self.watch(context);
+        self.arm_resend_timer(context);
     }
 
-    /// Commits what enough backups have, applies it and answers.
+    /// Commits and applies the entries that enough backups have, and responds to their clients.
     pub(super) fn commit(&mut self, context: &mut Context<'_, Self>) {
         let committed = self.commit_index();
         if committed > self.disk.committed.get() {
@@ -231,8 +239,9 @@ impl PrimaryBackup {
         self.disk.compact();
     }
 
-    /// The last index that enough backups have. With epochs it must be an entry of this primary's own epoch, because
-    /// an older one may still be replaced (as in Raft's figure 8).
+    /// The last index that enough backups have. With epochs, that entry must be from this primary's own
+    /// epoch, because an older one can still be replaced (as in figure 8 of the Raft paper). Otherwise this
+    /// returns 0.
     fn commit_index(&self) -> u64 {
         let of = |node: NodeId| self.leading.peers[node.index()].matched.unwrap_or(0);
         let mut matched: Vec<u64> = self.others().map(of).collect();
@@ -283,7 +292,7 @@ impl PrimaryBackup {
         let round = reads.round;
         self.to_all(&Message::Confirm { epoch: self.disk.epoch.get(), round }, context);
         self.answer_if_confirmed(context);
-        self.watch(context);
+        self.arm_resend_timer(context);
     }
 
     pub(super) fn on_confirm(
@@ -293,7 +302,7 @@ impl PrimaryBackup {
         round: u64,
         context: &mut Context<'_, Self>,
     ) {
-        if !self.refuses(from, epoch, context) {
+        if !self.rejects_old_epoch(from, epoch, context) {
             self.on_newer(epoch, context);
             context.send(from, Message::Confirmed { epoch, round });
         }
@@ -325,15 +334,15 @@ impl PrimaryBackup {
         }
     }
 
-    // Backups that lag.
+    // Retransmission.
 
-    /// Keeps the resend timer running while a backup lags, or reads wait for word.
-    pub(super) fn watch(&mut self, context: &mut Context<'_, Self>) {
+    /// Keeps the resend timer running while a backup lags, or while reads wait for confirmation.
+    pub(super) fn arm_resend_timer(&mut self, context: &mut Context<'_, Self>) {
         let end = self.disk.end();
         let lags = self.others().any(|backup| self.leading.peers[backup.index()].matched != Some(end));
         if (lags || !self.leading.reads.asking.is_empty()) && self.leading.resend_timer.is_none() {
             for peer in &mut self.leading.peers {
-                peer.looked = peer.matched;
+                peer.matched_before = peer.matched;
             }
             self.leading.resend_timer = Some(context.set_timer(self.settings.resend, Timer::Resend));
         }
@@ -347,8 +356,8 @@ impl PrimaryBackup {
         let end = self.disk.end();
         for backup in self.others() {
             let peer = self.leading.peers[backup.index()];
-            // A backup that moved on since the last look is getting them; only a silent one is helped.
-            if peer.matched != Some(end) && peer.matched == peer.looked {
+            // Resend only to a backup that has made no progress since the timer was set.
+            if peer.matched != Some(end) && peer.matched == peer.matched_before {
                 let from = peer.matched.unwrap_or(end);
                 self.leading.peers[backup.index()].sent = self.ship(backup, from, true, context);
             }
@@ -360,6 +369,6 @@ impl PrimaryBackup {
                 context.send(node, message.clone());
             }
         }
-        self.watch(context);
+        self.arm_resend_timer(context);
     }
 }

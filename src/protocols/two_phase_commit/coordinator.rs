@@ -1,4 +1,5 @@
-//! The coordinator: asks for votes, decides, and sees to it that everybody hears the verdict.
+//! The coordinator: it collects votes, decides, and resends a commit until every participant has acknowledged
+//! it.
 
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
@@ -12,11 +13,11 @@ use super::message::{Message, Vote};
 use super::{Flaw, Outcome, Timer, TwoPhaseCommit, note};
 use crate::parts::request_memory::Remembered;
 
-/// A transaction whose votes are being counted. A crash forgets it, and so aborts it.
+/// A transaction whose votes are being collected. A crash forgets it, which aborts it.
 #[derive(Clone, Debug)]
 pub(super) struct Voting {
     pub(super) ask: Ask,
-    /// Who has said yes.
+    /// The participants that have voted yes.
     pub(super) yes: OrderedSet<NodeId>,
     answers: OrderedMap<OpId, Answer>,
     pub(super) since: Time,
@@ -31,20 +32,20 @@ impl TwoPhaseCommit {
         }
         self.disk.begun.begin(first.op, Version { counter: 0, node: self.me });
         context.sync();
-        context.set_timer(self.settings.patience, Timer::Votes(transaction));
+        context.set_timer(self.settings.vote_timeout, Timer::Votes(transaction));
         let (mut participants, since) = (self.participants(&ask), context.clock());
         let (yes, answers) = (OrderedSet::new(), OrderedMap::new());
         self.voting.insert(transaction, Voting { ask: ask.clone(), yes, answers, since });
-        // If it has to say no itself, it need not ask the others.
+        // The coordinator prepares its own part first. If it votes no, it doesn't need to ask the others.
         if participants.remove(&self.me) {
-            self.prepare(self.me, ask.clone(), context);
+            self.on_prepare(self.me, ask.clone(), context);
         }
         for &participant in participants.iter().filter(|_| self.voting.contains_key(&transaction)) {
             context.send(participant, Message::Prepare(ask.clone()));
         }
     }
 
-    pub(super) fn take_vote(
+    pub(super) fn on_vote(
         &mut self,
         from: NodeId,
         transaction: QueryId,
@@ -52,9 +53,10 @@ impl TwoPhaseCommit {
         context: &mut Context<'_, Self>,
     ) {
         let Some(voting) = self.voting.get_mut(&transaction) else {
-            // This vote was late, or the question was. The node that sent it may now be in doubt.
+            // The vote or its `Prepare` was delayed. A participant that voted yes is now in doubt, so it
+            // needs the decision.
             if vote.is_ok() {
-                self.tell(from, self.verdict(transaction), context);
+                self.send(from, self.decision(transaction), context);
             }
             return;
         };
@@ -74,12 +76,12 @@ impl TwoPhaseCommit {
         let Some(Voting { ask, yes, answers, .. }) = self.voting.remove(&transaction) else { return };
         self.last_outcome = Some(Outcome::Decided { commits: true });
         context.tell(ask.told(answers.into_iter().collect(), yes.len() as u32));
-        let decided = Decided { many: ask.many, unheard: yes, since: context.clock() };
+        let decided = Decided { many: ask.many, unacknowledged: yes, since: context.clock() };
         self.disk.decided.insert(transaction, decided);
         if self.settings.flaw != Flaw::DecidesBeforeSync {
             context.sync();
         }
-        self.remind(transaction, context);
+        self.send_commit(transaction, context);
     }
 
     pub(super) fn abort(&mut self, transaction: QueryId, why: &'static str, context: &mut Context<'_, Self>) {
@@ -91,32 +93,34 @@ impl TwoPhaseCommit {
         let refused = ask.parts.iter().map(|part| (part.op, Answer::Refused(why))).collect();
         context.tell(ask.told(refused, participants.len() as u32));
         for &participant in participants.iter() {
-            self.tell(participant, Message::Verdict { transaction, commits: false }, context);
+            self.send(participant, Message::Verdict { transaction, commits: false }, context);
         }
     }
 
-    /// Tells the verdict to all who have not acknowledged it.
-    pub(super) fn remind(&mut self, transaction: QueryId, context: &mut Context<'_, Self>) {
+    /// Sends the commit to every participant that hasn't acknowledged it, and sets a timer to repeat that.
+    pub(super) fn send_commit(&mut self, transaction: QueryId, context: &mut Context<'_, Self>) {
         let Some(decided) = self.disk.decided.get(&transaction) else { return };
-        context.set_timer(self.settings.again, Timer::Acknowledgements(transaction));
-        for &participant in decided.unheard.clone().iter() {
-            self.tell(participant, Message::Verdict { transaction, commits: true }, context);
+        context.set_timer(self.settings.resend, Timer::Acknowledgements(transaction));
+        for &participant in decided.unacknowledged.clone().iter() {
+            self.send(participant, Message::Verdict { transaction, commits: true }, context);
         }
     }
 
-    pub(super) fn acknowledged(&mut self, from: NodeId, transaction: QueryId) {
+    pub(super) fn on_acknowledge(&mut self, from: NodeId, transaction: QueryId) {
         let Some(mut decided) = self.disk.decided.get(&transaction).cloned() else { return };
-        decided.unheard.remove(&from);
-        // If a crash takes this back, the participant acknowledges once more.
-        if decided.unheard.is_empty() || self.settings.flaw == Flaw::ForgetsEarly {
+        decided.unacknowledged.remove(&from);
+        // This needs no sync. If a crash undoes it, the coordinator resends the commit and gets another
+        // acknowledgement.
+        if decided.unacknowledged.is_empty() || self.settings.flaw == Flaw::ForgetsEarly {
             self.disk.decided.remove(&transaction);
         } else {
             self.disk.decided.insert(transaction, decided);
         }
     }
 
-    /// What became of a transaction that is not open: without a record it was aborted.
-    pub(super) fn verdict(&self, transaction: QueryId) -> Message {
+    /// The decision for a transaction that is no longer collecting votes. Without a record, it is presumed
+    /// aborted.
+    pub(super) fn decision(&self, transaction: QueryId) -> Message {
         let commits = self.disk.decided.get(&transaction).is_some();
         Message::Verdict { transaction, commits }
     }

@@ -1,12 +1,13 @@
-//! Why no write completes: there is no primary, or it reaches too few backups. No node can know this; it is for the
-//! person who sees them all.
+//! Explains why no write can complete: there is no primary, or it reaches too few backups. This looks at all
+//! nodes at once, which no node can do, so it is only for display.
 
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::ids::NodeId;
 
 use super::{PrimaryBackup, Role};
 
-/// Why none of these nodes can finish a write. They are by node, `None` where one does not work.
+/// Returns `None` if a primary can complete writes, or if no node is running. `nodes` is indexed by node id,
+/// with `None` for a node that is down or paused. `carries(from, to)` says whether a link delivers messages.
 pub(super) fn why(
     nodes: &[Option<&PrimaryBackup>],
     carries: &dyn Fn(NodeId, NodeId) -> bool,
@@ -24,25 +25,25 @@ pub(super) fn why(
     let fit = |one: &PrimaryBackup, node: &PrimaryBackup| {
         if node.me == one.me { !one.disk.resigned.get() } else { hears(one, node) && node.would_lead() }
     };
-    // The primary of the newest epoch that it hears of, if it hears that primary too.
+    // The primary of the newest epoch that `one` can learn of, if `one` considers that primary fit.
     let followed = |one: &PrimaryBackup| {
         let known = working().filter(|node| node.me == one.me || hears(one, node));
         let newest = known.map(|node| node.disk.epoch.get()).max().unwrap_or_default().node;
         let led = one.settings.epochs && newest != one.me;
         working().find(|node| led && node.me == newest && fit(one, node))
     };
-    // The node that it leaves the lead to.
+    // The node that `one` expects to be primary.
     let turn = |one: &PrimaryBackup| {
         followed(one).or_else(|| working().find(|node| fit(one, node))).map(|node| node.me)
     };
-    let others_agree = |one: &PrimaryBackup| {
+    let majority_lost_primary = |one: &PrimaryBackup| {
         let heard = working().filter(|other| other.me != one.me && hears(one, other));
         let agreeing = heard.filter(|other| other.role == Role::Backup && followed(other).is_none());
         !one.failover_needs_majority() || agreeing.count() as u32 + 1 >= one.majority()
     };
     let stands = |node: &PrimaryBackup| {
         node.role == Role::Candidate
-            || node.settings.automatic && turn(node) == Some(node.me) && others_agree(node)
+            || node.settings.automatic && turn(node) == Some(node.me) && majority_lost_primary(node)
     };
     let mut backups = working().filter(|node| node.role != Role::Primary);
     if let Some(next) = backups.find(|node| stands(node) && wins(node)) {
@@ -57,7 +58,8 @@ pub(super) fn why(
         let (reached, needed) = (reached(best) as u32 + 1, best.majority());
         return Some(Leaderless::NoMajority { reached, needed, members: best.nodes.into() });
     }
-    // A node whose turn it is may still be waiting for another, which follows a primary that only it can hear.
+    // Even the preferred node may have to wait for a backup that follows a primary which only that backup can
+    // reach.
     let follows_another = || working().find(|node| hears(best, node) && followed(node).is_some());
     let other = turn(best).filter(|_| best.settings.automatic);
     let other =

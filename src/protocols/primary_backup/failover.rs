@@ -1,4 +1,5 @@
-//! How another node becomes primary: by a person's word, or because the primary is suspected.
+//! Failover: how a backup becomes primary, either on an operator's command or because the primary is
+//! suspected. With epochs, this is the view change of Viewstamped Replication.
 
 use netsplit_watch_macro::watched;
 
@@ -9,27 +10,28 @@ use netsplit_sim::revision::Fix;
 use netsplit_sim::time::Span;
 
 use super::about::note;
+use super::backup::Following;
 use super::disk::Epoch;
-use super::following::Following;
 use super::message::{Message, Next, Timer};
 use super::{Flaw, PrimaryBackup, Role};
 use crate::parts::detector::Detector;
 use crate::texts;
 
-/// How many requests are kept while a node takes over.
-const HELD: usize = 256;
-/// How often it asks the node with the best log in vain before it looks for another.
-const PATIENCE: u8 = 3;
+/// The most requests that a candidate queues.
+const MAX_HELD: usize = 256;
+/// How many times a candidate repeats an unanswered `Fetch` before it asks for votes again.
+const MAX_FETCH_RETRIES: u8 = 3;
 
-/// What a node keeps in memory while it takes over.
+/// A candidate's state. A crash loses it.
 #[derive(Clone, Default)]
 pub(super) struct Takeover {
-    /// How each voter's log ends.
+    /// The epoch and index of the last entry in each voter's log.
     pub(super) votes: OrderedMap<NodeId, (Epoch, u64)>,
-    /// The node whose log it fetches, and up to which index.
+    /// The voter whose log the candidate is fetching, and the last index that its vote reported.
     source: Option<(NodeId, u64)>,
-    asked: u8,
-    /// Requests that arrived meanwhile.
+    /// How many times the `Fetch` has been repeated since the last response.
+    fetch_retries: u8,
+    /// Requests that wait until this node is primary.
     held: Vec<Request>,
     ask_timer: Option<TimerId>,
 }
@@ -37,7 +39,7 @@ pub(super) struct Takeover {
 #[watched]
 impl Takeover {
     pub(super) fn hold(&mut self, request: Request) {
-        if self.held.len() < HELD {
+        if self.held.len() < MAX_HELD {
             self.held.push(request);
         }
     }
@@ -50,6 +52,7 @@ impl Takeover {
         self.source.map(|(node, _)| node)
     }
 
+    /// Restarts the timer for repeating a `Prepare`, `Fetch` or `Hello`.
     pub(super) fn ask_after(&mut self, after: Span, context: &mut Context<'_, PrimaryBackup>) {
         if let Some(timer) = self.ask_timer.replace(context.set_timer(after, Timer::Ask)) {
             context.cancel_timer(timer);
@@ -59,9 +62,9 @@ impl Takeover {
 
 #[watched]
 impl PrimaryBackup {
-    // Suspicion.
+    // Failure detection.
 
-    /// Starts or stops sending heartbeats and listening for them.
+    /// Resets the failure detector and the heartbeat timer. Heartbeats are sent only with automatic failover.
     pub(super) fn begin_heartbeats(&mut self, context: &mut Context<'_, Self>) {
         let (rule, heartbeat) = (self.settings.rule, self.settings.heartbeat);
         self.detector = Detector::new(self.nodes, rule, heartbeat, self.now(context), self.revision);
@@ -73,8 +76,8 @@ impl PrimaryBackup {
         }
     }
 
-    /// Sends a heartbeat to everybody, and checks whose is late.
-    pub(super) fn beat(&mut self, context: &mut Context<'_, Self>) {
+    /// Checks which nodes' heartbeats are late, and sends a heartbeat to every other node.
+    pub(super) fn on_heartbeat_timer(&mut self, context: &mut Context<'_, Self>) {
         self.heartbeat_timer = Some(context.set_timer(self.settings.heartbeat, Timer::Heartbeat));
         let now = self.now(context);
         for node in self.others() {
@@ -83,13 +86,13 @@ impl PrimaryBackup {
             }
         }
         self.to_all(&self.heartbeat(), context);
-        self.consider(context);
+        self.consider_failover(context);
     }
 
-    /// Whether the others can count on it as a primary.
+    /// Whether this node tells the others that it is willing to be primary.
     pub(super) fn would_lead(&self) -> bool {
-        // If its disk was wiped while it led, it has forgotten that. The others still take it for their primary, so
-        // it has to tell them.
+        // A primary whose disk was wiped has forgotten that it was primary. The others still follow it, so it
+        // has to tell them to elect another.
         let forgot = self.role == Role::Backup && self.leader() == self.me;
         !self.disk.resigned.get() && !forgot
     }
@@ -115,7 +118,7 @@ impl PrimaryBackup {
             context.note(note::TRUSTS);
         }
         if self.settings.automatic && !self.settings.epochs {
-            self.consider(context);
+            self.consider_failover(context);
         }
     }
 
@@ -129,26 +132,28 @@ impl PrimaryBackup {
         self.on_heartbeat(from, stands, context);
         self.lost_primary[from.index()] = Some(epoch);
         self.on_newer(epoch, context);
-        self.consider(context);
+        self.consider_failover(context);
     }
 
     pub(super) fn failover_needs_majority(&self) -> bool {
         self.settings.epochs && self.revision.has(Fix::FailoverNeedsMajority)
     }
 
-    /// Whether it is a backup whose primary is suspected, or has given up leading.
+    /// Whether this node is a backup whose primary is suspected or has stepped down.
     fn has_lost_primary(&self) -> bool {
         self.role == Role::Backup && (self.leader() == self.me || !self.is_fit(self.leader()))
     }
 
-    /// Whether enough other nodes have lost the primary too. A report counts only while its sender is still heard.
-    fn others_agree(&self) -> bool {
+    /// Whether a majority, including this node, has lost the primary. Reports from suspected nodes don't
+    /// count.
+    fn majority_lost_primary(&self) -> bool {
         let epoch = Some(self.disk.epoch.get());
         let agrees =
             |node: &NodeId| self.lost_primary[node.index()] == epoch && !self.detector.suspects(*node);
         !self.failover_needs_majority() || self.others().filter(agrees).count() as u32 + 1 >= self.majority()
     }
 
+    /// Whether a node is fit to be primary: it is willing, and this node doesn't suspect it.
     fn is_fit(&self, node: NodeId) -> bool {
         if node == self.me {
             return !self.disk.resigned.get();
@@ -156,27 +161,31 @@ impl PrimaryBackup {
         self.stands[node.index()] && !self.detector.suspects(node)
     }
 
-    /// The lowest-numbered node that is fit to lead, as far as this node knows.
-    fn fittest(&self) -> Option<NodeId> {
+    /// The lowest-numbered node that is fit to be primary, as far as this node knows.
+    fn preferred_primary(&self) -> Option<NodeId> {
         (0..self.nodes).map(NodeId).find(|&node| self.is_fit(node))
     }
 
-    /// Takes over if it is this node's turn.
-    fn consider(&mut self, context: &mut Context<'_, Self>) {
-        let Some(fittest) = self.fittest().filter(|_| self.settings.automatic) else { return };
+    /// With automatic failover, takes over if this node is the preferred primary. With epochs, a majority
+    /// must first have lost the current primary.
+    fn consider_failover(&mut self, context: &mut Context<'_, Self>) {
+        let Some(preferred) = self.preferred_primary().filter(|_| self.settings.automatic) else { return };
         if self.settings.epochs {
-            if self.has_lost_primary() && fittest == self.me && self.others_agree() {
+            if self.has_lost_primary() && preferred == self.me && self.majority_lost_primary() {
                 let heard = self.detector.heard_since(self.leader(), self.following.since);
-                self.stand(if heard { texts::NEEDS_VOTES } else { texts::NO_HEARTBEAT_YET }, context);
+                self.become_candidate(
+                    if heard { texts::NEEDS_VOTES } else { texts::NO_HEARTBEAT_YET },
+                    context,
+                );
             }
-        } else if fittest == self.me && self.role != Role::Primary {
+        } else if preferred == self.me && self.role != Role::Primary {
             self.take_over(context);
-        } else if fittest != self.me && fittest != self.leader() {
-            self.follow(Epoch { node: fittest, ..self.disk.epoch.get() }, context);
+        } else if preferred != self.me && preferred != self.leader() {
+            self.follow(Epoch { node: preferred, ..self.disk.epoch.get() }, context);
         }
     }
 
-    // By command.
+    // An operator's commands.
 
     pub(super) fn promote(&mut self, context: &mut Context<'_, Self>) {
         if self.role == Role::Primary {
@@ -185,10 +194,10 @@ impl PrimaryBackup {
         self.disk.resigned.set(false);
         context.sync();
         match (self.settings.epochs, self.settings.automatic) {
-            (true, _) => self.stand(texts::NEEDS_VOTES, context),
-            // Where the lowest-numbered node leads, a person can only allow this one to.
+            (true, _) => self.become_candidate(texts::NEEDS_VOTES, context),
+            // The lowest-numbered fit node is the primary, so the command only makes this node eligible.
             (false, true) => {
-                self.consider(context);
+                self.consider_failover(context);
                 if self.role != Role::Primary {
                     context.explain(texts::LOWEST_LEADS);
                 }
@@ -200,6 +209,7 @@ impl PrimaryBackup {
         }
     }
 
+    /// Makes this node primary of a new epoch without a vote, so it may lack acknowledged writes.
     pub(super) fn force(&mut self, context: &mut Context<'_, Self>) {
         if !self.settings.epochs || self.role == Role::Primary {
             return self.promote(context);
@@ -207,7 +217,7 @@ impl PrimaryBackup {
         let number = self.disk.epoch.get().number + 1;
         self.disk.epoch.set(Epoch { number, node: self.me });
         self.following = Following::default();
-        self.lead(context);
+        self.become_primary(context);
     }
 
     pub(super) fn demote(&mut self, context: &mut Context<'_, Self>) {
@@ -224,17 +234,17 @@ impl PrimaryBackup {
         }
     }
 
-    /// Leads at once, without epochs and without asking.
+    /// Becomes primary immediately, without a new epoch or a vote.
     fn take_over(&mut self, context: &mut Context<'_, Self>) {
         self.disk.epoch.set(Epoch { node: self.me, ..self.disk.epoch.get() });
         self.following = Following::default();
-        self.lead(context);
+        self.become_primary(context);
     }
 
-    // By vote.
+    // Election.
 
-    /// Stands for primary in a new epoch.
-    fn stand(&mut self, why: &'static str, context: &mut Context<'_, Self>) {
+    /// Becomes a candidate in a new epoch.
+    fn become_candidate(&mut self, why: &'static str, context: &mut Context<'_, Self>) {
         context.note(note::STANDS);
         context.explain(why);
         let number = self.disk.epoch.get().number + 1;
@@ -243,8 +253,9 @@ impl PrimaryBackup {
         self.ask_for_votes(context);
     }
 
+    /// Starts or restarts the vote in the current epoch. It discards the votes so far, and votes for itself.
     pub(super) fn ask_for_votes(&mut self, context: &mut Context<'_, Self>) {
-        let held = self.stop_standing(context);
+        let held = self.stop_campaigning(context);
         self.takeover.held = held;
         self.following = Following::default();
         self.role = Role::Candidate;
@@ -254,8 +265,8 @@ impl PrimaryBackup {
         self.count_votes(context);
     }
 
-    /// Stops standing, and returns the waiting requests.
-    pub(super) fn stop_standing(&mut self, context: &mut Context<'_, Self>) -> Vec<Request> {
+    /// Clears the candidate's state, and returns the requests that it had queued.
+    pub(super) fn stop_campaigning(&mut self, context: &mut Context<'_, Self>) -> Vec<Request> {
         let Takeover { held, ask_timer, .. } = std::mem::take(&mut self.takeover);
         if let Some(timer) = ask_timer {
             context.cancel_timer(timer);
@@ -264,7 +275,7 @@ impl PrimaryBackup {
     }
 
     pub(super) fn on_prepare(&mut self, from: NodeId, epoch: Epoch, context: &mut Context<'_, Self>) {
-        if !self.settings.epochs || self.refuses(from, epoch, context) {
+        if !self.settings.epochs || self.rejects_old_epoch(from, epoch, context) {
             return;
         }
         self.on_newer(epoch, context);
@@ -285,7 +296,9 @@ impl PrimaryBackup {
         }
     }
 
-    /// With a majority it takes the best log among them: of the newest epoch, and the longest of those.
+    /// Once a majority has voted, picks the most up-to-date of their logs: the one whose last entry has the
+    /// newest epoch, and the longest of those. If that isn't its own log, the candidate has to fetch it
+    /// first.
     fn count_votes(&mut self, context: &mut Context<'_, Self>) {
         if (self.takeover.votes.len() as u32) < self.majority() {
             return;
@@ -299,7 +312,7 @@ impl PrimaryBackup {
                 let epoch = self.disk.epoch.get();
                 context.send(node, Message::Fetch { epoch, next: Next::From(self.disk.end()) });
             }
-            _ => self.lead(context),
+            _ => self.become_primary(context),
         }
     }
 
@@ -315,23 +328,24 @@ impl PrimaryBackup {
         }
     }
 
-    /// Whether the log that a candidate is fetching, which now ends at `end`, is shorter than its owner's vote said.
-    /// That happens when the voter loses its disk, and the vote is then out of date.
+    /// Whether the log that a candidate is fetching, which now ends at `end`, is shorter than the voter
+    /// reported. That happens when the voter loses its disk, and its vote is then out of date.
     pub(super) fn source_has_lost_log(&self, end: u64) -> bool {
         self.revision.has(Fix::CandidateNoticesLostLog)
             && self.takeover.source.is_some_and(|(_, promised)| end < promised)
     }
 
-    /// Part of the best log arrived, or an earlier part is needed first.
-    pub(super) fn on_part_of_log(&mut self, from: NodeId, next: Next, context: &mut Context<'_, Self>) {
+    /// Handles a response to `Fetch`. The candidate becomes primary if it now has the voter's whole log, and
+    /// otherwise fetches the next part.
+    pub(super) fn on_fetched(&mut self, from: NodeId, next: Next, context: &mut Context<'_, Self>) {
         let Some((_, end)) = self.takeover.source else { return };
         let verified = self.following.verified;
-        self.takeover.asked = 0;
+        self.takeover.fetch_retries = 0;
         let next = match next {
-            Next::Nothing | Next::Shorter if self.following.contact && verified >= end => {
-                self.throw_away_after(verified, context);
+            Next::Nothing | Next::Shorter if self.following.has_match && verified >= end => {
+                self.truncate_after(verified, context);
                 self.following = Following::default();
-                return self.lead(context);
+                return self.become_primary(context);
             }
             Next::Nothing | Next::Shorter => Next::From(verified),
             other => other,
@@ -339,15 +353,15 @@ impl PrimaryBackup {
         context.send(from, Message::Fetch { epoch: self.disk.epoch.get(), next });
     }
 
-    /// Asks again after silence.
+    /// Repeats a `Hello`, `Fetch` or `Prepare` that got no response.
     pub(super) fn ask_again(&mut self, context: &mut Context<'_, Self>) {
         self.takeover.ask_timer = None;
         match (self.role, self.takeover.source) {
             (Role::Primary, _) => {}
-            (Role::Backup, _) => self.look_further(context),
-            (Role::Candidate, Some((source, _))) if self.takeover.asked < PATIENCE => {
-                self.takeover.asked += 1;
-                let from = if self.following.contact { self.following.verified } else { self.disk.end() };
+            (Role::Backup, _) => self.repeat_hello(context),
+            (Role::Candidate, Some((source, _))) if self.takeover.fetch_retries < MAX_FETCH_RETRIES => {
+                self.takeover.fetch_retries += 1;
+                let from = if self.following.has_match { self.following.verified } else { self.disk.end() };
                 let epoch = self.disk.epoch.get();
                 context.send(source, Message::Fetch { epoch, next: Next::From(from) });
                 self.takeover.ask_after(self.settings.resend, context);

@@ -1,8 +1,9 @@
-//! Why nobody leads, from what the servers hold and reach. No server can know this; it is for the person who sees
-//! them all.
+//! Explains why the cluster has no working leader. This looks at all nodes at once, which no node can do, so
+//! it is only for display.
 //!
-//! To be elected, a server has to reach a majority, both ways, whose logs are no newer than its own (paper, section
-//! 5.4.1) and which hear no leader that stays without a majority (thesis, section 4.2.3).
+//! To be elected, a node needs two-way links to a majority whose logs are no more up to date than its own
+//! (paper, section 5.4.1). Those voters must also not be following an old leader that keeps its role without
+//! a majority (thesis, section 4.2.3).
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Leaderless;
@@ -15,13 +16,16 @@ struct Chance<'a> {
     server: &'a Raft,
     /// The members that it reaches, itself included.
     reached: Members,
-    /// Those whose logs are no newer than its own.
+    /// The reached members whose logs are no more up to date than its own.
     willing: Members,
-    /// Those that no old leader holds back; none while one holds back this server.
+    /// The willing members that no old leader keeps from voting. It is empty if one keeps this node from
+    /// campaigning.
     free: Members,
 }
 
-/// Why none of these servers leads a majority. They are by node, `None` where one does not work.
+/// Returns `None` if a leader reaches a majority, or if no running node may campaign. `servers` is indexed by
+/// node id, with `None` for a node that is down or paused. `carries(from, to)` says whether a link delivers
+/// messages.
 pub(super) fn why<'a>(
     servers: &[Option<&'a Raft>],
     carries: &dyn Fn(NodeId, NodeId) -> bool,
@@ -33,9 +37,10 @@ pub(super) fn why<'a>(
     let hears = |server: &Raft, leader: &Raft| {
         (leader.me == server.me || carries(leader.me, server.me)) && leader.term() >= server.term()
     };
-    // Without the rules that keep servers calm, one that misses the leader draws others into its elections.
+    // Without pre-vote and leader stickiness, a node that can't hear the leader draws others into its
+    // elections.
     let disturbed = |server: &Raft, leader: &Raft| {
-        let calm = server.settings.pre_vote || server.settings.keeps_leader;
+        let calm = server.settings.pre_vote || server.settings.leader_stickiness;
         !calm && running().any(|other| !hears(other, leader) && carries(other.me, server.me))
     };
     let those = |some: Members, hold: &dyn Fn(&Raft) -> bool| -> Members {
@@ -46,17 +51,17 @@ pub(super) fn why<'a>(
     if old.iter().any(|(leader, reached)| leader.members().majority_in(*reached)) {
         return None;
     }
-    // A leader that checks its majority steps down soon, so it holds nobody back.
+    // With check quorum, a leader without a majority soon steps down, so it doesn't prevent an election.
     let stay = leaders().filter(|leader| !leader.settings.checks_quorum && !disturbed(leader, leader));
     let stay: Vec<&Raft> = stay.collect();
     let is_held =
         |server: &Raft| stay.iter().any(|leader| hears(server, leader) && !disturbed(server, leader));
-    // Until then it brings the nodes that it reaches up to date.
+    // Until an old leader steps down, it replicates its log to the nodes that it reaches.
     let newness = |server: &Raft| {
         let leaders = leaders().filter(|leader| hears(server, leader) && meet(leader.me, server.me));
-        leaders.map(Raft::newness).fold(server.newness(), Ord::max)
+        leaders.map(Raft::last_term_and_index).fold(server.last_term_and_index(), Ord::max)
     };
-    // By node, so that it needn't be found out for each two of them.
+    // This is computed once for each node, instead of for each pair of nodes.
     let newest: Vec<Option<(u64, u64)>> = servers.iter().map(|server| server.map(newness)).collect();
     let held: Members = running().filter(|server| is_held(server)).map(|server| server.me).collect();
     let chance = |server: &'a Raft| {
@@ -64,12 +69,12 @@ pub(super) fn why<'a>(
         let willing = those(reached, &|voter| newest[voter.me.index()] <= newness);
         let stands = !held.contains(server.me);
         let free = those(willing, &|voter| {
-            let refuses = server.settings.pre_vote || voter.settings.keeps_leader;
+            let refuses = server.settings.pre_vote || voter.settings.leader_stickiness;
             stands && !(refuses && held.contains(voter.me))
         });
         Chance { server, reached, willing, free }
     };
-    let chances: Vec<Chance<'_>> = running().filter(|server| server.may_stand()).map(chance).collect();
+    let chances: Vec<Chance<'_>> = running().filter(|server| server.may_campaign()).map(chance).collect();
     let with = |votes: fn(&Chance<'_>) -> Members| {
         chances.iter().filter(move |chance| chance.server.members().majority_in(votes(chance)))
     };
@@ -96,7 +101,7 @@ pub(super) fn why<'a>(
         let newer = chance.reached.iter().find(|&voter| !chance.willing.contains(voter))?;
         return Some(Leaderless::OldLog { node: chance.server.me, newer });
     }
-    // Where no server works there is nothing to compare.
+    // If no running node may campaign, there is nothing to report.
     let best = chances.iter().max_by_key(|chance| chance.reached.count())?;
     let (reached, members) = (best.reached.count(), best.server.members());
     Some(Leaderless::NoMajority { reached, needed: members.majority(), members: members.count() })
