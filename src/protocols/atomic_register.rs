@@ -2,39 +2,47 @@
 //! and Dolev, *Sharing Memory Robustly in Message-Passing Systems*, JACM 1995; for many writers Lynch and Shvartsman,
 //! *Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged Broadcasts*, FTCS 1997).
 //!
-//! Every node holds every key, with a **tag**: a counter and the node that chose it. Any node may take a request. It
-//! coordinates two phases, and a **majority** has to answer each.
+//! Every node stores every key, with a **tag**: a counter and the node that chose it. Any node can coordinate
+//! a request. An operation has two phases, and each phase needs replies from a **majority**.
 //!
-//! A **write** first asks a majority for their tags, then sends the value to all with a tag greater than every one
-//! that it heard of. Any two majorities have a node in common, so a write that begins after another ended gets the
-//! greater tag.
+//! A **write** first asks a majority for their tags, and then sends the value to all nodes with a tag higher
+//! than any that it received. Any two majorities overlap, so a write that starts after another has finished
+//! gets a higher tag.
 //!
-//! A **read** asks a majority what they hold, and takes the greatest tag. Before it answers it **writes back**: it
-//! sends what it found to all, and waits until a majority has it. That is what [`crate::quorum`] lacks. There, a
-//! write that has reached one replica may be seen by one read and missed by the next. Here a read that returned a
-//! value leaves it at a majority, and so every later read finds it. If all of the majority showed the same tag, the
-//! value is at a majority already, and the read answers at once.
+//! A **read** asks a majority for their values, and picks the one with the highest tag. Before it responds,
+//! it **writes back**: it sends that value to all nodes, and waits until a majority has stored it.
+//! [`crate::quorum`] lacks this step, so there one read can return a write that has reached a single replica,
+//! and the next read can miss it. Here a value that a read returns is on a majority, so every later read
+//! finds it or a newer one. If the whole majority reported the same tag, the value is already on a majority,
+//! and the read responds immediately.
 //!
-//! Both phases send again to those that have not answered, until a majority has or time is up. Then a read, and a
-//! write that has sent its value to nobody, is refused; any other write ends as unknown.
+//! In both phases, the coordinator retransmits to the nodes that haven't replied, until it has a majority or
+//! times out. After a timeout, a read is refused, and so is a write that hasn't sent its value yet. Any other
+//! write has an unknown outcome.
 //!
-//! What a node answers is on its disk first. A request that reaches the same node twice keeps its tag. A client that
-//! asks **another** node makes a second write of the same value with a tag of its own, and that may come back over a
-//! newer one: to agree on one tag for both would need consensus, and registers can't solve consensus (Herlihy,
-//! *Wait-Free Synchronization*, TOPLAS 1991; their consensus number is 1). For the same reason there is no
-//! compare-and-set here, and no addition.
+//! A node flushes a value to disk before it acknowledges or reports it. A request that reaches the same node
+//! twice keeps its tag. A retry at **another** node is a second write of the same value with its own tag, and
+//! may overwrite a newer value. Agreeing on one tag for both would need consensus, which registers can't
+//! solve (Herlihy, *Wait-Free Synchronization*, TOPLAS 1991; their consensus number is 1). For the same
+//! reason, there is no compare-and-set and no increment.
 //!
-//! Where this deviates: the papers have a client run the phases; here a node does it for the client. The operation
-//! breaks ties between tags, so that a node whose disk was wiped, and that chooses a tag for the second time, makes
-//! no two values of one tag. Writing back can be turned off, to see what it is for.
+//! The algorithm is in this file, which has the replica's side, and in `phases.rs`, which has the
+//! coordinator's.
+//!
+//! Deviations from the papers:
+//!
+//! - There the client runs the two phases. Here a node runs them on the client's behalf.
+//! - The operation's id breaks ties between equal tags, because a node whose disk was wiped can choose the
+//!   same tag for a second value.
+//! - Write-back can be turned off, to show why it is needed.
 
 mod about;
 mod captions;
 mod contract;
-mod coordinating;
 mod disk;
 mod flaws;
 mod message;
+mod phases;
 mod portable;
 pub(crate) mod profile;
 mod view;
@@ -55,10 +63,10 @@ use crate::texts;
 
 use about::NOTE_SENT_AGAIN;
 pub use contract::{calls, contract};
-use coordinating::{Coordinated, Phase};
 pub use disk::Disk;
 pub use flaws::Flaw;
 pub use message::{Message, Timer};
+use phases::{Operation, Phase};
 pub use portable::Parcel;
 
 #[derive(Clone)]
@@ -72,11 +80,11 @@ pub struct AtomicRegister {
 
     disk: Disk,
 
-    /// What this node coordinates; lost in a crash.
-    operations: OrderedMap<OpId, Coordinated>,
+    /// The operations that this node coordinates. They are lost in a crash.
+    operations: OrderedMap<OpId, Operation>,
 }
 
-/// The order of cells: by tag, and by operation where a wiped node chose a tag twice.
+/// Whether `a` has a higher tag than `b`. The operation breaks the tie if a wiped node chose a tag twice.
 fn newer(a: &Cell, b: &Cell) -> bool {
     (a.version, a.op) > (b.version, b.op)
 }
@@ -100,7 +108,7 @@ impl AtomicRegister {
         }
     }
 
-    /// Keeps a cell if its tag is greater than this node's own.
+    /// Stores a value if its tag is higher than that of this node's copy.
     fn keep(&mut self, key: Key, cell: Cell, context: &mut Context<'_, Self>) {
         if self.disk.store.get(key).is_none_or(|old| newer(&cell, &old)) {
             self.disk.store.put(key, cell);
@@ -141,7 +149,7 @@ impl Protocol for AtomicRegister {
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
         if self.operations.contains_key(&request.op) {
-            // The request came twice; the first will be answered.
+            // This is a duplicate of a request in progress, which will get the response.
             return;
         }
         match request.call {
@@ -193,7 +201,7 @@ impl Protocol for AtomicRegister {
             Timer::Deadline(op) => self.deadline(op, context),
             Timer::Again(op) => {
                 if let Some(operation) = self.operations.get_mut(&op) {
-                    operation.again = context.set_timer(self.retransmit, Timer::Again(op));
+                    operation.retransmit_timer = context.set_timer(self.retransmit, Timer::Again(op));
                     context.note(NOTE_SENT_AGAIN);
                     self.ask(op, context);
                 }
@@ -238,13 +246,13 @@ impl Protocol for AtomicRegister {
         held.is_some_and(|cell| cell.op == written.op || cell.version >= written.version)
     }
 
-    /// A value that it has read or is writing may still reach other nodes.
+    /// A value that this node has read or is writing may still reach other nodes.
     fn remembers(&self, written: &Written) -> bool {
-        let is_it = |operation: &Coordinated| match operation.phase {
+        let carries_write = |operation: &Operation| match operation.phase {
             Phase::Query { best: Some(cell), .. } | Phase::Propagate(cell) => cell.op == written.op,
             Phase::Query { best: None, .. } => false,
         };
-        self.operations.contains_key(&written.op) || self.operations.values().any(is_it)
+        self.operations.contains_key(&written.op) || self.operations.values().any(carries_write)
     }
 
     fn footprint(&self) -> usize {

@@ -15,8 +15,12 @@
 //! Distributed Systems*, 1989, "Vector Time"). A broadcast is one event. Causal delivery doesn't use these clocks: its own
 //! vector counts only broadcasts, so a point-to-point message creates no dependency.
 //!
-//! The parameter `apply` selects the effect of a write (`effects.rs`). With `set`, a node can answer a standing query
-//! (`queries.rs`). With `transfer`, a write isn't broadcast, but moves tickets to one other node (`snapshots.rs`).
+//! The algorithm is in this file, which has the logical clocks, and in `delivery.rs`, which has the delivery
+//! orders.
+//!
+//! The parameter `apply` selects the effect of a write (`effects.rs`). With `set`, a node can answer a
+//! standing query (`queries.rs`). With `transfer`, a write isn't broadcast, but moves tickets to one other
+//! node (`snapshots.rs`).
 //!
 //! Deviations from the papers:
 //!
@@ -70,7 +74,7 @@ pub struct Broadcast {
     query: Query,
     flaw: Flaw,
     disk: Disk,
-    /// Used until the disk has a shop.
+    /// The shop's initial state, which is used until the first change puts a shop on the disk.
     initial_shop: Rc<Shop>,
 }
 

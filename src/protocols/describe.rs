@@ -1,4 +1,4 @@
-//! Short ways to write down what a protocol or a scheme says of itself.
+//! Helpers with which protocols and sharding schemes describe their parameters, contracts and state.
 
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, Value, Version};
@@ -8,7 +8,7 @@ use netsplit_sim::time::{Span, Time};
 
 type Text = &'static str;
 
-/// Kinds of messages, timers or notes: their names and what they are for.
+/// Builds a list of message, timer or note kinds from pairs of name and summary.
 pub(crate) fn kinds(of: &[(Text, Text)]) -> Vec<Kind> {
     of.iter().map(|&(name, summary)| Kind { name, summary }).collect()
 }
@@ -42,12 +42,12 @@ pub(crate) fn value_name(value: Value) -> String {
     value.live().map_or_else(|| "tombstone".to_owned(), |value| format!("v{}", value.0))
 }
 
-/// A version that was read from a clock.
+/// Formats a version whose counter is a clock reading.
 pub(crate) fn timestamp(version: Version) -> String {
     format!("{:.1} ms", Time(version.counter).as_ms())
 }
 
-/// An operation as it stands in a log.
+/// Formats an operation as a log entry.
 pub(crate) fn call(call: Call) -> String {
     let key = key_name(call.key());
     match call {

@@ -12,9 +12,9 @@ pub const NONE: &str = "none";
 /// One row of a protocol's table of flaws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Description {
-    /// In scenarios, such as `votes-for-any-log`.
+    /// The name in scenario files, such as `votes-for-any-log`.
     pub id: &'static str,
-    /// Follows “with a deliberate flaw:”, such as `votes for any log`.
+    /// The words that follow “with a deliberate flaw:”, such as `votes for any log`.
     pub title: &'static str,
     /// The rule that is removed and the consequence, in whole sentences.
     pub explanation: &'static str,

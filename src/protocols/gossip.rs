@@ -2,41 +2,50 @@
 //! Sturgis, Swinehart and Terry, *Epidemic Algorithms for Replicated Database Maintenance*, PODC 1987; and Shapiro,
 //! Preguiça, Baquero and Zawirski, *Conflict-free Replicated Data Types*, SSS 2011 (with their study INRIA RR-7506).
 //!
-//! Every node holds everything, and any node takes any request: it changes its own copy, makes the change durable and
-//! **answers at once**. Nobody is asked, so nobody has to be reached. The others hear of it by gossip: in every
-//! `interval` each node contacts `fan_out` others at random.
+//! Every node stores every key and accepts any request. It updates its own copy, flushes it to disk and
+//! **responds immediately**, without contacting another node. Updates spread by gossip: once per `interval`,
+//! each node contacts `fan_out` random peers.
 //!
-//! Copies that changed separately have to agree once they know the same changes. The data types in
-//! [`crate::parts::crdt`] ensure that: a register in which the last writer wins, a register that keeps all concurrent
-//! values as siblings, a counter that goes up and down, a set. Their states merge in any order, and any number of
-//! times.
+//! Replicas that were updated independently must agree once they have received the same updates. The CRDTs in
+//! [`crate::parts::crdt`] guarantee that: a last-writer-wins register, a multi-value register that keeps
+//! concurrent values as siblings, a PN-counter and an observed-remove set. Their states can be merged in any
+//! order, and any number of times.
 //!
-//! **Anti-entropy** (Demers, section 1.3): two nodes keep comparing everything. A *push* sends what the other node
-//! lacks, a *pull* asks for what this one lacks, *push-pull* does both. Each change has a number of its node (a dot),
-//! so a vector of numbers tells what a node knows. The nodes exchange vectors first, and then the states of those
-//! keys only that have something beyond the other's vector. The receiver then knows all that the sender knew; but
-//! only if it still knows at least what the answer was made for, which the answer repeats (the causal delta-merging
-//! condition of Almeida, Shoker and Baquero, *Delta State Replicated Data Types*, JPDC 2018, section 5). Sooner or
-//! later everyone has everything.
+//! **Anti-entropy** (Demers, section 1.3): pairs of nodes regularly compare all their data. A *push* sends
+//! the updates that the peer lacks, a *pull* fetches those that this node lacks, and *push-pull* does both.
+//! Each update has a dot, which is its node and a sequence number, so a version vector summarises the updates
+//! that a node has. The nodes first exchange vectors, and then send only the keys with updates that the
+//! other's vector doesn't cover. The receiver can then merge the sender's vector into its own, but only if it
+//! still has everything in the vector that it sent, which the reply repeats (the causal delta-merging
+//! condition of Almeida, Shoker and Baquero, *Delta State Replicated Data Types*, JPDC 2018, section 5).
+//! Eventually every node has every update.
 //!
-//! **Rumour mongering** (section 1.4): a node tells only what is news to it, and loses interest once the others
-//! already know ([`rumor`]). That costs far less, but it may stop before everybody has heard; those that have not are
-//! the **residue**. So it does not promise that copies become equal. The rumours are in memory only, so a crash ends
-//! them.
+//! **Rumour mongering** (section 1.4): a node spreads only the updates that are new to it, and stops once its
+//! peers seem to have them. That is much cheaper, but a rumour can die out before it reaches every node, so
+//! convergence isn't guaranteed. The nodes that miss it are the **residue**. Rumours are kept only in memory,
+//! so a node stops spreading them when it crashes.
 //!
-//! A client's request that arrives twice at a node is carried out once. A retry at another node is a second change,
-//! as that node can't have heard of the first: a counter counts twice. Of a multi-value register it makes two entries
-//! of one operation, which clients see as one.
+//! A request that reaches the same node twice is executed once. A retry at another node is a second update,
+//! because that node can't recognise it, so a counter counts it twice. A multi-value register gets two
+//! entries for the operation, but clients see them as one sibling.
 //!
-//! A client of the multi-value register gets a causal context with each answer and hands it back (Dynamo, SOSP 2007,
-//! section 4.4): its write replaces what it has seen, and stands beside what it has not.
+//! With the multi-value register, each response carries a causal context, which the client sends back with
+//! its next write (Dynamo, SOSP 2007, section 4.4). The write replaces the values that the client has seen,
+//! and becomes a sibling of the others.
 //!
-//! Where this deviates: vectors stand in for Demers' checksums and lists of recent updates (as in Petersen,
-//! Spreitzer, Terry, Theimer and Demers, *Flexible Update Propagation for Weakly Consistent Replication*, SOSP 1997);
-//! an update is not mailed to all at first (section 1.2); nodes pick each other uniformly (not as in section 3); a
-//! set needs no death certificates (section 2), its causal context does their work. A node that lost its disk comes
-//! back under a new name, so that it never gives a number twice. When the removal of an element spreads, it is not
-//! marked as visible, because no trace of it is kept.
+//! The algorithm is in this file, which handles requests and messages, and in `exchange.rs`, which runs the
+//! gossip rounds. [`rumor`] decides when a node stops spreading a rumour, and [`disk`] tracks the updates
+//! that it has seen.
+//!
+//! Deviations from the papers:
+//!
+//! - Version vectors replace Demers' checksums and lists of recent updates, as in Petersen, Spreitzer, Terry,
+//!   Theimer and Demers, *Flexible Update Propagation for Weakly Consistent Replication*, SOSP 1997.
+//! - There is no direct mail, which first sends an update to every node (section 1.2).
+//! - Peers are chosen uniformly at random, not by distance (section 3).
+//! - A set needs no death certificates (section 2), because its causal context records removals. As a removal
+//!   leaves no entry, it isn't marked as visible on the nodes that it spreads to.
+//! - A node that lost its disk returns as a new actor, so that it never reuses a dot.
 
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
@@ -79,7 +88,7 @@ pub struct Gossip {
     nodes: u16,
     settings: Settings,
     disk: Disk,
-    /// Lost in a crash.
+    /// The hot rumours, which this node is still spreading. They are lost in a crash.
     hot: Rumors,
     round: Option<TimerId>,
 }
@@ -149,7 +158,8 @@ impl Gossip {
         let mut object = held.unwrap_or_else(|| slot.data.empty());
         let before = object.values();
         if matches!((&object, call), (Object::Set(set), Call::Remove { value, .. }) if !set.contains(value)) {
-            // Remembered too: if the request came again it might find the element, and it was refused.
+            // Remember the refusal too. Otherwise a duplicate of the request could find the element later,
+            // and remove it.
             let answer = Answer::Refused(texts::NO_SUCH_ELEMENT);
             self.disk.remember(op, answer.clone());
             self.sync(context);
@@ -177,7 +187,8 @@ impl Gossip {
         self.sync(context);
         context.visible(slot.key, op);
         if slot.data == Data::Mv {
-            // The client has seen what it had seen and its own write, and not what else is here.
+            // The client's new context is its old one plus its own write. It must not cover siblings that the
+            // client hasn't read.
             seen.add_alone(dot);
             context.reply_with(request, answer, seen.to_words().into());
         } else {
@@ -219,16 +230,16 @@ impl Protocol for Gossip {
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
         if self.disk.is_new() {
             let mut incarnation = context.random().bits() as u32;
-            // A group that takes the place of another knows the names of those before. None may be used again.
+            // A new replica group inherits the dots of the old one, so it must not reuse their actors.
             while self.disk.knows_name(self.me, incarnation) {
                 incarnation = incarnation.wrapping_add(1);
             }
             self.disk.begin(incarnation);
             self.sync(context);
         }
-        // Spreads the rounds of nodes that start together.
+        // A random first delay staggers the rounds of nodes that start together.
         let first = context.random().span_between(Span(1), self.settings.interval);
-        self.set_round(first, context);
+        self.schedule_round(first, context);
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
@@ -254,21 +265,22 @@ impl Protocol for Gossip {
                 if known.includes(&self.disk.known()) {
                     context.note(note::NOTHING_NEW);
                 } else {
-                    self.tell_news(from, known, context);
+                    self.send_news(from, known, context);
                 }
             }
             Message::Compare(known) => {
                 if self.disk.knows_just(&known) {
                     context.note(note::NOTHING_NEW);
                 } else {
-                    self.tell_news(from, known, context);
+                    self.send_news(from, known, context);
                 }
             }
-            Message::News(news) => self.hear_news(from, news, context),
+            Message::News(news) => self.receive_news(from, news, context),
             Message::Rumors { rumors, objects, ask } => {
-                // What it has just heard from the other it need not tell it.
+                // Collect this node's rumours first, so that it doesn't echo those that it is about to
+                // receive.
                 let mine = (ask && !self.hot.is_empty()).then(|| self.rumors(false));
-                self.hear_rumors(from, &rumors, &objects, context);
+                self.receive_rumors(from, &rumors, &objects, context);
                 if let Some(mine) = mine {
                     context.send(from, mine);
                 }
@@ -292,7 +304,7 @@ impl Protocol for Gossip {
             context.note(note::LOST_INTEREST);
         }
         self.gossip(context);
-        self.set_round(self.settings.interval, context);
+        self.schedule_round(self.settings.interval, context);
     }
 
     fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
@@ -305,7 +317,7 @@ impl Protocol for Gossip {
         {
             context.cancel_timer(round);
             let first = context.random().span_between(Span(1), self.settings.interval);
-            self.set_round(first, context);
+            self.schedule_round(first, context);
         }
     }
 

@@ -1,32 +1,40 @@
-//! Masking quorums: a register that outvotes nodes that lie (Malkhi and Reiter, *Byzantine Quorum Systems*, STOC 1997
-//! and Distributed Computing 11(4), 1998).
+//! Masking quorums: a register that tolerates Byzantine nodes by outvoting them (Malkhi and Reiter,
+//! *Byzantine Quorum Systems*, STOC 1997 and Distributed Computing 11(4), 1998).
 //!
-//! A node that may do anything, and lie too, is called **Byzantine**. If it answered for the others, it could say what
-//! it likes. So here a client asks every node itself, and goes by what several of them say ([`weighing`]). All that a
-//! node does is to say what it holds, and to keep what a client brings if that is newer.
+//! A **Byzantine** node can behave arbitrarily, which includes lying. No node can be trusted to coordinate,
+//! so the client contacts every node itself and compares the responses. A node only reports its value, or
+//! stores a client's value if that is newer.
 //!
-//! Of n nodes f may lie. An operation goes on once a **quorum** has answered: more than (n + 2f) / 2 nodes. Any two
-//! quorums share at least 2f + 1, so a read meets f + 1 honest nodes that have the last write. A value counts if f + 1
-//! nodes say the same, for f liars can't do that. And the honest nodes alone have to be a quorum, or the liars could
-//! hold up everything by saying nothing. That takes **n > 4f** (section 4, corollary 4.4).
+//! Up to f of the n nodes may be Byzantine. Each phase of an operation waits for a **quorum** of more than
+//! (n + 2f) / 2 nodes. Any two quorums share at least 2f + 1 nodes, so a read reaches f + 1 honest nodes that
+//! have the last write. The client trusts a value that f + 1 nodes report, because at least one of them is
+//! honest. The honest nodes must also form a quorum by themselves, or the Byzantine nodes could block every
+//! operation by not responding. That requires **n > 4f** (section 4, corollary 4.4).
 //!
-//! With fewer nodes it works only if nobody can make up a value, because the client that wrote it has **signed** it.
-//! Then one honest node with the last write is enough, a quorum is more than (n + f) / 2 nodes, and it takes **n > 3f**
-//! (section 5.1, corollary 5.5: *dissemination* quorums).
+//! Fewer nodes are enough if clients **sign** their values, so that no node can forge one. Then a read needs
+//! only one honest node with the last write, a quorum is more than (n + f) / 2 nodes, and the requirement is
+//! **n > 3f** (section 5.1, corollary 5.5: *dissemination* quorums).
 //!
-//! Where this deviates: the paper's read takes the newest value with f + 1 votes. While somebody writes, that can be an
-//! old one, because the votes for the newer ones are split. Here a read also counts the nodes that know something newer.
-//! If these are more than f, one of them is honest, and the read asks again. And before it answers it brings what it
-//! found to a quorum, as in [`crate::atomic_register`]. So this register is linearizable, where the paper's is *safe*:
-//! right only when nobody writes at the same time. The paper's reads come up empty where no value has enough votes;
-//! here they are refused, after some more tries.
+//! Most of the algorithm runs in the client, and is in [`client`]. The node's side is `on_request` in this
+//! file.
+//!
+//! Deviations from the paper:
+//!
+//! - The paper's read returns the newest value with f + 1 votes. During a concurrent write that value can be
+//!   stale, because the votes for newer values are split. Here a read also counts the nodes that report a
+//!   newer version. If there are more than f, at least one is honest, so the read retries.
+//! - Before a read returns a value, it writes the value back to a quorum, as in [`crate::atomic_register`].
+//!   So this register is linearizable, whereas the paper's is only *safe*: a read is correct if no write is
+//!   concurrent with it.
+//! - If no value has enough votes, the paper's read returns nothing. Here it retries, and is eventually
+//!   refused.
 
 mod about;
+mod client;
 mod contract;
 mod flaws;
 pub(crate) mod profile;
 mod view;
-mod weighing;
 
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::ids::{NodeId, Value};
@@ -36,9 +44,9 @@ use netsplit_watch_macro::watched;
 
 use crate::parts::store::Store;
 
+use client::{Rule, cell_from_token};
 pub use contract::{calls, contract};
 pub use flaws::Flaw;
-use weighing::{Rule, brought};
 
 #[derive(Clone)]
 pub struct Masking {
@@ -46,7 +54,7 @@ pub struct Masking {
     disk: Store,
 }
 
-/// Nodes send each other nothing, and wait for nothing.
+/// The empty type of messages and timers. Nodes never contact each other, and set no timers.
 #[derive(Clone, Copy, Debug, Hash)]
 pub enum Nothing {}
 
@@ -70,12 +78,13 @@ impl Protocol for Masking {
         &mut self.disk
     }
 
-    /// Keeps what the client brings, or says what there is.
+    /// Stores the value in the client's token if it is newer. If the token has no value, reports this node's
+    /// copy.
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
         let key = request.call.key();
         let held = self.disk.get(key);
         let token = context.token();
-        let answer = match brought(token.as_deref()) {
+        let answer = match cell_from_token(token.as_deref()) {
             Some(cell) => {
                 if held.is_none_or(|held| cell.version > held.version) {
                     self.disk.put(key, cell);
@@ -88,7 +97,7 @@ impl Protocol for Masking {
             }
             None => Answer::Read(held.map(|held| (held.value, held.version))),
         };
-        // The client knows by its token which question this answers.
+        // Echo the token, so that the client can tell which round this response belongs to.
         match token {
             Some(token) => context.reply_with(request, answer, token),
             None => context.reply(request, answer),
@@ -96,7 +105,7 @@ impl Protocol for Masking {
     }
 
     fn weigh(ballot: &Ballot<'_>) -> Option<Weighed> {
-        weighing::weigh(ballot)
+        client::weigh(ballot)
     }
 
     fn on_message(&mut self, _from: NodeId, message: Nothing, _context: &mut Context<'_, Self>) {

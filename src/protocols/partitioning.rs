@@ -1,7 +1,8 @@
-//! Partitioning: which nodes hold which keys. One file each under `partitioning/`, registered by one line in [`ALL`].
+//! Partitioning schemes, which decide which nodes store which keys. Each scheme has a file in
+//! `partitioning/`, and one line in [`ALL`].
 //!
-//! A scheme is a pure function from a [`Layout`] to the shards that it wants. It knows nothing of replication,
-//! messages or time; [`crate::sharded`] takes a cluster from the shards that it has to those that the scheme wants.
+//! A scheme is a pure function from a [`Layout`] to the desired shards. It knows nothing about replication,
+//! messages or time. [`crate::sharded`] moves a cluster from its current shards to the desired ones.
 
 mod blocks;
 pub mod bounded;
@@ -28,16 +29,16 @@ pub use layout::{Block, Layout, Wanted};
 #[derive(Clone, Copy)]
 pub struct Partitioner {
     pub about: fn() -> About,
-    /// The shards that it wants, in display order. Every key is in exactly one, and no shard is empty. Each has
-    /// [`Layout::copies`] different owners; in the directory, as many as the block names. [`Layout::place`] handles
-    /// pins.
+    /// Computes the desired shards, in display order. Every key is in exactly one shard, and no shard is
+    /// empty. Each shard has up to [`Layout::copies`] distinct owners, except in the directory, where it has
+    /// as many as its block lists. Pins are applied afterwards, by [`Layout::place`].
     pub place: fn(&Layout) -> Vec<Wanted>,
-    /// Changes split points. On an error, which says why, the layout is unchanged. Also called just before a node
-    /// joins, leaves or is removed; it can't refuse that.
+    /// Changes split points. On an error, it returns the reason and leaves the layout unchanged. It is also
+    /// called just before a node joins, leaves or is removed, and must not refuse those changes.
     pub reshape: fn(&mut Layout, &Reshape) -> Result<(), &'static str>,
-    /// The next split or merge that its rules ask for, given the load of each key. Most have no rules.
+    /// The next automatic split or merge, given the load of each key. Most schemes never ask for one.
     pub automatic: fn(&Layout, &[u64]) -> Option<Reshape>,
-    /// Where its keys and nodes lie, if it hashes them.
+    /// The positions of the keys and nodes in the hash space, if the scheme hashes them.
     pub picture: fn(&Layout) -> Picture,
 }
 
@@ -52,7 +53,7 @@ pub struct About {
     pub paper: &'static str,
     /// Its own parameters, besides those that all schemes have ([`layout::parameters`]).
     pub parameters: Vec<Parameter>,
-    /// Whether it keeps the order of keys, and so has ranges to split.
+    /// Whether the scheme keeps keys in order, and so has ranges that can be split.
     pub ordered: bool,
 }
 
@@ -70,7 +71,7 @@ pub const ALL: &[Partitioner] = &[
 ];
 
 /// For schemes without automatic rules.
-fn nothing(_: &Layout, _: &[u64]) -> Option<Reshape> {
+fn no_rules(_: &Layout, _: &[u64]) -> Option<Reshape> {
     None
 }
 

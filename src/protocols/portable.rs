@@ -1,11 +1,11 @@
-//! What a replication protocol must be able to do for its shard to change hands: tell what a replica holds, key
-//! by key, and start a replica from what others held.
+//! The interface that a replication protocol needs for its shards to move: it exports a replica's data key by
+//! key, and starts a new replica from exported data.
 //!
-//! A shard never changes its members or its keys. It is *sealed* and replaced: enough of its replicas stop for
-//! good that no operation can complete among those that are left, what the sealed ones hold is put together, and the
-//! replicas of the new shard start from that. This is the reconfiguration of Lamport, Malkhi and Zhou
-//! (*Reconfiguring a State Machine*, SIGACT News 41(1), 2010, section 3: stop the old configuration, and start the
-//! new one from its final state), for any protocol.
+//! A shard never changes its members or its keys. Instead it is *sealed* and replaced. So many of its
+//! replicas stop permanently that the others can't complete an operation. The data of the sealed replicas is
+//! merged, and the new shard's replicas start from the result. This is the reconfiguration of Lamport, Malkhi
+//! and Zhou (*Reconfiguring a State Machine*, SIGACT News 41(1), 2010, section 3: stop the old configuration,
+//! and start the new one from its final state), applied to any protocol.
 
 use std::hash::Hash;
 use std::rc::Rc;
@@ -14,33 +14,35 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::protocol::Protocol;
 
-/// A key, or `None` for what belongs to no key, such as remembered requests. `None` comes first.
+/// A key, or `None` for the state that isn't tied to a key, such as remembered requests. `None` sorts first.
 pub type Part = Option<Key>;
 
 pub type Parcels<P> = OrderedMap<Part, Rc<<P as Portable>::Parcel>>;
 
 /// A protocol whose replicas can be packed and unpacked.
 pub trait Portable: Protocol {
-    /// What a replica holds of one part, with versions, siblings, causal histories and remembered requests, so that
-    /// the new shard answers as the old one would have.
+    /// A replica's data for one part. It includes versions, siblings, causal histories and remembered
+    /// requests, so that the new shard responds as the old one would have.
     type Parcel: Clone + Hash + 'static;
 
-    /// How many members have to be sealed so that the others can complete neither reads nor writes, and the sealed
-    /// ones together hold every acknowledged write. At least a majority.
+    /// How many members have to be sealed so that the others can complete neither reads nor writes, and the
+    /// sealed ones together hold every acknowledged write. This is at least a majority.
     fn sealed_by(parameters: &[u64], members: u16) -> u16;
 
-    /// `None` if nothing. Includes entries that may not be committed, because they may have been acknowledged.
+    /// Exports one part, or returns `None` if the replica has no data for it. Entries that aren't known to be
+    /// committed are included, because they may have been acknowledged.
     fn pack(&self, part: Part) -> Option<Self::Parcel>;
 
-    /// How much of the agreed order this replica has. Only the sealed replicas of the highest rank count. Protocols
-    /// without a common order give all the same rank.
+    /// How up to date this replica's log is. Only the data of the sealed replicas with the highest rank is
+    /// used. In a protocol without an agreed order of writes, all replicas have the same rank.
     fn rank(&self) -> (u64, u64);
 
-    /// Merges two parcels of the same part. Order and repetition don't matter.
+    /// Merges two parcels of the same part. The merge must be commutative, associative and idempotent.
     fn merge(parcel: &mut Self::Parcel, other: &Self::Parcel);
 
-    /// The disk of a member of a new group, fully synced. `generation` is higher than that of every earlier group:
-    /// numbers that members give out (dots, timestamps, log indices) must never repeat.
+    /// The initial, fully synced disk of a member of a new group. `generation` is higher than that of every
+    /// earlier group, because the numbers that members issue (dots, timestamps, log indices) must never
+    /// repeat.
     fn unpack(
         me: NodeId,
         members: u16,
@@ -51,7 +53,8 @@ pub trait Portable: Protocol {
 
     fn bytes(parcel: &Self::Parcel) -> u32;
 
-    /// Whether a group accepts a command. One that changes the members would make [`Self::sealed_by`] wrong.
+    /// Whether a group accepts a command. A command that changes the members would make [`Self::sealed_by`]
+    /// wrong.
     fn allows(_command: u8) -> bool {
         true
     }

@@ -50,19 +50,22 @@
 //! vectors it is another dot: two siblings of one operation count as one, and what remains is that the second
 //! attempt, when it comes late, shows the value again beside what superseded it. Nothing is lost.
 //!
+//! The algorithm is in this file, which has the replica's side, and in `reading.rs` and `writing.rs`, which have the
+//! coordinator's. `content.rs` merges versions, and `hinted_handoff.rs` and `anti_entropy.rs` repair replicas.
+//!
 //! Where this deviates from Dynamo: vectors are never truncated; a key has at most 16 siblings, and a write that
 //! would make another is refused; membership is fixed, and silence is judged by each operation for itself.
 //! Compare-and-set, additions and sets are refused, as quorums of this kind can't decide or merge them.
 
 mod about;
+mod anti_entropy;
 mod captions;
 mod commit_wait;
-mod comparing;
 mod content;
 mod contract;
 mod disk;
 mod flaws;
-mod handing;
+mod hinted_handoff;
 mod levels;
 mod message;
 mod portable;
@@ -90,8 +93,8 @@ use crate::parts::regions::Regions;
 use crate::texts;
 
 use about::{NOTE_SIBLINGS, NOTE_SIBLINGS_RESOLVED};
+use anti_entropy::Comparison;
 use commit_wait::Delayed;
-use comparing::Comparison;
 use content::Versions;
 pub use content::{Content, Sibling, Siblings};
 pub use contract::{calls, contract};
@@ -217,7 +220,7 @@ impl Protocol for Quorum {
             peers: Vec::new(),
             last_comparison: None,
         };
-        replica.grow_trees();
+        replica.build_trees();
         replica
     }
 
@@ -226,9 +229,9 @@ impl Protocol for Quorum {
     }
 
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
-        self.expect_handoffs(context);
+        self.schedule_handoffs(context);
         self.expire_all(context);
-        self.expect_comparison(context);
+        self.schedule_comparison(context);
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
@@ -308,8 +311,8 @@ impl Protocol for Quorum {
             self.disk.life.set(0);
         }
         if before.compares != self.rules.compares {
-            self.grow_trees();
-            self.expect_comparison(context);
+            self.build_trees();
+            self.schedule_comparison(context);
         }
         if before.tombstone != self.rules.tombstone {
             self.expire_all(context);

@@ -74,7 +74,7 @@ pub fn is_decision(identifier: &str) -> bool {
     identifier == texts::ALREADY_CHOSEN
 }
 
-/// What a note says in the event log, after the name of its node.
+/// The text of a note in the event log, after the name of its node.
 pub fn note(name: &str) -> &str {
     look_up(NOTES, name).unwrap_or(name)
 }

@@ -1,4 +1,4 @@
-//! The atomic register in words.
+//! The name, parameters, messages and timers of the atomic register.
 
 use netsplit_sim::protocol::About;
 use netsplit_sim::time::Span;

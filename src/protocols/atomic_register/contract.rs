@@ -8,8 +8,8 @@ use crate::describe::tolerance as of;
 pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     let majority = nodes / 2 + 1;
     let writes_back = parameters[0] == 0;
-    // Without write-back no write is safe: a failed one that a read has already shown may have the greater tag and
-    // come back.
+    // Without write-back, even an acknowledged write can be lost. A failed write that a read has already
+    // returned may have a higher tag, and reappear.
     let promises = if writes_back {
         vec![Promise::NoLostWrites, Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]
     } else {

@@ -1,4 +1,4 @@
-//! What replicas send to each other, and their timers.
+//! The messages and timers of the atomic register.
 
 use netsplit_sim::ids::{Key, OpId, Value, Version};
 use netsplit_sim::protocol::Label;
@@ -7,13 +7,13 @@ use crate::parts::store::Cell;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Coordinator to replica: what do you hold?
+    /// The coordinator asks a replica for its value and tag.
     Query(OpId, Key),
-    /// Replica to coordinator: this.
+    /// The reply to `Query`.
     Holds(OpId, Option<Cell>),
-    /// Coordinator to replica: keep this unless you hold a greater tag, and say so.
+    /// The coordinator asks a replica to store a value, unless it has one with a higher tag.
     Store(OpId, Key, Cell),
-    /// Replica to coordinator: this tag, or a greater one, is on disk.
+    /// A replica acknowledges that this tag, or a higher one, is on its disk.
     Stored(OpId, Version),
 }
 

@@ -1,9 +1,11 @@
-//! How a group of the atomic register is replaced by another: as a read that nobody can overtake any more. A majority
-//! is sealed, which has every tag that was shown to a client; of each key the greatest counts, and every
-//! member of the new group begins with it. So the first tag that any of them chooses is greater.
+//! How the atomic register's data moves to a new replica group when a shard is replaced.
 //!
-//! A write that had reached none of the sealed members was acknowledged to nobody. If its request comes again, it is
-//! made with the tag that its coordinator had chosen, if that is remembered, and with a new one if not.
+//! The handover works like a final read. A majority is sealed, so for each key it has a tag at least as high
+//! as any that a client has seen. Every member of the new group starts with the highest tag of each key, so
+//! the tags that it chooses are higher still.
+//!
+//! A write that reached none of the sealed members was never acknowledged. If it is retried, it keeps the tag
+//! that its coordinator chose if that is remembered, and otherwise gets a new tag.
 
 use netsplit_sim::durable::Durable;
 use netsplit_sim::ids::NodeId;
@@ -16,14 +18,15 @@ use crate::portable::{Parcels, Part, Portable};
 #[derive(Clone, Debug, Hash)]
 pub enum Parcel {
     Cell(Cell),
-    /// The writes that it began, which belong to no key.
+    /// The record of the writes that a replica has begun, which isn't tied to a key.
     Memory(RequestMemory),
 }
 
 impl Portable for AtomicRegister {
     type Parcel = Parcel;
 
-    /// No majority is left, and every majority that has kept a write has a member among these.
+    /// Once a majority is sealed, the other nodes can't form one. It also overlaps every majority that stored
+    /// a write.
     fn sealed_by(_parameters: &[u64], members: u16) -> u16 {
         members / 2 + 1
     }
@@ -47,7 +50,7 @@ impl Portable for AtomicRegister {
         match (parcel, other) {
             (Parcel::Cell(mine), Parcel::Cell(theirs)) if newer(theirs, mine) => *mine = *theirs,
             (Parcel::Memory(mine), Parcel::Memory(theirs)) => mine.merge(theirs),
-            // The cell here is the newer one. A part is a key or it is none, so both are of one kind.
+            // This cell is already the newer one. Two parcels of the same part are always of the same kind.
             _ => {}
         }
     }
@@ -71,7 +74,7 @@ impl Portable for AtomicRegister {
         disk
     }
 
-    /// Without the 44 bytes of every message here.
+    /// Excludes the 44-byte header of this protocol's messages.
     fn bytes(parcel: &Parcel) -> u32 {
         match parcel {
             Parcel::Cell(_) => 28,

@@ -3,7 +3,7 @@
 use netsplit_sim::frame::{Column, Fact, Inspection, Shape, TableView};
 
 use super::AtomicRegister;
-use super::coordinating::Phase;
+use super::phases::Phase;
 use crate::describe::key_name;
 
 impl AtomicRegister {

@@ -19,7 +19,8 @@ use crate::parts::store::Cell;
 #[derive(Clone, Default)]
 pub struct Disk {
     pub(super) data: StateMachine,
-    /// The copy under `append`, `max` and `set`, each separately. The value is a set's element, and otherwise 0.
+    /// The data for the settings `append`, `max` and `set`, kept separately for each. The `Value` in the
+    /// map's key is the element of a set, and otherwise 0.
     pub(super) merged: DurableMap<(Apply, Key, Value), Cell>,
     /// The transfers and markers that arrived early, by sender and sequence number. `None` if one was delivered anyway.
     pub(super) early: DurableMap<(NodeId, u64), Option<Item>>,
@@ -82,7 +83,7 @@ impl Disk {
 /// The clocks, the shop, and the delivered messages in order. A transfer is in its sender's log.
 #[derive(Clone, Default)]
 pub(super) struct Journal {
-    /// Its vector is empty before the first event.
+    /// The logical clocks. The vector is empty before the first event.
     pub(super) time: Rc<LogicalTime>,
     pub(super) log: Vec<(OpId, Call)>,
     pub(super) shop: Option<Rc<Shop>>,

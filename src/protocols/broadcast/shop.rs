@@ -11,7 +11,7 @@ const TICKETS: u64 = 20;
 #[derive(Clone, Default)]
 pub(super) struct Shop {
     pub(super) balance: u64,
-    /// By node, including this one.
+    /// Indexed by node, including this one.
     pub(super) peers: Vec<Peer>,
     /// This node's part of each snapshot. Snapshot 1 comes first.
     pub(super) snapshots: Vec<Recorded>,
@@ -31,7 +31,7 @@ pub(super) struct Peer {
     pub(super) delivered: u64,
     /// The number of its broadcasts that have been delivered.
     pub(super) sales: u64,
-    /// The number of its broadcasts in all, once it has closed.
+    /// The total number of its broadcasts, once it has closed.
     pub(super) closed: Option<u64>,
 }
 

@@ -81,7 +81,7 @@ impl Broadcast {
         }
     }
 
-    /// Such as `holding v2`, while the hold-back queue isn't empty.
+    /// A caption such as `holding v2`, while the hold-back queue isn't empty.
     fn holding(&self) -> Option<Caption> {
         let mut held = self.disk.held();
         let mut caption = held.next()?.caption("holding");

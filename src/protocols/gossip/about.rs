@@ -1,4 +1,4 @@
-//! Gossip in words.
+//! The name, parameters, messages and timers of gossip replication.
 
 use netsplit_sim::protocol::About;
 use netsplit_sim::time::Span;

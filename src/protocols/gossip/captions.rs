@@ -10,7 +10,7 @@ use crate::parts::crdt::pn_counter::PnCounter;
 /// With more entries than this, a counter doesn't fit on an arrow or a lane.
 const MOST_ENTRIES: usize = 3;
 
-/// Such as `n1: 5, n2: 4`.
+/// A counter's entries, such as `n1: 5, n2: 4`.
 pub(super) fn entries(counter: &PnCounter) -> Option<Caption> {
     let counts = || {
         counter

@@ -10,7 +10,8 @@ pub fn contract(parameters: &[u64], _nodes: u16) -> Contract {
     let data = Data::from_parameter(parameters[0]);
     let rumors = parameters[4] == 1;
     let mut promises = Vec::new();
-    // Copies of a counter that never hear of each other's additions show too little, and may even agree on it.
+    // With rumours, replicas of a counter can miss each other's additions, and may even agree on a total that
+    // is too low.
     if !rumors || data != Data::Counter {
         promises.push(Promise::NoLostWrites);
     }

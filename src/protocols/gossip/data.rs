@@ -1,4 +1,4 @@
-//! What a key holds: one of four replicated data types.
+//! The value of a key, which is one of four CRDTs.
 
 use netsplit_sim::frame::{KeyView, ReplicaView};
 use netsplit_sim::history::{Call, CallKind};
@@ -25,8 +25,8 @@ pub enum Data {
     Set,
 }
 
-/// A key as one type of data. A register and a counter of the same key are separate, so nodes with different settings
-/// don't clash.
+/// A key together with a data type. A register and a counter with the same key are stored separately, so
+/// nodes with different settings don't conflict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot {
     pub data: Data,
@@ -83,7 +83,8 @@ impl Data {
 
 #[watched]
 impl Object {
-    /// `seen` is what the client has seen of this key. Returns `false` if the element to remove is not here.
+    /// Applies a client's update. `seen` is the client's causal context for this key. Returns `false` if the
+    /// call doesn't fit the data type, or if the element to remove is missing.
     pub fn change(&mut self, call: Call, dot: Dot, version: Version, op: OpId, seen: &Context) -> bool {
         match (self, call) {
             (Self::Lww(register), Call::Write { value, .. }) => {
@@ -105,7 +106,7 @@ impl Object {
         true
     }
 
-    /// Merges another copy; `true` if that changed anything.
+    /// Merges another replica's object, and returns whether this one changed.
     pub fn merge(&mut self, other: &Self, flaw: Flaw) -> bool {
         match (self, other) {
             (Self::Lww(mine), Self::Lww(theirs)) if flaw == Flaw::LastToArriveWins => mine.overwrite(theirs),
@@ -124,12 +125,13 @@ impl Object {
             (Self::Counter(mine), Self::Counter(theirs)) => mine.merge(theirs),
             (Self::Set(mine), Self::Set(theirs)) if flaw == Flaw::RemovedComesBack => mine.unite(theirs),
             (Self::Set(mine), Self::Set(theirs)) => mine.merge(theirs),
-            // A slot names its type, so both are of one.
+            // A slot includes the data type, so both objects always have the same type.
             _ => false,
         }
     }
 
-    /// What a copy lacks that knows all changes up to `base`. A counter sends only the counts that changed.
+    /// The state to send to a replica whose version vector is `base`, or `None` if that replica lacks
+    /// nothing. A counter sends only the entries that changed.
     pub fn since(&self, base: &Vector) -> Option<Self> {
         let lacks = match self {
             Self::Lww(register) => register.get().is_some_and(|(dot, _)| !base.contains(dot)),
@@ -154,7 +156,8 @@ impl Object {
         }
     }
 
-    /// Its values, oldest version first. A counter's operation is the last addition.
+    /// The values, oldest version first. A counter has one value, with the version and operation of its
+    /// latest addition.
     pub fn cells(&self) -> Vec<Cell> {
         match self {
             Self::Lww(register) => register.get().map(|(_, cell)| cell).into_iter().collect(),
@@ -171,7 +174,7 @@ impl Object {
         }
     }
 
-    /// How many values it has.
+    /// The number of values.
     pub fn values(&self) -> usize {
         match self {
             Self::Lww(register) => usize::from(register.get().is_some()),
@@ -179,7 +182,7 @@ impl Object {
         }
     }
 
-    /// The newest of its values.
+    /// The value with the highest version.
     pub fn newest(&self) -> Option<Cell> {
         match self {
             Self::Lww(register) => register.get().map(|(_, cell)| cell),
@@ -187,7 +190,7 @@ impl Object {
         }
     }
 
-    /// The operations whose effect it shows, where it knows them by name: of a counter the last of each node.
+    /// The operations that wrote the current values. A counter records only the last operation of each actor.
     pub fn operations(&self) -> Vec<OpId> {
         match self {
             Self::Counter(counter) => counter.contributions().map(|(_, of)| of.op).collect(),
@@ -200,7 +203,7 @@ impl Object {
         view.keys.extend(shown.map(|Cell { value, version, op }| KeyView { key, value, version, op }));
     }
 
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub fn forge(&mut self, value: Value) {
         match self {
             Self::Lww(register) => {
@@ -216,7 +219,8 @@ impl Object {
         }
     }
 
-    /// Bytes on the wire: 14 for a dot, 22 for a cell, and 16 more for an actor's two counts.
+    /// The size on the wire, in bytes. A dot takes 14 and a cell 22. A counter's entry takes a dot, 16 for
+    /// its two counts, and 14 for its version and operation.
     pub fn bytes(&self) -> u32 {
         const DOT: usize = 14;
         const CELL: usize = 22;

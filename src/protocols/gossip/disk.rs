@@ -1,4 +1,5 @@
-//! What survives a crash: the data, the known changes, and the answers given.
+//! The state that survives a crash: the data, the dots of the updates that it contains, and the latest
+//! responses.
 
 use netsplit_watch_macro::watched;
 
@@ -16,24 +17,25 @@ use crate::parts::durable_map::DurableMap;
 
 #[derive(Clone, Default)]
 pub struct Disk {
-    /// Which of its lives the node is in; `None` until it has started with this disk.
+    /// Distinguishes this disk from the node's earlier, wiped ones. It is `None` until the node first starts
+    /// with this disk.
     incarnation: Kept<Option<u32>>,
-    /// Never given out twice.
+    /// The last timestamp that this node issued. It never issues a timestamp twice.
     last_timestamp: Kept<u64>,
     objects: DurableMap<Slot, Object>,
-    /// For each actor, the number up to which all changes are here.
+    /// The version vector: for each actor, the counter up to which the replica has every update.
     known: DurableMap<(), Vector>,
-    /// Changes beyond those, that came as rumours while one before them has not come.
+    /// Updates that the vector can't cover yet, because they arrived as rumours ahead of an earlier update.
     beyond: DurableMap<Dot, ()>,
     answers: Answers,
 }
 
-/// What belongs to no key, handed on to the group that replaces this one.
+/// The state that isn't tied to a key, as it is handed to the next replica group.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Rest {
-    /// For each actor, the number up to which all changes are here.
+    /// The version vector: for each actor, the counter up to which the replica has every update.
     known: Vector,
-    /// Single changes beyond those.
+    /// The dots that follow a gap, which the vector can't cover.
     beyond: OrderedSet<Dot>,
     answers: Answers,
     last_timestamp: u64,
@@ -49,7 +51,7 @@ impl Rest {
         self.last_timestamp = self.last_timestamp.max(other.last_timestamp);
     }
 
-    /// How many bytes it takes on the wire: a dot takes 14.
+    /// The size on the wire, in bytes. A dot takes 14.
     pub fn bytes(&self) -> u32 {
         (self.known.len() + self.beyond.len()) as u32 * 14 + self.answers.wire_bytes() + 8
     }
@@ -66,7 +68,7 @@ impl Disk {
         self.incarnation.set(Some(incarnation));
     }
 
-    /// Whether a change made under this name is known here.
+    /// Whether this replica has an update by the actor with this node and incarnation.
     pub fn knows_name(&self, node: NodeId, incarnation: u32) -> bool {
         let actor = Actor { node, incarnation };
         self.known().get(actor) > 0 || self.beyond.as_map().keys().any(|dot| dot.actor == actor)
@@ -79,7 +81,7 @@ impl Disk {
         Rest { known: self.known(), beyond, answers, last_timestamp: self.last_timestamp.get() }
     }
 
-    /// The disk of a member of a new group, fully synced. It has no name yet.
+    /// The initial, fully synced disk of a member of a new group. It has no incarnation yet.
     pub fn beginning_with(objects: impl IntoIterator<Item = (Slot, Object)>, rest: Rest) -> Self {
         let Rest { known, beyond, answers, mut last_timestamp } = rest;
         let mut disk = Self { answers, ..Self::default() };
@@ -95,7 +97,7 @@ impl Disk {
         disk
     }
 
-    /// The name under which the node makes changes.
+    /// The actor in the dots of this node's updates.
     pub fn actor(&self, node: NodeId) -> Actor {
         Actor { node, incarnation: self.incarnation.get().unwrap_or(0) }
     }
@@ -112,14 +114,14 @@ impl Disk {
         self.objects.as_map().iter().map(|(&slot, object)| (slot, object))
     }
 
-    /// Its state merged with another copy's; `None` if that changes nothing.
+    /// The result of merging another replica's object into this replica's, or `None` if that changes nothing.
     pub fn merged(&self, slot: Slot, theirs: &Object, flaw: Flaw) -> Option<Object> {
         let mut mine = self.get(slot).cloned().unwrap_or_else(|| slot.data.empty());
         mine.merge(theirs, flaw).then_some(mine)
     }
 
-    /// By this clock, but after `held` and every version given out here, so that versions respect causality (RR-7506,
-    /// 3.2.1).
+    /// A timestamp from `clock`, raised above `held` and above every timestamp that this node has issued, so
+    /// that versions respect causality (RR-7506, 3.2.1).
     pub fn next_version(&mut self, node: NodeId, clock: u64, held: Option<Version>) -> Version {
         let after = self.last_timestamp.get().max(held.map_or(0, |version| version.counter));
         let counter = clock.max(after + 1);
@@ -127,27 +129,27 @@ impl Disk {
         Version { counter, node }
     }
 
-    /// For each actor, the number up to which all changes are here.
+    /// The version vector: for each actor, the counter up to which the replica has every update.
     pub fn known(&self) -> Vector {
         self.known.get(&()).cloned().unwrap_or_default()
     }
 
-    /// Whether all changes that a vector covers are here.
+    /// Whether this replica has every update that `vector` covers.
     pub fn covers(&self, vector: &Vector) -> bool {
         self.known.get(&()).map_or(vector.is_empty(), |known| known.includes(vector))
     }
 
-    /// Whether all changes that a vector covers are here, and no others besides those beyond a gap.
+    /// Whether this replica's version vector equals `vector`. Dots that follow a gap are ignored.
     pub fn knows_just(&self, vector: &Vector) -> bool {
         self.known.get(&()).map_or(vector.is_empty(), |known| known == vector)
     }
 
-    /// Whether this change is here.
+    /// Whether this replica has the update with this dot.
     pub fn knows(&self, dot: Dot) -> bool {
         self.known.get(&()).is_some_and(|known| known.contains(dot)) || self.beyond.get(&dot).is_some()
     }
 
-    /// The dot of the node's next change. It counts as known.
+    /// Creates the dot for this node's next update, and records it as known.
     pub fn next_dot(&mut self, node: NodeId) -> Dot {
         let actor = self.actor(node);
         let dot = Dot { actor, counter: self.known().get(actor) + 1 };
@@ -155,7 +157,7 @@ impl Disk {
         dot
     }
 
-    /// Records that a change is here.
+    /// Records that this replica has an update.
     pub fn learn(&mut self, dot: Dot) {
         if !self.knows(dot) {
             self.beyond.insert(dot, ());
@@ -163,14 +165,14 @@ impl Disk {
         }
     }
 
-    /// Records everything that a vector covers; `true` if anything was new.
+    /// Records that this replica has every update that `vector` covers. Returns whether its own vector grew.
     pub fn learn_all(&mut self, vector: &Vector) -> bool {
         if self.beyond.as_map().is_empty() && self.covers(vector) {
             return false;
         }
         let mut known = self.known();
         let mut changed = known.join(vector);
-        // Single changes that now follow without a gap are part of the vector.
+        // Move dots into the vector once the gap before them has closed.
         let singles: Vec<Dot> = self.beyond.as_map().keys().copied().collect();
         for dot in singles {
             if dot.counter == known.get(dot.actor) + 1 {
@@ -186,17 +188,17 @@ impl Disk {
         changed
     }
 
-    /// How many changes it knows beyond a gap.
+    /// How many updates arrived ahead of an earlier one that is still missing.
     pub fn beyond_a_gap(&self) -> usize {
         self.beyond.as_map().len()
     }
 
-    /// What a copy lacks that knows all changes up to `base`.
+    /// The objects to send to a replica whose version vector is `base`.
     pub fn since(&self, base: &Vector) -> Vec<(Slot, Object)> {
         self.objects().filter_map(|(slot, object)| Some((slot, object.since(base)?))).collect()
     }
 
-    /// The answer to a request that was carried out here before; `None` if it is new.
+    /// The response to a request that this node has already executed, or `None` if the request is new.
     pub fn answer(&self, op: OpId) -> Option<Answer> {
         self.answers.of(op)
     }

@@ -1,4 +1,4 @@
-//! What nodes tell each other: a round of gossip and its answers.
+//! A round of gossip: choosing peers, sending them vectors or rumours, and merging the updates that arrive.
 
 use std::cmp::Ordering;
 
@@ -21,7 +21,7 @@ impl Gossip {
     fn partners(&self, context: &mut Context<'_, Self>) -> Vec<NodeId> {
         let others = self.nodes - 1;
         let count = others.min(u16::try_from(self.settings.fan_out).unwrap_or(u16::MAX));
-        // The first places of a shuffled list of them all, of which only what was swapped is written down.
+        // A partial Fisher-Yates shuffle of the other nodes. Only the swapped positions are stored.
         let mut swapped = OrderedMap::new();
         let mut partners = Vec::with_capacity(count.into());
         for place in 0..count {
@@ -36,7 +36,7 @@ impl Gossip {
         partners
     }
 
-    pub(super) fn set_round(&mut self, after: Span, context: &mut Context<'_, Self>) {
+    pub(super) fn schedule_round(&mut self, after: Span, context: &mut Context<'_, Self>) {
         if self.nodes > 1 {
             self.round = Some(context.set_timer(after, Round));
         }
@@ -69,8 +69,8 @@ impl Gossip {
         }
     }
 
-    /// Merges states of another copy; `true` if anything was new.
-    fn take_in(&mut self, objects: &[(Slot, Object)], context: &mut Context<'_, Self>) -> bool {
+    /// Merges objects from another replica, and returns whether anything changed.
+    fn merge_objects(&mut self, objects: &[(Slot, Object)], context: &mut Context<'_, Self>) -> bool {
         let mut changed = false;
         for (slot, theirs) in objects {
             self.note_overwrite(*slot, theirs, context);
@@ -87,7 +87,7 @@ impl Gossip {
         changed
     }
 
-    /// In a last-writer-wins register only one of two values stays.
+    /// Reports the write that is discarded when two last-writer-wins registers merge.
     fn note_overwrite(&self, slot: Slot, theirs: &Object, context: &mut Context<'_, Self>) {
         let cell = |object: &Object| match object {
             Object::Lww(register) => register.get().map(|(_, cell)| (cell.version, cell.op)),
@@ -101,16 +101,17 @@ impl Gossip {
         }
     }
 
-    pub(super) fn tell_news(&self, to: NodeId, base: Vector, context: &mut Context<'_, Self>) {
+    pub(super) fn send_news(&self, to: NodeId, base: Vector, context: &mut Context<'_, Self>) {
         let ask = self.settings.pushes && self.settings.pulls && !self.disk.covers(&base);
         let known = self.disk.known();
         let objects = self.disk.since(&base);
         context.send(to, Message::News(News { base, known, objects, ask }));
     }
 
-    pub(super) fn hear_news(&mut self, from: NodeId, news: News, context: &mut Context<'_, Self>) {
-        let mut changed = self.take_in(&news.objects, context);
-        // A node that lost its disk after asking gets only a part, and must not think that it has everything.
+    pub(super) fn receive_news(&mut self, from: NodeId, news: News, context: &mut Context<'_, Self>) {
+        let mut changed = self.merge_objects(&news.objects, context);
+        // The reply has only the updates after `base`. A node that was wiped after it asked lacks the earlier
+        // ones, so it must not adopt the sender's vector.
         if self.disk.covers(&news.base) {
             changed |= self.disk.learn_all(&news.known);
         }
@@ -119,7 +120,7 @@ impl Gossip {
             context.note(note::HEARD);
         }
         if news.ask {
-            self.tell_news(from, news.known, context);
+            self.send_news(from, news.known, context);
         }
     }
 
@@ -133,14 +134,14 @@ impl Gossip {
         Message::Rumors { rumors, objects: slots.into_iter().filter_map(object).collect(), ask }
     }
 
-    pub(super) fn hear_rumors(
+    pub(super) fn receive_rumors(
         &mut self,
         from: NodeId,
         rumors: &[(Dot, Slot)],
         objects: &[(Slot, Object)],
         context: &mut Context<'_, Self>,
     ) {
-        self.take_in(objects, context);
+        self.merge_objects(objects, context);
         let knew: Vec<(Dot, bool)> = rumors.iter().map(|&(dot, _)| (dot, self.disk.knows(dot))).collect();
         for (&(dot, slot), _) in rumors.iter().zip(&knew).filter(|(_, (_, knew))| !knew) {
             self.disk.learn(dot);

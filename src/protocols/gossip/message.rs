@@ -1,4 +1,4 @@
-//! What nodes send to each other.
+//! The messages of anti-entropy and rumour mongering.
 
 use netsplit_sim::ids::{Key, OpId, Value, Version};
 use netsplit_sim::protocol::Label;
@@ -8,38 +8,38 @@ use crate::parts::crdt::dots::{Dot, Vector};
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Push: this is what I know. Ask for what you lack.
+    /// Push: the sender's version vector. A receiver that lacks updates replies with `Ask`.
     Offer(Vector),
-    /// Pull: this is what I know. Send me what I lack.
+    /// Pull: the sender's version vector. A receiver that has further updates replies with `News`.
     Ask(Vector),
-    /// Push-pull: I know this much. Tell me what I lack, and ask for what you lack.
+    /// Push-pull: the sender's version vector. If the receiver's differs, it replies with `News`, and asks
+    /// for any updates that it lacks.
     Compare(Vector),
-    /// What you lack.
     News(News),
-    /// Each rumour by its dot, with what it is about.
+    /// The sender's hot rumours, with the objects that they updated.
     Rumors {
-        /// The changes that the sender still spreads.
+        /// The dot and the slot of each update.
         rumors: Vec<(Dot, Slot)>,
         objects: Vec<(Slot, Object)>,
         /// Whether the sender wants rumours in return.
         ask: bool,
     },
-    /// Pull: which rumours do you have?
+    /// Pull: asks for the receiver's hot rumours.
     AskRumors,
-    /// For each rumour, whether the node already knew it.
+    /// Feedback: for each rumour, whether its recipient already knew it.
     Heard(Vec<(Dot, bool)>),
 }
 
-/// What another copy lacks.
+/// The updates that the receiver lacks.
 #[derive(Clone, Debug, Hash)]
 pub struct News {
-    /// What the receiver said it knew.
+    /// The version vector that the receiver had sent.
     pub base: Vector,
-    /// What the receiver will know after this, if it still knows `base`.
+    /// The sender's version vector. The receiver merges it only if its own vector still covers `base`.
     pub known: Vector,
-    /// Whatever is newer than `base`.
+    /// The objects with updates that `base` doesn't cover.
     pub objects: Vec<(Slot, Object)>,
-    /// Whether the sender asks for changes in return.
+    /// Whether the sender asks for updates in return.
     pub ask: bool,
 }
 
@@ -65,7 +65,7 @@ impl Message {
         Label { kind, bytes: HEADER + bytes, op: newest.map(|(_, _, op)| op), version }
     }
 
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub fn forge(&mut self, value: Value) {
         if let Self::News(News { objects, .. }) | Self::Rumors { objects, .. } = self {
             for (_, object) in objects {

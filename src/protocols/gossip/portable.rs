@@ -1,15 +1,15 @@
-//! How a group of replicas that gossip is replaced by another.
+//! How gossip's data moves to a new replica group when a shard is replaced.
 //!
-//! What one replica acknowledged may be nowhere else, so all have to be sealed. Their states merge, as they would
-//! have by gossip, and so does what they know. The copies of the new group are all the same then, and nothing is left
-//! to tell.
+//! An acknowledged write may be on only one replica, so all replicas have to be sealed. Their objects and
+//! version vectors are merged, as gossip would have merged them. So the new group's replicas start out
+//! identical.
 //!
-//! No node keeps its name in the new group, because another node may have had its number in the old one: every member
-//! draws a new name when it starts, as a node does that has lost its disk. So dots are not made twice, and what the
-//! old ones have counted stays apart from what the new ones count.
+//! A node's number in the new group may have belonged to another node in the old group. So every member picks
+//! a new incarnation when it starts, as a wiped node does. This way no dot is reused, and the old and new
+//! members have separate entries in a counter.
 //!
-//! Some known changes may be of keys that went to another group. That does no harm, because nobody asks for them
-//! here.
+//! The version vector may cover updates to keys that moved to another group. That is harmless, because this
+//! group gets no requests for those keys.
 
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{Key, NodeId};
@@ -22,9 +22,9 @@ use crate::portable::{Parcels, Part, Portable};
 
 #[derive(Clone, Debug, Hash)]
 pub enum Parcel {
-    /// What a key holds, for each type of data.
+    /// A key's object of each data type.
     Objects(OrderedMap<Data, Object>),
-    /// What belongs to no key.
+    /// The state that isn't tied to a key.
     Rest(Rest),
 }
 
@@ -51,12 +51,12 @@ impl Portable for Gossip {
         match (parcel, other) {
             (Parcel::Objects(mine), Parcel::Objects(theirs)) => {
                 for (data, object) in theirs {
-                    // Planted bugs don't affect handovers.
+                    // Deliberate flaws don't affect handovers.
                     mine.or_insert_with(*data, || data.empty()).merge(object, Flaw::None);
                 }
             }
             (Parcel::Rest(mine), Parcel::Rest(theirs)) => mine.merge(theirs),
-            // A part is a key or it is none, so both are of one kind.
+            // Two parcels of the same part are always of the same kind.
             _ => {}
         }
     }

@@ -1,12 +1,13 @@
-//! Rumours: changes that a node still finds worth telling, and how it loses interest in them (Demers et al. 1987,
-//! section 1.4).
+//! The rumours that a node is spreading, and the rules by which it loses interest in them (Demers et al.
+//! 1987, section 1.4).
 //!
-//! For each change a node is **susceptible** until it hears of it, **infective** while it spreads it, and **removed**
-//! once it has lost interest. What makes it lose interest is the rule: every contact (blind), or only contacts with
-//! nodes that knew already (feedback); after `k` of them (counter), or with probability 1/`k` each time (coin).
+//! For each update, a node is **susceptible** until it receives the update, **infective** while it spreads
+//! it, and **removed** once it has lost interest. The rules count either every contact (blind) or only
+//! contacts with nodes that already had the update (feedback). A node loses interest after `k` such contacts
+//! (counter), or with probability 1/`k` after each (coin).
 //!
-//! All contacts of one cycle count as one: if any of the nodes told needed the rumour, the cycle was a useful one
-//! (the footnote to the paper's table 3). A useful cycle sets the counter back to zero.
+//! All contacts in one round (the paper's *cycle*) count as one. If any recipient needed the rumour, the
+//! round was useful (the footnote to the paper's table 3), and the counter is reset to zero.
 
 use netsplit_watch_macro::watched;
 
@@ -18,11 +19,11 @@ use crate::parts::crdt::dots::Dot;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
-    /// Count only contacts that already knew the rumour.
+    /// Whether only contacts with nodes that already knew the rumour count.
     pub feedback: bool,
-    /// Stop after `k` such rounds, rather than by a coin.
+    /// Whether a node stops after `k` wasted rounds, rather than by a coin toss.
     pub counter: bool,
-    /// How many such rounds, or one over the probability of each.
+    /// The limit on wasted rounds. With a coin, a node stops with probability 1/`k` after each.
     pub k: u64,
 }
 
@@ -34,7 +35,8 @@ pub struct Rumors {
 #[derive(Clone, Copy, Debug)]
 struct Rumor {
     slot: Slot,
-    /// Rounds in a row in which nobody needed it. Blind: all rounds.
+    /// The number of wasted rounds since the last useful one. Without feedback, every round in which it is
+    /// sent is wasted.
     wasted: u64,
     /// The outcome of this round so far.
     cycle: Cycle,
@@ -42,22 +44,22 @@ struct Rumor {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Cycle {
-    /// Nobody was told.
+    /// The rumour wasn't sent, or no feedback has arrived.
     Quiet,
-    /// It was told, but nobody is known to have needed it.
+    /// The rumour was sent, and no recipient is known to have needed it.
     Wasted,
-    /// Somebody needed it.
+    /// At least one recipient needed the rumour.
     Useful,
 }
 
 #[watched]
 impl Rumors {
-    /// Starts to spread a change.
+    /// Makes an update a hot rumour, which the node starts to spread.
     pub fn heat(&mut self, dot: Dot, slot: Slot) {
         self.rumors.or_insert_with(dot, || Rumor { slot, wasted: 0, cycle: Cycle::Quiet });
     }
 
-    /// The rumours in the order of their dots, and what each is about.
+    /// Each rumour's dot and the slot that it updates, sorted by dot.
     pub fn iter(&self) -> impl Iterator<Item = (Dot, Slot)> {
         self.rumors.iter().map(|(&dot, rumor)| (dot, rumor.slot))
     }
@@ -75,21 +77,21 @@ impl Rumors {
         self.rumors.clear();
     }
 
-    /// All rumours were told, and no feedback will come.
+    /// Records that all rumours were sent without feedback, so this round counts as wasted.
     pub fn told_blindly(&mut self) {
         for rumor in self.rumors.values_mut() {
             rumor.cycle = rumor.cycle.max(Cycle::Wasted);
         }
     }
 
-    /// A node says whether it already `knew` a rumour.
+    /// Records a recipient's feedback on whether it already `knew` a rumour.
     pub fn heard_back(&mut self, dot: Dot, knew: bool) {
         if let Some(rumor) = self.rumors.get_mut(&dot) {
             rumor.cycle = rumor.cycle.max(if knew { Cycle::Wasted } else { Cycle::Useful });
         }
     }
 
-    /// A cycle is over: drops rumours by the rules, and returns how many.
+    /// Ends a round. Drops the rumours in which the node loses interest, and returns their number.
     pub fn end_cycle(&mut self, rules: Rules, random: &mut Random) -> usize {
         let before = self.rumors.len();
         self.rumors.retain(|_, rumor| match std::mem::replace(&mut rumor.cycle, Cycle::Quiet) {

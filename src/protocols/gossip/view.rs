@@ -156,7 +156,8 @@ fn contents(disk: &Disk, data: Data, known: &Vector) -> TableView {
     TableView { title, summary, columns, rows }
 }
 
-/// A node's name, with a prime for each other life known. The primes tell them apart, but not their order.
+/// A node's name, with primes that distinguish its known incarnations. Incarnation numbers are random, so
+/// more primes don't mean a later one.
 fn actor(actor: Actor, known: &Vector) -> String {
     format!("{}{}", Endpoint::from(actor.node), "'".repeat(life(actor, known)))
 }

@@ -1,4 +1,4 @@
-//! Masking quorums in words.
+//! The name, description and parameters of masking quorums.
 
 use netsplit_sim::protocol::About;
 

@@ -3,7 +3,7 @@
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
 
-use super::weighing::Rule;
+use super::client::Rule;
 
 pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     let rule = Rule::new(parameters, nodes);
@@ -57,11 +57,11 @@ fn tolerance(fault: Fault, rule: Rule) -> Tolerance {
         ),
         Fault::Pause | Fault::Slow => (Survives::Any, "Requests wait only for the fastest quorum."),
         Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "The protocol doesn’t use clocks."),
-        Fault::Lie if rule.liars == 0 => {
+        Fault::Lie if rule.max_byzantine == 0 => {
             (Survives::None, "Tolerating one Byzantine node takes 5 nodes, or 4 if values are signed.")
         }
         Fault::Lie => (
-            Survives::Nodes(rule.liars),
+            Survives::Nodes(rule.max_byzantine),
             "The honest nodes outvote the Byzantine ones. Each additional Byzantine node takes 4 more nodes, or 3 if values are signed.",
         ),
         Fault::Retry => (Survives::Any, "A retried write keeps its version."),

@@ -13,7 +13,8 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     coordinator: Coordinator::Client,
     write_quorum: |parameter, replicas| {
-        // Signed values tolerate a third of faulty replicas, and plain values a quarter.
+        // Fewer than a third of the replicas may be Byzantine if values are signed, and otherwise fewer than
+        // a quarter.
         let count = match parameter("values") {
             1 => usize::midpoint(replicas, (replicas - 1) / 3) + 1,
             _ => replicas / 2 + (replicas - 1) / 4 + 1,

@@ -7,12 +7,12 @@ use super::Masking;
 impl Masking {
     pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
         let fields = [
-            ("Byzantine nodes tolerated", self.rule.liars),
+            ("Byzantine nodes tolerated", self.rule.max_byzantine),
             ("responses that a client waits for", self.rule.quorum),
-            ("matching responses needed", self.rule.doubted + 1),
+            ("matching responses needed", self.rule.max_forged_votes + 1),
         ];
         inspection.fields.extend(fields.map(|(name, count)| (name, count.to_string())));
-        // The lower half of a version only breaks ties.
+        // The low 32 bits of a version only break ties.
         let versions = self.disk.iter().map(|(key, cell)| {
             Fact::new(format!("version {}", cell.version.counter >> 32), Shape::None).of_write(key, cell.op)
         });

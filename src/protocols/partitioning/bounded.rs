@@ -1,17 +1,19 @@
-//! Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam, *Consistent Hashing with Bounded
-//! Loads*, SODA 2018, arXiv 1608.01350): a ring on which no node is filled above c times the mean.
+//! Consistent hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam, *Consistent Hashing with
+//! Bounded Loads*, SODA 2018, arXiv 1608.01350): a ring on which no node gets more than c times the mean
+//! number of keys.
 //!
-//! Keys and nodes lie on a circle as with [`super::ring`]. But a node has room for only ceil(c m / n) of the m keys;
-//! a key whose node is full goes clockwise to the first node with room. For c = 1 + ε, a node that joins or leaves
-//! moves about 1/ε² times as many keys as necessary, for any number of nodes: c trades balance for movement. With c
-//! very large this is the ring.
+//! Keys and nodes are hashed onto a ring, as in [`super::ring`]. But each of the n nodes has a capacity of
+//! ceil(c m / n) of the m keys, and a key whose node is full goes to the next node clockwise that has room.
+//! For c = 1 + ε, a join or a departure moves about 1/ε² times as many keys as necessary, for any number of
+//! nodes. So c trades balance against movement. With a very large c, this is plain consistent hashing.
 //!
-//! Where a key is must not depend on the order in which keys came, or two nodes could disagree. The paper orders the
-//! keys and lets those before others have the room (section 2); here that is the order of the keys. All keys of the
-//! store count, whether or not they were written. Keys with one hash tag stay together and count as one.
+//! A key's node must not depend on the order in which keys were written, or two nodes could disagree about
+//! it. The paper fixes an order of the keys, and gives earlier keys priority (section 2). Here that is the
+//! keys' numerical order. Every key of the store counts, whether or not it has been written. Keys with the
+//! same hash tag stay together, and count as one.
 //!
-//! The bound is for the node that is asked first. The other copies are at the next nodes clockwise from there, and
-//! are not bounded.
+//! The bound applies only to first replicas. The other replicas are on the next nodes clockwise, and aren't
+//! bounded.
 
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::protocol::{Parameter, Range};
@@ -20,9 +22,10 @@ use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, hash, placement, ring};
 
 pub const SCHEME: Partitioner =
-    Partitioner { about, place, reshape: hash::reshape, automatic: super::nothing, picture: ring::picture };
+    Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture: ring::picture };
 
-/// The place of c among the scheme's own parameters; the number of virtual nodes is before it, as in a ring.
+/// The index of c among the scheme's own parameters. The number of virtual nodes comes first, as in the plain
+/// ring.
 const LOAD: usize = 1;
 
 fn about() -> About {
@@ -45,10 +48,10 @@ fn about() -> About {
     }
 }
 
-/// How many tags fit on a node.
+/// A node's capacity, in hash tags.
 pub fn room(layout: &Layout) -> u64 {
     let tags = layout.tag(Key(layout.keys.saturating_sub(1))) + 1;
-    // Less than the mean would leave keys without a place.
+    // A capacity below the mean would leave some keys without a node.
     let load = u128::from(layout.own(LOAD).max(100));
     let room = (load * u128::from(tags)).div_ceil(100 * layout.nodes.len().max(1) as u128);
     u64::try_from(room).unwrap_or(u64::MAX)
@@ -57,7 +60,7 @@ pub fn room(layout: &Layout) -> u64 {
 fn place(layout: &Layout) -> Vec<Wanted> {
     let (points, room) = (ring::points_of(layout), room(layout));
     let mut held = vec![0; layout.nodes.len()];
-    placement::hashed(layout, &mut |hash| {
+    placement::shards_by_hash(layout, &mut |hash| {
         let mut preference = ring::clockwise(&points, hash);
         let place = |node: &NodeId| layout.nodes.binary_search(node).unwrap_or(0);
         let first = preference.iter().position(|node| held[place(node)] < room).unwrap_or(0);

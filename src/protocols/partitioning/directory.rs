@@ -1,15 +1,15 @@
-//! A directory: a table says which range of keys is where, and an operator edits it.
+//! A directory: a lookup table maps key ranges to nodes, and an operator edits it.
 //!
-//! Nothing is computed, so everything is possible: a tenant of its own node, hot keys on the fastest machine, a
-//! block with one copy beside another with five. The price is that somebody has to decide, and that the table
-//! has to be kept and looked up. The Google File System (Ghemawat, Gobioff and Leung, SOSP 2003, section 2.6)
-//! keeps such a table of all its chunks in one server's memory, and Bigtable (Chang et al., OSDI 2006, section
-//! 5.1) keeps one in a tree.
+//! No formula constrains the placement, so a tenant can have its own node, hot keys can go to the fastest
+//! node, and one range can have one replica while another has five. The cost is that someone has to decide,
+//! and that the table has to be stored and consulted. The Google File System (Ghemawat, Gobioff and Leung,
+//! SOSP 2003, section 2.6) keeps such a table of all its chunks in one server's memory, and Bigtable (Chang
+//! et al., OSDI 2006, section 5.1) keeps one in a tree.
 //!
-//! Each block has owners of its own, as many as the operator likes. Without any blocks there is one for each
-//! node, in turn; the first change writes them down, so that the others stay as they are. Both halves of a
-//! block that is split keep its owners. A node that joins holds nothing until the operator gives it something.
-//! For one that leaves others stand in.
+//! Each block lists any number of owners. A layout without blocks gets one range for each node. The first
+//! change records those ranges as blocks, so that the ranges that it doesn't affect stay where they are.
+//! After a split, both halves keep the block's owners. A joining node stores nothing until the operator
+//! assigns it a range. When a node leaves, other nodes replace it in its blocks.
 
 use std::rc::Rc;
 
@@ -17,11 +17,11 @@ use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::Key;
 use netsplit_sim::sharding::Picture;
 
-use super::blocks::{self, Piece};
+use super::blocks::{self, KeyRange};
 use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, placement};
 
-pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::nothing, picture };
+pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::no_rules, picture };
 
 fn about() -> About {
     About {
@@ -35,33 +35,33 @@ fn about() -> About {
 }
 
 fn place(layout: &Layout) -> Vec<Wanted> {
-    let wanted = |(place, piece): (usize, Piece)| {
-        let mut owners = placement::named(layout, &piece.owners, place);
+    let wanted = |(place, range): (usize, KeyRange)| {
+        let mut owners = placement::named(layout, &range.owners, place);
         if owners.is_empty() {
             owners = placement::owners(layout, &placement::turn(layout, place));
         }
-        let keys: Rc<[Key]> = (piece.first..piece.end).map(Key).collect();
+        let keys: Rc<[Key]> = (range.first..range.end).map(Key).collect();
         Wanted { keys, owners }
     };
-    blocks::pieces(layout).into_iter().enumerate().map(wanted).collect()
+    blocks::ranges(layout).into_iter().enumerate().map(wanted).collect()
 }
 
 fn reshape(layout: &mut Layout, change: &Reshape) -> Result<(), &'static str> {
-    let mut pieces = blocks::pieces(layout);
-    for (piece, wanted) in pieces.iter_mut().zip(place(layout)) {
-        if piece.owners.is_empty() {
-            piece.owners = wanted.owners;
+    let mut ranges = blocks::ranges(layout);
+    for (range, wanted) in ranges.iter_mut().zip(place(layout)) {
+        if range.owners.is_empty() {
+            range.owners = wanted.owners;
         }
     }
     match change {
         Reshape::Split(key) => {
-            blocks::split(&mut pieces, *key)?;
+            blocks::split(&mut ranges, *key)?;
         }
-        Reshape::Merge(key) => blocks::merge(&mut pieces, *key)?,
-        Reshape::Shift(from, to) => blocks::shift(&mut pieces, *from, *to)?,
+        Reshape::Merge(key) => blocks::merge(&mut ranges, *key)?,
+        Reshape::Shift(from, to) => blocks::shift(&mut ranges, *from, *to)?,
         _ => {}
     }
-    blocks::write(layout, pieces);
+    blocks::write(layout, ranges);
     Ok(())
 }
 

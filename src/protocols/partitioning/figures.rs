@@ -1,8 +1,8 @@
-//! Figures of the literature on partitioning that need no run of a cluster, measured with the schemes as they
-//! are.
+//! Published results on partitioning, each compared with a measurement of the schemes here. None needs a
+//! simulated cluster.
 //!
-//! What depends on luck (where a hash function happens to put ten nodes) is measured over many circles or many
-//! sets of keys, and the mean is compared.
+//! Some results depend on chance, such as where the hash function puts ten nodes. These are averaged over
+//! many rings or many sets of keys.
 
 use netsplit_sim::ids::NodeId;
 
@@ -34,7 +34,7 @@ pub fn all() -> Vec<Figure> {
     [balance(), movement(), popularity()].concat()
 }
 
-/// A layout with default settings, but one copy of each key.
+/// A layout with default settings, but only one replica of each key.
 fn layout(scheme: &str, keys: u32, nodes: &[u16]) -> Layout {
     let place = ALL.iter().position(|entry| (entry.about)().id == scheme).unwrap_or(0);
     let count = nodes.len() as u16;
@@ -42,7 +42,7 @@ fn layout(scheme: &str, keys: u32, nodes: &[u16]) -> Layout {
         parameters.iter().map(|parameter| parameter.range.default_value(count)).collect()
     };
     let mut common = defaults(super::layout::parameters());
-    // The first is the number of copies.
+    // The first parameter is the number of replicas.
     common[0] = 1;
     Layout {
         keys,
@@ -65,13 +65,13 @@ fn first(count: u16) -> Vec<u16> {
 fn balance() -> Vec<Figure> {
     let mut figures = Vec::new();
     for virtual_nodes in [1, 8, 64, 100, 128, 1_000] {
-        let circles = if virtual_nodes <= 8 { 4_000 } else { 400 };
+        let rings = if virtual_nodes <= 8 { 4_000 } else { 400 };
         let published = libm::sqrt(9.0 / (virtual_nodes as f64 * 10.0 + 1.0));
         figures.push(Figure {
             what: format!(
                 "ring: fraction of the ring per node, deviation / mean, 10 nodes, {virtual_nodes} virtual"
             ),
-            measured: ring_deviation(10, virtual_nodes, circles),
+            measured: ring_deviation(10, virtual_nodes, rings),
             published,
             within: 0.04 * published,
             source: SPACINGS,
@@ -94,7 +94,7 @@ fn balance() -> Vec<Figure> {
     for load in [110, 125, 200] {
         let mut layout = layout("bounded", 10_000, &first(10));
         layout.own[1] = load;
-        // One point for each node: shares so unequal that the fullest node always meets the bound.
+        // With one virtual node each, the arcs are so unequal that the fullest node always reaches the bound.
         layout.own[0] = 1;
         let most = measure::keys(&layout.nodes, &layout.place()).into_iter().max().unwrap_or(0);
         figures.push(Figure {
@@ -108,7 +108,7 @@ fn balance() -> Vec<Figure> {
     figures
 }
 
-/// The share of keys that move when nodes join or leave.
+/// The fraction of keys that move when nodes join or leave.
 fn movement() -> Vec<Figure> {
     const KEYS: u32 = 100_000;
     let mut figures = Vec::new();
@@ -143,7 +143,7 @@ fn movement() -> Vec<Figure> {
             within: 0.0,
             source,
         });
-        // With jump hash only the last bucket can leave, which is the figure above backwards.
+        // With jump hash, only the last bucket can leave, which reverses the join above.
         let left = if scheme == "jump" { 9 } else { 4 };
         let rest: Vec<u16> = first(10).into_iter().filter(|&node| node != left).collect();
         figures.push(Figure {
@@ -157,7 +157,7 @@ fn movement() -> Vec<Figure> {
     figures
 }
 
-/// What Zipf's law does to a store of 1,000 keys in 10 shards, the most popular key first.
+/// The load skew of 1,000 keys in 10 shards under Zipf's law, with the keys in order of popularity.
 fn popularity() -> Vec<Figure> {
     let mut figures = Vec::new();
     for (exponent, by_range, by_hash) in [(0.8, 5.3, 1.5), (1.0, 6.9, 2.2), (1.2, 8.3, 3.0)] {
@@ -182,7 +182,7 @@ fn popularity() -> Vec<Figure> {
     figures
 }
 
-/// The hashes of another set of keys, so that a measurement can be repeated.
+/// The hashes of the given set of keys. Sets don't overlap, so each gives an independent measurement.
 fn hashes(set: u64, keys: usize) -> impl Iterator<Item = u64> {
     let start = set * keys as u64;
     (start..start + keys as u64).map(hash::of_tag)
@@ -193,31 +193,33 @@ fn shares(nodes: u16, virtual_nodes: u64, salt: u64) -> Vec<f64> {
     ring::shares(&nodes, &ring::points(&nodes, virtual_nodes, salt))
 }
 
-/// The relative standard deviation of a node's share, over many circles.
-pub fn ring_deviation(nodes: u16, virtual_nodes: u64, circles: u64) -> f64 {
-    // The mean share is known, so every circle's shares are part of one sample.
-    let all: Vec<f64> = (0..circles).flat_map(|salt| shares(nodes, virtual_nodes, salt)).collect();
+/// The relative standard deviation of a node's fraction of the ring, over many rings.
+pub fn ring_deviation(nodes: u16, virtual_nodes: u64, rings: u64) -> f64 {
+    // Every ring has the same mean, so the fractions of all rings can be pooled into one sample.
+    let all: Vec<f64> = (0..rings).flat_map(|salt| shares(nodes, virtual_nodes, salt)).collect();
     measure::variation(&all)
 }
 
-/// The mean of the largest share, with one point for each node.
-pub fn ring_largest(nodes: u16, circles: u64) -> f64 {
+/// The largest node's fraction of the ring, with one virtual node each, averaged over many rings.
+pub fn ring_largest(nodes: u16, rings: u64) -> f64 {
     let largest = |salt| shares(nodes, 1, salt).into_iter().fold(0.0, f64::max);
-    measure::mean(&(0..circles).map(largest).collect::<Vec<_>>())
+    measure::mean(&(0..rings).map(largest).collect::<Vec<_>>())
 }
 
-/// The share of 1,000 keys that move when a node joins a ring with 8 virtual nodes.
-pub fn ring_moved(nodes: u16, circles: u64) -> f64 {
+/// The fraction of 1,000 keys that move when a node joins, with 8 virtual nodes each, averaged over many
+/// rings.
+pub fn ring_moved(nodes: u16, rings: u64) -> f64 {
     let ids = |count: u16| (0..count).map(NodeId).collect::<Vec<_>>();
     let moved = |salt: u64| {
         let (before, after) = (ring::points(&ids(nodes), 8, salt), ring::points(&ids(nodes + 1), 8, salt));
         let moves = |&place: &u64| ring::owner(&before, place) != ring::owner(&after, place);
         hashes(0, 1_000).filter(moves).count() as f64 / 1_000.0
     };
-    measure::mean(&(0..circles).map(moved).collect::<Vec<_>>())
+    measure::mean(&(0..rings).map(moved).collect::<Vec<_>>())
 }
 
-/// The relative deviation of the keys in a jump hash's buckets: the root mean square over sets of keys.
+/// The relative standard deviation of the number of keys in a jump hash's buckets, as a root mean square over
+/// sets of keys.
 pub fn jump_deviation(buckets: usize, keys: usize, sets: u64) -> f64 {
     let square = |set| {
         let mut held = vec![0.0; buckets];
@@ -228,7 +230,7 @@ pub fn jump_deviation(buckets: usize, keys: usize, sets: u64) -> f64 {
     libm::sqrt(measure::mean(&(0..sets).map(square).collect::<Vec<_>>()))
 }
 
-/// The largest load over the mean, when keys with these weights are hashed to nodes.
+/// The largest load divided by the mean load, when keys with these weights are hashed to nodes.
 pub fn hashed_skew(nodes: usize, weights: &[f64], sets: u64) -> f64 {
     let skew = |set| {
         let mut load = vec![0.0; nodes];
@@ -239,14 +241,14 @@ pub fn hashed_skew(nodes: usize, weights: &[f64], sets: u64) -> f64 {
     measure::mean(&(0..sets).map(skew).collect::<Vec<_>>())
 }
 
-/// The share of keys that get another node.
+/// The fraction of keys that move to another node.
 pub fn share_moved(scheme: &str, keys: u32, before: &[u16], after: &[u16]) -> f64 {
     let (before, after) = (layout(scheme, keys, before), layout(scheme, keys, after));
     let moved = measure::moved(&before.nodes, &before.place(), &after.nodes, &after.place());
     moved.first as f64 / f64::from(keys)
 }
 
-/// The keys that went from a node that stays to another that was there before.
+/// The number of keys that move needlessly, between two nodes that are in the cluster both before and after.
 pub fn strays(scheme: &str, keys: u32, before: &[u16], after: &[u16]) -> u64 {
     let (before, after) = (layout(scheme, keys, before), layout(scheme, keys, after));
     let owners = |layout: &Layout| {

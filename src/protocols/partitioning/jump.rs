@@ -1,19 +1,18 @@
 //! Jump consistent hash (Lamping and Veach, *A Fast, Minimal Memory, Consistent Hash Algorithm*, arXiv
-//! 1406.2294, 2014): from the key alone it computes in which of n numbered buckets the key is, in a few steps
-//! and with nothing to remember.
+//! 1406.2294, 2014): it maps a key to one of n numbered buckets, in a few steps and without any stored state.
 //!
-//! Imagine the buckets opened one by one. When bucket n is opened, each key jumps there with probability
-//! 1/(n+1) and stays otherwise; so the keys are spread evenly at any time, and only into the new bucket.
-//! Whether it jumps is drawn from a generator that the key is the seed of, and the same draws come every time.
-//! The trick (section 2 of the paper) is to compute from one draw when the *next* jump is, and to skip the
-//! steps between. The constants here are the paper's.
+//! Imagine adding the buckets one by one, numbered from 0. When bucket n is added, each key jumps to it with
+//! probability 1/(n+1), and otherwise stays. So the keys are always spread evenly, and they only ever move to
+//! the new bucket. The random numbers come from a generator that is seeded with the key, so a key always
+//! makes the same jumps. The trick (section 2 of the paper) is to compute the *next* jump from a single
+//! random number, and to skip the buckets in between. The constants are the paper's.
 //!
-//! Its price: buckets have numbers, not names. Only the **last** bucket can go without moving more than its own
-//! keys. Here the buckets are the nodes in their order, so when a node in the middle leaves, all nodes after it
-//! get a new number and most keys move; and likewise when one joins in the middle. The paper means it for
-//! shards of a data store, each of which is replicated, not for nodes that fail.
+//! The drawback is that buckets have numbers, not names, so only the **last** bucket can be removed without
+//! moving other buckets' keys. Here the buckets are the nodes in ascending order. When a node in the middle
+//! leaves or joins, all nodes after it are renumbered, and their keys move too. The paper intends the buckets
+//! to be replicated shards of a data store, not nodes that can fail.
 //!
-//! The other copies are at the next buckets.
+//! The other replicas are in the next buckets.
 
 use netsplit_sim::sharding::Picture;
 
@@ -21,7 +20,7 @@ use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, hash, placement};
 
 pub const SCHEME: Partitioner =
-    Partitioner { about, place, reshape: hash::reshape, automatic: super::nothing, picture };
+    Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture };
 
 fn about() -> About {
     About {
@@ -35,7 +34,7 @@ fn about() -> About {
     }
 }
 
-/// The bucket of a key; 0 if there are no buckets.
+/// The bucket of a key, or 0 if there are no buckets.
 pub fn bucket(key: u64, buckets: usize) -> usize {
     let (mut key, mut bucket, mut next) = (key, 0_u64, 0_u64);
     while next < buckets as u64 {
@@ -49,7 +48,7 @@ pub fn bucket(key: u64, buckets: usize) -> usize {
 
 fn place(layout: &Layout) -> Vec<Wanted> {
     let nodes = layout.nodes.len();
-    placement::hashed(layout, &mut |hash| placement::turn(layout, bucket(hash, nodes)))
+    placement::shards_by_hash(layout, &mut |hash| placement::turn(layout, bucket(hash, nodes)))
 }
 
 fn picture(layout: &Layout) -> Picture {

@@ -1,5 +1,5 @@
-//! What a scheme works with: the keys, the nodes in the cluster, its parameters, and what an operator has decided by
-//! hand.
+//! The input of a partitioning scheme: the keys, the cluster's nodes, the parameters, and an operator's
+//! manual decisions.
 
 use std::rc::Rc;
 
@@ -13,43 +13,47 @@ use netsplit_sim::time::Span;
 use super::{ALL, Partitioner, placement};
 use crate::describe::{choice, count, replicas, time};
 
-/// A range of keys that an operator or the split rule made: it ends where the next one begins.
+/// A range of keys that an operator or an automatic split created. It ends where the next block begins.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Block {
     pub first: Key,
-    /// The first is asked first. Empty if the scheme chooses.
+    /// The nodes that store the range, starting with its first replica. It is empty if the scheme chooses
+    /// them.
     pub owners: Vec<NodeId>,
 }
 
 /// Everything that decides where keys go.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Layout {
-    /// How many keys the store has; at least one.
+    /// The number of keys in the store, which is at least one.
     pub keys: u32,
-    /// The nodes in the cluster, in ascending order; at least one.
+    /// The nodes in the cluster, in ascending order. There is at least one.
     pub nodes: Vec<NodeId>,
-    /// By node, those outside of the cluster included: its region (a rack, a data centre, a continent).
+    /// The region (a rack, a data centre or a continent) of each node, including the nodes outside the
+    /// cluster.
     pub regions: Vec<u16>,
-    /// By region: how many copies of each shard it has. Empty: that is left to the placement.
+    /// How many replicas of each shard each region has. If it is empty, the parameter `placement` decides.
     pub rooms: Vec<u16>,
-    /// The scheme: its place in [`ALL`].
+    /// The scheme's index in [`ALL`].
     pub scheme: u16,
-    /// The replication protocol that every shard runs: its place in [`crate::ALL`].
+    /// The index in [`crate::ALL`] of the replication protocol that every shard runs.
     pub protocol: u16,
-    /// In the order of [`parameters`].
+    /// The values of the parameters that all schemes have, in the order of [`parameters`].
     pub common: Vec<u64>,
     pub own: Vec<u64>,
-    /// Ranges, in the order of keys; the first begins at the first key. Only schemes with split points use them.
+    /// The ranges in key order, starting at the first key. Only schemes with split points use them.
     pub blocks: Vec<Block>,
-    /// By hand: the shard with this key belongs to these nodes, not to those that the scheme chose.
+    /// Manual assignments. The shard that contains the key goes to these nodes, whichever nodes the scheme
+    /// chose.
     pub pins: Vec<(Key, Vec<NodeId>)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wanted {
-    /// Its keys, in ascending order; at least one.
+    /// The shard's keys, in ascending order. There is at least one.
     pub keys: Rc<[Key]>,
-    /// The first is asked first.
+    /// The nodes that store the shard. Requests go to the first of them, the *first replica*, before the
+    /// others.
     pub owners: Vec<NodeId>,
 }
 
@@ -171,17 +175,17 @@ impl Layout {
         self.regions.get(node.index()).copied().unwrap_or(0)
     }
 
-    /// How many copies of each shard a region has, if that is said.
+    /// The number of replicas of each shard in a region, if each region has its own replica count.
     pub fn room(&self, region: u16) -> Option<usize> {
         let room = self.rooms.get(usize::from(region)).copied().unwrap_or(0);
         (!self.rooms.is_empty()).then_some(usize::from(room))
     }
 
-    /// How many copies a shard has: as many as wanted, but no more than there are nodes. Fewer, where regions have their
-    /// share and a node of one of them stands by.
+    /// The number of replicas of a shard, limited by the number of nodes. If each region has its own replica
+    /// count, this is their sum, and a shard may have fewer replicas until all nodes have joined.
     pub fn copies(&self) -> usize {
         if !self.rooms.is_empty() {
-            // Also those outside of the cluster: they may join.
+            // Count the nodes outside the cluster too, because they may join.
             let nodes = |region| self.regions.iter().filter(|of| **of == region).count();
             let regions = (0..).zip(&self.rooms);
             return regions.map(|(region, room)| nodes(region).min(usize::from(*room))).sum::<usize>().max(1);
@@ -198,7 +202,7 @@ impl Layout {
         u64::from(key.0) / self.common(common::TAG).max(1)
     }
 
-    /// Whether a node without the key tells the client which node to ask.
+    /// Whether a node without the key redirects the client, rather than forwarding the request.
     pub fn redirects(&self) -> bool {
         self.common(common::REDIRECT) == 1
     }
@@ -215,32 +219,34 @@ impl Layout {
         Span(self.common(common::PAUSE))
     }
 
-    /// How long messages to a node are gathered; zero for not at all.
+    /// How long messages to a node are collected into a batch. Zero turns batching off.
     pub fn linger(&self) -> Span {
         Span(self.common(common::LINGER))
     }
 
-    /// When a silent node is removed; `None` for never.
+    /// How long a node may be unresponsive before it is removed, or `None` if nodes are never removed
+    /// automatically.
     pub fn replace(&self) -> Option<Span> {
         Some(Span(self.common(common::REPLACE))).filter(|&after| after > Span::ZERO)
     }
 
-    /// Above how many keys a range is split; `None` for never.
+    /// The number of keys above which a range is split, or `None` if that rule is off.
     pub fn split_above(&self) -> Option<u64> {
         Some(self.common(common::SPLIT)).filter(|&keys| keys > 0)
     }
 
-    /// Above how many hundredths of the average load a range is split; `None` for never.
+    /// The load above which a range is split, as a percentage of the average, or `None` if that rule is off.
     pub fn hot_above(&self) -> Option<u64> {
         Some(self.common(common::HOT)).filter(|&hundredths| hundredths > 0)
     }
 
-    /// How many keys two neighbours may have together to be joined; `None` for never.
+    /// The most keys that two adjacent ranges can have together and still be merged, or `None` if that rule
+    /// is off.
     pub fn merge_below(&self) -> Option<u64> {
         Some(self.common(common::MERGE)).filter(|&keys| keys > 0)
     }
 
-    /// The wanted shards, pins included.
+    /// The desired shards, with the pins applied.
     pub fn place(&self) -> Vec<Wanted> {
         let mut wanted = (self.partitioner().place)(self);
         for (key, owners) in &self.pins {
@@ -253,7 +259,7 @@ impl Layout {
         wanted
     }
 
-    /// The next split or join that the rules for ranges ask for, under this load by key; `None` if all is well.
+    /// The next automatic split or merge, given the load of each key, or `None` if none is needed.
     pub fn automatic(&self, load_by_key: &[u64]) -> Option<Reshape> {
         (self.partitioner().automatic)(self, load_by_key)
     }
@@ -262,7 +268,7 @@ impl Layout {
         (self.partitioner().picture)(self)
     }
 
-    /// On an error, which says why, the layout is unchanged.
+    /// Applies a change to the layout. On an error, it returns the reason and leaves the layout unchanged.
     pub fn reshape(&mut self, change: &Reshape) -> Result<(), &'static str> {
         let inside = |node: &NodeId| self.nodes.contains(node);
         match change {
@@ -287,7 +293,7 @@ impl Layout {
                 }
                 (self.partitioner().reshape)(self, change)?;
                 self.nodes.retain(|other| other != node);
-                self.stand_in_for(*node);
+                self.replace_owner(*node);
                 Ok(())
             }
             Reshape::Assign(key, owners) => {
@@ -312,8 +318,9 @@ impl Layout {
         }
     }
 
-    /// Replaces a gone node wherever it was named by hand. The choice is stored, so that later joins don't change it.
-    fn stand_in_for(&mut self, gone: NodeId) {
+    /// Replaces a departed node in every block and pin that lists it. The replacement is stored, so that
+    /// later joins don't change it.
+    fn replace_owner(&mut self, gone: NodeId) {
         let mut blocks = std::mem::take(&mut self.blocks);
         for (place, block) in blocks.iter_mut().enumerate().filter(|(_, block)| block.owners.contains(&gone))
         {
@@ -329,7 +336,7 @@ impl Layout {
         self.pins = pins;
     }
 
-    /// The layout as whole numbers, for [`netsplit_sim::protocol::Protocol::boot`].
+    /// Encodes the layout as integers, for [`netsplit_sim::protocol::Protocol::boot`].
     pub fn to_words(&self) -> Vec<u64> {
         let mut words = vec![u64::from(self.keys), u64::from(self.scheme), u64::from(self.protocol)];
         let mut list = |list: &mut dyn Iterator<Item = u64>| {
@@ -352,7 +359,8 @@ impl Layout {
         words
     }
 
-    /// Reads what [`Layout::to_words`] wrote; also how many words that were. `None` for anything else.
+    /// Decodes the output of [`Layout::to_words`], and also returns the number of words that it read. Returns
+    /// `None` if the input is malformed.
     pub fn from_words(words: &[u64]) -> Option<(Self, usize)> {
         let mut at = 3;
         let mut list = || {

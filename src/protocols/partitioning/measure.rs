@@ -1,4 +1,4 @@
-//! How good a placement is: how even, and how much a change moves.
+//! Metrics for a placement: how evenly it spreads keys and load, and how much data a change moves.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use netsplit_sim::ids::NodeId;
 
 use super::layout::Wanted;
 
-/// For each node, the weight of the keys for which it is asked first. Keys without a weight have 0.
+/// For each node, the total weight of the keys whose first replica it is. A key without a weight counts as 0.
 pub fn load(nodes: &[NodeId], wanted: &[Wanted], weights: &[f64]) -> Vec<f64> {
     let mut load = vec![0.0; nodes.len()];
     for shard in wanted {
@@ -19,12 +19,12 @@ pub fn load(nodes: &[NodeId], wanted: &[Wanted], weights: &[f64]) -> Vec<f64> {
     load
 }
 
-/// For each node, the keys for which it is asked first.
+/// For each node, the number of keys whose first replica it is.
 pub fn keys(nodes: &[NodeId], wanted: &[Wanted]) -> Vec<u64> {
     counted(nodes, wanted, |shard| &shard.owners[..shard.owners.len().min(1)])
 }
 
-/// For each node, the keys that it has a copy of.
+/// For each node, the number of keys that it stores.
 pub fn copies(nodes: &[NodeId], wanted: &[Wanted]) -> Vec<u64> {
     counted(nodes, wanted, |shard| &shard.owners)
 }
@@ -41,13 +41,13 @@ pub fn mean(values: &[f64]) -> f64 {
     if values.is_empty() { 0.0 } else { values.iter().sum::<f64>() / values.len() as f64 }
 }
 
-/// The largest value over the mean; 1 if the mean is 0.
+/// The largest value divided by the mean, or 1 if the mean is 0.
 pub fn max_over_mean(values: &[f64]) -> f64 {
     let mean = mean(values);
     if mean > 0.0 { values.iter().copied().fold(0.0, f64::max) / mean } else { 1.0 }
 }
 
-/// The coefficient of variation: the standard deviation in terms of the mean; 0 where the mean is 0.
+/// The coefficient of variation: the standard deviation divided by the mean, or 0 if the mean is 0.
 pub fn variation(values: &[f64]) -> f64 {
     let mean = mean(values);
     if mean == 0.0 {
@@ -57,20 +57,22 @@ pub fn variation(values: &[f64]) -> f64 {
     libm::sqrt(squares / values.len() as f64) / mean
 }
 
-/// What it takes to change one placement into another.
+/// The data that has to move between two placements, counted in copies of keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Moved {
-    /// Copies to send, to nodes that lacked the key.
+    /// The copies that have to be sent to nodes that lacked the key.
     pub copies: u64,
-    /// The fewest possible: the copies on removed nodes, or the fair share of new ones, whichever is more.
+    /// The minimum for any scheme: the copies on removed nodes or the fair share of new nodes, whichever is
+    /// larger.
     pub least: u64,
-    /// All copies afterwards.
+    /// The total number of copies after the change.
     pub all: u64,
-    /// Keys for which another node is asked first.
+    /// The keys whose first replica changed.
     pub first: u64,
 }
 
-/// What it takes to get from one placement to another, as the nodes change from `nodes_before` to `nodes_after`.
+/// Counts the data that moves between two placements, when the nodes change from `nodes_before` to
+/// `nodes_after`.
 pub fn moved(nodes_before: &[NodeId], before: &[Wanted], nodes_after: &[NodeId], after: &[Wanted]) -> Moved {
     let mut held: BTreeMap<u32, &[NodeId]> = BTreeMap::new();
     for shard in before {
@@ -84,7 +86,7 @@ pub fn moved(nodes_before: &[NodeId], before: &[Wanted], nodes_after: &[NodeId],
             moved.copies += shard.owners.iter().filter(|owner| !had.contains(owner)).count() as u64;
             moved.first += u64::from(had.first() != shard.owners.first());
             let gone = had.iter().filter(|owner| !nodes_after.contains(owner)).count();
-            // With fewer nodes than wanted copies, lost copies can't be replaced.
+            // If the shard now has fewer replicas, some lost copies don't have to be replaced.
             lost += gone.saturating_sub(had.len().saturating_sub(shard.owners.len())) as u64;
         }
     }
@@ -93,7 +95,8 @@ pub fn moved(nodes_before: &[NodeId], before: &[Wanted], nodes_after: &[NodeId],
     moved
 }
 
-/// The weights of keys by Zipf's law: the k-th has weight 1 / k^exponent, and all together 1.
+/// The weights of keys under Zipf's law. The k-th weight is proportional to 1 / k^exponent, and the weights
+/// sum to 1.
 pub fn zipf(keys: u32, exponent: f64) -> Vec<f64> {
     let weights: Vec<f64> = (1..=keys).map(|rank| 1.0 / libm::pow(f64::from(rank), exponent)).collect();
     let all: f64 = weights.iter().sum();

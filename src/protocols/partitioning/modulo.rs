@@ -1,14 +1,14 @@
-//! Hash modulo n: the obvious way to spread keys evenly, and why it is not used where nodes come and go.
+//! Hash modulo n: the obvious way to spread keys evenly, but a poor choice if nodes join and leave.
 //!
-//! The nodes are numbered from 0 to n - 1 in their order, and a key is at the node whose number is the hash of
-//! the key modulo n. Any good hash function makes that even, however the keys are chosen. But the number of
-//! nodes is in the formula: from a to b nodes only those keys stay whose hash has the same remainder by both, a
-//! share of min(a, b) / lcm(a, b). From 4 to 5 nodes four fifths of all keys move, where one fifth would do to
-//! fill the new node. This is the problem that consistent hashing was made for (Karger et al., *Consistent
-//! Hashing and Random Trees*, STOC 1997, section 4).
+//! The nodes are numbered from 0 to n - 1, and a key belongs to the node whose number is the key's hash
+//! modulo n. With a good hash function, that spreads any set of keys evenly. But the formula depends on n.
+//! When a cluster goes from a to b nodes, a key stays only if its hash has the same remainder for both, which
+//! is a fraction min(a, b) / lcm(a, b) of the keys. From 4 to 5 nodes, four fifths of all keys move, although
+//! one fifth would be enough to fill the new node. Consistent hashing was designed to solve this problem
+//! (Karger et al., *Consistent Hashing and Random Trees*, STOC 1997, section 4).
 //!
-//! The other copies are at the next numbers. When a node in the middle leaves, those after it get a new number,
-//! so their keys move too.
+//! The other replicas are on the next nodes. When a node in the middle leaves, the nodes after it are
+//! renumbered, so their keys move too.
 
 use netsplit_sim::sharding::Picture;
 
@@ -16,7 +16,7 @@ use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, hash, placement};
 
 pub const SCHEME: Partitioner =
-    Partitioner { about, place, reshape: hash::reshape, automatic: super::nothing, picture };
+    Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture };
 
 fn about() -> About {
     About {
@@ -33,19 +33,19 @@ pub fn bucket(hash: u64, nodes: usize) -> usize {
     (hash % nodes.max(1) as u64) as usize
 }
 
-/// The share of keys that get another number when there are `after` nodes instead of `before`.
+/// The fraction of keys that change buckets when the number of nodes goes from `before` to `after`.
 pub fn moved(before: u64, after: u64) -> f64 {
     let (mut divisor, mut rest) = (before.max(1), after.max(1));
     while rest > 0 {
         (divisor, rest) = (rest, divisor % rest);
     }
-    // min / lcm is the greatest common divisor over the larger of the two.
+    // min / lcm equals the greatest common divisor divided by the larger number.
     1.0 - divisor as f64 / before.max(after).max(1) as f64
 }
 
 fn place(layout: &Layout) -> Vec<Wanted> {
     let nodes = layout.nodes.len();
-    placement::hashed(layout, &mut |hash| placement::turn(layout, bucket(hash, nodes)))
+    placement::shards_by_hash(layout, &mut |hash| placement::turn(layout, bucket(hash, nodes)))
 }
 
 fn picture(layout: &Layout) -> Picture {

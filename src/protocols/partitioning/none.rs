@@ -1,10 +1,10 @@
 //! No partitioning: one shard has all keys.
 //!
-//! This is replication alone. Every copy has everything, so a node has to be large enough for all data, and
-//! every write goes to every copy: more nodes make the store neither larger nor faster at writing. It is here
-//! to be compared with. A query over all data asks one shard; and when that shard is down, everything is.
+//! This is plain replication, as a baseline for the other schemes. Every replica stores all the data and
+//! receives every write, so more nodes add neither capacity nor write throughput. A query over all data goes
+//! to one shard, but if that shard is down, so is the whole store.
 //!
-//! Follows Takada, *Distributed systems for fun and profit*, chapter 1, "Partition and replicate".
+//! This follows Takada, *Distributed systems for fun and profit*, chapter 1, "Partition and replicate".
 
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::Key;
@@ -13,7 +13,7 @@ use netsplit_sim::sharding::Picture;
 use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, placement};
 
-pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::nothing, picture };
+pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::no_rules, picture };
 
 fn about() -> About {
     About {

@@ -1,8 +1,13 @@
-//! Where the copies of a shard are: the first node of the scheme's order of preference, and then what the
-//! parameter says. *Next*: the next nodes of that order, as on Dynamo's ring (DeCandia et al., SOSP 2007,
-//! section 4.3). *Spread*: first nodes in regions that have no copy yet, so that the loss of a whole region (a
-//! rack, a data centre) leaves copies elsewhere; then the next nodes. Where it is said how many copies each region has, it
-//! has as many, as with Cassandra's network topology strategy.
+//! Replica placement. A shard's first replica is the first node in the scheme's order of preference, and the
+//! parameter `placement` determines the others:
+//!
+//! - *Next* takes the next nodes in that order, as on Dynamo's ring (DeCandia et al., SOSP 2007, section
+//!   4.3).
+//! - *Spread* first takes nodes in regions that have no replica yet, so that the shard survives the loss of a
+//!   whole region, such as a rack or a data centre. It then takes the next nodes.
+//!
+//! If each region has its own replica count, those counts apply instead, as in Cassandra's network topology
+//! strategy.
 
 use std::collections::BTreeMap;
 
@@ -44,7 +49,7 @@ pub fn owners(layout: &Layout, preference: &[NodeId]) -> Vec<NodeId> {
     fill(layout, Vec::new(), preference, layout.copies())
 }
 
-/// All nodes in order, starting at this place and wrapping around.
+/// All nodes in order, starting at this index and wrapping around.
 pub fn turn(layout: &Layout, place: usize) -> Vec<NodeId> {
     let start = place % layout.nodes.len().max(1);
     let (before, after) = layout.nodes.split_at(start);
@@ -56,8 +61,9 @@ pub fn turn_from(layout: &Layout, node: NodeId) -> Vec<NodeId> {
     turn(layout, layout.nodes.binary_search(&node).unwrap_or(0))
 }
 
-/// The owners named by hand that are still in the cluster. Others replace the missing ones, starting at `place`, so
-/// that many nodes share what one leaves behind. Empty if none were named.
+/// The listed owners that are still in the cluster, and replacements for the others. The search for
+/// replacements starts at index `place`, so that a departed node's shards are spread over many nodes. The
+/// result is empty if `named` is.
 pub fn named(layout: &Layout, named: &[NodeId], place: usize) -> Vec<NodeId> {
     let mut here: Vec<NodeId> = Vec::new();
     for &node in named {
@@ -68,14 +74,14 @@ pub fn named(layout: &Layout, named: &[NodeId], place: usize) -> Vec<NodeId> {
     fill(layout, here, &turn(layout, place), named.len())
 }
 
-/// The shards of a scheme that hashes: [`tagged`], with the hash of each tag.
-pub(super) fn hashed(layout: &Layout, preference: &mut dyn FnMut(u64) -> Vec<NodeId>) -> Vec<Wanted> {
-    tagged(layout, &mut |tag| preference(hash::of_tag(tag)))
+/// Like [`shards_by_tag`], but `preference` gets the hash of each tag.
+pub(super) fn shards_by_hash(layout: &Layout, preference: &mut dyn FnMut(u64) -> Vec<NodeId>) -> Vec<Wanted> {
+    shards_by_tag(layout, &mut |tag| preference(hash::of_tag(tag)))
 }
 
-/// The shards of a scheme without ranges: keys with the same owners in the same order share a shard. `preference` is
-/// called once for each tag, in ascending order.
-pub(super) fn tagged(layout: &Layout, preference: &mut dyn FnMut(u64) -> Vec<NodeId>) -> Vec<Wanted> {
+/// The shards of a scheme without ranges. Keys with the same owners in the same order share a shard.
+/// `preference` is called once for each tag, in ascending order.
+pub(super) fn shards_by_tag(layout: &Layout, preference: &mut dyn FnMut(u64) -> Vec<NodeId>) -> Vec<Wanted> {
     let mut groups: BTreeMap<Vec<NodeId>, Vec<Key>> = BTreeMap::new();
     let mut latest: Option<(u64, Vec<NodeId>)> = None;
     for key in (0..layout.keys).map(Key) {
@@ -95,7 +101,7 @@ pub(super) fn tagged(layout: &Layout, preference: &mut dyn FnMut(u64) -> Vec<Nod
     groups.into_iter().map(|(owners, keys)| Wanted { keys: keys.into(), owners }).collect()
 }
 
-/// Where keys lie, for schemes that hash.
+/// The position of each key in the hash space.
 pub(super) fn places(layout: &Layout) -> std::rc::Rc<[u64]> {
     (0..layout.keys).map(|key| hash::of_tag(layout.tag(Key(key)))).collect()
 }

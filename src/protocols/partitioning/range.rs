@@ -1,22 +1,24 @@
-//! Range partitioning: keys keep their order, and split points cut them into ranges.
+//! Range partitioning: keys stay in order, and split points divide them into ranges.
 //!
-//! Neighbouring keys are together, so a scan touches one or two shards, where every scheme that hashes has to ask all
-//! nodes. But load is uneven: popular or new keys are often neighbours, and then one node does all the work. Bigtable
-//! (Chang et al., *Bigtable: A Distributed Storage System for Structured Data*, OSDI 2006, sections 2 and 5) splits
-//! ranges (its tablets) as they grow and moves them between servers; HBase, MongoDB and CockroachDB do the same.
+//! Adjacent keys are stored together, so a short scan touches one or two shards, whereas with hashing it has
+//! to ask every node. But the load can be uneven: popular or new keys are often adjacent, and then one node
+//! does all the work. Bigtable (Chang et al., *Bigtable: A Distributed Storage System for Structured Data*,
+//! OSDI 2006, sections 2 and 5) splits ranges (its tablets) as they grow and moves them between servers;
+//! HBase, MongoDB and CockroachDB do the same.
 //!
-//! Without split points there is one range of equal size for each node, and they are cut afresh when a node joins or
-//! leaves. Ranges without named owners go to the nodes in order. The first change of a split point writes down where
-//! each is, so that a split moves the new half and nothing else.
+//! Without split points, each node gets one range of equal size, and the ranges are recomputed when a node
+//! joins or leaves. Ranges without listed owners go to the nodes in order. The first change to a split point
+//! records the node of every range, so that a split moves only the new half.
 //!
-//! A block may name its owners. **One** name decides the first node, and the scheme places the other copies; the
-//! scheme also stores its own choices like this. **Several** names decide all copies. A range with several names, or
-//! a pin ([`Layout::pins`]), was placed by hand: both halves keep their owners in a split, and the automatic rules
-//! never merge it with a range that has other owners.
+//! A block can list its owners. **One** owner fixes the first replica, and the scheme places the others. The
+//! scheme also records its own choices this way. **Several** owners fix all replicas. A range with several
+//! owners or a pin ([`Layout::pins`]) counts as placed manually. Both halves of such a range keep their
+//! owners in a split, and the automatic rules never merge it with a range that has other owners.
 //!
-//! **Where the new half of a split goes**, if it was not decided by hand: to the node that is asked first for the
-//! fewest ranges, other than the first half's node. Of several, the next one in order. So the load of a hot range is
-//! on two nodes after it was split. A node that joins gets its share likewise, from those that have the most ranges.
+//! Otherwise, **the new half of a split** goes to the node that is the first replica of the fewest ranges,
+//! excluding the node of the other half. A tie goes to the next node in order. So splitting a hot range
+//! spreads its load over two nodes. A node that joins takes its share of the ranges from the nodes that have
+//! the most.
 
 use std::rc::Rc;
 
@@ -24,7 +26,7 @@ use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::Picture;
 
-use super::blocks::{self, Piece};
+use super::blocks::{self, KeyRange};
 use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, placement};
 
@@ -46,14 +48,14 @@ fn about() -> About {
     }
 }
 
-fn by_hand(piece: &Piece) -> Option<&[NodeId]> {
-    let named = (piece.owners.len() > 1).then_some(&piece.owners);
-    piece.pin.as_ref().or(named).map(Vec::as_slice)
+fn manual_owners(range: &KeyRange) -> Option<&[NodeId]> {
+    let named = (range.owners.len() > 1).then_some(&range.owners);
+    range.pin.as_ref().or(named).map(Vec::as_slice)
 }
 
-/// The owners of this range, pins aside.
-fn owners(layout: &Layout, place: usize, piece: &Piece) -> Vec<NodeId> {
-    let mut owners = placement::named(layout, &piece.owners, place);
+/// The owners of the range at index `place`, ignoring pins.
+fn owners(layout: &Layout, place: usize, range: &KeyRange) -> Vec<NodeId> {
+    let mut owners = placement::named(layout, &range.owners, place);
     owners.truncate(layout.copies());
     let order = match owners.first() {
         Some(&first) => placement::turn_from(layout, first),
@@ -63,38 +65,38 @@ fn owners(layout: &Layout, place: usize, piece: &Piece) -> Vec<NodeId> {
 }
 
 fn place(layout: &Layout) -> Vec<Wanted> {
-    let wanted = |(place, piece): (usize, Piece)| {
-        let keys: Rc<[Key]> = (piece.first..piece.end).map(Key).collect();
-        Wanted { keys, owners: owners(layout, place, &piece) }
+    let wanted = |(place, range): (usize, KeyRange)| {
+        let keys: Rc<[Key]> = (range.first..range.end).map(Key).collect();
+        Wanted { keys, owners: owners(layout, place, &range) }
     };
-    blocks::pieces(layout).into_iter().enumerate().map(wanted).collect()
+    blocks::ranges(layout).into_iter().enumerate().map(wanted).collect()
 }
 
 fn reshape(layout: &mut Layout, change: &Reshape) -> Result<(), &'static str> {
     if layout.blocks.is_empty() && !changes_split_points(change) {
-        // The ranges will be cut afresh.
+        // Without split points, the ranges are recomputed from the nodes.
         return Ok(());
     }
-    let mut pieces = blocks::pieces(layout);
-    for (place, piece) in pieces.iter_mut().enumerate() {
-        if piece.owners.len() < 2 {
-            piece.owners = vec![owners(layout, place, piece)[0]];
+    let mut ranges = blocks::ranges(layout);
+    for (place, range) in ranges.iter_mut().enumerate() {
+        if range.owners.len() < 2 {
+            range.owners = vec![owners(layout, place, range)[0]];
         }
     }
     match change {
         Reshape::Split(key) => {
-            let half = blocks::split(&mut pieces, *key)?;
-            if by_hand(&pieces[half]).is_none() {
-                let before = pieces[half].owners[0];
-                pieces[half].owners = vec![emptiest(layout, &pieces, half, before)];
+            let half = blocks::split(&mut ranges, *key)?;
+            if manual_owners(&ranges[half]).is_none() {
+                let before = ranges[half].owners[0];
+                ranges[half].owners = vec![node_with_fewest_ranges(layout, &ranges, half, before)];
             }
         }
-        Reshape::Merge(key) => blocks::merge(&mut pieces, *key)?,
-        Reshape::Shift(from, to) => blocks::shift(&mut pieces, *from, *to)?,
-        Reshape::Join(node) => welcome(layout, &mut pieces, *node),
+        Reshape::Merge(key) => blocks::merge(&mut ranges, *key)?,
+        Reshape::Shift(from, to) => blocks::shift(&mut ranges, *from, *to)?,
+        Reshape::Join(node) => rebalance_onto(layout, &mut ranges, *node),
         _ => {}
     }
-    blocks::write(layout, pieces);
+    blocks::write(layout, ranges);
     Ok(())
 }
 
@@ -102,34 +104,37 @@ fn changes_split_points(change: &Reshape) -> bool {
     matches!(change, Reshape::Split(_) | Reshape::Merge(_) | Reshape::Shift(..))
 }
 
-/// The node that is asked first.
-fn node_of(piece: &Piece) -> Option<NodeId> {
-    piece.pin.as_ref().unwrap_or(&piece.owners).first().copied()
+/// The range's first replica.
+fn first_replica(range: &KeyRange) -> Option<NodeId> {
+    range.pin.as_ref().unwrap_or(&range.owners).first().copied()
 }
 
-/// For how many ranges this node is asked first.
-fn ranges_of(pieces: &[Piece], node: NodeId) -> usize {
-    pieces.iter().filter(|piece| node_of(piece) == Some(node)).count()
+/// The number of ranges whose first replica is this node.
+fn ranges_of(ranges: &[KeyRange], node: NodeId) -> usize {
+    ranges.iter().filter(|range| first_replica(range) == Some(node)).count()
 }
 
-/// The node with the fewest ranges, the one at `place` aside, among all but this one; it alone if there is no other.
-fn emptiest(layout: &Layout, pieces: &[Piece], place: usize, but: NodeId) -> NodeId {
-    let others = [&pieces[..place], &pieces[place + 1..]].concat();
+/// The node other than `but` that has the fewest ranges, not counting the range at index `place`. Returns
+/// `but` if it is the only node.
+fn node_with_fewest_ranges(layout: &Layout, ranges: &[KeyRange], place: usize, but: NodeId) -> NodeId {
+    let others = [&ranges[..place], &ranges[place + 1..]].concat();
     let order = placement::turn_from(layout, but);
     let fewest = order.iter().filter(|&&node| node != but).min_by_key(|&&node| ranges_of(&others, node));
     fewest.copied().unwrap_or(but)
 }
 
-/// Gives a node that joins as many ranges as it has to have at least: the last of those that have the most.
-fn welcome(layout: &Layout, pieces: &mut [Piece], node: NodeId) {
-    let share = pieces.len() / (layout.nodes.len() + 1);
+/// Gives a joining node its fair share of the ranges, rounded down. Each is the last range of a node that has
+/// the most. Manually placed ranges don't move.
+fn rebalance_onto(layout: &Layout, ranges: &mut [KeyRange], node: NodeId) {
+    let share = ranges.len() / (layout.nodes.len() + 1);
     for _ in 0..share {
-        let free = |piece: &Piece| by_hand(piece).is_none() && node_of(piece) != Some(node);
-        let most = (pieces.iter().enumerate())
-            .filter(|(_, piece)| free(piece))
-            .max_by_key(|(place, piece)| (node_of(piece).map(|owner| ranges_of(pieces, owner)), *place));
+        let free = |range: &KeyRange| manual_owners(range).is_none() && first_replica(range) != Some(node);
+        let most =
+            (ranges.iter().enumerate()).filter(|(_, range)| free(range)).max_by_key(|(place, range)| {
+                (first_replica(range).map(|owner| ranges_of(ranges, owner)), *place)
+            });
         match most.map(|(place, _)| place) {
-            Some(place) => pieces[place].owners = vec![node],
+            Some(place) => ranges[place].owners = vec![node],
             None => return,
         }
     }

@@ -1,15 +1,16 @@
 //! Rendezvous hashing (Thaler and Ravishankar, *Using Name-Based Mappings to Increase Hit Rates*, IEEE/ACM
 //! Transactions on Networking 6(1), 1998, section III): every node bids for a key, and the highest bid wins.
 //!
-//! A bid is a hash of the key and the node together, a *random weight*. Anyone who knows the nodes can compute all
-//! bids, and finds the same winner: the parties meet at an agreed place without having talked, hence the name. If the
-//! winner leaves, the second highest bid wins, and no other key is concerned; a node that joins wins just those keys
-//! for which it bids highest, 1/(n+1) of them, from all others alike.
+//! A bid is a hash of the key and the node together, which the paper calls a *random weight*. Any client that
+//! knows the nodes can compute all bids and find the same winner. So clients meet at the same node without
+//! communicating, which gives the scheme its name. If the winner leaves, the second-highest bid wins, and no
+//! other key moves. A joining node wins only the keys for which it bids highest. That is 1/(n+1) of the keys,
+//! taken evenly from all other nodes.
 //!
-//! It is as even as a hash can be without virtual nodes, and what a node leaves behind is shared by all others. But
-//! to find a key's node takes n hashes, where a ring takes a binary search.
+//! The scheme spreads keys evenly without virtual nodes, and a leaving node's keys are shared among all
+//! others. But a lookup takes n hashes, whereas a ring needs only a binary search.
 //!
-//! The order of preference is that of the bids.
+//! A key's order of preference is the order of the bids.
 
 use std::cmp::Reverse;
 
@@ -21,7 +22,7 @@ use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, hash, placement};
 
 pub const SCHEME: Partitioner =
-    Partitioner { about, place, reshape: hash::reshape, automatic: super::nothing, picture };
+    Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture };
 
 fn about() -> About {
     About {
@@ -34,7 +35,7 @@ fn about() -> About {
     }
 }
 
-/// The nodes by their bids, highest first.
+/// The nodes sorted by their bids, highest first.
 pub fn bids(nodes: &[NodeId], hash: u64) -> Vec<NodeId> {
     let bid = |node: NodeId| hash::of_both(hash, hash::of_node(node, 0));
     let mut order: Vec<(Reverse<u64>, NodeId)> =
@@ -44,7 +45,7 @@ pub fn bids(nodes: &[NodeId], hash: u64) -> Vec<NodeId> {
 }
 
 fn place(layout: &Layout) -> Vec<Wanted> {
-    placement::hashed(layout, &mut |hash| bids(&layout.nodes, hash))
+    placement::shards_by_hash(layout, &mut |hash| bids(&layout.nodes, hash))
 }
 
 fn picture(layout: &Layout) -> Picture {

@@ -1,19 +1,20 @@
 //! Consistent hashing (Karger, Lehman, Leighton, Panigrahy, Levine and Lewin, *Consistent Hashing and Random
-//! Trees*, STOC 1997, section 4): keys and nodes are hashed to the same circle, and a key is at the first node
-//! clockwise.
+//! Trees*, STOC 1997, section 4): keys and nodes are hashed onto the same ring, and a key belongs to the next
+//! node clockwise.
 //!
-//! A node that joins takes the keys between its point and the one before it, and only those: 1/(n+1) of all
-//! keys on average, from one neighbour. A node that leaves gives its keys to the next. All other keys stay
-//! where they are, and no list of keys has to be kept.
+//! A joining node takes only the keys between its point and the previous one. On average that is 1/(n+1) of
+//! all keys, and they come from one neighbour. A leaving node passes its keys to the next node. No other key
+//! moves, and no table of keys is needed.
 //!
-//! With one point for each node the arcs are of very unequal length: the largest of n is H(n)/n of the circle
-//! on average, about three times the mean for ten nodes. So a node has several points, **virtual nodes**
-//! (Dynamo, DeCandia et al., SOSP 2007, section 4.2). With v of them a node's share has a relative standard
-//! deviation of sqrt((n-1)/(vn+1)), and what a node leaves behind is shared among many others. The price is
-//! more shards.
+//! With one point for each node, the arcs have very unequal lengths. On average, the longest of n arcs is
+//! H(n)/n of the ring, where H(n) is the n-th harmonic number. For ten nodes, that is about three times the
+//! mean. So each node gets several points, called **virtual nodes** (Dynamo, DeCandia et al., SOSP 2007,
+//! section 4.2). With v virtual nodes, a node's fraction of the ring has a relative standard deviation of
+//! sqrt((n-1)/(vn+1)), and a leaving node's keys are spread over many others. The cost is a larger number of
+//! shards.
 //!
-//! The order of preference of a key is the different nodes that one meets clockwise. Dynamo does the same and
-//! skips points of nodes that it has met.
+//! A key's order of preference lists the nodes clockwise from the key. As in Dynamo, it skips further points
+//! of a node that is already in the list.
 
 use std::rc::Rc;
 
@@ -26,9 +27,9 @@ use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, hash, placement};
 
 pub const SCHEME: Partitioner =
-    Partitioner { about, place, reshape: hash::reshape, automatic: super::nothing, picture };
+    Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture };
 
-/// The place of the number of virtual nodes among the scheme's own parameters.
+/// The index of the number of virtual nodes among the scheme's own parameters.
 const VIRTUAL_NODES: usize = 0;
 
 fn about() -> About {
@@ -53,7 +54,8 @@ pub(super) fn virtual_nodes() -> Parameter {
     }
 }
 
-/// The nodes' points on the circle, in order. A cluster has salt 0; figures use others to measure many circles.
+/// The nodes' points on the ring, in ascending order. A cluster always uses salt 0. [`super::figures`] uses
+/// other salts to measure many rings.
 pub fn points(nodes: &[NodeId], virtual_nodes: u64, salt: u64) -> Vec<(u64, NodeId)> {
     let mut points: Vec<(u64, NodeId)> = Vec::new();
     for &node in nodes {
@@ -68,18 +70,18 @@ pub(super) fn points_of(layout: &Layout) -> Vec<(u64, NodeId)> {
     points(&layout.nodes, layout.own(VIRTUAL_NODES).max(1), 0)
 }
 
-/// The node of a place: that of the next point clockwise; `None` without any points.
+/// The node of the next point clockwise from a position, or `None` if there are no points.
 pub fn owner(points: &[(u64, NodeId)], place: u64) -> Option<NodeId> {
     let next = points.partition_point(|&(point, _)| point < place);
     points.get(next).or(points.first()).map(|&(_, node)| node)
 }
 
-/// Each node's share of the circle.
+/// Each node's fraction of the ring.
 pub fn shares(nodes: &[NodeId], points: &[(u64, NodeId)]) -> Vec<f64> {
     let mut shares = vec![0.0; nodes.len()];
     let mut before = points.last().map_or(0, |&(point, _)| point);
     for &(point, node) in points {
-        // A node has what is between the point before and its own. The first arc goes past zero.
+        // A node owns the arc from the previous point to its own. The first arc wraps around zero.
         let arc = point.wrapping_sub(before) as f64 / (1_u128 << 64) as f64;
         if let Some(place) = nodes.iter().position(|&other| other == node) {
             shares[place] += if points.len() == 1 { 1.0 } else { arc };
@@ -89,7 +91,7 @@ pub fn shares(nodes: &[NodeId], points: &[(u64, NodeId)]) -> Vec<f64> {
     shares
 }
 
-/// The different nodes met clockwise from a place.
+/// The distinct nodes, in clockwise order from a position.
 pub fn clockwise(points: &[(u64, NodeId)], place: u64) -> Vec<NodeId> {
     let start = points.partition_point(|&(point, _)| point < place);
     let (before, after) = points.split_at(start);
@@ -106,7 +108,7 @@ pub fn clockwise(points: &[(u64, NodeId)], place: u64) -> Vec<NodeId> {
 
 fn place(layout: &Layout) -> Vec<Wanted> {
     let points = points_of(layout);
-    placement::hashed(layout, &mut |hash| clockwise(&points, hash))
+    placement::shards_by_hash(layout, &mut |hash| clockwise(&points, hash))
 }
 
 pub(super) fn picture(layout: &Layout) -> Picture {

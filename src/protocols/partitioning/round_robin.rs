@@ -1,11 +1,12 @@
 //! Round robin: keys are dealt to the nodes in turn, like cards, so key k is at node k mod n (Silberschatz, Korth and
 //! Sudarshan, *Database System Concepts*, 7th edition, chapter 21, where the i-th row goes to node i mod n).
 //!
-//! This is [`super::modulo`] without the hash. The number of keys on two nodes never differs by more than one, and a
-//! fifth node moves four fifths of the keys exactly and not on average. But it needs keys that are numbered without
-//! gaps, and where every fourth key is a busy one, all of these are at one of four nodes.
+//! This is [`super::modulo`] without the hash. The numbers of keys on two nodes never differ by more than
+//! one, and adding a fifth node moves exactly four fifths of the keys, not just on average. But the keys must
+//! be numbered without gaps, and regular patterns cause hot spots: with four nodes, if every fourth key is
+//! popular, all popular keys are on one node.
 //!
-//! The other copies are at the next nodes.
+//! The other replicas are on the next nodes.
 
 use netsplit_sim::action::Reshape;
 use netsplit_sim::sharding::Picture;
@@ -13,7 +14,7 @@ use netsplit_sim::sharding::Picture;
 use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, modulo, placement};
 
-pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::nothing, picture };
+pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::no_rules, picture };
 
 fn about() -> About {
     About {
@@ -28,7 +29,7 @@ fn about() -> About {
 
 fn place(layout: &Layout) -> Vec<Wanted> {
     let nodes = layout.nodes.len();
-    placement::tagged(layout, &mut |tag| placement::turn(layout, modulo::bucket(tag, nodes)))
+    placement::shards_by_tag(layout, &mut |tag| placement::turn(layout, modulo::bucket(tag, nodes)))
 }
 
 fn reshape(_: &mut Layout, change: &Reshape) -> Result<(), &'static str> {

@@ -1,5 +1,5 @@
-//! The answers that were given to the latest operations, on a disk: a request that comes again is answered, and
-//! not carried out again (Ongaro's thesis, section 6.3).
+//! A durable record of the responses to the latest operations. A retry gets the original response, and isn't
+//! executed again (Ongaro's thesis, section 6.3).
 
 use netsplit_sim::durable_parts;
 use netsplit_sim::ids::{OpId, Version};
@@ -9,19 +9,20 @@ use netsplit_watch_macro::watched;
 use crate::parts::durable_map::DurableMap;
 use crate::texts;
 
-/// How many answers are kept for clients that ask again.
+/// How many responses are kept for retries.
 pub const REMEMBERED: usize = 512;
 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Answers {
     given: DurableMap<OpId, Answer>,
-    /// The highest operation whose answer was forgotten. Operations up to this one may have been carried out.
+    /// The highest operation whose response was evicted. Any operation up to this one may have been executed.
     forgotten: DurableMap<(), OpId>,
 }
 
 #[watched]
 impl Answers {
-    /// The answer to an operation that was carried out before; `None` if it is new.
+    /// The response to an operation that was already executed, or `None` if it is new. If the operation is
+    /// too old to tell, the response is `Unknown`.
     pub fn of(&self, op: OpId) -> Option<Answer> {
         let forgotten = self.forgotten.get(&()).is_some_and(|&last| op <= last);
         let too_old = || Answer::Unknown(texts::TOO_OLD);
@@ -33,11 +34,12 @@ impl Answers {
         self.forget_oldest();
     }
 
-    /// Merges the memories. Order and repetition don't matter, because each keeps the latest answers at every step.
+    /// Merges two records. The merge is commutative, associative and idempotent, because every step keeps the
+    /// latest operations.
     pub fn merge(&mut self, other: &Self) {
         for (&op, answer) in other.given.as_map() {
-            // An operation tried at two nodes may have two answers. The one that took effect counts, or else the
-            // later.
+            // An operation that was tried at two nodes may have two responses. Prefer one that took effect,
+            // and of two such responses the later.
             if self.given.get(&op).is_none_or(|held| order(held) < order(answer)) {
                 self.given.insert(op, answer.clone());
             }
@@ -57,7 +59,8 @@ impl Answers {
         }
     }
 
-    /// After a merge there may be answers older than the mark, so forgetting those must not move it back.
+    /// Raises the eviction mark. A merge can add responses from below the mark, and evicting those must not
+    /// lower it.
     fn forget_up_to(&mut self, op: OpId) {
         if self.forgotten.get(&()).is_none_or(|&last| last < op) {
             self.forgotten.insert((), op);
@@ -72,13 +75,13 @@ impl Answers {
         self.given.as_map().is_empty()
     }
 
-    /// About how many bytes they take on the wire: 4 for an operation and 10 for what it came to.
+    /// The approximate size on the wire: 4 bytes for each operation, and 10 for its result.
     pub fn wire_bytes(&self) -> u32 {
         self.len() as u32 * 14
     }
 }
 
-/// Which of two answers to one operation says more.
+/// Ranks the responses to one operation. A response with a version ranks above those without.
 fn order(answer: &Answer) -> (Option<Version>, bool, &'static str) {
     let reason = match answer {
         Answer::Refused(reason) | Answer::Unknown(reason) => reason,
@@ -98,7 +101,7 @@ mod tests {
         Answer::Written(Version { counter, node: NodeId(0) })
     }
 
-    /// `count` operations from `first` on, `step` apart.
+    /// The responses to `count` operations, whose ids start at `first` and are `step` apart.
     fn some(first: u32, step: u32, count: u32) -> Answers {
         let mut answers = Answers::default();
         (0..count)
@@ -119,13 +122,13 @@ mod tests {
     }
 
     #[test]
-    fn neither_order_nor_repetition_matters() {
+    fn merging_is_commutative_associative_and_idempotent() {
         let (a, b, c) = (some(0, 3, 600), some(1, 2, 500), some(2, 9, 300));
         let all = content(&merged(&merged(&a, &b), &c));
         assert_eq!(all, content(&merged(&c, &merged(&b, &a))));
         assert_eq!(all, content(&merged(&merged(&merged(&c, &a), &b), &a)));
         assert_eq!(all.0.len(), REMEMBERED);
-        // The last of all that was forgotten, wherever that was.
+        // The eviction mark is below every response that was kept.
         let kept: Vec<OpId> = all.0.iter().map(|(op, _)| *op).collect();
         assert!(all.1.is_some_and(|last| last < kept[0]));
         assert!(
@@ -133,9 +136,10 @@ mod tests {
         );
     }
 
-    /// One memory forgot a lot, and the other has older answers. Merging must not move the mark back.
+    /// One record has evicted many responses, and the other has older ones. Merging must not lower the
+    /// eviction mark.
     #[test]
-    fn the_mark_of_what_was_forgotten_never_goes_back() {
+    fn the_eviction_mark_never_decreases() {
         let busy = some(0, 1, 600);
         let quiet = some(10, 10, 3);
         let mut both = merged(&busy, &quiet);
@@ -147,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_answers_the_one_that_took_effect_counts() {
+    fn a_merge_prefers_the_response_that_took_effect() {
         let (mut refused, mut done) = (Answers::default(), Answers::default());
         refused.remember(OpId(1), Answer::Refused("not here"));
         done.remember(OpId(1), written(7));

@@ -1,5 +1,6 @@
-//! Every write that made a state, however long ago: what a replica answers when the kernel asks whether it still has one.
-//! The state itself can't tell: a value says nothing of those that it replaced, and remembered answers are forgotten.
+//! The set of all writes that a replica has ever applied. The kernel needs it to ask whether a write was
+//! lost. The rest of the state can't answer that, because a value doesn't record the values that it replaced,
+//! and old responses are evicted.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -8,29 +9,29 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::ids::OpId;
 
-/// How many operations share a block, and so how much a copy has to copy when it changes.
+/// The number of operations in a block. A clone copies a whole block when it first changes it.
 const BLOCK: u32 = 512;
 
-/// Copies share what they have in common.
+/// A bit set of operations. Clones share their unchanged blocks.
 #[derive(Clone, Debug, Default)]
 pub struct AppliedWrites {
     blocks: OrderedMap<u32, Rc<[u64; BLOCK as usize / 64]>>,
-    /// Not on disk yet.
+    /// The operations that were inserted since the last sync.
     unsynced: Vec<OpId>,
 }
 
-/// It follows from the rest of the state, and must not change the run hash.
+/// The set is only bookkeeping, so it must not affect the run hash.
 impl Hash for AppliedWrites {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-fn place(op: OpId) -> (u32, usize, u64) {
+fn bit_position(op: OpId) -> (u32, usize, u64) {
     (op.0 / BLOCK, (op.0 % BLOCK / 64) as usize, 1 << (op.0 % 64))
 }
 
 impl AppliedWrites {
     pub fn contains(&self, op: OpId) -> bool {
-        let (block, word, bit) = place(op);
+        let (block, word, bit) = bit_position(op);
         self.blocks.get(&block).is_some_and(|words| words[word] & bit != 0)
     }
 
@@ -42,7 +43,7 @@ impl AppliedWrites {
     }
 
     fn flip(&mut self, op: OpId) {
-        let (block, word, bit) = place(op);
+        let (block, word, bit) = bit_position(op);
         Rc::make_mut(self.blocks.or_default(block))[word] ^= bit;
     }
 
@@ -80,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn it_forgets_only_what_was_not_synced() {
+    fn a_crash_loses_only_unsynced_writes() {
         let mut past = of(&[0, 63, 64, 511, 512, 70_000]);
         past.insert(OpId(63));
         past.insert(OpId(65));
@@ -91,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn joined_it_has_what_either_has() {
+    fn a_join_is_the_union() {
         let mut past = of(&[1, 600]);
         past.join(&of(&[2, 9_000]));
         assert!([1, 600, 2, 9_000].iter().all(|&op| past.contains(OpId(op))) && !past.contains(OpId(3)));

@@ -1,13 +1,13 @@
-//! Conflict-free replicated data types, as states that merge (Shapiro, Preguiça, Baquero, Zawirski, *Conflict-free
-//! Replicated Data Types*, SSS 2011; the same authors' *A Comprehensive Study of Convergent and Commutative
-//! Replicated Data Types*, INRIA RR-7506, 2011).
+//! State-based conflict-free replicated data types, or CRDTs (Shapiro, Preguiça, Baquero, Zawirski,
+//! *Conflict-free Replicated Data Types*, SSS 2011; the same authors' *A Comprehensive Study of Convergent
+//! and Commutative Replicated Data Types*, INRIA RR-7506, 2011).
 //!
-//! Every copy changes its own state at once, and takes in the states of other copies by [`Crdt::merge`]. Merging is
-//! commutative, associative and idempotent, and every change only moves a state upwards: the states are a
-//! join-semilattice (SSS 2011, section 2.3). So the order, number and route of messages don't matter: copies that
-//! know the same changes are equal.
+//! Each replica updates its own state immediately, and incorporates the states of other replicas with
+//! [`Crdt::merge`]. Merging is commutative, associative and idempotent, so the states form a
+//! join-semilattice, and every update moves a state upwards in it (SSS 2011, section 2.3). So messages can be
+//! reordered, duplicated or relayed: replicas that have received the same updates are equal.
 //!
-//! A change is named by a [`dots::Dot`]; sets of dots are kept as [`dots::Vector`]s.
+//! A [`dots::Dot`] identifies an update, and a [`dots::Vector`] summarises a set of dots.
 
 pub mod context;
 pub mod dots;
@@ -18,6 +18,6 @@ pub mod or_set;
 pub mod pn_counter;
 
 pub trait Crdt: Clone + Default + PartialEq {
-    /// Merges another copy's state; `true` if that changed anything.
+    /// Merges another replica's state, and returns whether this state changed.
     fn merge(&mut self, other: &Self) -> bool;
 }

@@ -1,26 +1,30 @@
-//! Failure detectors: each node sends heartbeats, and the others take silence for failure. In a network without a
-//! bound on delays the guess may be wrong (Chandra and Toueg, *Unreliable Failure Detectors for Reliable Distributed
-//! Systems*, 1996): a slow node and a dead one look alike.
+//! Failure detectors: each node sends heartbeats, and the others suspect it when they stop arriving. If
+//! network delays are unbounded, the suspicion may be wrong (Chandra and Toueg, *Unreliable Failure Detectors
+//! for Reliable Distributed Systems*, 1996): a slow node and a dead one look alike.
 //!
-//! **Fixed timeout**: a node is suspected when its heartbeat is later than a given span.
+//! **Fixed timeout**: a node is suspected when its heartbeat is overdue by more than the timeout.
 //!
-//! **Phi accrual** (Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, SRDS 2004, section 4):
-//! the detector keeps the last intervals between heartbeats, takes them as drawn from a normal distribution with
-//! their mean μ and deviation σ, and tells how surprising the silence since the last one is. With t the length of
-//! that silence,
+//! **Phi accrual** (Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, SRDS 2004,
+//! section 4): the detector keeps the latest intervals between heartbeats, and models them as a normal
+//! distribution with their mean μ and standard deviation σ. It then scores how unlikely the current silence
+//! is. If t is the time since the last heartbeat,
 //!
 //! > `phi(t) = -log10(P_later(t))`, where `P_later(t) = 1/(σ√(2π)) ∫_t^∞ exp(-(x-μ)²/(2σ²)) dx = erfc((t-μ)/(σ√2)) / 2`
 //!
-//! So to suspect at phi = 1 is to be wrong about once in ten heartbeats, at 2 once in a hundred, and so on, as long
-//! as the distribution fits. It adapts to a network that is slow or jittery; the fixed timeout does not.
+//! So a threshold of phi = 1 gives a false suspicion about once in ten heartbeats, a threshold of 2 once in a
+//! hundred, and so on, as long as the distribution fits. Unlike a fixed timeout, this adapts to a slow or
+//! jittery network.
 //!
-//! As in Akka, whose detector is the best known in use, the window begins with an estimate (the heartbeat's own
-//! interval, a quarter of it as deviation), σ has a least value (here a tenth of the interval: a perfectly regular
-//! network would make the smallest delay infinitely surprising), and a silence that had made the node suspected is
-//! not taken as a sample, or one outage would blind the detector to the next.
+//! Three details follow Akka, whose detector is the best-known implementation:
 //!
-//! This detector also skips intervals below that least value, because they come from heartbeats that queued up while its
-//! node was paused.
+//! - The window starts with an estimate, whose mean is the heartbeat interval and whose deviation is a
+//!   quarter of it.
+//! - σ has a minimum, here a tenth of the interval. Otherwise, on a perfectly regular network, the smallest
+//!   delay would give an infinite phi.
+//! - A silence that led to a suspicion isn't used as a sample, because one outage would then hide the next.
+//!
+//! This detector also skips intervals below that minimum, because they come from heartbeats that queued up
+//! while its node was paused.
 
 use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
@@ -30,7 +34,8 @@ use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::time::{Span, Time};
 
-/// Intervals kept for each node. The paper kept 1,000, but with fast heartbeats 100 adapt sooner.
+/// The number of intervals that are kept for each node. The paper keeps 1,000, but a window of 100 adapts
+/// sooner.
 const WINDOW: usize = 100;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -45,12 +50,12 @@ pub struct Detector {
     rule: Rule,
     heartbeat: Span,
     watched: Vec<Watched>,
-    looked: Time,
-    /// Shorter intervals are not taken as samples.
+    last_checked: Time,
+    /// Shorter intervals aren't used as samples.
     shortest: Span,
 }
 
-/// What is known of one node's heartbeats.
+/// The heartbeat history of one monitored node.
 #[derive(Clone, Debug)]
 struct Watched {
     last: Time,
@@ -58,7 +63,8 @@ struct Watched {
     suspected: bool,
 }
 
-/// The last intervals, in microseconds, with their sums; sums of whole numbers don't drift.
+/// The latest intervals, in microseconds, with their sum and sum of squares. The sums are integers, so they
+/// accumulate no rounding errors.
 #[derive(Clone, Debug, Default)]
 struct Window {
     intervals: VecDeque<u64>,
@@ -68,14 +74,14 @@ struct Window {
 
 #[watched]
 impl Detector {
-    /// All nodes count as just heard.
+    /// Starts as if every node had just sent a heartbeat.
     pub fn new(nodes: u16, rule: Rule, heartbeat: Span, now: Time, revision: Revision) -> Self {
         let watched = Watched { last: now, window: Window::estimate(heartbeat), suspected: false };
         let shortest = Span(if revision.has(Fix::DetectorIgnoresBacklog) { heartbeat.0 / 10 } else { 0 });
-        Self { rule, heartbeat, watched: vec![watched; usize::from(nodes)], looked: now, shortest }
+        Self { rule, heartbeat, watched: vec![watched; usize::from(nodes)], last_checked: now, shortest }
     }
 
-    /// Records a heartbeat; `true` if the node was suspected until now.
+    /// Records a heartbeat, and returns whether the node was suspected until now.
     pub fn heard(&mut self, node: NodeId, now: Time) -> bool {
         let watched = &mut self.watched[node.index()];
         let suspected = std::mem::take(&mut watched.suspected);
@@ -91,20 +97,20 @@ impl Detector {
         self.watched[node.index()].last >= since
     }
 
-    /// Judges a node by its silence; `true` if it has just become suspected.
+    /// Checks a node's silence against the threshold, and returns whether the node has just become suspected.
     pub fn look(&mut self, node: NodeId, now: Time) -> bool {
-        self.looked = now;
-        let newly = !self.watched[node.index()].suspected && self.is_over(node, now);
+        self.last_checked = now;
+        let newly = !self.watched[node.index()].suspected && self.exceeds_threshold(node, now);
         self.watched[node.index()].suspected |= newly;
         newly
     }
 
-    /// As of the last look.
+    /// Whether the node is suspected. Only [`Self::look`] starts a suspicion, and a heartbeat ends it.
     pub fn suspects(&self, node: NodeId) -> bool {
         self.watched[node.index()].suspected
     }
 
-    fn is_over(&self, node: NodeId, now: Time) -> bool {
+    fn exceeds_threshold(&self, node: NodeId, now: Time) -> bool {
         match self.rule {
             Rule::Timeout(most) => self.lateness(node, now) > most,
             Rule::Phi(most) => self.phi(node, now) >= most,
@@ -116,7 +122,7 @@ impl Detector {
         now.since(self.watched[node.index()].last + self.heartbeat)
     }
 
-    /// How surprising the node's silence is.
+    /// The suspicion level for the node's current silence.
     pub fn phi(&self, node: NodeId, now: Time) -> f64 {
         let watched = &self.watched[node.index()];
         let (mean, deviation) = watched.window.mean_and_deviation();
@@ -124,16 +130,16 @@ impl Detector {
         phi(silence_ms, mean, deviation.max(self.heartbeat.as_ms() / 10.0))
     }
 
-    /// What the inspector shows, as of the last look.
+    /// The table for the Node state panel, as of the last check.
     pub fn table(&self, me: NodeId) -> TableView {
         let others = (0..self.watched.len()).map(|n| NodeId(n as u16)).filter(|&node| node != me);
         let rows = others.map(|node| {
             let watched = &self.watched[node.index()];
             let level = match self.rule {
-                Rule::Timeout(_) => format!("{:.1} ms late", self.lateness(node, self.looked).as_ms()),
-                Rule::Phi(_) => format!("phi {:.2}", self.phi(node, self.looked)),
+                Rule::Timeout(_) => format!("{:.1} ms late", self.lateness(node, self.last_checked).as_ms()),
+                Rule::Phi(_) => format!("phi {:.2}", self.phi(node, self.last_checked)),
             };
-            let ago = format!("{:.1} ms ago", self.looked.since(watched.last).as_ms());
+            let ago = format!("{:.1} ms ago", self.last_checked.since(watched.last).as_ms());
             let verdict = if watched.suspected { "suspected" } else { "trusted" };
             vec![Endpoint::from(node).to_string(), ago, level, verdict.to_owned()]
         });
@@ -153,7 +159,8 @@ impl Detector {
 /// The suspicion level of the paper's section 4.1. All arguments are in the same unit.
 pub fn phi(silence: f64, mean: f64, deviation: f64) -> f64 {
     let x = (silence - mean) / (deviation * core::f64::consts::SQRT_2);
-    // Far out, where erfc would become zero, its first asymptotic term is exact to a thousandth.
+    // Far out in the tail, erfc would underflow to zero. There its first asymptotic term is accurate to about
+    // a thousandth.
     let surprise = if x > 20.0 {
         x * x * core::f64::consts::LOG10_E + libm::log10(2.0 * x * libm::sqrt(core::f64::consts::PI))
     } else {
@@ -164,7 +171,8 @@ pub fn phi(silence: f64, mean: f64, deviation: f64) -> f64 {
 
 #[watched]
 impl Window {
-    /// Before the first heartbeat: the interval that is expected, with a deviation of a quarter.
+    /// The initial window: two samples whose mean is the heartbeat interval, and whose deviation is a quarter
+    /// of it.
     fn estimate(heartbeat: Span) -> Self {
         let mut window = Self::default();
         window.push(Span(heartbeat.0 / 4 * 3));
@@ -185,7 +193,7 @@ impl Window {
         self.squares += u128::from(us) * u128::from(us);
     }
 
-    /// In milliseconds.
+    /// The mean and the standard deviation, in milliseconds.
     fn mean_and_deviation(&self) -> (f64, f64) {
         let count = self.intervals.len() as f64;
         let mean = self.sum as f64 / count;

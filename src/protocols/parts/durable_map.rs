@@ -1,4 +1,5 @@
-//! An ordered map on a disk, which remembers what it has to take back when unsynced writes are lost.
+//! An ordered map on a simulated disk. It keeps an undo log, so that a crash can discard the changes since
+//! the last sync.
 
 use netsplit_watch_macro::watched;
 use std::hash::{Hash, Hasher};
@@ -6,11 +7,11 @@ use std::hash::{Hash, Hasher};
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
 
-/// A map on a disk.
 #[derive(Clone, Debug)]
 pub struct DurableMap<K, V> {
     map: OrderedMap<K, V>,
-    /// What the keys held that were changed since the last sync, the latest change last.
+    /// The undo log: the previous value of each key that was changed since the last sync, oldest change
+    /// first.
     unsynced: Vec<(K, Option<V>)>,
 }
 
@@ -37,7 +38,7 @@ impl<K: Ord + Copy, V: Clone> DurableMap<K, V> {
     }
 }
 
-/// Unsynced changes don't count, only the content.
+/// Hashes only the current content, not the undo log.
 impl<K: Hash, V: Hash> Hash for DurableMap<K, V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.map.hash(state);
@@ -70,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn unsynced_changes_are_taken_back_in_order() {
+    fn unsynced_changes_are_undone_in_reverse_order() {
         let mut map = DurableMap::default();
         map.insert(1, "a");
         map.insert(2, "b");

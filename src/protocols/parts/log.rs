@@ -1,5 +1,6 @@
-//! A log on a disk: entries by index from 1 on, of which a prefix may have been dropped (a snapshot has
-//! it) and a suffix may be replaced. It remembers what it has to take back when unsynced writes are lost.
+//! A log on a simulated disk, with indices from 1. A prefix can be dropped once a snapshot covers it, and a
+//! suffix can be replaced. The log records how to undo each change, so that a crash can discard the changes
+//! since the last sync.
 
 use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
@@ -8,37 +9,37 @@ use netsplit_sim::durable::Durable;
 
 #[derive(Clone, Debug)]
 pub struct Log<E> {
-    /// The index of the last dropped entry; 0 if none.
+    /// The index of the last dropped entry, or 0 if none was dropped.
     start: u64,
     entries: VecDeque<E>,
-    /// Changes since the last sync, to be taken back from the last to the first.
+    /// The changes since the last sync. A crash undoes them in reverse order.
     unsynced: Vec<Undo<E>>,
 }
 
 #[derive(Clone, Debug)]
 enum Undo<E> {
     Pushed,
-    /// Entries cut off the end.
+    /// The entries that were truncated from the end.
     Truncated(Vec<E>),
     /// Entries dropped from the front.
     Dropped(Vec<E>),
-    /// The whole log, which began after this index.
+    /// The previous start index and all previous entries.
     Reset(u64, VecDeque<E>),
 }
 
 #[watched]
 impl<E: Clone> Log<E> {
-    /// The index of the last dropped entry; 0 if none.
+    /// The index of the last dropped entry, or 0 if none was dropped.
     pub fn start(&self) -> u64 {
         self.start
     }
 
-    /// The index of the last entry; [`Self::start`] if there is none.
+    /// The index of the last entry, or [`Self::start`] if the log is empty.
     pub fn end(&self) -> u64 {
         self.start + self.entries.len() as u64
     }
 
-    /// `None` if the entry is not there.
+    /// The entry at this index, or `None` if it was dropped or doesn't exist yet.
     pub fn get(&self, index: u64) -> Option<&E> {
         self.entries.get(usize::try_from(index.checked_sub(self.start + 1)?).ok()?)
     }
@@ -149,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn every_unsynced_change_is_taken_back() {
+    fn every_unsynced_change_is_undone() {
         let mut log = Log::default();
         "abcd".chars().for_each(|entry| _ = log.push(entry));
         log.synced();

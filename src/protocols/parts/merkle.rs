@@ -1,13 +1,13 @@
 //! A Merkle tree over keys (Merkle, *A Digital Signature Based on a Conventional Encryption Function*, CRYPTO 1987), as
 //! replicas use it to find where their copies differ (Dynamo, section 4.7; Cassandra and Riak do the same).
 //!
-//! Keys are spread by a hash over the leaves of a tree. A leaf is the sum of the digests of its keys; an inner
-//! place is a digest of its four children. Two replicas compare their roots; where these differ they go down to
-//! the children, and at the leaves they compare keys. Equal places are not looked into, so the work goes
-//! with the differences and not with the keys.
+//! Keys are hashed to the leaves. A leaf's hash is the sum of the digests of its keys, and an inner node's
+//! hash is a digest of its four children. Two replicas compare their roots. Where the hashes differ they
+//! descend to the children, and at the leaves they compare keys. Equal subtrees are skipped, so the work
+//! grows with the number of differences, not with the number of keys.
 //!
-//! The tree is kept up to date key by key: a change touches one leaf and the places above it. A sum of
-//! digests is no defence against forgers; it is one against accidents.
+//! The tree is updated incrementally: a change to a key touches one leaf and its ancestors. A sum of digests
+//! detects accidental differences, but isn't secure against an attacker.
 
 use netsplit_watch_macro::watched;
 use std::hash::Hasher;
@@ -16,22 +16,22 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::ids::Key;
 
-/// The level of the leaves; the root has level 0.
+/// The level of the leaves. The root has level 0.
 pub const LEAVES: u8 = 3;
 const FAN_OUT: u16 = 4;
 
-/// A node of a forest: one tree for each range of keys.
+/// The position of a tree node. There is one tree for each range of keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// Which tree; the caller decides what a range is.
+    /// The key range, which selects the tree. The caller defines the ranges.
     pub range: u16,
-    /// Its depth; the root has level 0.
+    /// The depth. The root has level 0.
     pub level: u8,
-    /// Its number within the level.
+    /// The position within the level.
     pub index: u16,
 }
 
-/// The trees of a replica. A place without keys has digest 0 and is not stored.
+/// A replica's Merkle trees. A subtree without keys has the digest 0, and isn't stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Merkle {
     digests: OrderedMap<Place, u64>,
@@ -67,7 +67,7 @@ impl Place {
 
 #[watched]
 impl Merkle {
-    /// 0 if nothing is there.
+    /// The digest of a tree node, or 0 if there are no keys below it.
     pub fn digest(&self, place: Place) -> u64 {
         self.digests.get(&place).copied().unwrap_or(0)
     }
@@ -82,7 +82,8 @@ impl Merkle {
         (0..=LEAVES).map(level).collect()
     }
 
-    /// The content of a key of a range changed: its digest was `before` and is `after`, 0 where there is none.
+    /// Updates a range's tree after a key's digest has changed from `before` to `after`. A missing key has
+    /// the digest 0.
     pub fn change(&mut self, range: u16, key: Key, before: u64, after: u64) {
         let mut place = Place::leaf(range, key);
         let sum = self.digest(place).wrapping_sub(before).wrapping_add(after);
@@ -136,7 +137,8 @@ mod tests {
         (key.0 % 3) as u16
     }
 
-    /// Walks two trees as two replicas do, and answers the keys that differ and how many places were compared.
+    /// Compares two trees as replicas do. Returns the keys that differ, and the number of tree nodes that
+    /// were compared.
     fn differences(a: &Contents, b: &Contents) -> (BTreeSet<Key>, usize) {
         let (tree_a, tree_b) = (tree(a), tree(b));
         let mut open: Vec<Place> = (0..3).map(Place::root).collect();
@@ -183,13 +185,13 @@ mod tests {
             changed.retain(|key| a.get(key) != b.get(key));
             let (found, compared) = differences(&a, &b);
             assert_eq!(found, changed);
-            // The roots, and for each difference at most its path down with all children.
+            // The bound is the three roots, plus the children of every node on the path to each difference.
             assert!(compared <= 3 + changed.len() * usize::from(LEAVES) * usize::from(FAN_OUT));
         }
     }
 
     #[test]
-    fn keeping_it_up_to_date_is_the_same_as_building_it_anew() {
+    fn incremental_updates_give_the_same_tree_as_a_rebuild() {
         let mut random = stream(4, Purpose::Faults, 0, 0);
         let (mut kept, mut held) = (Merkle::default(), Contents::new());
         for _ in 0..2_000 {

@@ -1,5 +1,5 @@
-//! A state machine in pieces, as it is handed on to the group that takes a group's place
-//! ([`crate::portable::Portable`]): each key is a piece, and what belongs to no key is another.
+//! A state machine split into pieces, for handing it to the next replica group
+//! ([`crate::portable::Portable`]). Each key is one piece, and the state that isn't tied to a key is another.
 
 use std::rc::Rc;
 
@@ -16,16 +16,16 @@ use crate::parts::store::Cell;
 #[derive(Clone, Debug, Hash)]
 pub enum Piece {
     Cell(Cell),
-    /// What belongs to no key.
+    /// The state that isn't tied to a key.
     Rest {
         answers: Answers,
         past: AppliedWrites,
-        /// Two numbers that the protocol counts up. The new group starts above them.
+        /// Two of the protocol's counters. The new group starts above them.
         counted: [u64; 2],
     },
 }
 
-/// Bytes of a key with its cell.
+/// The size of a key and its cell on the wire, in bytes.
 const CELL: u32 = 24;
 
 impl Piece {
@@ -39,7 +39,7 @@ impl Piece {
         }
     }
 
-    /// A piece of the state after these operations, which are not applied yet.
+    /// A piece as it will be after these operations, which haven't been applied yet.
     pub fn after(
         machine: &StateMachine,
         operations: impl Iterator<Item = (OpId, Call, Version)>,
@@ -53,14 +53,16 @@ impl Piece {
         }
         let mut after = machine.clone();
         for (op, call, version) in changes {
-            // What was applied before is not applied again, and which operations those are depends on all keys.
+            // Apply the operations on all keys, because the record that detects duplicates is shared between
+            // keys.
             after.apply(op, call, version);
         }
         after.synced();
         Self::of(&after, part, counted)
     }
 
-    /// Merges two pieces of the same part. Cells differ only if two nodes led at once; then the newer version wins.
+    /// Merges two pieces of the same part. Cells can differ only if there were two leaders at once, and then
+    /// the newer version wins.
     pub fn merge(&mut self, other: &Self) {
         match (self, other) {
             (Self::Cell(mine), Self::Cell(theirs)) if order(mine) < order(theirs) => *mine = *theirs,
@@ -74,7 +76,7 @@ impl Piece {
                     *mine = (*mine).max(*theirs);
                 }
             }
-            // The cell here is the newer one. A part is a key or it is none, so both are of one kind.
+            // This cell is already the newer one. Two pieces of the same part are always of the same kind.
             _ => {}
         }
     }

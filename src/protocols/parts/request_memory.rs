@@ -1,6 +1,5 @@
-//! What a coordinator remembers of the writes that it began, on its disk: a request that reaches it a second
-//! time (doubled by the network, or repeated by its client) then goes on with the same version instead
-//! of making a second write of the same value.
+//! A coordinator's durable record of the writes that it has begun. If the network duplicates a request or the
+//! client retries it, the coordinator reuses the write's version instead of creating a second write.
 
 use netsplit_sim::durable_parts;
 use netsplit_sim::ids::{OpId, Version};
@@ -13,18 +12,18 @@ const REMEMBERED: usize = 512;
 #[derive(Clone, Debug, Default, Hash)]
 pub struct RequestMemory {
     begun: DurableMap<OpId, Option<Version>>,
-    /// The highest operation that was forgotten. Operations up to this one may have been begun.
+    /// The highest operation that was evicted. Any operation up to this one may have been begun.
     forgotten: DurableMap<(), OpId>,
 }
 
-/// What is remembered of a write.
+/// The recorded status of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Remembered {
     New,
     Begun(Version),
-    /// It must stay without effect.
+    /// The write was refused, so it must never take effect.
     Refused,
-    /// Too old to tell.
+    /// The write is too old to tell whether it was begun.
     Forgotten,
 }
 
@@ -39,12 +38,12 @@ impl RequestMemory {
         }
     }
 
-    /// The caller syncs before it tells anybody.
+    /// Records a write's version. The caller must sync before it sends the write to any node.
     pub fn begin(&mut self, op: OpId, version: Version) {
         self.remember(op, Some(version));
     }
 
-    /// The caller syncs before it tells anybody.
+    /// Records that a write was refused. The caller must sync before it responds.
     pub fn refuse(&mut self, op: OpId) {
         self.remember(op, None);
     }
@@ -54,10 +53,12 @@ impl RequestMemory {
         self.forget_oldest();
     }
 
-    /// Merges the memories. Order and repetition don't matter, because each keeps the latest writes at every step.
+    /// Merges two records. The merge is commutative, associative and idempotent, because every step keeps the
+    /// latest operations.
     pub fn merge(&mut self, other: &Self) {
         for (&op, &version) in other.begun.as_map() {
-            // Of two versions of a write the newer wins. A write begun anywhere was not refused everywhere.
+            // If a write has two versions, the newer wins. Any version wins over a refusal, because the write
+            // may have taken effect.
             if self.begun.get(&op).is_none_or(|held| *held < version) {
                 self.begun.insert(op, version);
             }
@@ -86,7 +87,7 @@ impl RequestMemory {
         self.begun.as_map().values().copied().max().flatten()
     }
 
-    /// About how many bytes it takes on the wire: 4 for an operation and 10 for its version.
+    /// The approximate size on the wire: 4 bytes for each operation, and 10 for its version.
     pub fn wire_bytes(&self) -> u32 {
         self.begun.as_map().len() as u32 * 14
     }
@@ -118,14 +119,14 @@ mod tests {
             memory.begin(OpId(op), VERSION);
         }
         assert_eq!(memory.of(OpId(1)), Remembered::Forgotten);
-        // An operation between the forgotten ones that never came here counts as forgotten too.
+        // An operation below the eviction mark counts as forgotten, even if this node never saw it.
         assert_eq!(memory.of(OpId(0)), Remembered::Forgotten);
         assert_eq!(memory.of(OpId(10)), Remembered::Begun(VERSION));
         assert_eq!(memory.begun.as_map().len(), REMEMBERED);
     }
 
     #[test]
-    fn what_several_remember_is_the_same_in_any_order() {
+    fn merging_gives_the_same_result_in_any_order() {
         let begin = |ops: std::ops::Range<u32>, counter| {
             let mut memory = RequestMemory::default();
             ops.for_each(|op| memory.begin(OpId(op), Version { counter, node: NodeId(1) }));
@@ -153,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_synced_was_never_begun() {
+    fn an_unsynced_write_is_new_again_after_a_crash() {
         let mut memory = RequestMemory::default();
         memory.begin(OpId(1), VERSION);
         memory.synced();

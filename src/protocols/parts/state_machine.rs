@@ -1,8 +1,8 @@
 //! The replicated state machine (Schneider, *Implementing Fault-Tolerant Services Using the State Machine
 //! Approach*, 1990): a store of registers that applies operations one by one. Replicas that apply the same
-//! operations in the same order hold the same, and give the same answers.
+//! operations in the same order have the same state, and give the same responses.
 //!
-//! It remembers its latest answers, so that a request that a client repeats is answered and not applied
+//! It remembers its latest responses, so that a retried request gets the original response and isn't applied
 //! again (Ongaro's thesis, section 6.3).
 
 use netsplit_sim::durable::Durable;
@@ -41,7 +41,7 @@ impl StateMachine {
         self.store.get(key)
     }
 
-    /// The answer to an operation that was applied before; `None` if it is new.
+    /// The response to an operation that was already applied, or `None` if it is new.
     pub fn answer(&self, op: OpId) -> Option<Answer> {
         self.answers.of(op)
     }
@@ -55,7 +55,7 @@ impl StateMachine {
         &self.past
     }
 
-    /// A fully synced state.
+    /// Builds a fully synced state machine from its parts.
     pub fn of(cells: impl IntoIterator<Item = (Key, Cell)>, answers: Answers, past: AppliedWrites) -> Self {
         let mut store = Store::default();
         cells.into_iter().for_each(|(key, cell)| store.put(key, cell));
@@ -64,8 +64,8 @@ impl StateMachine {
         machine
     }
 
-    /// Applies an operation, unless it was applied before. Returns the answer, and whether the key now shows what it
-    /// wrote.
+    /// Applies an operation, unless it was applied before. Returns the response, and whether this call wrote
+    /// to the key.
     pub fn apply(&mut self, op: OpId, call: Call, version: Version) -> (Answer, bool) {
         match self.answer(op) {
             Some(answer) => (answer, false),
@@ -73,7 +73,8 @@ impl StateMachine {
         }
     }
 
-    /// Like [`Self::apply`], for an operation that is known to be new, however many came since it was asked for.
+    /// Like [`Self::apply`], but without the check for duplicates, which rejects very old operations. The
+    /// caller must know that the operation is new.
     pub fn carry_out(&mut self, op: OpId, call: Call, version: Version) -> (Answer, bool) {
         let (answer, changed) = match self.effect(call, version) {
             Effect::Nothing(answer) => (answer, false),
@@ -83,7 +84,7 @@ impl StateMachine {
                 (answer, true)
             }
         };
-        // A read changes nothing: to carry it out again is to read again.
+        // A read has no effect, so it is safe to repeat, and its response isn't remembered.
         if !matches!(call, Call::Read { .. }) {
             self.answers.remember(op, answer.clone());
         }
@@ -105,7 +106,7 @@ impl StateMachine {
         }
     }
 
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub fn forge(&mut self, value: Value) {
         for (key, cell) in self.store.iter().collect::<Vec<_>>() {
             self.store.put(key, Cell { value, ..cell });
@@ -120,13 +121,13 @@ impl StateMachine {
         self.store.footprint() + self.answers.len() * 96
     }
 
-    /// About 24 bytes for each key.
+    /// The approximate size on the wire: 24 bytes for each key.
     pub fn wire_bytes(&self) -> u32 {
         self.store.iter().count() as u32 * 24
     }
 }
 
-/// For operations on sets.
+/// The response of a store without sets to an insertion or a removal.
 pub const NO_SETS: Answer = Answer::Refused(texts::NO_SETS_HERE);
 
 durable_parts!(StateMachine: store, answers, past);
@@ -156,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_forgotten_is_never_applied_again() {
+    fn an_operation_whose_response_was_evicted_is_not_applied_again() {
         let mut machine = StateMachine::default();
         let add = Call::Add { key: K, amount: 1 };
         let many = REMEMBERED as u32 + 10;
@@ -169,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn a_compare_and_set_needs_what_it_expects() {
+    fn compare_and_set_succeeds_only_on_the_expected_value() {
         let mut machine = StateMachine::default();
         let cas = |from, to| Call::Cas { key: K, from, to: Value(to) };
         assert_eq!(machine.apply(OpId(1), cas(Some(Value(9)), 1), version(1)).0, Answer::NotSwapped);

@@ -1,12 +1,13 @@
-//! Version vectors with dots: what of a key's history somebody has seen (Parker et al., *Detection of Mutual
-//! Inconsistency in Distributed Systems*, 1983; the dots are from Preguiça, Baquero, Almeida, Fonte and Gonçalves,
-//! *Brief Announcement: Efficient Causality Tracking in Distributed Storage Systems with Dotted Version
-//! Vectors*, PODC 2012).
+//! Dotted version vectors, which record the writes of a key that a replica or a client has seen (Parker et
+//! al., *Detection of Mutual Inconsistency in Distributed Systems*, 1983; the dots are from Preguiça,
+//! Baquero, Almeida, Fonte and Gonçalves, *Brief Announcement: Efficient Causality Tracking in Distributed
+//! Storage Systems with Dotted Version Vectors*, PODC 2012).
 //!
-//! Every write of a key is one **dot**: the actor that made it and how many it had made of that key. A **version vector**
-//! says for each actor up to which dot everything was seen. What a client has seen may have gaps: it wrote the
-//! fifth dot of an actor and never saw the fourth. So a [`Seen`] is a vector and single dots beside it.
-//! Without the dots, the client's next write would claim to have seen the fourth, and overwrite it unseen.
+//! Every write of a key has a **dot**: the actor that coordinated it, and that actor's count of writes of the
+//! key. A **version vector** gives, for each actor, the counter up to which all dots have been seen. A
+//! client's history can have gaps: it may have written an actor's fifth dot without seeing the fourth. So a
+//! [`Seen`] is a vector plus single dots. With only a vector, the client's next write would claim to have
+//! seen the fourth write, and overwrite it.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -19,14 +20,15 @@ use netsplit_sim::time::Time;
 
 use super::crdt::dots::{self, Vector};
 
-/// A node with one life of its disk. A node that lost its disk may not reuse numbers, so it becomes another actor.
+/// One incarnation ("life") of a node. A node that lost its disk must not reuse its dots, so it becomes a new
+/// actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Actor(u64);
 
-/// Counts the actor's writes of one key, from 1 on.
+/// Identifies a write by its actor and that actor's count of writes of the key, starting at 1.
 pub type Dot = dots::Dot<Actor>;
 
-/// For each actor all dots up to a counter, and single dots beyond.
+/// A causal history: a version vector, and the single dots that it can't cover.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Seen {
     vector: Vector<Actor>,
@@ -34,18 +36,18 @@ pub struct Seen {
     beyond: OrderedSet<Dot>,
 }
 
-/// How many low bits tell the lives of a node's disk apart.
+/// The number of low bits of an actor that hold the incarnation. The high bits hold the node.
 const LIFE_BITS: u32 = 48;
 
 impl Actor {
-    /// A node with one life of its disk.
+    /// The actor for one incarnation of a node.
     pub fn new(node: NodeId, life: u64) -> Self {
         Self(u64::from(node.0) << LIFE_BITS | life & ((1 << LIFE_BITS) - 1))
     }
 
-    /// A number for a disk's life that begins now. Members of successive groups may share a node number, so later
-    /// groups mix in their generation, with the time in microseconds. The first uses the time in nanoseconds, which
-    /// never reaches the highest bit.
+    /// A number for an incarnation that starts now. The first replica group uses the time in nanoseconds,
+    /// with the highest bit clear. Later groups may reuse its node numbers, so they set that bit, and combine
+    /// their generation with the time in microseconds.
     pub fn life(generation: u32, now: Time) -> u64 {
         const TIME_BITS: u32 = 36;
         const LATER: u64 = 1 << (LIFE_BITS - 1);
@@ -84,7 +86,7 @@ impl Seen {
         self.vector.get(actor)
     }
 
-    /// The highest seen dot of an actor.
+    /// The highest counter of an actor that was seen, even if it follows a gap.
     pub fn highest(&self, actor: Actor) -> u64 {
         let beyond = self.beyond.iter().filter(|dot| dot.actor == actor).map(|dot| dot.counter).max();
         self.up_to(actor).max(beyond.unwrap_or(0))
@@ -103,10 +105,10 @@ impl Seen {
         self.compact();
     }
 
-    /// Whether it has seen everything that the other has.
+    /// Whether this history contains every dot of `other`.
     pub fn covers(&self, other: &Self) -> bool {
         let gapless = other.vector.iter().all(|Dot { actor, counter }| {
-            // What lies above the vector has to be there dot by dot.
+            // Every counter above this history's vector must be present as a single dot.
             let above = counter.saturating_sub(self.up_to(actor));
             let dots = self.beyond.iter().filter(|dot| dot.actor == actor && dot.counter <= counter);
             above == dots.count() as u64
@@ -117,7 +119,7 @@ impl Seen {
     /// Moves dots into the vector once their gap is filled, and drops those that it covers.
     fn compact(&mut self) {
         let vector = &mut self.vector;
-        // In order, so that each dot finds the ones before it taken up already.
+        // The dots are visited in ascending order, so a run of consecutive dots is absorbed in one pass.
         self.beyond.retain(|&dot| {
             if dot.counter == vector.get(dot.actor) + 1 {
                 vector.add(dot);
@@ -126,19 +128,20 @@ impl Seen {
         });
     }
 
-    /// Words on the wire.
+    /// The size on the wire, in 64-bit words.
     pub fn words(&self) -> usize {
         2 * (self.vector.len() + self.beyond.len())
     }
 
-    /// As a token for a client: first the number of pairs in the vector.
+    /// Encodes the history as a client's token: the length of the vector, and then an actor and a counter for
+    /// each entry and each single dot.
     pub fn to_token(&self) -> Rc<[u64]> {
         let dots = self.vector.iter().chain(self.beyond.iter().copied());
         let words = dots.flat_map(|dot| [dot.actor.0, dot.counter]);
         std::iter::once(self.vector.len() as u64).chain(words).collect()
     }
 
-    /// Reads a client's token; nothing seen if it is not one of ours.
+    /// Decodes a client's token. A malformed token is not an error, but gives an arbitrary history.
     pub fn from_token(token: &[u64]) -> Self {
         let Some((&in_vector, pairs)) = token.split_first() else { return Self::default() };
         let mut seen = Self::default();
@@ -157,7 +160,7 @@ impl Seen {
         seen
     }
 
-    /// It in words, such as `n1:4 n2:1 and n3:7`: the vector, and the dots beyond it.
+    /// Formats the vector and then the single dots, such as `n1:4 n2:1 and n3:7`.
     pub fn describe(&self) -> String {
         let vector: Vec<String> = self.vector.iter().map(Dot::describe).collect();
         let beyond: Vec<String> = self.beyond.iter().map(|dot| dot.describe()).collect();
@@ -181,7 +184,8 @@ impl Seen {
         self.beyond.iter().map(|&dot| self.counter(dot)).collect()
     }
 
-    /// A dot for display. The lives of its node are numbered among those in the vector.
+    /// A dot for display. Its incarnation is numbered by its rank among the node's incarnations in the
+    /// vector.
     pub fn counter(&self, Dot { actor, counter }: Dot) -> Counter {
         let earlier =
             self.vector.iter().filter(|other| other.actor.node() == actor.node() && other.actor < actor);
@@ -190,7 +194,7 @@ impl Seen {
 }
 
 impl Dot {
-    /// Such as `n1:4`.
+    /// Formats the dot, such as `n1:4`.
     pub fn describe(self) -> String {
         format!("n{}:{}", u32::from(self.actor.node().0) + 1, self.counter)
     }
@@ -211,7 +215,7 @@ mod tests {
         seen
     }
 
-    /// Some dots of three actors, each of which counts to 5.
+    /// A random subset of the first five dots of three actors.
     fn some(random: &mut Random) -> Vec<Dot> {
         let all = (0..3).flat_map(|node| (1..=5).map(move |counter| dot(node, counter)));
         all.filter(|_| random.below(2) == 1).collect()
@@ -234,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_exactly_the_set_of_its_dots() {
+    fn a_history_contains_exactly_the_inserted_dots() {
         let mut random = stream(1, Purpose::Faults, 0, 0);
         for _ in 0..2_000 {
             let (a, b) = (some(&mut random), some(&mut random));
@@ -263,7 +267,7 @@ mod tests {
             assert_eq!(joined(&joined(&a, &b), &c), joined(&a, &joined(&b, &c)));
             assert_eq!(joined(&a, &a), a);
             assert!(joined(&a, &b).covers(&a) && joined(&a, &b).covers(&b));
-            // Least: whatever covers both covers their join.
+            // The join is the least upper bound, so a history that covers both also covers their join.
             let above = joined(&joined(&a, &b), &c);
             assert!(above.covers(&joined(&a, &b)));
             if a.covers(&b) && b.covers(&a) {
@@ -273,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn a_token_that_is_not_ours_is_taken_without_complaint() {
+    fn a_malformed_token_is_accepted() {
         for token in [&[][..], &[7], &[u64::MAX, 1, 2, 3], &[0, 5, 5, 5, 6]] {
             let seen = Seen::from_token(token);
             assert_eq!(Seen::from_token(&seen.to_token()), seen);
@@ -281,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn lives_of_different_generations_differ() {
+    fn incarnations_of_different_generations_differ() {
         let times = [0, 1, 999, 1_000, 5_000_000, 68_719_476_736, u64::MAX].map(Time);
         let lives = |generation| times.map(|now| Actor::life(generation, now));
         for (one, other) in [(0, 1), (1, 2), (7, 2_000), (0, 2_048)] {
@@ -293,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn another_life_of_a_disk_is_another_actor() {
+    fn a_new_incarnation_is_a_new_actor() {
         let (before, after) = (Actor::new(NodeId(2), 1), Actor::new(NodeId(2), 2));
         assert_ne!(before, after);
         assert_eq!((before.node(), after.node()), (NodeId(2), NodeId(2)));

@@ -1,4 +1,4 @@
-//! Leaderless quorums in words.
+//! The name, parameters, messages and timers of the leaderless store.
 
 use netsplit_sim::protocol::{About, Parameter};
 use netsplit_sim::time::Span;

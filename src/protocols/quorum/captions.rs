@@ -41,7 +41,7 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
     })
 }
 
-/// Such as `v1 and v2 [n1:1 n2:1]`.
+/// The siblings and their version vector, such as `v1 and v2 [n1:1 n2:1]`.
 pub(super) fn with_vector(siblings: &Siblings) -> Option<Caption> {
     let names: Vec<_> = siblings.values.iter().map(|sibling| value_name(sibling.cell.value)).collect();
     let (short, value) = (names.join(" and "), siblings.values.last()?.cell.value);

@@ -1,5 +1,5 @@
-//! What a replica holds of one key: a value with a timestamp, or siblings with what they have seen; and how
-//! two replicas' contents become one.
+//! A replica's copy of one key, and how two copies merge. A copy is either one timestamped value, or siblings
+//! with a version vector.
 
 use netsplit_watch_macro::watched;
 use std::hash::{Hash, Hasher};
@@ -16,40 +16,40 @@ use crate::parts::store::Cell;
 use crate::parts::version_vector::{Dot, Seen};
 
 /// The most siblings that a key may have.
-pub(super) const SIBLINGS: usize = 16;
+pub(super) const MAX_SIBLINGS: usize = 16;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Content {
-    /// One value; the newest timestamp wins.
+    /// A single value. The highest timestamp wins.
     Stamped(Cell),
     /// Concurrent values.
     Siblings(Rc<Siblings>),
 }
 
-/// The concurrent values of a key, and every write that they have seen: a dotted version vector set (Almeida,
-/// Baquero, Gonçalves, Preguiça and Fonte, *Scalable and Accurate Causality Tracking for Eventually Consistent
+/// The concurrent values of a key and their causal history, as a dotted version vector set (Almeida, Baquero,
+/// Gonçalves, Preguiça and Fonte, *Scalable and Accurate Causality Tracking for Eventually Consistent
 /// Stores*, DAIS 2014).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Siblings {
-    /// In the order of their dots.
+    /// Sorted by dot.
     pub(super) values: Vec<Sibling>,
-    /// Every write that is here, or that was superseded by one that is here.
+    /// The dots of these values, and of every write that they superseded.
     pub(super) seen: Seen,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sibling {
-    /// The write that made it.
+    /// Identifies the write that created this sibling.
     pub(super) dot: Dot,
-    /// What it wrote. The version is a timestamp; it tells people which is newer and decides nothing.
+    /// The written value. Its timestamp plays no part in deciding which siblings survive a merge.
     pub(super) cell: Cell,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Versions {
-    /// The newest timestamp wins.
+    /// Last write wins: the highest timestamp is kept.
     Timestamps,
-    /// A write supersedes what its client had seen. The rest stays.
+    /// A write supersedes the values that its client had seen. The other values remain as siblings.
     Vectors,
 }
 
@@ -71,11 +71,11 @@ impl Content {
         self.cells().any(|cell| cell.op == op)
     }
 
-    /// Whether it contains an acknowledged write or something newer. A write without a dot had a timestamp, which is
-    /// older than any vector.
+    /// Whether this copy contains an acknowledged write, or a write that superseded it. A write without a dot
+    /// was timestamped, and counts as older than any sibling.
     pub(super) fn keeps(&self, written: &Written) -> bool {
         match self {
-            // A request that came to two nodes was written with two timestamps.
+            // A request that reached two coordinators has two timestamps, so the operation is compared too.
             Self::Stamped(cell) => cell.op == written.op || order(cell) >= (written.version, written.op),
             Self::Siblings(siblings) => {
                 let seen = |name: &Name| siblings.seen.contains((*name).into());
@@ -84,7 +84,8 @@ impl Content {
         }
     }
 
-    /// Reports writes that a merge dropped although the other side did not know them, each with the remaining write.
+    /// Calls `tell` for each write of `self` that the merge dropped although `other` hadn't seen it. The
+    /// second argument is the write that was kept.
     pub(super) fn dropped_unseen(&self, other: &Self, merged: &Self, mut tell: impl FnMut(OpId, OpId)) {
         match (self, other, merged) {
             (Self::Stamped(cell), _, Self::Stamped(by)) if cell.op != by.op => tell(cell.op, by.op),
@@ -98,7 +99,7 @@ impl Content {
         }
     }
 
-    /// Merges two contents. Order and repetition don't matter.
+    /// Merges two copies. The merge is commutative, associative and idempotent.
     pub(super) fn merged(&self, other: &Self, versions: Versions, by_counter: bool) -> Self {
         match (versions, self, other) {
             (Versions::Timestamps, ..) => {
@@ -111,7 +112,7 @@ impl Content {
                 }
                 Self::Siblings(Rc::new(a.joined(b, by_counter)))
             }
-            // Timestamps are older than vectors, because the setting was changed in between.
+            // The setting has changed to vectors, so a timestamped value is older than any sibling.
             (Versions::Vectors, Self::Siblings(_), Self::Stamped(_)) => self.clone(),
             (Versions::Vectors, Self::Stamped(_), Self::Siblings(_)) => other.clone(),
             (Versions::Vectors, Self::Stamped(a), Self::Stamped(b)) => {
@@ -120,7 +121,7 @@ impl Content {
         }
     }
 
-    /// A fingerprint to compare replicas by; never 0.
+    /// A hash for comparing copies. It is never 0, which stands for a missing key.
     pub(super) fn digest(&self, key: Key) -> u64 {
         let mut digest = Digest::default();
         key.hash(&mut digest);
@@ -138,7 +139,7 @@ impl Content {
         Answer::Read(found.pop())
     }
 
-    /// What its values have seen; nothing for a timestamped value.
+    /// The causal history of the values. It is empty for a timestamped value.
     pub(super) fn seen(&self) -> Seen {
         match self {
             Self::Stamped(_) => Seen::default(),
@@ -158,7 +159,7 @@ impl Content {
         keys[from..].put_in_order_by_key(|view| view.version);
     }
 
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub(super) fn forge(&mut self, value: Value) {
         match self {
             Self::Stamped(cell) => cell.value = value,
@@ -170,7 +171,8 @@ impl Content {
         }
     }
 
-    /// Bytes on the wire: 22 for a timestamped value, 38 for a sibling, and the words of what was seen.
+    /// The size on the wire: 22 bytes for a timestamped value, or 38 for each sibling plus the causal
+    /// history.
     pub(super) fn bytes(&self) -> u32 {
         match self {
             Self::Stamped(_) => 22,
@@ -179,14 +181,15 @@ impl Content {
     }
 }
 
-/// Cells with timestamps in order. The operation breaks the tie that a wiped node with a clock set back could make.
+/// The sort key for last write wins. The operation breaks ties, because a wiped node whose clock was set back
+/// can reuse a timestamp.
 fn order(cell: &Cell) -> (netsplit_sim::ids::Version, OpId) {
     (cell.version, cell.op)
 }
 
 #[watched]
 impl Siblings {
-    /// Its state after a write by a client that had seen `seen`.
+    /// The siblings after a write by a client that had seen `seen`.
     pub(super) fn written(&self, new: Sibling, seen: &Seen) -> Self {
         let mut values: Vec<Sibling> =
             self.values.iter().copied().filter(|sibling| !seen.contains(sibling.dot)).collect();
@@ -199,11 +202,12 @@ impl Siblings {
     }
 
     /// How many siblings would remain beside a write by a client that had seen `seen`.
-    pub(super) fn left_by(&self, seen: &Seen) -> usize {
+    pub(super) fn count_unseen(&self, seen: &Seen) -> usize {
         self.values.iter().filter(|sibling| !seen.contains(sibling.dot)).count()
     }
 
-    /// The values that are in both, and those that the other side has not seen. `by_counter` is a planted bug.
+    /// Keeps the values that both sides have, and those that the other side hasn't seen. `by_counter` turns
+    /// on a deliberate flaw.
     fn joined(&self, other: &Self, by_counter: bool) -> Self {
         let survives = |sibling: &Sibling, there: &Self| {
             let superseded = if by_counter {
@@ -218,7 +222,7 @@ impl Siblings {
         let mut values: Vec<Sibling> = mine.chain(others).copied().collect();
         values.put_in_order_by_key(|sibling| sibling.dot);
         values.dedup_by_key(|sibling| sibling.dot);
-        // A client that tried one write at two coordinators made two dots. One of them is enough.
+        // A write that was retried at a second coordinator has two dots. Keep only one sibling for it.
         let mut ops = netsplit_sim::collections::ordered::OrderedSet::new();
         values.retain(|sibling| ops.insert(sibling.cell.op));
         let mut seen = self.seen.clone();
@@ -256,7 +260,7 @@ mod tests {
     /// Two clients write through one node with the same context. Both values stay, where a plain vector would lose
     /// one.
     #[test]
-    fn two_writes_of_one_context_are_siblings() {
+    fn two_writes_with_the_same_context_are_siblings() {
         let first = Siblings::default().written(sibling(0, 1), &Seen::default());
         let both = first.written(sibling(0, 2), &Seen::default());
         assert_eq!(values(&content(&both)), [1, 2]);
@@ -274,7 +278,7 @@ mod tests {
         own.insert(sibling(0, 2).dot);
         let next = both.written(sibling(0, 3), &own);
         assert_eq!(values(&content(&next)), [1, 3]);
-        // At a node that has seen nothing yet, it must not claim to have seen the first.
+        // At an empty replica, the write must not claim to have seen the first sibling.
         let elsewhere = Siblings::default().written(sibling(1, 1), &own);
         let all = merged(&content(&elsewhere), &content(&both));
         assert_eq!(values(&all), [1, 101]);
@@ -292,7 +296,8 @@ mod tests {
         assert_eq!(both, merged(&both, &second));
     }
 
-    /// Replicas write and exchange at random. Merging in any order gives the same, and nothing unseen is lost.
+    /// Replicas write and merge at random. Every merge order gives the same result, and a value is dropped
+    /// only if a later writer had seen it.
     #[test]
     fn merging_is_a_join_and_loses_nothing() {
         let mut random = stream(5, Purpose::Faults, 0, 0);
@@ -321,7 +326,8 @@ mod tests {
         }
     }
 
-    /// A write at a random replica by a client that has seen another's content, or nothing; or an exchange.
+    /// Either merges one random replica into another, or writes at a random replica. The writer has read a
+    /// random replica, or nothing.
     fn step(random: &mut Random, replicas: &mut [Siblings], superseded: &mut Seen) {
         let (at, from) = (random.below(3) as usize, random.below(3) as usize);
         if random.below(3) == 0 {

@@ -11,21 +11,21 @@ use crate::describe::tolerance as of;
 
 pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     let rules = Rules::of(parameters, nodes);
-    let common = Common::of(&rules, parameters, nodes);
+    let overlap = Overlap::of(&rules, parameters, nodes);
     let compares = rules.compares.is_some();
     let mut promises = Vec::new();
     let keeps_deletes = rules.tombstone.is_none();
-    if keeps_deletes && common.everywhere > 0 {
+    if keeps_deletes && overlap.everywhere > 0 {
         promises.extend([Promise::ReadYourWrites, Promise::NoLostWrites]);
-    } else if keeps_deletes && common.at_a_site > 0 {
+    } else if keeps_deletes && overlap.at_a_site > 0 {
         promises.push(Promise::ReadLocalWrites);
     }
     if compares && rules.n == nodes {
         promises.push(Promise::Converges);
     }
-    let (reads, writes) = needs(&rules, common.spare, nodes);
+    let (reads, writes) = needs(&rules, overlap.spare, nodes);
     Contract {
-        // Without anti-entropy, copies of a key that nobody reads may differ for ever.
+        // Without anti-entropy, copies of a key that nobody reads may differ forever.
         consistency: if compares { Consistency::Eventual } else { Consistency::None },
         durability: match (rules.accepts, rules.sloppy, rules.writes) {
             (true, ..) => "An acknowledged write is on the disk of at least one node.",
@@ -44,7 +44,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
         reads,
         writes,
         promises,
-        tolerances: tolerances(&rules, &common),
+        tolerances: tolerances(&rules, &overlap),
         overwrites: rules.versions == Versions::Timestamps,
         by_hand: Vec::new(),
     }
@@ -53,7 +53,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
 /// See [`crate::profile::Profile::why_not_guaranteed`].
 pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promise) -> Option<&'static str> {
     let rules = Rules::of(parameters, nodes);
-    let common = Common::of(&rules, parameters, nodes);
+    let overlap = Overlap::of(&rules, parameters, nodes);
     Some(match promise {
         Promise::ReadAtomic => return None,
         Promise::Converges if rules.compares.is_none() => {
@@ -62,7 +62,7 @@ pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promis
         Promise::Converges => {
             "Each key is on only N of the nodes, so the nodes don’t all hold the same data."
         }
-        _ if rules.tombstone.is_some() && common.promised() > 0 => {
+        _ if rules.tombstone.is_some() && overlap.promised() > 0 => {
             "Tombstones expire, so a replica that missed a delete can bring the value back."
         }
         Promise::NoLostWrites => {
@@ -74,7 +74,7 @@ pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promis
         _ if rules.sloppy => {
             "With a sloppy quorum, a write can be stored on fallback nodes that a later read doesn’t contact."
         }
-        _ if common.everywhere == 0 => match (rules.reads, rules.writes) {
+        _ if overlap.everywhere == 0 => match (rules.reads, rules.writes) {
             (Level::Any(_), Level::Any(_)) => {
                 "R + W is not greater than N, so a read can miss the latest write."
             }
@@ -99,52 +99,55 @@ pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write, CallKind::Delete]
 }
 
-/// How many replicas a read and an earlier write have in common at least, for any key. None where too few replies are
-/// accepted, or others stand in.
-struct Common {
-    /// Whichever nodes coordinate them.
+/// The minimum number of replicas that a read quorum and a write quorum share, over all keys. The overlap is
+/// zero if the coordinator accepts too few replies, or if quorums are sloppy.
+struct Overlap {
+    /// The overlap with any two coordinators.
     everywhere: u16,
-    /// If both coordinators are at one site.
+    /// The overlap if both coordinators are at the same site.
     at_a_site: u16,
-    /// How many replicas at any one site a majority there can do without.
+    /// How many replicas any one site can lose and still have a majority.
     spare: u16,
 }
 
-impl Common {
+impl Overlap {
     fn of(rules: &Rules, parameters: &[u64], nodes: u16) -> Self {
         let levels = [rules.reads, rules.writes];
-        let mut common = Self { everywhere: u16::MAX, at_a_site: u16::MAX, spare: u16::MAX };
+        let mut overlap = Self { everywhere: u16::MAX, at_a_site: u16::MAX, spare: u16::MAX };
         if let [Level::Any(r), Level::Any(w)] = levels {
             let found = (r + w).saturating_sub(rules.n);
-            common = Self { everywhere: found, at_a_site: found, spare: 0 };
+            overlap = Self { everywhere: found, at_a_site: found, spare: 0 };
         } else {
             let regions = regions(parameters, nodes);
-            // Where every node has every key, one key is like another.
+            // If every node stores every key, all keys have the same replicas, so one ring position is
+            // enough.
             let starts = if rules.n == nodes { 1 } else { nodes };
             for start in 0..starts {
                 let counts = by_region(&regions, ring::list(start, rules.n, nodes, &regions));
                 let spare = counts.iter().map(|(_, count)| count - majority(*count)).min();
-                common.spare = common.spare.min(spare.unwrap_or(0));
-                let found = (0..counts.len()).map(|here| in_common(rules, &counts, here)).min().unwrap_or(0);
-                common.at_a_site = common.at_a_site.min(found);
+                overlap.spare = overlap.spare.min(spare.unwrap_or(0));
+                let found =
+                    (0..counts.len()).map(|here| min_overlap(rules, &counts, here)).min().unwrap_or(0);
+                overlap.at_a_site = overlap.at_a_site.min(found);
                 let is_apart = levels == [Level::LocalQuorum; 2] && counts.len() > 1;
-                common.everywhere = common.everywhere.min(if is_apart { 0 } else { found });
+                overlap.everywhere = overlap.everywhere.min(if is_apart { 0 } else { found });
             }
         }
         if rules.accepts || rules.sloppy {
-            (common.everywhere, common.at_a_site) = (0, 0);
+            (overlap.everywhere, overlap.at_a_site) = (0, 0);
         }
-        common
+        overlap
     }
 
-    /// For the promises that are made.
+    /// The overlap that the contract's guarantees rely on.
     fn promised(&self) -> u16 {
         if self.everywhere > 0 { self.everywhere } else { self.at_a_site }
     }
 }
 
-/// The least that a read and a write have in common, if both are coordinated in this region.
-fn in_common(rules: &Rules, counts: &[(u16, u16)], here: usize) -> u16 {
+/// The minimum overlap of a read quorum and a write quorum, if both coordinators are in the region of
+/// `counts[here]`.
+fn min_overlap(rules: &Rules, counts: &[(u16, u16)], here: usize) -> u16 {
     let quorum = |level, place: usize, count: u16| match level {
         Level::LocalQuorum if place != here => 0,
         _ => majority(count),
@@ -165,12 +168,12 @@ fn in_common(rules: &Rules, counts: &[(u16, u16)], here: usize) -> u16 {
     }
 }
 
-/// How many nodes are enough, whichever they are, for any key.
+/// How many nodes must be reachable for a read and for a write to succeed, whichever nodes and key they are.
 fn needs(rules: &Rules, spare: u16, nodes: u16) -> (Needs, Needs) {
     let outside = nodes - rules.n;
     let vectors = rules.versions == Versions::Vectors;
     let of_list = |count: u16| outside + count;
-    // Stand-ins are tried one after the other, and time is up at last.
+    // Fallback nodes are tried one after another, so the timeout limits how many can be tried.
     let tries =
         u16::try_from((rules.timeout.0 / rules.silence.0.max(1)).saturating_sub(1)).unwrap_or(u16::MAX);
     let of_any = |level| match (rules.accepts, rules.sloppy, level) {
@@ -179,22 +182,23 @@ fn needs(rules: &Rules, spare: u16, nodes: u16) -> (Needs, Needs) {
         (false, false, Level::Any(count)) => of_list(count),
         (false, ..) => nodes - spare,
     };
-    // A dot can be made by a node of the list only.
+    // Only a node in the preference list can create a dot.
     let writes = if vectors { of_any(rules.writes).max(of_list(1)) } else { of_any(rules.writes) };
     (Needs::Any(of_any(rules.reads)), Needs::Any(writes))
 }
 
-fn tolerances(rules: &Rules, common: &Common) -> Vec<Tolerance> {
+fn tolerances(rules: &Rules, overlap: &Overlap) -> Vec<Tolerance> {
     let stamped = rules.versions == Versions::Timestamps;
-    let promised = common.promised();
-    // Only the promise to see acknowledged writes depends on clocks. Copies become equal in any case.
+    let promised = overlap.promised();
+    // Only the guarantee that reads see acknowledged writes depends on clocks. The replicas converge in any
+    // case.
     let by_clock = if stamped && promised > 0 { Survives::None } else { Survives::Any };
     let waits = by_clock == Survives::None && rules.uncertainty.0 > 0;
-    let only_at_a_site = common.everywhere == 0 && common.at_a_site > 0;
+    let only_at_a_site = overlap.everywhere == 0 && overlap.at_a_site > 0;
     let wipe = match promised {
         0 => Survives::Any,
         1 => Survives::None,
-        common => Survives::Nodes(common - 1),
+        overlap => Survives::Nodes(overlap - 1),
     };
     let by_vectors = "Version vectors order the writes. Clocks are used only for timeouts.";
     vec![

@@ -1,4 +1,4 @@
-//! What survives a crash.
+//! The state that survives a crash.
 
 use std::rc::Rc;
 
@@ -8,27 +8,29 @@ use netsplit_sim::durable_parts;
 use netsplit_sim::ids::{Key, NodeId};
 
 use super::content::Content;
-use super::handing::Hint;
+use super::hinted_handoff::Hint;
 use crate::parts::durable_map::DurableMap;
 use crate::parts::request_memory::RequestMemory;
 
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     pub(super) copies: DurableMap<Key, Content>,
-    /// By owner and key.
+    /// The hints that this node stores, by owner and key.
     pub(super) hints: DurableMap<(NodeId, Key), Hint>,
-    /// The tombstones that were discarded. A real store keeps no such record. It is never sent or read by clients, and only
-    /// tells a deleted write from a lost one, and keeps dots unique.
+    /// The tombstones that were discarded. A real store keeps no such record, and this one never sends it or
+    /// shows it to clients. It serves only to distinguish a deleted write from a lost one, and to keep dots
+    /// unique.
     pub(super) expired: DurableMap<Key, Content>,
     pub(super) memory: RequestMemory,
-    /// The last timestamp that this node gave out; it gives every one only once.
+    /// The last timestamp that this node issued. It never issues a timestamp twice.
     pub(super) last_timestamp: Kept<u64>,
-    /// Tells this life of the disk from earlier ones, for dots; 0 before the first.
+    /// The disk's incarnation number, which keeps its dots distinct from those before a wipe. It is 0 until
+    /// the node creates a dot.
     pub(super) life: Kept<u64>,
-    /// The number of this group in a row of groups that replaced each other.
+    /// The replica group's generation, which rises each time that the shard is replaced.
     pub(super) generation: Kept<u32>,
-    /// The group's initial content of keys that this node does not hold. The next group may need it, if the holders
-    /// of the key never started.
+    /// The data that the group inherited for keys that this node doesn't store. The next group may need it,
+    /// if the replicas of those keys never started.
     pub(super) handed_on: Rc<OrderedMap<Key, Content>>,
 }
 

@@ -1,6 +1,7 @@
-//! Which replicas an operation waits for: any R or W of them, or a majority by region. The latter are Cassandra's
-//! consistency levels (*How are consistent read and write operations handled?*, in its documentation): LOCAL_QUORUM is a
-//! majority of the replicas in the coordinator's data centre, EACH_QUORUM a majority in every data centre.
+//! Consistency levels, which determine the replicas that an operation waits for: any R or W of them, or a
+//! majority by region. The latter are Cassandra's consistency levels (*How are consistent read and write
+//! operations handled?*, in its documentation): LOCAL_QUORUM is a majority of the replicas in the
+//! coordinator's data centre, EACH_QUORUM a majority in every data centre.
 
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_watch_macro::watched;
@@ -11,21 +12,21 @@ use netsplit_sim::collections::node_set::Nodes;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Level {
-    /// This many, wherever they are.
+    /// This many replicas, in any region.
     Any(u16),
     LocalQuorum,
     EachQuorum,
 }
 
-/// How many more replicas it takes.
+/// How many more replicas a quorum needs.
 pub(super) enum Need {
     Any(u32),
-    /// By region.
+    /// Pairs of a region and the number of replicas that are still missing there.
     In(Regions, Vec<(u16, u16)>),
 }
 
 impl Need {
-    /// Counts a replica, if it is one of those that are missing.
+    /// Counts a replica towards the quorum if it is still needed, and returns whether it was.
     pub(super) fn takes(&mut self, node: NodeId) -> bool {
         let missing = match self {
             Self::Any(missing) => {
@@ -49,7 +50,7 @@ impl Need {
     }
 }
 
-/// By region: how many of these replicas it has.
+/// Counts the replicas in each region, as pairs of region and count.
 pub(super) fn by_region(regions: &Regions, replicas: impl Iterator<Item = NodeId>) -> Vec<(u16, u16)> {
     let mut counts: Vec<(u16, u16)> = Vec::new();
     for region in replicas.map(|node| regions.of(node)) {
@@ -67,11 +68,11 @@ pub(super) fn majority(of: u16) -> u16 {
 
 #[watched]
 impl Quorum {
-    /// How many replicas an operation takes besides these.
-    pub(super) fn need(&self, level: Level, key: Key, but: Nodes) -> Need {
+    /// How many replicas `level` needs in addition to `counted`.
+    pub(super) fn need(&self, level: Level, key: Key, counted: Nodes) -> Need {
         let here = self.regions.of(self.me);
         let mut need = match level {
-            Level::Any(count) => return Need::Any(u32::from(count).saturating_sub(but.count())),
+            Level::Any(count) => return Need::Any(u32::from(count).saturating_sub(counted.count())),
             Level::LocalQuorum | Level::EachQuorum => {
                 let mut counts = by_region(&self.regions, self.list(key));
                 counts.retain(|(region, _)| level == Level::EachQuorum || *region == here);
@@ -79,7 +80,7 @@ impl Quorum {
                 Need::In(self.regions.clone(), counts)
             }
         };
-        for node in self.list(key).filter(|node| but.contains(*node)) {
+        for node in self.list(key).filter(|node| counted.contains(*node)) {
             need.takes(node);
         }
         need
@@ -94,7 +95,8 @@ impl Quorum {
         self.need(level, key, replicas).is_met()
     }
 
-    /// Whether this node can be the coordinator: a local quorum takes a replica in its region.
+    /// Whether this node can coordinate an operation. A local quorum needs at least one replica in this
+    /// node's region.
     pub(super) fn can_coordinate(&self, level: Level, key: Key) -> bool {
         let here = self.regions.of(self.me);
         level != Level::LocalQuorum || self.list(key).any(|node| self.regions.of(node) == here)
@@ -107,8 +109,8 @@ impl Quorum {
         self.list(key).filter(move |node| !is_local || regions.of(*node) == here)
     }
 
-    /// The nodes without the key, clockwise: they can stand in.
-    pub(super) fn others(&self, key: Key) -> impl Iterator<Item = NodeId> {
+    /// The nodes outside the key's preference list, in clockwise order.
+    pub(super) fn fallback_nodes(&self, key: Key) -> impl Iterator<Item = NodeId> {
         ring::clockwise(key, self.nodes).filter(move |&node| !self.holds(node, key))
     }
 }

@@ -1,4 +1,4 @@
-//! What replicas of the leaderless store send to each other.
+//! The messages and timers of the leaderless store.
 
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
@@ -9,36 +9,36 @@ use crate::parts::merkle::Place;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Coordinator to replica: keep this, and say so.
+    /// The coordinator asks a node to store a write and acknowledge it.
     Store {
         op: OpId,
         key: Key,
         version: Version,
-        /// What to merge into the replica's copy.
+        /// The content to merge into the replica's copy.
         content: Content,
-        /// The silent node that the receiver stands in for, if any.
+        /// If the receiver is a fallback node, the unresponsive replica that it stands in for.
         owner: Option<NodeId>,
     },
-    /// Replica to coordinator: this version, or what supersedes it, is on disk.
+    /// A node acknowledges that this version, or one that supersedes it, is on its disk.
     Stored(OpId, Version),
-    /// Coordinator to replica: what do you hold?
+    /// The coordinator asks a node for its copy of a key.
     Fetch(OpId, Key),
-    /// Replica to coordinator: this.
+    /// The reply to `Fetch`.
     Fetched(OpId, Option<Content>),
-    /// Coordinator to replica after a read: merge this.
+    /// Read repair: the coordinator sends the merged result of a read to a stale replica.
     Repair(Key, Content),
-    /// A node that does not hold the key to one that does: coordinate this write.
+    /// A node that doesn't store the key asks one of its replicas to coordinate a write.
     Forward(Request, Option<Token>),
     Forwarded(OpId, Answer, Option<Token>),
-    /// Stand-in to owner: this was written while you were silent.
+    /// A fallback node delivers a hint to its owner.
     Handoff(Key, Content),
-    /// Owner to stand-in: I have it. Carries a fingerprint of the content.
+    /// The owner acknowledges a hint, which it identifies by the digest of its content.
     Taken(Key, u64),
-    /// Digests of some of the sender's tree nodes.
+    /// The hashes of some nodes of the sender's Merkle trees.
     Trees(Vec<(Place, u64)>),
-    /// The keys at some of the sender's leaves, with fingerprints.
+    /// The keys in some of the sender's leaves, with their digests.
     Leaves(Vec<(Place, Vec<(Key, u64)>)>),
-    /// The sender's content of some keys, and the keys that it wants in return.
+    /// The sender's copies of some keys, and the keys that it wants in return.
     Exchange(Vec<(Key, Content)>, Vec<Key>),
 }
 
@@ -53,7 +53,7 @@ pub enum Timer {
     CommitWait(OpId),
 }
 
-/// Bytes of every message besides what it carries: addresses, operation, key.
+/// The size of a message without its payload, in bytes: the addresses, the operation and the key.
 const HEADER: u32 = 40;
 const PLACE: u32 = 13;
 const FINGERPRINT: u32 = 12;

@@ -1,11 +1,11 @@
-//! How a group of the leaderless store is replaced by another.
+//! How the leaderless store's data moves to a new replica group when a shard is replaced.
 //!
-//! Nobody agreed on an order here, so every sealed replica counts, and what they hold of a key is merged as a read
-//! would merge it: timestamps or vectors stay what they were, and a client's token of before is understood. What a
-//! replica keeps for another, with a hint, is part of what it holds.
+//! The replicas have no agreed order of writes, so every sealed replica contributes its data, including its
+//! hints. The copies of a key are merged as in a read. Timestamps and version vectors are preserved, so a
+//! client's earlier token stays valid.
 //!
-//! Numbers that replicas give out never repeat: a timestamp is greater than every one that was handed on, and dots
-//! are made under a name that has the generation in it.
+//! Versions never repeat. The new group's timestamps are higher than all that it inherited, and the actors of
+//! its dots include the group's generation.
 
 use std::rc::Rc;
 
@@ -21,19 +21,19 @@ use crate::portable::{Parcels, Part, Portable};
 
 #[derive(Clone, Debug, Hash)]
 pub enum Parcel {
-    /// Its own copy of a key, merged with the hints that it keeps for others.
+    /// A replica's copy of a key, merged with its hints for that key.
     Content(Content),
-    /// What belongs to no key.
+    /// The state that isn't tied to a key.
     Rest { memory: RequestMemory, last_timestamp: u64 },
 }
 
 impl Portable for Quorum {
     type Parcel = Parcel;
 
-    /// The nodes left out must be fewer than R and fewer than W, also within a single key's list, and the sealed ones
-    /// must include a replica of every acknowledged write. As many as a read asks for are sealed, so that as many
-    /// disks may be wiped as reads survive. If a coordinator accepts too few replies, others stand in or one region is
-    /// enough, a single node may have a write, so all are sealed.
+    /// The unsealed nodes must be fewer than R and fewer than W, so that they can't form a quorum. The sealed
+    /// nodes must include a read quorum of every key, so that they have every acknowledged write and tolerate
+    /// as many wiped disks as a read does. If the coordinator accepts too few replies, or if quorums are
+    /// sloppy or counted by region, all nodes are sealed, because a write may be on only one.
     fn sealed_by(parameters: &[u64], members: u16) -> u16 {
         let rules = Rules::of(parameters, members);
         let (Level::Any(r), Level::Any(w), false) =
@@ -58,7 +58,7 @@ impl Portable for Quorum {
             (None, held) => held?,
         };
         Some(Parcel::Content(match self.rules.versions {
-            // It may still have siblings from before the parameter was changed.
+            // The key may still have siblings from before the setting was changed.
             Versions::Timestamps => Content::Stamped(content.newest()?),
             Versions::Vectors => content,
         }))
@@ -71,7 +71,7 @@ impl Portable for Quorum {
     fn merge(parcel: &mut Parcel, other: &Parcel) {
         match (parcel, other) {
             (Parcel::Content(mine), Parcel::Content(theirs)) => {
-                // Of timestamps the newest counts by this rule, too.
+                // The rule for vectors also picks the newer of two timestamped values.
                 *mine = mine.merged(theirs, Versions::Vectors, false);
             }
             (
@@ -81,7 +81,7 @@ impl Portable for Quorum {
                 memory.merge(others);
                 *last_timestamp = (*last_timestamp).max(*theirs);
             }
-            // A part is a key or it is none, so both are of one kind.
+            // Two parcels of the same part are always of the same kind.
             _ => {}
         }
     }

@@ -1,4 +1,5 @@
-//! Reads: asking the replicas, answering with the newest or with siblings, and repairing what was stale.
+//! The coordinator's side of a read: it fetches the key from the replicas, responds with the newest value or
+//! the siblings, and repairs stale replicas.
 
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::observe::lost_writes::Written;
@@ -48,17 +49,18 @@ impl Quorum {
             asked.insert(self.me);
             replies.push((self.me, self.local(key)));
         }
-        let rest = self.rules.asks_minimum || self.rules.sloppy;
+        let may_ask_more = self.rules.asks_minimum || self.rules.sloppy;
         let deadline = context.set_timer(self.rules.timeout, Timer::ReadDeadline(op));
-        let silence = rest.then(|| context.set_timer(self.rules.silence, Timer::Silence(op)));
+        let silence = may_ask_more.then(|| context.set_timer(self.rules.silence, Timer::Silence(op)));
         self.reads.insert(op, Read { request, replies, asked, answered: false, deadline, silence });
         let first = if self.rules.asks_minimum { self.rules.reads } else { Level::Any(self.rules.n) };
-        self.ask_to_tell(op, first, context);
+        self.send_fetches(op, first, context);
         self.finish_read(op, context);
     }
 
-    /// Asks more nodes of the list, until enough were asked for this; `true` if it asked any.
-    fn ask_to_tell(&mut self, op: OpId, level: Level, context: &mut Context<'_, Self>) -> bool {
+    /// Sends `Fetch` to more nodes of the preference list, until enough have been asked for `level`. Returns
+    /// whether it sent any.
+    fn send_fetches(&mut self, op: OpId, level: Level, context: &mut Context<'_, Self>) -> bool {
         let Some(read) = self.reads.get(&op) else { return false };
         let (mut asked, before) = (read.asked, read.asked);
         let key = read.request.call.key();
@@ -117,17 +119,17 @@ impl Quorum {
         }
     }
 
-    /// Answers with the merged replies.
+    /// Responds to the client with the merged replies.
     fn answer_read(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(read) = self.reads.get(&op) else { return };
-        let found = self.together(&read.replies);
+        let found = self.merge_replies(&read.replies);
         let answer = Content::answer(found.as_ref());
         let token = (self.rules.versions == Versions::Vectors)
             .then(|| found.map(|content| content.seen()).unwrap_or_default().to_token());
         self.commit_wait(Delayed { asker: Asker::Client, request: read.request, answer, token }, context);
     }
 
-    fn together(&self, replies: &[(NodeId, Option<Content>)]) -> Option<Content> {
+    fn merge_replies(&self, replies: &[(NodeId, Option<Content>)]) -> Option<Content> {
         let contents = replies.iter().filter_map(|(_, content)| content.as_ref());
         contents.fold(None, |sum: Option<Content>, content| Some(self.merge(sum.as_ref(), content)))
     }
@@ -145,28 +147,29 @@ impl Quorum {
         self.close_read(op, context);
     }
 
-    /// Some replicas are silent, so the rest of the list is asked, and then possible stand-ins.
+    /// Runs when replicas are slow to reply. It asks the rest of the preference list or, if all of it has
+    /// been asked and quorums are sloppy, fallback nodes.
     pub(super) fn read_silence(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(read) = self.reads.get_mut(&op) else { return };
         read.silence = None;
         if read.answered {
             return;
         }
-        let more = self.ask_to_tell(op, Level::Any(self.rules.n), context)
-            || (self.rules.sloppy && self.ask_stand_ins(op, context));
+        let more = self.send_fetches(op, Level::Any(self.rules.n), context)
+            || (self.rules.sloppy && self.ask_fallbacks(op, context));
         if let Some(read) = self.reads.get_mut(&op).filter(|_| more) {
             read.silence = Some(context.set_timer(self.rules.silence, Timer::Silence(op)));
         }
         self.finish_read(op, context);
     }
 
-    /// Asks one more node, clockwise, for each that is silent. `true` if there was one.
-    fn ask_stand_ins(&mut self, op: OpId, context: &mut Context<'_, Self>) -> bool {
+    /// Asks one fallback node for each node that hasn't replied. Returns whether it asked any.
+    fn ask_fallbacks(&mut self, op: OpId, context: &mut Context<'_, Self>) -> bool {
         let Some(read) = self.reads.get(&op) else { return false };
         let key = read.request.call.key();
         let silent = (read.asked.count() as usize).saturating_sub(read.replies.len());
         let next: Vec<NodeId> =
-            self.others(key).filter(|&node| !read.asked.contains(node)).take(silent).collect();
+            self.fallback_nodes(key).filter(|&node| !read.asked.contains(node)).take(silent).collect();
         let own = next.contains(&self.me).then(|| self.local(key));
         let Some(read) = self.reads.get_mut(&op) else { return false };
         for &node in &next {
@@ -181,14 +184,15 @@ impl Quorum {
         !next.is_empty()
     }
 
-    /// All replies are in, or time is up: repairs the replicas that showed something older.
+    /// Ends a read once all replies have arrived or it has timed out. If read repair is on, this sends the
+    /// merged result to the stale replicas.
     fn close_read(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(read) = self.reads.remove(&op) else { return };
         if let Some(silence) = read.silence {
             context.cancel_timer(silence);
         }
         let key = read.request.call.key();
-        let Some(best) = self.together(&read.replies).filter(|_| self.rules.repairs) else { return };
+        let Some(best) = self.merge_replies(&read.replies).filter(|_| self.rules.repairs) else { return };
         let mut repaired = false;
         for (node, content) in read.replies {
             if content.as_ref() == Some(&best) || !self.holds(node, key) {
@@ -206,7 +210,7 @@ impl Quorum {
         }
     }
 
-    /// What this node can tell of a key: its own copy, and what it keeps for others.
+    /// This node's copy of a key, merged with its hints for that key.
     pub(super) fn local(&self, key: Key) -> Option<Content> {
         let own = self.disk.copies.get(&key).cloned();
         if self.disk.hints.as_map().is_empty() {

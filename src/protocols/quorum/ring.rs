@@ -1,4 +1,4 @@
-//! Which nodes a key belongs to.
+//! The ring that determines which nodes store a key.
 
 use std::hash::Hasher;
 
@@ -7,7 +7,7 @@ use netsplit_sim::ids::{Key, NodeId};
 
 use crate::parts::regions::Regions;
 
-/// Where a key's preference list starts: a hash of the key.
+/// The ring position at which a key's preference list starts, from a hash of the key.
 pub(super) fn start(key: Key, nodes: u16) -> u16 {
     let mut digest = Digest::default();
     digest.word(u64::from(key.0));
@@ -15,15 +15,17 @@ pub(super) fn start(key: Key, nodes: u16) -> u16 {
     (digest.finish() % u64::from(nodes.max(1))) as u16
 }
 
-/// The nodes clockwise from the key's place. The first N are its **preference list** (Dynamo, sections 4.2 and 4.3),
-/// the others can stand in. Each node has one place, in the order of the numbers, without virtual nodes.
+/// All nodes, clockwise from the key's position. Without replica counts by region, the first N are the key's
+/// **preference list** (Dynamo, sections 4.2 and 4.3), and the others are its fallback nodes. The nodes are
+/// on the ring in numerical order, and there are no virtual nodes.
 pub(super) fn clockwise(key: Key, nodes: u16) -> impl Iterator<Item = NodeId> {
     let start = start(key, nodes);
     (0..nodes).map(move |step| NodeId((start + step) % nodes))
 }
 
-/// The `n` nodes with a replica of the keys at a place: the first clockwise, or where it is said how many replicas each
-/// region has, the first in each region, as in Cassandra's network topology strategy.
+/// The preference list of the keys at position `start`: the first `n` nodes clockwise. If each region has its
+/// own replica count, the list has the first nodes of each region, as in Cassandra's network topology
+/// strategy.
 pub(super) fn list(
     start: u16,
     n: u16,
@@ -35,7 +37,7 @@ pub(super) fn list(
     all.filter(move |&node| gets_one(node)).take(usize::from(n))
 }
 
-/// Whether a node is one of [`list`].
+/// Whether a node is in the preference list that [`list`] returns.
 pub(super) fn covers(start: u16, node: NodeId, n: u16, nodes: u16, regions: &Regions) -> bool {
     if regions.have_shares() {
         list(start, n, nodes, regions).any(|one| one == node)
@@ -49,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_list_goes_round_once_from_the_keys_place() {
+    fn the_clockwise_order_visits_every_node_once_from_the_keys_position() {
         for key in (0..50).map(Key) {
             let list: Vec<NodeId> = clockwise(key, 5).collect();
             assert_eq!(list[0], NodeId(start(key, 5)));
@@ -64,7 +66,7 @@ mod tests {
 
     #[test]
     fn every_region_gets_its_share() {
-        // Nodes 0, 2 and 4 in one region, 1 and 3 in another.
+        // Nodes 0, 2 and 4 are in one region, and nodes 1 and 3 are in another.
         let regions = Regions::behind(&crate::parts::regions::words(&[0, 1, 0, 1, 0], &[2, 1]), 0, 5);
         assert_eq!(regions.replicas(), Some(3));
         let listed = |start| list(start, 3, 5, &regions).map(|node| node.0).collect::<Vec<_>>();

@@ -1,4 +1,4 @@
-//! The parameters of the leaderless store: what they are called, and what they mean together.
+//! The settings of the leaderless store, decoded from its parameters.
 
 use netsplit_sim::time::Span;
 
@@ -7,15 +7,15 @@ use super::content::Versions;
 use super::levels::Level;
 use crate::parts::regions::Regions;
 
-/// How many parameters there are; behind them stands who is in which region.
-const OWN: usize = 17;
+/// The number of the protocol's own parameters. The nodes' regions follow them in the list.
+const PARAMETER_COUNT: usize = 17;
 
 /// The longest and default lifetime of a tombstone: ten days, as in Cassandra. No run lasts that long.
 pub(super) const TEN_DAYS: Span = Span::from_s(864_000);
 
-/// Who is in which region.
+/// Reads the nodes' regions from the end of the parameter list.
 pub(super) fn regions(parameters: &[u64], nodes: u16) -> Regions {
-    Regions::behind(parameters, OWN, nodes)
+    Regions::behind(parameters, PARAMETER_COUNT, nodes)
 }
 
 /// The settings for a cluster of a given size.
@@ -26,18 +26,18 @@ pub(super) struct Rules {
     pub(super) reads: Level,
     /// The replicas that a write waits for.
     pub(super) writes: Level,
-    /// How long a coordinator waits.
+    /// How long a coordinator waits for a quorum.
     pub(super) timeout: Span,
-    /// Whether too few replies are accepted in the end.
+    /// Whether an operation that times out without a quorum succeeds anyway.
     pub(super) accepts: bool,
     pub(super) repairs: bool,
-    /// Whether only as many replicas are asked at first as are waited for.
+    /// Whether the coordinator first contacts only as many replicas as the quorum needs.
     pub(super) asks_minimum: bool,
-    /// How long a node may be silent before others are asked.
+    /// How long the coordinator waits for a replica before it contacts other nodes.
     pub(super) silence: Span,
-    /// Whether other nodes stand in for silent replicas.
+    /// Whether fallback nodes stand in for unresponsive replicas.
     pub(super) sloppy: bool,
-    /// How often each node compares its trees, if at all.
+    /// The interval between anti-entropy rounds, or `None` if anti-entropy is off.
     pub(super) compares: Option<Span>,
     pub(super) versions: Versions,
     /// How long tombstones are kept, if they can expire during a run.

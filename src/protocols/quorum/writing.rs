@@ -1,4 +1,5 @@
-//! Writes: making a version, bringing it to W replicas, and finding stand-ins for those that are silent.
+//! The coordinator's side of a write: it assigns a version and sends the write to the replicas, until W of
+//! them have stored it. With a sloppy quorum, fallback nodes stand in for replicas that don't respond.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -9,7 +10,7 @@ use netsplit_sim::protocol::{Answer, Context, Request, TimerId, Token};
 
 use super::about::{NOTE_GAVE_UP, NOTE_SLOPPY_WRITE};
 use super::commit_wait::Delayed;
-use super::content::{Content, SIBLINGS, Sibling, Siblings, Versions};
+use super::content::{Content, MAX_SIBLINGS, Sibling, Siblings, Versions};
 use super::levels::Level;
 use super::{Flaw, Message, Quorum, Timer};
 use crate::parts::request_memory::Remembered;
@@ -21,11 +22,11 @@ use netsplit_sim::collections::node_set::Nodes;
 const TOO_OLD: Answer = Answer::Unknown(texts::TOO_OLD);
 const TOO_MANY: Answer = Answer::Refused(texts::TOO_MANY_SIBLINGS);
 
-/// Where the answer to a write goes.
+/// The recipient of a write's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Asker {
     Client,
-    /// The node that forwarded it.
+    /// The node that forwarded the write.
     Node(NodeId),
 }
 
@@ -36,12 +37,12 @@ pub(super) struct Write {
     version: Version,
     content: Content,
     token: Option<Token>,
-    /// Nodes of the preference list that were asked, this one included.
+    /// The nodes of the preference list that were sent the write. This node counts too, if it is a replica.
     asked: Nodes,
-    /// Nodes that have it on disk, stand-ins included.
+    /// The nodes that have the write on disk, including fallback nodes.
     pub(super) confirmed: Nodes,
-    /// Pairs of owner and stand-in.
-    stand_ins: Vec<(NodeId, NodeId)>,
+    /// Each unresponsive replica, with its fallback node.
+    fallbacks: Vec<(NodeId, NodeId)>,
     answered: bool,
     deadline: TimerId,
     silence: Option<TimerId>,
@@ -52,7 +53,7 @@ pub(super) struct Write {
 pub(super) struct Relay {
     request: Request,
     token: Option<Token>,
-    /// How many nodes of the list were tried.
+    /// How many nodes of the preference list have been tried.
     tried: usize,
     deadline: TimerId,
     silence: TimerId,
@@ -71,7 +72,7 @@ impl Quorum {
     ) {
         let op = request.op;
         if self.writes.contains_key(&op) || self.relays.contains_key(&op) || self.delayed.contains_key(&op) {
-            // The request came twice; the first will be answered.
+            // This is a duplicate of a request in progress, which will get the response.
             return;
         }
         let key = request.call.key();
@@ -84,14 +85,15 @@ impl Quorum {
             Remembered::Begun(version) => match self.rules.versions {
                 Versions::Timestamps => {
                     let content = Content::Stamped(Cell { value, version, op });
-                    self.spread(asker, request, version, content, token, context);
+                    self.replicate(asker, request, version, content, token, context);
                 }
-                // It was begun in a group that this one took the place of, by a node that held the key.
+                // A replica of the key began this write before the shard moved. This node doesn't store the
+                // key, so it forwards the retry.
                 Versions::Vectors if asker == Asker::Client && !self.holds(self.me, key) => {
                     self.relay(request, token, context);
                 }
                 Versions::Vectors => match self.disk.copies.get(&key).cloned() {
-                    Some(content) => self.spread(asker, request, version, content, token, context),
+                    Some(content) => self.replicate(asker, request, version, content, token, context),
                     None => Self::respond(asker, request, TOO_OLD, None, context),
                 },
             },
@@ -100,7 +102,7 @@ impl Quorum {
                 self.disk.memory.begin(op, version);
                 let content = Content::Stamped(Cell { value, version, op });
                 self.sync(context);
-                self.spread(asker, request, version, content, None, context);
+                self.replicate(asker, request, version, content, None, context);
             }
             Remembered::New if self.holds(self.me, key) => {
                 self.write_sibling(asker, request, value, token, context);
@@ -113,14 +115,16 @@ impl Quorum {
         }
     }
 
-    /// Never gives out a timestamp twice.
+    /// A timestamp from this node's clock plus ε. It is higher than every timestamp that the node issued
+    /// before.
     fn next_version(&mut self, context: &mut Context<'_, Self>) -> Version {
         let counter = (context.clock() + self.rules.uncertainty).0.max(self.disk.last_timestamp.get() + 1);
         self.disk.last_timestamp.set(counter);
         Version { counter, node: self.me }
     }
 
-    /// A write with a version vector: it supersedes what its client has seen, and nothing else.
+    /// Coordinates a write with version vectors. The write supersedes only the values that its client has
+    /// seen.
     fn write_sibling(
         &mut self,
         asker: Asker,
@@ -136,8 +140,8 @@ impl Quorum {
             Some(Content::Stamped(_)) | None => Rc::default(),
         };
         self.sync(context);
-        if held.left_by(&seen) >= SIBLINGS {
-            // A second copy of the request may still arrive; it must not write what was refused.
+        if held.count_unseen(&seen) >= MAX_SIBLINGS {
+            // Remember the refusal, so that a duplicate of the request can't perform the write later.
             self.disk.memory.refuse(op);
             Self::respond(asker, request, TOO_MANY, None, context);
             return;
@@ -148,7 +152,8 @@ impl Quorum {
         let version = self.next_version(context);
         self.disk.memory.begin(op, version);
         let actor = Actor::new(self.me, self.disk.life.get());
-        // The client may know of a dot that this disk no longer does, if it was written elsewhere meanwhile.
+        // The dot must be new, so it also has to follow any dot of this actor that only the client's token or
+        // an expired tombstone still records.
         let expired = self.disk.expired.get(&key).map_or(0, |expired| expired.seen().highest(actor));
         let counter = held.seen.highest(actor).max(seen.highest(actor)).max(expired) + 1;
         let dot = Dot { actor, counter };
@@ -156,11 +161,11 @@ impl Quorum {
         let content = Siblings::written(&held, Sibling { dot, cell: Cell { value, version, op } }, &seen);
         seen.insert(dot);
         let token = Some(seen.to_token());
-        self.spread(asker, request, version, Content::Siblings(Rc::new(content)), token, context);
+        self.replicate(asker, request, version, Content::Siblings(Rc::new(content)), token, context);
     }
 
-    /// Sends a version to the key's replicas.
-    fn spread(
+    /// Stores a versioned write if this node is a replica, and starts sending it to the key's other replicas.
+    fn replicate(
         &mut self,
         asker: Asker,
         request: Request,
@@ -175,7 +180,7 @@ impl Quorum {
             self.keep(key, &content, context);
             confirmed.insert(self.me);
         }
-        let rest = self.rules.asks_minimum || self.rules.sloppy;
+        let may_ask_more = self.rules.asks_minimum || self.rules.sloppy;
         let write = Write {
             asker,
             request,
@@ -184,19 +189,20 @@ impl Quorum {
             token,
             asked: confirmed,
             confirmed,
-            stand_ins: Vec::new(),
+            fallbacks: Vec::new(),
             answered: false,
             deadline: context.set_timer(self.rules.timeout, Timer::WriteDeadline(op)),
-            silence: rest.then(|| context.set_timer(self.rules.silence, Timer::Silence(op))),
+            silence: may_ask_more.then(|| context.set_timer(self.rules.silence, Timer::Silence(op))),
         };
         self.writes.insert(op, write);
         let first = if self.rules.asks_minimum { self.rules.writes } else { Level::Any(self.rules.n) };
-        self.ask_to_store(op, first, context);
+        self.send_stores(op, first, context);
         self.finish_write(op, context);
     }
 
-    /// Sends a write to more nodes of the list, until enough were asked for this; `true` if it asked any.
-    fn ask_to_store(&mut self, op: OpId, level: Level, context: &mut Context<'_, Self>) -> bool {
+    /// Sends `Store` to more nodes of the preference list, until enough have been asked for `level`. Returns
+    /// whether it sent any.
+    fn send_stores(&mut self, op: OpId, level: Level, context: &mut Context<'_, Self>) -> bool {
         let Some(write) = self.writes.get(&op) else { return false };
         let (mut asked, before) = (write.asked, write.asked);
         let key = write.request.call.key();
@@ -226,7 +232,8 @@ impl Quorum {
         }
     }
 
-    /// Answers once W nodes have it, and ends once no node is left to wait for.
+    /// Acknowledges the write once a write quorum has stored it, and closes it once there is no node left to
+    /// wait for.
     pub(super) fn finish_write(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(write) = self.writes.get(&op) else { return };
         let key = write.request.call.key();
@@ -243,7 +250,8 @@ impl Quorum {
             self.commit_wait(Delayed { asker, request, answer: Answer::Written(version), token }, context);
         }
         let write = &self.writes[&op];
-        // With stand-ins it goes on after the answer, until every asked replica has the write or a stand-in keeps it.
+        // With a sloppy quorum, the write stays open after it is acknowledged, until each replica that was
+        // asked has stored it or has a fallback node that has.
         let waits = |node: &NodeId| write.asked.contains(*node) && !write.is_covered(*node);
         let open = self.rules.sloppy && self.list(key).any(|node| waits(&node));
         if write.answered && !open {
@@ -260,37 +268,40 @@ impl Quorum {
         Some(write)
     }
 
-    /// Some replicas are silent, so the rest of the list is asked, and then others stand in.
+    /// Runs when replicas are slow to acknowledge. It asks the rest of the preference list if the write still
+    /// lacks a quorum. If that adds no node and quorums are sloppy, it turns to fallback nodes.
     pub(super) fn write_silence(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(write) = self.writes.get_mut(&op) else { return };
         write.silence = None;
         let answered = write.answered;
-        let asked_more = !answered && self.ask_to_store(op, Level::Any(self.rules.n), context);
-        let more = asked_more || (self.rules.sloppy && self.find_stand_ins(op, context));
+        let asked_more = !answered && self.send_stores(op, Level::Any(self.rules.n), context);
+        let more = asked_more || (self.rules.sloppy && self.send_to_fallbacks(op, context));
         if let Some(write) = self.writes.get_mut(&op).filter(|_| more) {
             write.silence = Some(context.set_timer(self.rules.silence, Timer::Silence(op)));
         }
         self.finish_write(op, context);
     }
 
-    /// For each silent replica the next free node on the ring keeps the write with a hint. `true` if there was one.
-    fn find_stand_ins(&mut self, op: OpId, context: &mut Context<'_, Self>) -> bool {
+    /// For each unresponsive replica, sends the write as a hint to the next unused fallback node on the ring.
+    /// Returns whether it found any.
+    fn send_to_fallbacks(&mut self, op: OpId, context: &mut Context<'_, Self>) -> bool {
         let Some(write) = self.writes.get(&op) else { return false };
         let key = write.request.call.key();
         let silent: Vec<NodeId> =
             self.list(key).filter(|&node| write.asked.contains(node) && !write.is_covered(node)).collect();
-        let free = self.others(key).filter(|&node| write.stand_ins.iter().all(|&(_, other)| other != node));
+        let free =
+            self.fallback_nodes(key).filter(|&node| write.fallbacks.iter().all(|&(_, other)| other != node));
         let pairs: Vec<(NodeId, NodeId)> = silent.into_iter().zip(free).collect();
-        for &(owner, stand_in) in &pairs {
+        for &(owner, fallback) in &pairs {
             let Some(write) = self.writes.get_mut(&op) else { break };
-            write.stand_ins.push((owner, stand_in));
+            write.fallbacks.push((owner, fallback));
             let store = write.store(Some(owner));
-            if stand_in == self.me {
-                write.confirmed.insert(stand_in);
+            if fallback == self.me {
+                write.confirmed.insert(fallback);
                 let content = write.content.clone();
                 self.keep_hint(owner, key, &content, context);
             } else {
-                context.send(stand_in, store);
+                context.send(fallback, store);
             }
         }
         if !pairs.is_empty() {
@@ -322,17 +333,18 @@ impl Quorum {
         );
     }
 
-    /// Passes a write on: a dot can only be made by a node that knows which ones it made before.
+    /// Forwards a write to one of the key's replicas. Only a replica can create a dot, because only it knows
+    /// which dots it has already used for the key.
     fn relay(&mut self, request: Request, token: Option<Token>, context: &mut Context<'_, Self>) {
         let op = request.op;
-        // The other node may use its whole timeout, and may not be the first that is tried.
+        // The replica may need its whole timeout, and other replicas may have been tried before it.
         let deadline = context.set_timer(self.rules.timeout * 2, Timer::WriteDeadline(op));
         let silence = context.set_timer(self.rules.silence, Timer::Silence(op));
         self.relays.insert(op, Relay { request, token, tried: 0, deadline, silence });
-        self.pass_on(op, context);
+        self.forward_to_next(op, context);
     }
 
-    fn pass_on(&mut self, op: OpId, context: &mut Context<'_, Self>) {
+    fn forward_to_next(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(relay) = self.relays.get(&op) else { return };
         let (request, token) = (relay.request, relay.token.clone());
         let next = self.coordinators(request.call.key()).nth(relay.tried);
@@ -347,7 +359,7 @@ impl Quorum {
     pub(super) fn relay_silence(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         if let Some(relay) = self.relays.get_mut(&op) {
             relay.silence = context.set_timer(self.rules.silence, Timer::Silence(op));
-            self.pass_on(op, context);
+            self.forward_to_next(op, context);
         }
     }
 
@@ -383,10 +395,11 @@ impl Quorum {
 
 #[watched]
 impl Write {
-    /// Whether a node of the list has the version, or another keeps it for that node.
+    /// Whether this replica, or its fallback node, has stored the write.
     fn is_covered(&self, node: NodeId) -> bool {
-        let stands_in = |&(owner, other): &(NodeId, NodeId)| owner == node && self.confirmed.contains(other);
-        self.confirmed.contains(node) || self.stand_ins.iter().any(stands_in)
+        let has_stored_hint =
+            |&(owner, other): &(NodeId, NodeId)| owner == node && self.confirmed.contains(other);
+        self.confirmed.contains(node) || self.fallbacks.iter().any(has_stored_hint)
     }
 
     fn store(&self, owner: Option<NodeId>) -> Message {

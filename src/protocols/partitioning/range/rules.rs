@@ -1,49 +1,51 @@
-//! The rules by which ranges are split and merged without a person.
+//! The rules that split and merge ranges automatically.
 //!
-//! Splits come first. A range with more keys than allowed is split in the middle, and one that is **hot** where its
-//! load halves. A range is hot if its load exceeds a set percentage of the average range, and also an eighth of a
-//! node's fair share: as ranges get smaller their average does too, and without the second condition splitting would
-//! never end. Nothing is said of heat before there were 100 operations.
+//! Splits take priority. A range with too many keys is split in the middle, and a **hot** range is split so
+//! that each half gets about half of the load. A range is hot if its load exceeds both a set percentage of
+//! the average range's load and an eighth of a node's fair share. Each split lowers the average, so without
+//! the second condition the splitting would never end. No range counts as hot until there have been 100
+//! operations.
 //!
-//! Only when there is nothing to split are neighbours merged, if both were placed alike or by nobody. The merged
-//! range must not be too large, nor have more than half of the load that would make it hot. So, as long as the load
-//! stays the same, a merge is never followed by a split: it makes the average load higher, which cools all others.
-//! And as every split needs a range that can be split and every merge makes one range fewer, the rules come to an
-//! end.
+//! Adjacent ranges are merged only if there is nothing to split, and only if neither was placed manually or
+//! both have the same manual placement. The merged range must not be too large, or have more than half of the
+//! load that would make it hot. A merge also raises the average load, so it makes no other range hot. As long
+//! as the load stays the same, a merge is therefore never followed by a split. The rules terminate, because
+//! ranges can't be split indefinitely and each merge removes a range.
 
 use netsplit_sim::action::Reshape;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Key;
 
-use super::by_hand;
-use crate::partitioning::blocks::{self, Piece};
+use super::manual_owners;
+use crate::partitioning::blocks::{self, KeyRange};
 use crate::partitioning::layout::Layout;
 
 /// With fewer operations than this, nothing counts as hot.
-const ENOUGH: u128 = 100;
-/// A range with less than this part of a node's fair share of the load is not hot.
-const PART_OF_A_NODE: u128 = 8;
+const MIN_OPERATIONS: u128 = 100;
+/// A range is hot only if its load exceeds a node's fair share divided by this number.
+const FAIR_SHARE_DIVISOR: u128 = 8;
 
-struct Heat {
+struct HotThreshold {
     total: u128,
-    /// In per cent of the average load.
+    /// The threshold, as a percentage of the average range's load.
     above: u128,
     ranges: u128,
     nodes: u128,
 }
 
-impl Heat {
+impl HotThreshold {
     fn is_hot(&self, load: u128) -> bool {
-        load * self.ranges * 100 > self.above * self.total && load * PART_OF_A_NODE * self.nodes > self.total
+        load * self.ranges * 100 > self.above * self.total
+            && load * FAIR_SHARE_DIVISOR * self.nodes > self.total
     }
 }
 
-/// The next split or merge that the rules ask for. `load_by_key` counts operations over the same period; missing keys
-/// have none.
+/// The next split or merge that the rules ask for. `load_by_key` counts each key's operations over the same
+/// period. Keys beyond its end have no load.
 pub fn automatic(layout: &Layout, load_by_key: &[u64]) -> Option<Reshape> {
-    let pieces = blocks::pieces(layout);
-    let load = |piece: &Piece| -> u128 {
-        let keys = piece.first as usize..piece.end as usize;
+    let ranges = blocks::ranges(layout);
+    let load = |range: &KeyRange| -> u128 {
+        let keys = range.first as usize..range.end as usize;
         load_by_key
             .get(keys.start..keys.end.min(load_by_key.len()))
             .unwrap_or_default()
@@ -51,43 +53,48 @@ pub fn automatic(layout: &Layout, load_by_key: &[u64]) -> Option<Reshape> {
             .map(|&load| u128::from(load))
             .sum()
     };
-    let loads: Vec<u128> = pieces.iter().map(load).collect();
-    let heat = layout.hot_above().map(|above| Heat {
+    let loads: Vec<u128> = ranges.iter().map(load).collect();
+    let threshold = layout.hot_above().map(|above| HotThreshold {
         total: loads.iter().sum(),
         above: u128::from(above),
-        ranges: pieces.len() as u128,
+        ranges: ranges.len() as u128,
         nodes: layout.nodes.len() as u128,
     });
-    let known = heat.as_ref().is_none_or(|heat| heat.total >= ENOUGH);
-    split_large(layout, &pieces)
-        .or_else(|| split_hot(heat.as_ref().filter(|_| known)?, &pieces, &loads, load_by_key))
+    let known = threshold.as_ref().is_none_or(|threshold| threshold.total >= MIN_OPERATIONS);
+    split_large(layout, &ranges)
+        .or_else(|| split_hot(threshold.as_ref().filter(|_| known)?, &ranges, &loads, load_by_key))
         .map(Reshape::Split)
-        .or_else(|| merge(layout, heat.as_ref(), &pieces, &loads).filter(|_| known).map(Reshape::Merge))
+        .or_else(|| merge(layout, threshold.as_ref(), &ranges, &loads).filter(|_| known).map(Reshape::Merge))
 }
 
-/// The middle of the largest range, if that is too large.
-fn split_large(layout: &Layout, pieces: &[Piece]) -> Option<Key> {
+/// The middle key of the largest range, if that range is too large.
+fn split_large(layout: &Layout, ranges: &[KeyRange]) -> Option<Key> {
     let most = layout.split_above()?;
-    // The first of the largest.
-    let largest = pieces.iter().rev().max_by_key(|piece| piece.keys())?;
+    // A tie goes to the first range.
+    let largest = ranges.iter().rev().max_by_key(|range| range.keys())?;
     let too_large = largest.keys() >= 2 && u64::from(largest.keys()) > most;
     too_large.then(|| Key(largest.first + largest.keys() / 2))
 }
 
-/// The key before which the hottest range that can be split has half of its load.
-fn split_hot(heat: &Heat, pieces: &[Piece], loads: &[u128], load_by_key: &[u64]) -> Option<Key> {
-    let hot = pieces.iter().zip(loads).filter(|&(_, &load)| heat.is_hot(load));
-    let mut hot: Vec<(&Piece, u128)> = hot.map(|(piece, &load)| (piece, load)).collect();
-    // A stable sort: of equally hot ranges the first.
+/// The split point that halves the load of the hottest range that can be split.
+fn split_hot(
+    threshold: &HotThreshold,
+    ranges: &[KeyRange],
+    loads: &[u128],
+    load_by_key: &[u64],
+) -> Option<Key> {
+    let hot = ranges.iter().zip(loads).filter(|&(_, &load)| threshold.is_hot(load));
+    let mut hot: Vec<(&KeyRange, u128)> = hot.map(|(range, &load)| (range, load)).collect();
+    // The sort is stable, so a tie goes to the first range.
     hot.put_in_order_by_key(|&(_, load)| std::cmp::Reverse(load));
-    hot.into_iter().find_map(|(piece, load)| half(piece, load, load_by_key))
+    hot.into_iter().find_map(|(range, load)| load_midpoint(range, load, load_by_key))
 }
 
 /// The key that splits the load most evenly, with some load on both sides.
-fn half(piece: &Piece, load: u128, load_by_key: &[u64]) -> Option<Key> {
+fn load_midpoint(range: &KeyRange, load: u128, load_by_key: &[u64]) -> Option<Key> {
     let mut before = 0;
     let mut best: Option<(u128, Key)> = None;
-    for key in piece.first + 1..piece.end {
+    for key in range.first + 1..range.end {
         before += load_by_key.get(key as usize - 1).map_or(0, |&load| u128::from(load));
         let difference = before.abs_diff(load - before);
         if before > 0 && before < load && best.is_none_or(|(least, _)| difference < least) {
@@ -97,17 +104,23 @@ fn half(piece: &Piece, load: u128, load_by_key: &[u64]) -> Option<Key> {
     best.map(|(_, key)| key)
 }
 
-/// The first key of the second of two neighbours that are to be one: those with the fewest keys.
-fn merge(layout: &Layout, heat: Option<&Heat>, pieces: &[Piece], loads: &[u128]) -> Option<Key> {
+/// Picks the adjacent ranges with the fewest keys among those that can be merged, and returns the split point
+/// between them.
+fn merge(
+    layout: &Layout,
+    threshold: Option<&HotThreshold>,
+    ranges: &[KeyRange],
+    loads: &[u128],
+) -> Option<Key> {
     let most = layout.merge_below()?.min(layout.split_above().unwrap_or(u64::MAX));
     let fits = |place: usize| {
-        let (one, other) = (&pieces[place], &pieces[place + 1]);
+        let (one, other) = (&ranges[place], &ranges[place + 1]);
         let load = loads[place] + loads[place + 1];
         u64::from(one.keys()) + u64::from(other.keys()) <= most
-            && by_hand(one) == by_hand(other)
-            && heat.is_none_or(|heat| !heat.is_hot(2 * load))
+            && manual_owners(one) == manual_owners(other)
+            && threshold.is_none_or(|threshold| !threshold.is_hot(2 * load))
     };
-    let places = (0..pieces.len().saturating_sub(1)).filter(|&place| fits(place));
-    let fewest = places.min_by_key(|&place| pieces[place].keys() + pieces[place + 1].keys())?;
-    Some(Key(pieces[fewest + 1].first))
+    let places = (0..ranges.len().saturating_sub(1)).filter(|&place| fits(place));
+    let fewest = places.min_by_key(|&place| ranges[place].keys() + ranges[place + 1].keys())?;
+    Some(Key(ranges[fewest + 1].first))
 }

@@ -1,11 +1,13 @@
-//! What a copy of one key, or a client, has seen of that key: a vector, and single dots beyond it (a causal context:
-//! Almeida, Shoker, Baquero, *Delta State Replicated Data Types*, JPDC 2018, section 7).
+//! A causal context: the updates to one key that a replica or a client has seen, as a version vector plus
+//! single dots (Almeida, Shoker, Baquero, *Delta State Replicated Data Types*, JPDC 2018, section 7).
 //!
-//! Actors number their changes over all keys, so the numbers in one key's vector have gaps. The vector is sound all
-//! the same, because a state travels whole: a copy that has an actor's change has all its earlier ones of the key. A
-//! client that has just written knows of its own write and of nothing beside it that the same node took at the time.
-//! For that there are the single dots: were its write put into the vector, its next write would wipe out siblings
-//! that it never saw.
+//! An actor numbers its updates across all keys, so one key's dots aren't consecutive. A vector is still
+//! correct, because a key's state is always sent whole: a replica that has an actor's update also has that
+//! actor's earlier updates to the key.
+//!
+//! That isn't true of a client. After a write, it knows its own update, but not the concurrent ones that the
+//! same node accepted. So its write is recorded as a single dot. If it went into the vector, the client's
+//! next write would overwrite siblings that it never saw.
 
 use netsplit_watch_macro::watched;
 
@@ -14,7 +16,7 @@ use netsplit_sim::ids::NodeId;
 
 use super::dots::{Actor, Dot, Vector};
 
-/// What was seen of one key.
+/// The updates to one key that have been seen.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Context {
     vector: Vector,
@@ -27,39 +29,39 @@ impl Context {
         self.vector.contains(dot) || self.beyond.contains(&dot)
     }
 
-    /// Whether a vector over all keys covers everything that this covers.
+    /// Whether a replica's version vector for all keys covers this whole context.
     pub fn is_within(&self, all: &Vector) -> bool {
         all.includes(&self.vector) && self.beyond.iter().all(|&dot| all.contains(dot))
     }
 
-    /// Covers a new change of an actor whose earlier changes are all covered.
+    /// Adds a dot to the vector. The context must already cover the actor's earlier updates to the key.
     pub fn add_own(&mut self, dot: Dot) {
         self.vector.add(dot);
-        self.tidy();
+        self.compact();
     }
 
-    /// Covers a single change.
+    /// Adds a single dot, without the actor's earlier dots.
     pub fn add_alone(&mut self, dot: Dot) {
         self.beyond.insert(dot);
-        self.tidy();
+        self.compact();
     }
 
-    /// Covers what another covers; `true` if anything was new.
+    /// Adds every dot of `other`, and returns whether any was new.
     pub fn join(&mut self, other: &Self) -> bool {
         let new = other.beyond.iter().any(|&dot| !self.contains(dot));
         let new = self.vector.join(&other.vector) || new;
         self.beyond.extend(other.beyond.iter().copied());
-        self.tidy();
+        self.compact();
         new
     }
 
     /// Drops single dots that the vector covers.
-    fn tidy(&mut self) {
+    fn compact(&mut self) {
         let vector = &self.vector;
         self.beyond.retain(|&dot| !vector.contains(dot));
     }
 
-    /// How many dots it takes to store.
+    /// The number of vector entries and single dots.
     pub fn len(&self) -> usize {
         self.vector.len() + self.beyond.len()
     }
@@ -72,7 +74,8 @@ impl Context {
         &self.vector
     }
 
-    /// As plain numbers, for a client to carry about: the length of the vector, then two for each dot.
+    /// Encodes the context as a client's token: the length of the vector, and then two words for each entry
+    /// and each single dot.
     pub fn to_words(&self) -> Vec<u64> {
         let words = |dot: Dot| {
             let Actor { node, incarnation } = dot.actor;
@@ -82,7 +85,7 @@ impl Context {
         std::iter::once(self.vector.len() as u64).chain(dots.flat_map(words)).collect()
     }
 
-    /// The inverse of [`Self::to_words`]. Any other numbers make some context too.
+    /// The inverse of [`Self::to_words`]. Malformed input is not an error, but gives an arbitrary context.
     pub fn from_words(words: &[u64]) -> Self {
         let Some((&length, words)) = words.split_first() else { return Self::default() };
         let mut dots = words.chunks_exact(2).map(|pair| Dot {

@@ -1,7 +1,7 @@
-//! Dots, which name single changes, and vectors, which name all changes up to a point (Almeida, Baquero,
-//! Gonçalves, Preguiça, Fonte, *Scalable and Accurate Causality Tracking for Eventually Consistent Stores*,
-//! DAIS 2014; version vectors are Parker et al., *Detection of Mutual Inconsistency in Distributed
-//! Systems*, 1983).
+//! Dots, which identify single updates, and version vectors, which cover each actor's updates up to a counter
+//! (Almeida, Baquero, Gonçalves, Preguiça, Fonte, *Scalable and Accurate Causality Tracking for Eventually
+//! Consistent Stores*, DAIS 2014; version vectors are Parker et al., *Detection of Mutual Inconsistency in
+//! Distributed Systems*, 1983).
 
 use netsplit_watch_macro::watched;
 
@@ -9,19 +9,19 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::observe::lost_writes::Name;
 
-/// A node with one life of its disk. A node that lost its disk may not reuse numbers, so it becomes another actor.
+/// One incarnation of a node. A node that lost its disk must not reuse its dots, so it becomes a new actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Actor {
     pub node: NodeId,
-    /// A random number that the node drew when it found its disk empty.
+    /// A random number that the node picks when it starts with an empty disk.
     pub incarnation: u32,
 }
 
-/// One change: the `counter`-th of its actor, counted from 1.
+/// Identifies an update by its actor and a sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot<A = Actor> {
     pub actor: A,
-    /// Its number among the actor's changes.
+    /// The update's position among the actor's updates, starting at 1.
     pub counter: u64,
 }
 
@@ -37,7 +37,7 @@ impl From<Name> for Dot {
     }
 }
 
-/// For each actor, the number up to which all changes are covered.
+/// A version vector: for each actor, the counter up to which all its updates are covered.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vector<A = Actor>(OrderedMap<A, u64>);
 
@@ -49,7 +49,7 @@ impl<A> Default for Vector<A> {
 
 #[watched]
 impl<A: Copy + Ord> Vector<A> {
-    /// The last covered change of an actor; 0 for none.
+    /// The counter of the actor's last covered update, or 0 if there is none.
     pub fn get(&self, actor: A) -> u64 {
         self.0.get(&actor).copied().unwrap_or(0)
     }
@@ -58,12 +58,12 @@ impl<A: Copy + Ord> Vector<A> {
         dot.counter <= self.get(dot.actor)
     }
 
-    /// Whether it covers every change that another covers.
+    /// Whether this vector covers every update that `other` covers.
     pub fn includes(&self, other: &Self) -> bool {
         other.iter().all(|dot| self.contains(dot))
     }
 
-    /// Covers a change and all earlier ones of its actor; `true` if it is new.
+    /// Raises the actor's entry to cover this dot and all earlier ones. Returns whether the entry changed.
     pub fn add(&mut self, dot: Dot<A>) -> bool {
         let new = !self.contains(dot);
         if new {
@@ -72,7 +72,7 @@ impl<A: Copy + Ord> Vector<A> {
         new
     }
 
-    /// Covers what another covers; `true` if anything was new.
+    /// Takes the maximum of each entry, and returns whether any entry changed.
     pub fn join(&mut self, other: &Self) -> bool {
         let mut changed = false;
         for dot in other.iter() {
@@ -81,7 +81,7 @@ impl<A: Copy + Ord> Vector<A> {
         changed
     }
 
-    /// The last change of every actor, in the order of actors.
+    /// The highest dot of each actor, sorted by actor.
     pub fn iter(&self) -> impl Iterator<Item = Dot<A>> {
         self.0.iter().map(|(&actor, &counter)| Dot { actor, counter })
     }

@@ -1,10 +1,10 @@
-//! Entries under dots, with a causal context: what multi-value registers and observed-remove sets have in
-//! common (the optimised OR-set of Bieniusa, Zawirski, Preguiça, Shapiro, Baquero, Balegas and Duarte, *An
-//! Optimized Conflict-free Replicated Set*, INRIA RR-8083, 2012).
+//! A map from dots to values, with a causal context. Both the multi-value register and the observed-remove
+//! set are built on it (see the optimised OR-set of Bieniusa, Zawirski, Preguiça, Shapiro, Baquero, Balegas
+//! and Duarte, *An Optimized Conflict-free Replicated Set*, INRIA RR-8083, 2012).
 //!
-//! The **context** covers every change that this copy has taken in. An entry whose dot is covered and
-//! which is not here has been removed: so nothing has to be kept of removed entries, no tombstone. When two
-//! copies merge, an entry that only one has stays only if the other's context does not cover it.
+//! The **context** covers every update that this replica has seen. If it covers a dot that has no entry, that
+//! entry was removed, so removals need no tombstones. In a merge, an entry that only one replica has survives
+//! only if the other's context doesn't cover it.
 
 use netsplit_watch_macro::watched;
 
@@ -24,7 +24,7 @@ pub struct Dotted {
 
 #[watched]
 impl Dotted {
-    /// Every change that this copy has seen.
+    /// Every update that this replica has seen.
     pub fn context(&self) -> &Context {
         &self.context
     }
@@ -33,7 +33,7 @@ impl Dotted {
         self.entries.iter().map(|(&dot, &cell)| (dot, cell))
     }
 
-    /// Removes the entries that a test picks; `true` if there were any.
+    /// Removes the entries that match a predicate, and returns whether there were any.
     pub fn remove(&mut self, picks: impl Fn(Dot, &Cell) -> bool) -> bool {
         let before = self.entries.len();
         self.entries.retain(|&dot, cell| !picks(dot, cell));
@@ -45,17 +45,18 @@ impl Dotted {
         self.entries.insert(dot, cell);
     }
 
-    /// Covers a change of this copy that leaves no entry.
+    /// Adds the dot of a local update that creates no entry, such as a removal.
     pub fn add_own(&mut self, dot: Dot) {
         self.context.add_own(dot);
     }
 
-    /// Covers more changes. The caller takes out the entries that these have replaced.
+    /// Adds updates to the context. The caller must remove the entries that they replaced.
     pub fn cover(&mut self, changes: &Context) {
         self.context.join(changes);
     }
 
-    /// Unites the entries and ignores the contexts. No sound protocol does that.
+    /// A deliberate flaw: takes the union of the entries without checking the contexts, so removed entries
+    /// come back.
     pub fn unite(&mut self, other: &Self) -> bool {
         let before = self.entries.len();
         self.entries.extend(other.entries());
@@ -63,7 +64,7 @@ impl Dotted {
         self.entries.len() > before
     }
 
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub fn forge(&mut self, value: Value) {
         for cell in self.entries.values_mut() {
             cell.value = value;
@@ -76,7 +77,8 @@ impl Crdt for Dotted {
         let mut changed =
             self.remove(|dot, _| other.context.contains(dot) && !other.entries.contains_key(&dot));
         for (dot, cell) in other.entries() {
-            // The subtle line: what this copy's context covers and its entries lack was removed here.
+            // Add only unseen entries. If the context covers the dot, its entry is either here already or was
+            // removed.
             if !self.context.contains(dot) {
                 self.entries.insert(dot, cell);
                 changed = true;

@@ -1,4 +1,5 @@
-//! The last-writer-wins register (RR-7506, specification 8): a value with a timestamp; the newest is kept.
+//! The last-writer-wins register (RR-7506, specification 8): each value has a timestamp, and a merge keeps
+//! the newest.
 
 use super::Crdt;
 use super::dots::Dot;
@@ -12,17 +13,17 @@ pub struct LwwRegister {
 
 #[watched]
 impl LwwRegister {
-    /// The value, and the change that wrote it.
+    /// The value, and the dot of the update that wrote it.
     pub fn get(&self) -> Option<(Dot, Cell)> {
         self.newest
     }
 
-    /// Writes a cell, whose version the caller has made newer than the one here.
+    /// Writes a value. The caller must give it a newer version than the current value's.
     pub fn write(&mut self, dot: Dot, cell: Cell) -> bool {
         self.merge(&Self { newest: Some((dot, cell)) })
     }
 
-    /// Replaces the value, newer or not: a planted bug.
+    /// A deliberate flaw: replaces the value even if the other one is older.
     pub fn overwrite(&mut self, other: &Self) -> bool {
         let changed = self != other;
         self.clone_from(other);

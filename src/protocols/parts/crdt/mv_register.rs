@@ -1,5 +1,5 @@
-//! The multi-value register (RR-7506, specification 10; Dynamo, SOSP 2007, section 4.4): writes that did not
-//! know of each other are all kept, as **siblings**, until a write that has seen them replaces them.
+//! The multi-value register (RR-7506, specification 10; Dynamo, SOSP 2007, section 4.4): concurrent writes
+//! are all kept, as **siblings**, until a write that has seen them replaces them.
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{OpId, Value};
@@ -16,19 +16,20 @@ pub struct MvRegister(Dotted);
 
 #[watched]
 impl MvRegister {
-    /// Every change that this copy, and so its readers, have seen.
+    /// Every update that this replica has seen. A read returns it as the client's causal context.
     pub fn context(&self) -> &Context {
         self.0.context()
     }
 
-    /// Writes a cell in the place of what the writer had `seen`, here or elsewhere.
+    /// Writes a value that replaces all values that the writer had `seen`, at this replica or at another.
     pub fn write(&mut self, dot: Dot, cell: Cell, seen: &Context) {
         self.0.remove(|dot, _| seen.contains(dot));
         self.0.cover(seen);
         self.0.insert(dot, cell);
     }
 
-    /// What it holds, oldest version first. Two attempts at one operation are two entries and one sibling.
+    /// The values, oldest version first. Two attempts of the same operation are two entries, but count as one
+    /// sibling.
     pub fn siblings(&self) -> Vec<Cell> {
         let mut cells: Vec<Cell> = self.0.entries().map(|(_, cell)| cell).collect();
         cells.put_in_order_by_key(|cell| (cell.version, cell.op));
@@ -53,7 +54,7 @@ impl MvRegister {
         self.len() == 0
     }
 
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub fn forge(&mut self, value: Value) {
         self.0.forge(value);
     }

@@ -1,9 +1,9 @@
-//! The observed-remove set (RR-7506, specification 15), optimised to need no tombstones (Bieniusa et al., INRIA
-//! RR-8083, 2012): a removal takes out the insertions that its copy has seen. An insertion that it has not seen
-//! stays, so when an element is inserted and removed at once, it stays.
+//! The observed-remove set (RR-7506, specification 15), optimised to need no tombstones (Bieniusa et al.,
+//! INRIA RR-8083, 2012): a removal deletes only the insertions that its replica has seen. So if an element is
+//! inserted and removed concurrently, the insertion wins.
 //!
-//! It deviates in one thing: a removal takes a dot too, without an entry, so that the context alone shows whether a
-//! copy lacks something.
+//! Unlike in the paper, a removal also gets a dot, though no entry. That way the context alone shows whether
+//! a replica is missing an update.
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Value;
@@ -20,18 +20,18 @@ pub struct OrSet(Dotted);
 
 #[watched]
 impl OrSet {
-    /// Every change that this copy has seen.
+    /// Every update that this replica has seen.
     pub fn context(&self) -> &Context {
         self.0.context()
     }
 
-    /// Inserts an element. Its dot replaces all earlier insertions of it seen here.
+    /// Inserts an element. The new entry replaces this replica's earlier entries for the element.
     pub fn insert(&mut self, dot: Dot, cell: Cell) {
         self.0.remove(|_, held| held.value == cell.value);
         self.0.insert(dot, cell);
     }
 
-    /// Removes the insertions of an element that this copy has seen; `true` if there were any.
+    /// Removes the insertions of an element that this replica has seen, and returns whether there were any.
     pub fn remove(&mut self, dot: Dot, element: Value) -> bool {
         let there = self.0.remove(|_, held| held.value == element);
         self.0.add_own(dot);
@@ -42,7 +42,7 @@ impl OrSet {
         self.0.entries().any(|(_, cell)| cell.value == element)
     }
 
-    /// The elements, by the first insertion of each that is still here, oldest version first.
+    /// The elements, oldest version first. An element with several insertions is represented by the oldest.
     pub fn elements(&self) -> Vec<Cell> {
         let mut cells: Vec<Cell> = self.0.entries().map(|(_, cell)| cell).collect();
         cells.put_in_order_by_key(|cell| (cell.version, cell.op));
@@ -59,12 +59,12 @@ impl OrSet {
         self.0.entries()
     }
 
-    /// Unites the insertions and ignores removals. No sound protocol does that.
+    /// A deliberate flaw: takes the union of the insertions, so removed elements come back.
     pub fn unite(&mut self, other: &Self) -> bool {
         self.0.unite(&other.0)
     }
 
-    /// Replaces every element, for a node that lies.
+    /// Replaces every element, for a Byzantine node.
     pub fn forge(&mut self, value: Value) {
         self.0.forge(value);
     }

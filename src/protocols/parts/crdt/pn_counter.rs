@@ -1,6 +1,6 @@
-//! The counter that goes up and down (RR-7506, specification 7): every actor counts on its own what it has
-//! added and what it has taken away; the value is the sum over all actors. Both counts of an actor only
-//! grow, so the larger is the newer.
+//! The PN-counter (RR-7506, specification 7). Each actor has its own totals of increments and decrements, and
+//! the value is all increments minus all decrements. Both totals only grow, so a merge keeps the higher of
+//! each.
 
 use netsplit_watch_macro::watched;
 
@@ -15,13 +15,13 @@ pub struct PnCounter {
     of: OrderedMap<Actor, Contribution>,
 }
 
-/// What one actor has counted.
+/// One actor's totals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Contribution {
-    /// Wide enough never to overflow.
+    /// The total of its increments. The type is wide enough never to overflow.
     pub added: u128,
     pub taken: u128,
-    /// The number of its last change here, among all of the actor's changes.
+    /// The counter in the dot of the actor's last update to this key.
     pub last: u64,
     pub version: Version,
     pub op: OpId,
@@ -29,7 +29,7 @@ pub struct Contribution {
 
 #[watched]
 impl PnCounter {
-    /// A negative amount is taken away.
+    /// Adds an amount. A negative amount counts as a decrement.
     pub fn add(&mut self, dot: Dot, amount: i64, version: Version, op: OpId) {
         let new = Contribution { added: 0, taken: 0, last: 0, version, op };
         let own = self.of.or_insert_with(dot.actor, || new);
@@ -42,7 +42,7 @@ impl PnCounter {
         *own = Contribution { last: dot.counter, version, op, ..*own };
     }
 
-    /// The sum; a negative number as its two's complement, as every store of numbers here answers it.
+    /// The counter's value. A negative value is in two's complement, as in the other stores.
     pub fn value(&self) -> Value {
         let sum =
             |sum: u64, of: &Contribution| sum.wrapping_add(of.added as u64).wrapping_sub(of.taken as u64);
@@ -57,13 +57,14 @@ impl PnCounter {
         self.of.values().copied().max_by_key(|of| (of.version, of.op))
     }
 
-    /// Only the counts of actors that changed it since `base`.
+    /// The entries of the actors that have updated the counter since `base`.
     pub fn since(&self, base: &Vector) -> Self {
         let newer = self.contributions().filter(|(actor, of)| of.last > base.get(*actor));
         Self { of: newer.collect() }
     }
 
-    /// Adds the counts of another to these. No sound protocol does that: what arrives twice counts twice.
+    /// A deliberate flaw: adds the other replica's totals to these, so an update that arrives twice is
+    /// counted twice.
     pub fn accumulate(&mut self, other: &Self) -> bool {
         for (actor, theirs) in other.contributions() {
             match self.of.get_mut(&actor) {
@@ -80,7 +81,7 @@ impl PnCounter {
         !other.of.is_empty()
     }
 
-    /// Replaces every count, for a node that lies.
+    /// Replaces every count, for a Byzantine node.
     pub fn forge(&mut self, value: Value) {
         for of in self.of.values_mut() {
             *of = Contribution { added: u128::from(value.0), taken: 0, ..*of };

@@ -1,4 +1,4 @@
-//! Detectors against the normal distribution's table, a pause, and each other.
+//! Checks phi against tables of the normal distribution, and tests both detectors with pauses and jitter.
 
 use super::*;
 use netsplit_sim::random::{Purpose, stream};
@@ -10,7 +10,7 @@ fn ms(ms: u64) -> Time {
     Time::ZERO + Span::from_ms(ms)
 }
 
-/// A detector that has heard `count` heartbeats exactly every 100 ms.
+/// A detector that has received `count` heartbeats exactly every 100 ms.
 fn regular(rule: Rule, count: u64) -> Detector {
     let mut detector = Detector::new(1, rule, BEAT, Time::ZERO, Revision::CURRENT);
     (1..=count).for_each(|i| _ = detector.heard(N, ms(100 * i)));
@@ -36,9 +36,9 @@ fn phi_grows_without_a_jump_where_the_tail_underflows() {
 }
 
 #[test]
-fn the_deviation_of_a_regular_network_has_a_least_value() {
+fn the_deviation_has_a_minimum_on_a_regular_network() {
     let detector = regular(Rule::Phi(8.0), 500);
-    // Ten milliseconds of deviation for a heartbeat each 100 ms: 3 deviations are 30 ms late.
+    // With a heartbeat every 100 ms, the minimum deviation is 10 ms, so 30 ms late is 3 deviations.
     let level = detector.phi(N, ms(50_000 + 130));
     assert!((level - -libm::log10(1.349_898e-3)).abs() < 1e-3, "{level}");
 }
@@ -71,7 +71,7 @@ fn a_pause_is_suspected_and_does_not_blind_the_detector() {
 fn phi_adapts_to_a_network_that_became_slower() {
     let mut phi = regular(Rule::Phi(8.0), 100);
     let mut fixed = regular(Rule::Timeout(Span::from_ms(150)), 100);
-    // Heartbeats now come every 140 ms: unusual at first, then the rule.
+    // Heartbeats now arrive every 140 ms, until that has become the usual interval.
     let mut now = ms(10_000);
     for _ in 0..200 {
         now += Span::from_ms(140);
@@ -85,15 +85,15 @@ fn phi_adapts_to_a_network_that_became_slower() {
     assert!(!fixed.look(N, now) && fixed.look(N, now + Span::from_ms(95)), "its limit did not move");
 }
 
-/// False suspicions in 20,000 heartbeats over a jittery network, and how long it took to suspect a node
-/// that then fell silent, in milliseconds.
+/// Returns the number of false suspicions in 20,000 heartbeats over a jittery network, and the milliseconds
+/// that it then takes to detect a crash.
 fn trade_off(rule: Rule) -> (u32, f64) {
     let mut random = stream(7, Purpose::Node, 0, 0);
     let mut detector = Detector::new(1, rule, BEAT, Time::ZERO, Revision::CURRENT);
     let (mut wrong, mut last) = (0, Time::ZERO);
     for i in 1..=20_000u64 {
         let arrives = ms(100 * i) + Span::from_ms_f64(random.exponential(15.0));
-        // It looks every two milliseconds until the heartbeat comes.
+        // The detector checks every 2 ms until the heartbeat arrives.
         let mut look = last;
         while look < arrives {
             wrong += u32::from(detector.look(N, look));

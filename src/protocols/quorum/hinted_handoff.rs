@@ -1,4 +1,5 @@
-//! Hinted handoff: keeping writes for nodes that were silent, and handing them over.
+//! Hinted handoff: a fallback node stores writes for an unresponsive replica, the hint's owner, and delivers
+//! them when the owner is back.
 
 use netsplit_watch_macro::watched;
 
@@ -10,23 +11,23 @@ use super::about::{NOTE_HANDED_OVER, NOTE_HINT_STORED};
 use super::content::Content;
 use super::{Flaw, Message, Quorum, Timer};
 
-/// How long a stand-in waits before it offers a hint to its owner. Doubles after each silence, up to
-const WAIT_LEAST: Span = Span::from_ms(100);
-/// this.
-const WAIT_MOST: Span = Span::from_ms(1_600);
-/// Hints offered at once.
+/// How long a fallback node first waits before it sends hints to their owner. The delay doubles after each
+/// attempt, and is reset by an acknowledgement.
+const MIN_RETRY_DELAY: Span = Span::from_ms(100);
+const MAX_RETRY_DELAY: Span = Span::from_ms(1_600);
+/// The most hints that are sent in one attempt.
 const BATCH: usize = 64;
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Hint {
     pub(super) content: Content,
-    /// When its first write arrived, by the stand-in's clock.
+    /// When the hint's first write arrived, by the fallback node's clock.
     pub(super) since: Time,
 }
 
 #[watched]
 impl Quorum {
-    /// Keeps a write for its owner, apart from this node's own copies.
+    /// Stores a write as a hint for `owner`, separately from this node's own copies.
     pub(super) fn keep_hint(
         &mut self,
         owner: NodeId,
@@ -40,25 +41,25 @@ impl Quorum {
         self.disk.hints.insert((owner, key), Hint { content, since });
         self.sync(context);
         context.note(NOTE_HINT_STORED);
-        self.expect_handoff(owner, context);
+        self.schedule_handoff(owner, context);
     }
 
-    pub(super) fn expect_handoffs(&mut self, context: &mut Context<'_, Self>) {
+    pub(super) fn schedule_handoffs(&mut self, context: &mut Context<'_, Self>) {
         let mut owners: Vec<NodeId> = self.disk.hints.as_map().keys().map(|&(owner, _)| owner).collect();
         owners.dedup();
         for owner in owners {
-            self.expect_handoff(owner, context);
+            self.schedule_handoff(owner, context);
         }
     }
 
-    fn expect_handoff(&mut self, owner: NodeId, context: &mut Context<'_, Self>) {
+    fn schedule_handoff(&mut self, owner: NodeId, context: &mut Context<'_, Self>) {
         if !self.handoffs.contains_key(&owner) {
-            self.handoffs.insert(owner, WAIT_LEAST);
-            context.set_timer(WAIT_LEAST, Timer::Handoff(owner));
+            self.handoffs.insert(owner, MIN_RETRY_DELAY);
+            context.set_timer(MIN_RETRY_DELAY, Timer::Handoff(owner));
         }
     }
 
-    /// Offers the owner its hints. They are kept until the owner confirms them.
+    /// Sends the owner a batch of its hints. Each hint is kept until the owner acknowledges it.
     pub(super) fn hand_over(&mut self, owner: NodeId, context: &mut Context<'_, Self>) {
         let of_owner = self.disk.hints.as_map().range((owner, Key(0))..=(owner, Key(u32::MAX)));
         let batch: Vec<(Key, Content)> =
@@ -73,18 +74,19 @@ impl Quorum {
                 self.forget_hint(owner, key, context);
             }
         }
-        let wait = self.handoffs.or_insert_with(owner, || WAIT_LEAST);
-        *wait = (*wait * 2).min(WAIT_MOST);
+        let wait = self.handoffs.or_insert_with(owner, || MIN_RETRY_DELAY);
+        *wait = (*wait * 2).min(MAX_RETRY_DELAY);
         context.set_timer(*wait, Timer::Handoff(owner));
     }
 
-    /// The owner has what was handed over. If more was written meanwhile, the hint stays.
+    /// Deletes a hint that its owner has acknowledged, unless another write has changed the hint since it was
+    /// sent.
     pub(super) fn taken(&mut self, owner: NodeId, key: Key, digest: u64, context: &mut Context<'_, Self>) {
         if let Some(wait) = self.handoffs.get_mut(&owner) {
-            *wait = WAIT_LEAST;
+            *wait = MIN_RETRY_DELAY;
         }
         if self.disk.hints.get(&(owner, key)).is_some_and(|hint| hint.content.digest(key) == digest) {
-            // Needs no sync: a hint that comes back after a crash is handed over once more.
+            // No sync is needed, because a hint that reappears after a crash is simply delivered again.
             self.forget_hint(owner, key, context);
             context.note(NOTE_HANDED_OVER);
         }

@@ -1,4 +1,4 @@
-//! The two phases of an operation, as its coordinator goes through them.
+//! The coordinator's side of an operation: the query phase, and then the propagation phase.
 
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
@@ -13,41 +13,42 @@ use crate::texts;
 use netsplit_sim::collections::node_set::Nodes;
 
 #[derive(Clone, Copy)]
-pub(super) struct Coordinated {
+pub(super) struct Operation {
     pub(super) request: Request,
     pub(super) key: Key,
     pub(super) phase: Phase,
     pub(super) answered: Nodes,
-    /// Counts every answer, for a planted bug.
+    /// The number of replies, including duplicates. Only a deliberate flaw uses it.
     answers: u32,
     deadline: TimerId,
-    pub(super) again: TimerId,
+    pub(super) retransmit_timer: TimerId,
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum Phase {
-    /// Asking a majority. `same`: all answers agree so far.
+    /// Collects the values of a majority. `best` has the highest tag so far, and `same` is whether all
+    /// replies agree.
     Query { best: Option<Cell>, same: bool },
-    /// Bringing this to a majority.
+    /// Stores this value on a majority.
     Propagate(Cell),
 }
 
 #[watched]
 impl AtomicRegister {
-    /// Starts an operation in a phase; this node's own answer counts.
+    /// Starts an operation in the given phase. This node counts towards the majority.
     fn begin(&mut self, request: Request, phase: Phase, context: &mut Context<'_, Self>) {
         let (op, key) = (request.op, request.call.key());
         let mut answered = Nodes::default();
         answered.insert(self.me);
         let deadline = context.set_timer(self.timeout, Timer::Deadline(op));
-        let again = context.set_timer(self.retransmit, Timer::Again(op));
-        let coordinated = Coordinated { request, key, phase, answered, answers: 1, deadline, again };
-        self.operations.insert(op, coordinated);
+        let retransmit_timer = context.set_timer(self.retransmit, Timer::Again(op));
+        let operation = Operation { request, key, phase, answered, answers: 1, deadline, retransmit_timer };
+        self.operations.insert(op, operation);
         self.ask(op, context);
         self.advance(op, context);
     }
 
-    /// Asks every node that has not answered this phase.
+    /// Sends the current phase's message to every node that hasn't replied to it.
     pub(super) fn ask(&self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(operation) = self.operations.get(&op) else { return };
         for node in (0..self.nodes).map(NodeId).filter(|&node| !operation.answered.contains(node)) {
@@ -59,7 +60,7 @@ impl AtomicRegister {
         }
     }
 
-    /// Moves to the next phase, or answers, once a majority has answered this one.
+    /// Once a majority has replied, starts the next phase or responds to the client.
     fn advance(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(operation) = self.operations.get(&op).copied() else { return };
         let answers =
@@ -98,15 +99,15 @@ impl AtomicRegister {
         }
     }
 
-    /// The second phase: brings a cell to a majority, this node first.
+    /// Starts the second phase, which stores a value on this node and then on a majority.
     fn propagate(&mut self, op: OpId, cell: Cell, context: &mut Context<'_, Self>) {
         let Some(operation) = self.operations.get_mut(&op) else { return };
         operation.phase = Phase::Propagate(cell);
         operation.answered = Nodes::default();
         operation.answered.insert(self.me);
         operation.answers = 1;
-        context.cancel_timer(operation.again);
-        operation.again = context.set_timer(self.retransmit, Timer::Again(op));
+        context.cancel_timer(operation.retransmit_timer);
+        operation.retransmit_timer = context.set_timer(self.retransmit, Timer::Again(op));
         let key = operation.key;
         self.keep(key, cell, context);
         self.ask(op, context);
@@ -116,7 +117,7 @@ impl AtomicRegister {
     fn finish(&mut self, op: OpId, answer: Answer, context: &mut Context<'_, Self>) {
         let Some(operation) = self.operations.remove(&op) else { return };
         context.cancel_timer(operation.deadline);
-        context.cancel_timer(operation.again);
+        context.cancel_timer(operation.retransmit_timer);
         context.reply(operation.request, answer);
     }
 
@@ -133,7 +134,7 @@ impl AtomicRegister {
         context.note(NOTE_GAVE_UP);
         let answer = match (operation.phase, operation.request.call) {
             (Phase::Query { .. }, Call::Write { .. }) => {
-                // A second copy of the request may still arrive; it must not write what was refused.
+                // Remember the refusal, so that a duplicate of the request can't perform the write later.
                 self.disk.memory.refuse(op);
                 self.sync(context);
                 Answer::Refused(texts::NO_MAJORITY_AND_NOTHING_SENT)
@@ -148,7 +149,7 @@ impl AtomicRegister {
         match self.disk.memory.of(request.op) {
             Remembered::New => self.query(request, context),
             Remembered::Begun(version) => {
-                self.begin_again(request, Cell { value, version, op: request.op }, context);
+                self.resume_write(request, Cell { value, version, op: request.op }, context);
             }
             Remembered::Refused => {
                 context.reply(request, Answer::Refused(texts::NO_MAJORITY_AND_NOTHING_SENT));
@@ -162,8 +163,8 @@ impl AtomicRegister {
         self.begin(request, Phase::Query { best, same: true }, context);
     }
 
-    /// Repeats the second phase, because the request came again.
-    fn begin_again(&mut self, request: Request, cell: Cell, context: &mut Context<'_, Self>) {
+    /// Repeats the second phase for a retried write, with the tag that it already has.
+    fn resume_write(&mut self, request: Request, cell: Cell, context: &mut Context<'_, Self>) {
         self.keep(request.call.key(), cell, context);
         self.begin(request, Phase::Propagate(cell), context);
     }

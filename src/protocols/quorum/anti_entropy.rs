@@ -1,9 +1,11 @@
-//! Anti-entropy: finding the keys that two nodes hold differently by their Merkle trees, and exchanging them.
+//! Anti-entropy: two replicas compare Merkle trees to find the keys on which they differ, and exchange those
+//! keys.
 //!
-//! A node that is due sends the roots of the trees for all ranges of keys that both hold. The receiver compares the
-//! digests with its own. Where they differ it answers with the digests one level below, or at the leaves with the
-//! keys and their fingerprints. The node that gets those sends its content of the keys that differ, and asks for the
-//! other's. No step waits for another: one that is lost is made up for by the next comparison.
+//! In each round, a node sends one peer the root hash of every key range that they both store. The receiver
+//! compares the hashes with its own. Where they differ, it replies with the hashes of the next level down or,
+//! at a leaf, with the leaf's keys and their digests. The node that receives those sends its copies of the
+//! keys that differ, and asks for the other node's. Nothing is retransmitted, because a later round makes up
+//! for a lost message.
 
 use netsplit_watch_macro::watched;
 
@@ -27,8 +29,8 @@ pub(super) struct Comparison {
 
 #[watched]
 impl Quorum {
-    /// Builds the trees, if they are needed.
-    pub(super) fn grow_trees(&mut self) {
+    /// Builds the Merkle trees from the disk, or drops them if anti-entropy is off.
+    pub(super) fn build_trees(&mut self) {
         self.trees = self.rules.compares.map(|_| {
             let mut trees = Merkle::default();
             for (&key, content) in self.disk.copies.as_map() {
@@ -38,8 +40,9 @@ impl Quorum {
         });
     }
 
-    /// Sets the timer for the next comparison. The first comes at a random moment, to spread the nodes' work.
-    pub(super) fn expect_comparison(&mut self, context: &mut Context<'_, Self>) {
+    /// Restarts the anti-entropy timer. The first round starts at a random time, so that the nodes don't all
+    /// compare at once.
+    pub(super) fn schedule_comparison(&mut self, context: &mut Context<'_, Self>) {
         if let Some(timer) = self.compare_timer.take() {
             context.cancel_timer(timer);
         }
@@ -74,7 +77,7 @@ impl Quorum {
         ring::covers(range, node, self.rules.n, self.nodes, &self.regions)
     }
 
-    /// The last comparison if it was with this node, else a new one.
+    /// The record of the last comparison if it was with this peer, and otherwise a new record.
     fn comparison(&mut self, with: NodeId) -> &mut Comparison {
         if self.last_comparison.as_ref().is_none_or(|last| last.with != with) {
             self.last_comparison = None;
@@ -82,7 +85,7 @@ impl Quorum {
         self.last_comparison.get_or_insert(Comparison { with, places: 0, keys: OrderedSet::new() })
     }
 
-    /// Compares another node's digests with this one's, and goes down where they differ.
+    /// Compares a peer's hashes with this node's, and descends one level where they differ.
     pub(super) fn compare_trees(
         &mut self,
         from: NodeId,
@@ -108,7 +111,7 @@ impl Quorum {
         }
     }
 
-    /// The keys at these leaves, with fingerprints.
+    /// The keys in each of these leaves, with their digests.
     fn leaves(&self, places: &[Place]) -> Vec<(Place, Vec<(Key, u64)>)> {
         if places.is_empty() {
             return Vec::new();
@@ -124,7 +127,8 @@ impl Quorum {
         leaves.into_iter().collect()
     }
 
-    /// Compares the keys of another node's leaves with this one's: gives what differs, and asks for the other's.
+    /// Compares the keys in a peer's leaves with this node's. It sends its copies of the keys that differ,
+    /// and asks for the peer's.
     pub(super) fn compare_leaves(
         &mut self,
         from: NodeId,
@@ -152,7 +156,8 @@ impl Quorum {
         keys.into_iter().filter_map(held).collect()
     }
 
-    /// Takes the other node's content and returns what it wants. Then both hold the same.
+    /// Merges the peer's copies, and sends back the keys that the peer asked for. Once those arrive, both
+    /// nodes agree on them.
     pub(super) fn exchange(
         &mut self,
         from: NodeId,
