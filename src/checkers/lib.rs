@@ -1,13 +1,14 @@
-//! A history in, a verdict out.
+//! Consistency checkers: each takes a history and returns a verdict.
 //!
-//! Every checker judges by what the clients saw ([`Observations`]) and, where it is about the copies themselves,
-//! by what the replicas hold ([`Replicas`]). None of them knows a protocol, a network or a page. A verdict is never a
-//! guess: it holds, or it is broken and a [`verdict::Witness`] says by which operations, or the checker says plainly that it
-//! does not know and how much work it spent.
+//! A checker's input is the operations that the clients observed ([`Observations`]) and, for guarantees about
+//! the replicas themselves, the replicas' state ([`Replicas`]). No checker knows about protocols, the network
+//! or the UI. A verdict is never a guess. Either the guarantee holds, or it is violated and a
+//! [`verdict::Witness`] names the operations involved, or the checker reports that it doesn't know and how
+//! much work it spent.
 //!
 //! | module | content |
 //! |---|---|
-//! | [`history`] | the input: what the clients saw, and what the replicas hold |
+//! | [`history`] | the input: the clients' operations and the replicas' state |
 //! | [`formats`] | reads and writes histories in other tools' formats |
 //! | [`verdict`] | the output |
 //! | [`linearizability`] | the checker for linearizability, and its search |
@@ -47,14 +48,14 @@ pub use {
 #[derive(Clone, Copy, Debug)]
 pub struct Input<'a> {
     pub observations: &'a Observations,
-    /// What the replicas hold at the end of it, if that is known.
+    /// The replicas' state at the end of the history, if it is known.
     pub replicas: Option<&'a Replicas>,
-    /// How stale a read may be, for the checker that is about that.
+    /// How stale a read may be. Only the bounded staleness checker uses it.
     pub bounds: Bounds,
 }
 
 impl<'a> Input<'a> {
-    /// What the clients saw, with nothing known of the replicas and the usual bounds.
+    /// An input with the default bounds and no replica state.
     pub fn of(observations: &'a Observations) -> Self {
         Self { observations, replicas: None, bounds: Bounds::default() }
     }
@@ -66,13 +67,13 @@ pub struct Checker {
     pub name: &'static str,
     pub title: &'static str,
     pub explanation: &'static str,
-    /// Judges a whole history within a budget of steps; a step is a fraction of a microsecond.
+    /// Checks a whole history within a budget of steps. A step takes a fraction of a microsecond.
     pub check: fn(&Input<'_>, u64) -> Verdict,
 }
 
-/// The checkers that [`Live`] follows while a run grows; [`Live::verdicts`] answers in the same order, and about the last one
-/// only once something was written together. The page knows only these: the others judge a whole history, and their code
-/// comes with [`ALL`].
+/// The checkers that [`Live`] runs incrementally. [`Live::verdicts`] returns results in the same order, and
+/// omits the last one until a query has written several keys. The lab links only these. The others need a
+/// whole history, and their code is linked only where [`ALL`] is used.
 pub static LIVE: &[Checker] = &[
     linearizability::CHECKER,
     by_clock::READ_YOUR_WRITES,
@@ -102,7 +103,7 @@ pub static ALL: &[Checker] = &[
     bounded_staleness::CHECKER,
 ];
 
-/// A budget that decides every history of an ordinary run, and takes a few seconds at the most.
+/// A budget that is enough for the history of any ordinary run, and takes a few seconds at most.
 pub const DEFAULT_BUDGET: u64 = 10_000_000;
 
 /// Every checker that can have a result in a run: [`LIVE`], and those that apply only to some protocols.
@@ -115,7 +116,7 @@ pub fn find_live(name: &str) -> Option<&'static Checker> {
     of_runs().find(|checker| checker.name == name)
 }
 
-/// The page's name of one of [`of_runs`].
+/// The display title of one of the checkers in [`of_runs`].
 pub fn title(name: &str) -> Option<&'static str> {
     find_live(name).map(|checker| checker.title)
 }

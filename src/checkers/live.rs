@@ -1,8 +1,9 @@
-//! The verdicts on a run while it grows.
+//! Incremental checking of a run in progress.
 //!
-//! The checkers follow the events of a history one by one, so a few more operations cost only themselves. The answers are
-//! those of the whole-history checkers at every moment: it is the same code, and a test compares them. A broken promise
-//! about what clients saw stays broken; a lost write may turn up again, and replicas may come to agree.
+//! The checkers process a history event by event, so checking new operations doesn't repeat earlier work. The
+//! results always equal those of the whole-history checkers, because both use the same code, and a test
+//! compares them. A violation in the clients' operations is permanent. A lost write, however, may reappear,
+//! and replicas may still converge.
 
 use netsplit_sim::history::{History, Operation};
 use netsplit_sim::ids::OpId;
@@ -17,18 +18,18 @@ use crate::models::no_lost_writes::{self, NoLostWrites};
 use crate::models::read_atomic::{self, ReadAtomic};
 use crate::{Observations, Replicas, Verdict};
 
-/// The steps of the search in one call of [`Live::observe`], besides those for each new operation: at most
-/// some tens of milliseconds.
-const STEPS_AT_ONCE: u64 = 500_000;
-/// The steps for a run in all, besides those for each operation. A run that needs more than that has too much
-/// going on at once, and stays unknown.
-const STEPS_IN_ALL: u64 = 10_000_000;
-/// The steps for an operation; most need three or four.
-const STEPS_FOR_EACH: u64 = 200;
-/// How many of the last operations are compared to find out whether the past has changed.
+/// The search budget for one call of [`Live::observe`], on top of the budget for each new operation. It takes
+/// some tens of milliseconds at most.
+const STEPS_PER_CALL: u64 = 500_000;
+/// The search budget for a whole run, on top of the budget for each operation. A run that needs more has too
+/// many concurrent operations, and its result stays unknown.
+const TOTAL_STEPS: u64 = 10_000_000;
+/// The search budget for each operation. Most need three or four steps.
+const STEPS_PER_OPERATION: u64 = 200;
+/// How many of the latest operations are compared to detect that the past has changed.
 const COMPARED: usize = 64;
 
-/// Judges a growing history after every few operations.
+/// Checks a growing history after every few operations.
 #[derive(Clone, Debug, Default)]
 pub struct Live {
     observations: Observations,
@@ -49,16 +50,16 @@ impl Live {
         Self::default()
     }
 
-    /// The same, with names to call the sessions and keys by in the order of their numbers. Those without one are
-    /// `c1`, `c2`, … and `k1`, `k2`, …
+    /// Creates a checker with names for the sessions and keys, in the order of their numbers. Unnamed
+    /// sessions are called `c1`, `c2`, …, and unnamed keys `k1`, `k2`, …
     pub fn with_names(sessions: Vec<String>, keys: Vec<String>) -> Self {
         let observations = Observations { sessions, keys, ..Observations::default() };
         Self { observations, ..Self::default() }
     }
 
-    /// Takes in what is new in the history. A history that became shorter or lost returns is a rewind, and is judged from its
-    /// start; so is one whose last operations are not the known ones. A change of the past that leaves all of that as it was
-    /// can't be seen from here: after an undo or a fork, call [`Live::reset`] first.
+    /// Checks the new part of the history. If the history has become shorter, has lost returns, or has
+    /// different latest operations, it was rewound and is checked again from the start. Other changes to the
+    /// past aren't detected, so call [`Live::reset`] after an undo or a fork.
     pub fn observe(&mut self, history: &History) {
         if !self.is_continued_by(history) {
             self.reset();
@@ -66,15 +67,15 @@ impl Live {
         let known = self.observations.operations.len();
         let new = &history.several[self.observations.several.len()..];
         self.observations.several.extend(new.iter().map(|values| distinct(values)));
-        self.take_in(&history.operations);
-        let for_operations = |count: usize| STEPS_FOR_EACH * count as u64;
-        let now = STEPS_AT_ONCE + for_operations(history.operations.len() - known);
-        let in_all = STEPS_IN_ALL + for_operations(history.operations.len());
+        self.feed_events(&history.operations);
+        let for_operations = |count: usize| STEPS_PER_OPERATION * count as u64;
+        let now = STEPS_PER_CALL + for_operations(history.operations.len() - known);
+        let in_all = TOTAL_STEPS + for_operations(history.operations.len());
         let steps = now.min(in_all.saturating_sub(self.linearizability.spent()));
         self.linearizability.advance(&self.observations, steps);
     }
 
-    /// Forgets everything but the names; the next observation judges from the start.
+    /// Forgets everything except the names, so the next call of [`Live::observe`] starts from the beginning.
     pub fn reset(&mut self) {
         let names = std::mem::take(&mut self.observations);
         *self = Self::with_names(names.sessions, names.keys);
@@ -84,8 +85,8 @@ impl Live {
         &self.observations
     }
 
-    /// The verdict of every checker of [`crate::LIVE`], by name, in that order. Without `replicas` those
-    /// that are about the copies answer from the clients alone, or say that they can't tell.
+    /// The name and verdict of each checker in [`crate::LIVE`], in that order. Without `replicas`, the
+    /// checkers that are about replicas use the clients' operations alone, or report an unknown result.
     pub fn verdicts(&self, replicas: Option<&Replicas>) -> Vec<(&'static str, Verdict)> {
         let seen = &self.observations;
         let atomic = self.read_atomic.verdict(seen).map(|verdict| (read_atomic::CHECKER.name, verdict));
@@ -100,8 +101,8 @@ impl Live {
         verdicts
     }
 
-    /// Where each operation may have taken effect: a legal order of what has been observed, key by key.
-    /// Nothing if there is none or it is not known. More operations may change it.
+    /// The linearization points of one legal order of the operations so far, key by key. The list is empty
+    /// unless the history is known to be linearizable. Later operations may change the points.
     pub fn points(&self) -> Vec<Point> {
         match self.linearizability.verdict(&self.observations) {
             Verdict::Holds => self.linearizability.points(&self.observations),
@@ -109,7 +110,7 @@ impl Live {
         }
     }
 
-    /// Whether the history begins with what is known, as far as its length and its last operations and returns tell.
+    /// Whether `history` extends the known one, going by its length and its latest operations and returns.
     fn is_continued_by(&self, history: &History) -> bool {
         let operations = &history.operations;
         let (known, several) = (&self.observations.operations, &self.observations.several);
@@ -134,7 +135,7 @@ impl Live {
         self.last_return.is_none_or(same) && last.map(|index| OpId(index as u32)).all(same)
     }
 
-    fn take_in(&mut self, operations: &[Operation]) {
+    fn feed_events(&mut self, operations: &[Operation]) {
         let known = &mut self.observations.operations;
         let events = &mut self.events;
         events.clear();

@@ -1,13 +1,14 @@
-//! Judging a recording: a history from a file, of which only what the clients saw is known.
+//! Checks a recording: a history from a file, which contains only the clients' operations.
 //!
-//! - Convergence is checked only if there are final reads (`final_reads`), because a file doesn't say what the replicas hold; and
-//!   `read_atomic` only where it says what was written together.
+//! - A file doesn't contain the replicas' state, so convergence is checked only if there are final reads (see
+//!   `history::final_reads`). Read atomicity is checked only if the file says which writes belong together.
 //! - In a history without times, the models that depend on real time are unknown.
-//! - A model that follows from one that holds, holds, even if its own checker can't tell; and what implies a model that is
-//!   broken, is broken ([`crate::models`]). That no acknowledged write is lost follows from linearizability too.
-//! - A history without an answer proves nothing, so it doesn't hold.
-//! - A compare-and-set that failed may have been recorded as if it had found another value. If a model is broken by nothing
-//!   else, the sentence says so.
+//! - The lattice in [`crate::models`] fills in results that a checker can't decide. A model holds if a
+//!   stronger one holds, and is violated if a weaker one is violated. Linearizability also implies that no
+//!   acknowledged write is lost.
+//! - A history in which no operation succeeded proves nothing, so its result is unknown.
+//! - A failed compare-and-set may have been recorded as if it had found another value. If a violation depends
+//!   on that assumption alone, the sentence says so.
 
 use std::borrow::Cow;
 
@@ -23,7 +24,7 @@ use crate::models::no_lost_writes;
 use crate::models::read_atomic;
 use crate::{ALL, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts};
 
-/// The checkers that every recording can be judged by.
+/// The checkers that apply to every recording.
 pub fn checkers() -> impl Iterator<Item = &'static Checker> {
     let others = [converges::CHECKER, read_atomic::CHECKER].map(|checker| checker.name);
     ALL.iter().filter(move |checker| !others.contains(&checker.name))
@@ -56,21 +57,22 @@ fn lacks_times(checker: &Checker, observations: &Observations) -> Option<Verdict
     (observations.untimed && needs_times(checker)).then(|| Verdict::unknown(texts::files::NEEDS_TIMES))
 }
 
-/// The steps that each checker may take, unless somebody says otherwise: more for a longer history.
+/// The default budget of steps for each checker. It grows with the length of the history.
 pub fn budget(observations: &Observations) -> u64 {
-    DEFAULT_BUDGET + STEPS_FOR_EACH * observations.operations.len() as u64
+    DEFAULT_BUDGET + STEPS_PER_OPERATION * observations.operations.len() as u64
 }
 
-/// The steps for each operation: about twice what a store with some ten clients takes.
-const STEPS_FOR_EACH: u64 = 50;
+/// The budget for each operation: about twice what the history of a store with ten clients needs.
+const STEPS_PER_OPERATION: u64 = 50;
 
+/// Runs one checker on a recording. If it can't decide, a linearizable history still satisfies it.
 pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
     if let Some(nothing) =
-        nothing_to_judge(input.observations).or_else(|| lacks_times(checker, input.observations))
+        nothing_to_check(input.observations).or_else(|| lacks_times(checker, input.observations))
     {
         return nothing;
     }
-    let verdict = ask(checker, input, budget);
+    let verdict = run_checker(checker, input, budget);
     let follows = checkers().any(|other| other.name == checker.name);
     let is_open =
         matches!(verdict, Verdict::Unknown(_)) && follows && checker.name != linearizability::CHECKER.name;
@@ -80,12 +82,13 @@ pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
     verdict
 }
 
+/// Like [`judge`], but also returns the sentence to show with the verdict.
 pub fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, String) {
-    // What holds on the stricter reading holds anyway, and nothing is to be added.
+    // If the history is linearizable even under the stricter interpretation, it needs no caveat.
     let is_strongest = checker.name == linearizability::CHECKER.name && !input.observations.untimed;
     let stricter = is_strongest.then(|| stricter(input.observations, budget)).flatten();
     let verdict = match stricter {
-        Some(Verdict::Holds) if nothing_to_judge(input.observations).is_none() => Verdict::Holds,
+        Some(Verdict::Holds) if nothing_to_check(input.observations).is_none() => Verdict::Holds,
         _ => judge(checker, input, budget),
     };
     let sentence = match (&verdict, stricter) {
@@ -97,7 +100,7 @@ pub fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, S
     (verdict, sentence)
 }
 
-/// The verdicts of all [`checkers`], and what to say with each. The budget is for each.
+/// The verdicts of all [`checkers`], each with the sentence to show. Each checker gets the whole budget.
 pub fn explain_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdict, String)> {
     let verdicts = judge_all(input, budget).into_iter();
     let explained = verdicts.map(|(checker, verdict)| {
@@ -113,17 +116,17 @@ pub fn explain_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Ver
     explained.collect()
 }
 
-/// The verdicts of all [`checkers`]. The budget is for each.
+/// The verdicts of all [`checkers`]. Each checker gets the whole budget.
 pub fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdict)> {
-    if let Some(nothing) = nothing_to_judge(input.observations) {
+    if let Some(nothing) = nothing_to_check(input.observations) {
         return checkers().map(|checker| (checker, nothing.clone())).collect();
     }
-    let mut verdicts = models::judge_by(|checker| ask(checker, input, budget));
+    let mut verdicts = models::judge_by(|checker| run_checker(checker, input, budget));
     let place = verdicts.iter().position(|(name, _)| *name == linearizability::CHECKER.name);
     let strongest = &mut verdicts[place.expect("linearizability is a model")].1;
     let kept = match strongest {
         Verdict::Holds => Verdict::Holds,
-        _ => ask(&no_lost_writes::CHECKER, input, budget),
+        _ => run_checker(&no_lost_writes::CHECKER, input, budget),
     };
     if let (Verdict::Unknown(_), Verdict::Broken(_)) = (&strongest, &kept) {
         *strongest = kept.clone();
@@ -134,7 +137,8 @@ pub fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdi
         Some((checker, verdicts.swap_remove(place).1))
     };
     let mut verdicts: Vec<_> = checkers().filter_map(verdict).collect();
-    // The lattice would call them broken along with a weaker model, and disagree with a check of one model alone.
+    // The lattice would mark these as violated along with a weaker model, which would disagree with checking
+    // one model alone.
     for (checker, verdict) in &mut verdicts {
         if let Some(unknown) = lacks_times(checker, input.observations) {
             *verdict = unknown;
@@ -142,24 +146,24 @@ pub fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdi
     }
     if final_reads::are_in(input.observations) {
         let lost = verdicts.iter().position(|(checker, _)| checker.name == no_lost_writes::CHECKER.name);
-        let converges = (&converges::CHECKER, ask(&converges::CHECKER, input, budget));
+        let converges = (&converges::CHECKER, run_checker(&converges::CHECKER, input, budget));
         verdicts.insert(lost.map_or(0, |place| place + 1), converges);
     }
     let mut operations = input.observations.operations.iter();
     if operations.any(|operation| operation.query.is_some() && operation.call.is_update()) {
-        verdicts.push((&read_atomic::CHECKER, ask(&read_atomic::CHECKER, input, budget)));
+        verdicts.push((&read_atomic::CHECKER, run_checker(&read_atomic::CHECKER, input, budget)));
     }
     verdicts
 }
 
-/// Whether a history is linearizable if each compare-and-set that failed found another value: nobody said so, but many
-/// stores mean it. Nothing if none failed.
+/// Checks linearizability on the assumption that every failed compare-and-set found another value. The file
+/// doesn't say so, but that is what many stores mean. Returns `None` if no compare-and-set failed.
 fn stricter(observations: &Observations, budget: u64) -> Option<Verdict> {
     let strict = with_failures(observations, Outcome::Refused, Outcome::NotSwapped)?;
     Some((linearizability::CHECKER.check)(&Input::of(&strict), budget))
 }
 
-fn nothing_to_judge(observations: &Observations) -> Option<Verdict> {
+fn nothing_to_check(observations: &Observations) -> Option<Verdict> {
     let is_open = |outcome| matches!(outcome, Outcome::Pending | Outcome::Unknown | Outcome::Refused);
     let why = match &observations.operations[..] {
         [] => texts::files::NO_OPERATION,
@@ -171,8 +175,9 @@ fn nothing_to_judge(observations: &Observations) -> Option<Verdict> {
     Some(Verdict::unknown(why))
 }
 
-/// Asks a checker, and if a failed compare-and-set is to blame, once more without taking its word for the reason.
-fn ask(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
+/// Runs a checker. If the witness includes a failed compare-and-set, runs it again without assuming that the
+/// operation failed because it found another value.
+fn run_checker(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
     if let Some(verdict) = lacks_times(checker, input.observations).or_else(|| by_final_reads(checker, input))
     {
         return verdict;
@@ -209,7 +214,8 @@ fn by_final_reads(checker: &Checker, input: &Input<'_>) -> Option<Verdict> {
     }
 }
 
-/// The history with another outcome for the compare-and-sets that had this one; nothing if none had.
+/// A copy of the history in which each compare-and-set with outcome `from` has outcome `to`, or `None` if
+/// there is no such operation.
 fn with_failures(observations: &Observations, from: Outcome, to: Outcome) -> Option<Observations> {
     let mut changed = Cow::Borrowed(observations);
     for (index, operation) in observations.operations.iter().enumerate() {

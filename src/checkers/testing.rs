@@ -1,5 +1,5 @@
-//! What the tests of this crate share: histories written down shortly, a checker so simple that it is
-//! surely right, and histories of a register that is correct.
+//! Helpers for this crate's tests: a short notation for histories, a brute-force linearizability checker, and
+//! a generator of correct histories.
 
 use std::collections::BTreeSet;
 
@@ -11,10 +11,11 @@ use proptest::prelude::*;
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::{DEFAULT_BUDGET, Input, LIVE, Live, Replicas, Verdict, find};
 
-/// Reads a history: operations separated by `;` or line ends, each `client what call return`. Numbers are both milliseconds and
-/// events. `what` is `w3`, `r3`, `r-` (nothing), `s3>4` (swapped), `n3>4` (not swapped), `a-2` (added), `i3` (inserted), `d3`
-/// (removed), `m3,4` (read several), `m` (read an empty set); `?` behind it is an unknown outcome, `!` a refusal; `k2:` before
-/// it names another key than `k1`. A return of `-` is still to come.
+/// Parses a history. Operations are separated by `;` or line breaks, and each is `client what call return`.
+/// The numbers are both milliseconds and event numbers. `what` is `w3`, `r3`, `r-` (no value), `s3>4`
+/// (swapped), `n3>4` (not swapped), `a-2` (added), `i3` (inserted), `d3` (removed), `m3,4` (read several) or
+/// `m` (read an empty set). The suffix `?` marks an unknown outcome, and `!` a refusal. A prefix such as
+/// `k2:` selects a key other than `k1`. A return of `-` means that the operation is pending.
 pub(crate) fn history(text: &str) -> Observations {
     let mut several = Vec::new();
     let mut operations: Vec<Observation> = text
@@ -71,7 +72,7 @@ fn deed(what: &str, several: &mut Vec<Vec<Value>>) -> (Call, Outcome) {
     (call, end.unwrap_or(outcome))
 }
 
-/// One operation, sent to the first node; its number comes later.
+/// An operation that was sent to the first node. Its id is assigned later.
 pub(crate) fn operation(
     client: u32,
     key: u32,
@@ -98,7 +99,7 @@ pub(crate) fn observations(mut operations: Vec<Observation>) -> Observations {
     Observations { operations, clock: true, ..Observations::default() }
 }
 
-/// The verdict of one checker on the clients alone.
+/// The verdict of one checker, without the replicas' state.
 pub(crate) fn judge(name: &str, observations: &Observations) -> Verdict {
     judge_with(name, observations, None)
 }
@@ -108,8 +109,8 @@ pub(crate) fn judge_with(name: &str, observations: &Observations, replicas: Opti
     (checker.check)(&Input { replicas, ..Input::of(observations) }, DEFAULT_BUDGET)
 }
 
-/// Every way in which the calls and returns of `count` operations can follow one another: the calls in
-/// the order of the operations, as pairs of events.
+/// Every interleaving of the calls and returns of `count` operations, with the calls in order. Each operation
+/// is a pair of event numbers.
 pub(crate) fn intervals(count: usize) -> Vec<Vec<(u64, u64)>> {
     fn extend(count: usize, event: u64, so_far: Vec<(u64, u64)>, all: &mut Vec<Vec<(u64, u64)>>) {
         if event == 2 * count as u64 {
@@ -148,7 +149,7 @@ impl Numbers {
     }
 }
 
-/// What a generated history is like.
+/// The parameters of a generated history.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Shape {
     pub(crate) clients: u32,
@@ -156,18 +157,18 @@ pub(crate) struct Shape {
     pub(crate) operations: usize,
     /// How many different values are written; zero for a new one each time.
     pub(crate) values: u64,
-    /// One in how many updates ends without a known outcome.
+    /// One in this many updates has an unknown outcome, or none if it is zero.
     pub(crate) unknown: u64,
 }
 
-/// The history of a register that is correct.
+/// Generates a linearizable history of registers.
 pub(crate) fn correct(shape: Shape, seed: u64) -> Observations {
     generate(shape, seed, register_call, |operation, state, _| apply(operation, state)).0
 }
 
-/// The history of an object that is correct, and its states at the end by key: at each event some client calls, or
-/// an open operation takes effect at once, or returns what it found. Operations still open at the end stay
-/// pending. Answers with several values put these into the list.
+/// Generates a linearizable history of any data type, and returns it with each key's final state. At each
+/// event, a client makes a call, or its open operation takes effect or returns. Operations that are still
+/// open at the end stay pending. `apply` adds results with several values to the list that it is given.
 pub(crate) fn generate<S: Clone + Default>(
     shape: Shape,
     seed: u64,
@@ -243,7 +244,7 @@ fn apply(operation: &Observation, state: &mut Option<Value>) -> Outcome {
     }
 }
 
-/// Spoils a history in a few places: other values read, other outcomes, refusals.
+/// Corrupts a history in a few places, by changing the results of reads and the outcomes of updates.
 pub(crate) fn spoil(observations: &mut Observations, seed: u64) {
     let mut numbers = Numbers(seed);
     let count = observations.operations.len() as u64;
@@ -306,7 +307,7 @@ pub(crate) fn as_run(observations: &Observations) -> History {
     History { operations: operations.collect(), several: observations.several.clone(), queries: Vec::new() }
 }
 
-/// What a key holds.
+/// A key's state in the brute-force checker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Held {
     #[default]
@@ -337,7 +338,7 @@ impl Held {
         }
     }
 
-    /// What an operation of this outcome leaves behind, if it may have taken effect here.
+    /// The state after an operation, or `None` if its outcome is impossible in this state.
     pub(crate) fn after(&self, seen: &Observations, operation: &Observation) -> Option<Self> {
         let (call, outcome) = (operation.call, operation.outcome);
         match (call, outcome) {
@@ -357,7 +358,7 @@ impl Held {
             (Call::Add(amount), _) => {
                 let number = self.as_read()?.map_or(0, |value| value.0 as i64);
                 let sum = number.wrapping_add(amount);
-                // It counts from 0, and so 0 is the same as nothing.
+                // A counter starts at 0, so 0 is the same as no value.
                 Some(if sum == 0 { Self::Nothing } else { Self::One(Value(sum as u64)) })
             }
             (Call::Insert(element), _) => Some(Self::of(&self.elements()? | &BTreeSet::from([element]))),
@@ -387,7 +388,8 @@ pub(crate) fn brute_force(seen: &Observations) -> bool {
     try_all(seen, &seen.operations, &Held::Nothing)
 }
 
-/// Compares the verdict on every history of `count` operations that do these deeds with that of [`brute_force`].
+/// Compares the checker with [`brute_force`] on every history of `count` operations with these calls and
+/// outcomes.
 pub(crate) fn compare_all(count: usize, deeds: &[(Call, Outcome)]) {
     let (mut holds, mut broken) = (0, 0);
     for intervals in intervals(count) {
@@ -409,7 +411,7 @@ pub(crate) fn compare_all(count: usize, deeds: &[(Call, Outcome)]) {
     assert!(holds > 100 && broken > 100, "{holds} {broken}");
 }
 
-/// What the reads of sets in those histories found, by [`ValuesId`].
+/// The results of the set reads in those histories, by [`ValuesId`].
 fn several() -> Vec<Vec<Value>> {
     let (a, b) = (Value(1), Value(2));
     vec![vec![], vec![a], vec![b], vec![a, b]]
@@ -426,7 +428,7 @@ pub(crate) fn agrees(observations: &Observations) -> Result<(), TestCaseError> {
         observations
     );
     if let Verdict::Broken(witness) = verdict {
-        // What the witness names is a contradiction by itself, without the rest of the history,
+        // The witness's operations are a contradiction without the rest of the history,
         let named = |operation: &&Observation| witness.operations.contains(&operation.id);
         let named: Vec<_> = observations.operations.iter().filter(named).copied().collect();
         let event = witness.event.expect("a return");
@@ -435,14 +437,14 @@ pub(crate) fn agrees(observations: &Observations) -> Result<(), TestCaseError> {
             event,
         );
         prop_assert!(!brute_force(&known), "{} {:#?}", witness.sentence, known);
-        // and before its last return there was none.
+        // and the history was linearizable before the witness's last return.
         let before = until(observations, event.saturating_sub(1));
         prop_assert!(event == 0 || brute_force(&before), "{}", witness.sentence);
     }
     Ok(())
 }
 
-/// Histories that [`brute_force`] can judge.
+/// Parameters for histories that are small enough for [`brute_force`].
 pub(crate) fn small(operations: std::ops::Range<usize>) -> impl Strategy<Value = Shape> {
     (1..5u32, operations, 0..4u64, 0..5u64).prop_map(|(clients, operations, values, unknown)| Shape {
         clients,
@@ -459,7 +461,7 @@ pub(crate) fn any_shape() -> impl Strategy<Value = Shape> {
     )
 }
 
-/// What the checkers say of the whole history.
+/// The verdicts of the live checkers on a whole history.
 pub(crate) fn whole(observations: &Observations) -> Vec<(&'static str, Verdict)> {
     let input = Input::of(observations);
     LIVE.iter().map(|checker| (checker.name, (checker.check)(&input, DEFAULT_BUDGET))).collect()
@@ -476,7 +478,7 @@ pub(crate) fn says(name: &str, text: &str) -> String {
     in_words(&judge(name, &history(text)))
 }
 
-/// Whether following a run, with a rewind now and then, gives the verdicts on the whole at every moment.
+/// Asserts that incremental checking, with occasional rewinds, always agrees with checking the whole history.
 pub(crate) fn follows(observations: &Observations, seed: u64) -> Result<(), TestCaseError> {
     let events = observations.operations.iter().flat_map(|o| [Some(o.invoked), o.returned]);
     let end = events.flatten().max().unwrap_or(0);

@@ -1,4 +1,4 @@
-//! What a checker answers.
+//! The result of a check: the guarantee holds, is violated, or can't be decided.
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, OpId};
@@ -14,15 +14,15 @@ pub enum Verdict {
     Unknown(Unknown),
 }
 
-/// The operations that break a promise, and the sentence that says how.
+/// Evidence of a violation: the operations involved, and a sentence that explains it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
-    /// In the order of their calls.
+    /// The operations involved, in call order.
     pub operations: Vec<OpId>,
-    /// The nodes involved, where the promise is about the replicas.
+    /// The nodes involved, if the guarantee is about the replicas.
     pub nodes: Vec<NodeId>,
-    /// The event at which it became certain, usually the return of the last operation; `None` where
-    /// the promise is about the replicas.
+    /// The event at which the violation became certain, usually the return of the last operation. It is
+    /// `None` if the guarantee is about the replicas' state.
     pub event: Option<u64>,
     /// The instant of that event, if the history has a clock.
     pub at: Option<Time>,
@@ -32,7 +32,7 @@ pub struct Witness {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unknown {
     pub spent: u64,
-    /// Why it can't be told, for a person.
+    /// A sentence that tells the user why the checker couldn't decide.
     pub reason: String,
 }
 
@@ -68,7 +68,7 @@ impl Verdict {
         self.kind().name()
     }
 
-    /// The sentence or the reason; nothing for a promise that holds.
+    /// The witness's sentence, or the reason why the result is unknown. It is empty if the guarantee holds.
     pub fn sentence(&self) -> &str {
         match self {
             Self::Holds => "",
@@ -77,14 +77,14 @@ impl Verdict {
         }
     }
 
-    /// An answer that costs nothing: the question can't be asked of this input.
+    /// An unknown result that took no steps, because the check doesn't apply to this input.
     pub(crate) fn unknown(reason: impl Into<String>) -> Self {
         Self::Unknown(Unknown { spent: 0, reason: reason.into() })
     }
 }
 
 impl Witness {
-    /// What became certain when the last of these operations returned.
+    /// A witness for a violation that became certain when `last` returned.
     pub(crate) fn new(
         observations: &Observations,
         last: Option<&Observation>,

@@ -1,4 +1,5 @@
-//! How witnesses speak of values, operations and times.
+//! Formats values, operations and times for the sentences of witnesses. Most methods are documented by an
+//! example of their output.
 
 use netsplit_sim::ids::{Key, NodeId, Value};
 use netsplit_sim::time::Time;
@@ -7,9 +8,10 @@ use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::texts;
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Words<'a> {
+pub(crate) struct WitnessText<'a> {
     pub(crate) observations: &'a Observations,
-    /// What happened after this event is left out, so that a sentence stays as it is while the history grows.
+    /// Operations called after this event are ignored, so that a sentence doesn't change as the history
+    /// grows.
     until: u64,
 }
 
@@ -18,7 +20,7 @@ const TEXT_SHOWN: usize = 24;
 /// A longer list is cut to a quarter of this.
 const VALUES_SHOWN: usize = 40;
 
-impl<'a> Words<'a> {
+impl<'a> WitnessText<'a> {
     pub(crate) fn of(observations: &'a Observations) -> Self {
         Self::until(observations, u64::MAX)
     }
@@ -42,7 +44,7 @@ impl<'a> Words<'a> {
 
     /// `v7`, or `nothing`; `7` for a key that is added to
     pub(crate) fn value(self, key: Key, value: Option<Value>) -> String {
-        let Some(value) = value else { return self.first(key) };
+        let Some(value) = value else { return self.initial_value(key) };
         if self.is_forged(value) {
             return texts::forged(value.0 - Value::forged(NodeId(0)).0 + 1);
         }
@@ -67,12 +69,13 @@ impl<'a> Words<'a> {
         if length <= TEXT_SHOWN {
             return texts::quoted(name);
         }
-        // The end of a text that grows tells more than its beginning.
+        // The end of a text with appends is more informative than its beginning.
         texts::quoted_end(name.chars().skip(length - TEXT_SHOWN).collect::<String>())
     }
 
-    /// The write before `until` of a value that looks like this one and is another: of the number 0 in place of the text “0”.
-    pub(crate) fn write_of_alike(self, reader: &Observation, value: Value) -> Option<String> {
+    /// Describes a write of a different value that looks like this one, such as the number 0 for the text
+    /// “0”. Only writes called by `until` count.
+    pub(crate) fn write_of_lookalike(self, reader: &Observation, value: Value) -> Option<String> {
         let name = self.observations.value_name(value);
         let writes = self.observations.operations.iter();
         let writes = writes.filter(|one| one.key == reader.key && one.invoked <= self.until);
@@ -85,7 +88,7 @@ impl<'a> Words<'a> {
         Some(self.operation(write))
     }
 
-    fn first(self, key: Key) -> String {
+    fn initial_value(self, key: Key) -> String {
         let is_built = || self.observations.operations.iter().any(|one| one.key == key && one.call.builds());
         match &self.observations.first {
             Some(first) if !is_built() => first.clone(),
@@ -93,11 +96,11 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// The value that an operation of a recorded history found and that nobody can have written before; and the updates of
-    /// its key until then.
+    /// If an operation in a recorded history observed a value that no earlier operation can have written,
+    /// returns that value and the key's updates up to then.
     fn unwritten(self, reader: &Observation) -> Option<(Value, Vec<&'a Observation>)> {
         let value = reader.found().flatten()?;
-        // A run of our own is recorded rightly, and begins with nothing.
+        // A simulated run is always recorded correctly, and its keys have no initial value.
         if self.observations.values.is_empty() {
             return None;
         }
@@ -111,16 +114,16 @@ impl<'a> Words<'a> {
         (!is_written).then_some((value, updates))
     }
 
-    /// That a write was recorded as failed, if somebody saw its value all the same.
+    /// Says that a write was recorded as failed, if `reader` saw its value anyway.
     pub(crate) fn recorded_as_failed(self, reader: &Observation) -> Option<String> {
         let (value, updates) = self.unwritten(reader)?;
         let failed = updates.into_iter().find(|one| one.call.writes() == Some(Some(value)))?;
         Some(texts::files::recorded_as_failed(self.operation(failed)))
     }
 
-    /// How a recording may have come to show a value that nobody had written: a write of it is recorded as failed, or it was
-    /// there from the beginning. Empty if neither can be.
-    pub(crate) fn perhaps(self, reader: &Observation) -> String {
+    /// Suggests why a recording contains a value that no operation wrote: its write was recorded as failed,
+    /// or it was the initial value. The hint is empty if neither is possible.
+    pub(crate) fn recording_hint(self, reader: &Observation) -> String {
         if let Some(failed) = self.recorded_as_failed(reader) {
             return texts::files::also(failed);
         }
@@ -150,12 +153,12 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// What a replica holds: `v3`, `v3 and v7`, or `nothing`
+    /// A replica's contents: `v3`, `v3 and v7`, or `nothing`
     pub(crate) fn held(self, key: Key, values: &[Value]) -> String {
         if values.is_empty() { texts::NOTHING.into() } else { self.values(key, values) }
     }
 
-    /// Whether a node that lied made this value up.
+    /// Whether a Byzantine node made this value up.
     pub(crate) fn is_forged(self, value: Value) -> bool {
         self.observations.values.is_empty() && value.is_forged()
     }
@@ -218,7 +221,7 @@ impl<'a> Words<'a> {
     }
 
     /// `c1's write of v7 was acknowledged (10.0 to 12.0 ms)`
-    pub(crate) fn whole(self, operation: &Observation) -> String {
+    pub(crate) fn with_outcome(self, operation: &Observation) -> String {
         let answered = format!("{} {}", self.operation(operation), self.answer(operation));
         texts::in_brackets(answered, self.interval(operation))
     }
@@ -258,12 +261,12 @@ impl<'a> Words<'a> {
     /// `the older value v3`, or `nothing`
     pub(crate) fn older(self, key: Key, value: Option<Value>) -> String {
         match value {
-            None => self.first(key),
+            None => self.initial_value(key),
             Some(_) => texts::older_value(self.value(key, value)),
         }
     }
 
-    /// What a read returned, of which all is older: `the older value v3`, `the older values v3 and v4`, `nothing`
+    /// The result of a stale read: `the older value v3`, `the older values v3 and v4`, or `nothing`
     pub(crate) fn all_older(self, read: &Observation) -> String {
         match read.outcome {
             Outcome::Values(id) => match self.observations.values_of(id) {
@@ -317,7 +320,7 @@ impl<'a> Words<'a> {
     }
 }
 
-/// Milliseconds with one decimal, rounded; by integers, so that it is equal on every machine.
+/// Milliseconds, rounded to one decimal. Integer arithmetic gives the same text on every machine.
 pub(crate) fn milliseconds(time: Time) -> String {
     let tenths = time.0 / 100_000 + u64::from(time.0 % 100_000 >= 50_000);
     format!("{}.{}", tenths / 10, tenths % 10)
@@ -336,11 +339,11 @@ mod tests {
     }
 
     #[test]
-    fn of_many_values_a_few_are_named() {
+    fn a_long_list_of_values_is_truncated() {
         let (observations, values) = (Observations::default(), (1..=41).map(Value).collect::<Vec<_>>());
-        let words = Words::of(&observations);
-        assert!(words.values(Key(0), &values[1..]).ends_with(", v40 and v41"));
-        assert_eq!(words.values(Key(0), &values), "v1, v2, v3, v4, v5, v6, v7, v8, v9, v10 and 31 more");
+        let wording = WitnessText::of(&observations);
+        assert!(wording.values(Key(0), &values[1..]).ends_with(", v40 and v41"));
+        assert_eq!(wording.values(Key(0), &values), "v1, v2, v3, v4, v5, v6, v7, v8, v9, v10 and 31 more");
     }
 
     #[test]
@@ -349,11 +352,11 @@ mod tests {
             values: vec!["12".into(), "short".into(), "a text that is far too long to be shown".into()],
             ..Observations::default()
         };
-        let words = Words::of(&observations);
-        assert_eq!(words.value(Key(0), Some(Value(0))), "12");
-        assert_eq!(words.value(Key(0), Some(Value(1))), "“short”");
-        assert_eq!(words.value(Key(0), Some(Value(2))), "“…far too long to be shown”");
-        assert_eq!(words.value(Key(0), None), "nothing");
-        assert_eq!(words.key(Key(0)), "k1");
+        let wording = WitnessText::of(&observations);
+        assert_eq!(wording.value(Key(0), Some(Value(0))), "12");
+        assert_eq!(wording.value(Key(0), Some(Value(1))), "“short”");
+        assert_eq!(wording.value(Key(0), Some(Value(2))), "“…far too long to be shown”");
+        assert_eq!(wording.value(Key(0), None), "nothing");
+        assert_eq!(wording.key(Key(0)), "k1");
     }
 }

@@ -1,5 +1,5 @@
-//! Makes a history of what a reader finds: gives numbers to sessions, keys and values in the order in which they turn
-//! up, and refuses what makes no sense in any format.
+//! Builds a history for the parsers. It numbers sessions, keys and values in order of first appearance, and
+//! rejects input that is invalid in every format.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ use crate::formats::jsonl::{BYTES_LIMIT, OPERATIONS_LIMIT, Problem};
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::texts::files as texts;
 
-/// A value, key or session before it has a number. The number 3 and the text “3” are different ones.
+/// A value, key or session before it is numbered. The number 3 and the text “3” are different names.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Name {
     Number(i64),
@@ -38,14 +38,14 @@ pub(crate) struct Builder {
     sessions: BTreeMap<Name, Session>,
     keys: BTreeMap<Name, Key>,
     values: BTreeMap<Name, Value>,
-    /// What each key is that is more than a register, and the line that says so.
-    families: BTreeMap<Key, (&'static str, usize)>,
-    /// The first value that a read showed twice, with its line, and how many reads did.
+    /// The data type of each key that isn't a plain register, and the line that revealed it.
+    data_types: BTreeMap<Key, (&'static str, usize)>,
+    /// The first value that a read returned twice, its line, and the number of reads with duplicates.
     twice: Option<(Value, usize, usize)>,
 }
 
 impl Builder {
-    /// An empty history, for a text that is not too long.
+    /// Starts an empty history, or fails if the text is too long.
     pub(crate) fn new(text: &str) -> Result<Self, Problem> {
         let builder = Self { line: 1, ..Self::default() };
         if text.len() > BYTES_LIMIT {
@@ -54,12 +54,12 @@ impl Builder {
         Ok(builder)
     }
 
-    /// The problem that something else was expected in this line.
+    /// An error that says what was expected in the current line.
     pub(crate) fn expected<T>(&self, field: &'static str, expected: impl Into<String>) -> Result<T, Problem> {
         Err(Problem { line: self.line, field, expected: expected.into() })
     }
 
-    /// One more operation, of which the outcome is not known yet.
+    /// Adds a pending operation.
     pub(crate) fn call(
         &mut self,
         session: Name,
@@ -71,29 +71,30 @@ impl Builder {
         if count == OPERATIONS_LIMIT {
             return self.expected("", texts::at_most_operations(OPERATIONS_LIMIT));
         }
-        self.family(key, call)?;
+        self.data_type(key, call)?;
         let session = self.session(session);
         let operation = Observation::new(session, key, call, event);
         self.observations.operations.push(Observation { id: OpId(count as u32), ..operation });
         Ok(&mut self.observations.operations[count])
     }
 
-    /// Refuses what can't be called on what the key is.
-    fn family(&mut self, key: Key, call: Call) -> Result<(), Problem> {
-        let family = match call {
+    /// Rejects a call that doesn't fit the key's data type.
+    fn data_type(&mut self, key: Key, call: Call) -> Result<(), Problem> {
+        let data_type = match call {
             Call::Read | Call::Write(_) | Call::Cas { .. } => return Ok(()),
             Call::Append(_) => texts::GROWING_TEXT,
             Call::Add(_) => texts::NUMBER,
             Call::Insert(_) | Call::Remove(_) => texts::SET,
         };
-        let (known, line) = *self.families.entry(key).or_insert((family, self.line));
-        if known == family {
+        let (known, line) = *self.data_types.entry(key).or_insert((data_type, self.line));
+        if known == data_type {
             return Ok(());
         }
         self.expected("f", texts::no_such_call(line, known))
     }
 
-    /// What a read that found several values found. One that it shows twice counts once, and is named in the end.
+    /// The outcome of a read that returned several values. A duplicate counts once, and is reported in the
+    /// history's notes.
     pub(crate) fn several(&mut self, mut values: Vec<Value>) -> Outcome {
         values.put_in_order();
         if let Some(pair) = values.windows(2).find(|pair| pair[0] == pair[1]) {
@@ -105,7 +106,7 @@ impl Builder {
         Outcome::Values(ValuesId((self.observations.several.len() - 1) as u32))
     }
 
-    /// The number of a value; the empty text is the value that every key begins with.
+    /// Numbers a value. The empty text is every key's initial value, so it becomes `None`.
     pub(crate) fn value(&mut self, name: Name) -> Option<Value> {
         if name == Name::Text(String::new()) {
             return None;
@@ -153,7 +154,7 @@ impl Builder {
         self.finish(false)
     }
 
-    /// The history, in the order of the calls. Whether every operation told its times says who read them.
+    /// The finished history, in call order. `clock` says whether the parser found times for every operation.
     pub(crate) fn finish(self, clock: bool) -> Observations {
         let mut all = self.observations;
         all.clock = clock && !all.operations.is_empty();

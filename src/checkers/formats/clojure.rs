@@ -1,16 +1,15 @@
-//! EDN as Clojure writes it: numbers of any length, with an `N` behind those that may be long and an `M` behind decimal ones, and
-//! characters such as `\f`, `\b` and `\u1234`.
+//! Rewrites Clojure's EDN literals that the EDN library can't parse: integers of any length, the suffixes `N`
+//! (big integer) and `M` (decimal), and escapes such as `\f`, `\b` and `\u1234`.
 //!
-//! The library that reads EDN knows none of these, and what we ask of a value is no more than whether it is the
-//! same as another one. So a long number is put between quotes, an `N` or `M` that is not needed is left out, and a character is
-//! written as itself.
+//! The checkers only compare values for equality. So a long number is put in quotes, an unnecessary `N` or
+//! `M` is dropped, and an escape is replaced by its character.
 
 use std::borrow::Cow;
 
 use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
 
-/// Reads a text, and if that fails once more in words that the library knows.
+/// Parses a text. If that fails, rewrites the unsupported literals and tries again.
 pub(super) fn read(
     text: &str,
     read: impl Fn(&str) -> Result<Observations, Problem>,
@@ -21,7 +20,7 @@ pub(super) fn read(
     })
 }
 
-/// The text in words that the library knows; comments stay as they are.
+/// The text with its unsupported literals rewritten. Comments are unchanged.
 fn plain(text: &str) -> Cow<'_, str> {
     let mut all = Cow::Borrowed("");
     let (mut rest, mut kept) = (text, 0);
@@ -52,13 +51,14 @@ fn plain(text: &str) -> Cow<'_, str> {
     all + &text[kept..]
 }
 
-/// How long a character is that begins with a backslash: what follows it belongs to it in any case.
+/// The length of a character literal. The character after the backslash always belongs to it, even if it is a
+/// delimiter.
 fn character(text: &str) -> usize {
     let mut rest = text.char_indices().skip(2);
     rest.find(|&(_, c)| is_end(c)).map_or(text.len(), |(end, _)| end)
 }
 
-/// How long a text is that begins with a quote, with both quotes.
+/// The length of a string literal, including both quotes.
 fn string(text: &str) -> usize {
     let mut is_escaped = false;
     let end = text.char_indices().skip(1).find(|&(_, c)| {
@@ -73,7 +73,7 @@ fn is_end(c: char) -> bool {
     c.is_whitespace() || matches!(c, ',' | ';' | '"' | '[' | ']' | '(' | ')' | '{' | '}')
 }
 
-/// What a word becomes if it is a number that the library can't read.
+/// The replacement for a token, if it is a number that the library can't parse.
 fn number(word: &str) -> Option<String> {
     let number = match word.strip_suffix('M') {
         Some(decimal) if decimal.contains('.') => decimal.trim_end_matches('0').trim_end_matches('.'),
@@ -94,12 +94,12 @@ fn number(word: &str) -> Option<String> {
     }
 }
 
-/// What a text or character becomes if it has escapes that the library doesn't know.
+/// The replacement for a string or character literal, if it has escapes that the library doesn't support.
 fn unescaped(word: &str) -> Option<String> {
     match word {
         "\\formfeed" => return Some("\\\u{c}".to_owned()),
         "\\backspace" => return Some("\\\u{8}".to_owned()),
-        // The letters f and b, and u alone.
+        // On their own, `\f`, `\b` and `\u` are the letters f, b and u.
         _ if word.starts_with('\\') && word.len() < 6 => return None,
         _ => {}
     }
@@ -114,7 +114,7 @@ fn unescaped(word: &str) -> Option<String> {
             'u' => units(rest),
             _ => Vec::new(),
         };
-        // Each takes five characters, and a backslash where another one follows.
+        // Each code unit takes five characters, plus a backslash if another one follows.
         let length = if next == 'u' && !units.is_empty() { units.len() * 6 - 1 } else { next.len_utf8() };
         for c in char::decode_utf16(units.iter().copied()) {
             let c = c.unwrap_or(char::REPLACEMENT_CHARACTER);
@@ -131,7 +131,8 @@ fn unescaped(word: &str) -> Option<String> {
     (plain != word).then_some(plain)
 }
 
-/// The numbers of `u1234`, and of those that follow it at once: two may make one character.
+/// The UTF-16 code units of `u1234` and of the escapes directly after it, since two may form a surrogate
+/// pair.
 fn units(text: &str) -> Vec<u16> {
     let number = |escape: &str| u16::from_str_radix(escape.strip_prefix('u')?.get(..4)?, 16).ok();
     let mut units = Vec::new();
@@ -148,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_the_library_does_not_know_is_written_anew() {
+    fn only_unsupported_literals_are_rewritten() {
         let same = "{:value [1 -2 5.5], :a \"5N \\\" 6M\" ; 7N\n :b a5N \\f \\\" 1}";
         assert!(matches!(plain(same), Cow::Borrowed(text) if text == same));
         assert_eq!(

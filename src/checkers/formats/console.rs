@@ -1,12 +1,13 @@
-//! What Jepsen prints while it runs, and its `history.txt`: a line for each call and each return, such as
-//! `INFO  jepsen.util - 4 :invoke :read nil`, with blanks or tabs between the words and anything or nothing before them.
+//! Jepsen's console log and its `history.txt`. There is a line for each call and each return, such as
+//! `INFO  jepsen.util - 4 :invoke :read nil`, with spaces or tabs between the fields and an optional prefix.
 //!
-//! Process, `:type`, `:f` and value mean what they mean in [`super::jepsen`], and where nobody names a key we call it `r`.
-//! There are no times, and an event's number is its place. Lines of other kinds are skipped: other programs write into the
-//! same console.
+//! The process, `:type`, `:f` and value have the same meaning as in [`super::jepsen`]. An unnamed key is
+//! called `r`. There are no times, and events are numbered by position. Other lines are skipped, because
+//! other programs write to the same console.
 //!
-//! The etcd logs among Porcupine's tests, of 2014, are of this form, and it is what we write for Porcupine. Porcupine takes it that a
-//! `:cas` that `:fail`s found another value. So do we only where a line of our own says so, which Porcupine skips.
+//! The etcd logs from 2014 in Porcupine's tests have this format, and Netsplit writes it for Porcupine.
+//! Porcupine assumes that a failed `:cas` found another value. Netsplit assumes that only if the log has the
+//! line [`STRICT`], which Porcupine skips.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -20,7 +21,7 @@ use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
 const KEY: &str = "r";
-/// The part of a line behind which we write the operation.
+/// The logger name that precedes each operation that Netsplit writes.
 const LOGGER: &str = "jepsen.util";
 /// The line that says what a failed compare-and-set means.
 const STRICT: &str = "INFO  netsplit - every :cas that fails found another value";
@@ -35,16 +36,16 @@ pub(super) fn is_event(line: &str) -> bool {
     event(line).is_some()
 }
 
-struct Words<'a> {
+struct EventLine<'a> {
     process: i64,
-    /// Without its colon, as is the next.
+    /// The event type. Neither it nor `f` includes the colon.
     kind: &'a str,
     f: &'a str,
     /// The value and what comes after it.
     rest: &'a str,
 }
 
-fn event(line: &str) -> Option<Words<'_>> {
+fn event(line: &str) -> Option<EventLine<'_>> {
     let (mut before, mut rest) = ("", line);
     loop {
         let (word, after) = first_word(rest)?;
@@ -52,7 +53,7 @@ fn event(line: &str) -> Option<Words<'_>> {
             && let Ok(process) = before.parse()
             && let Some((f, rest)) = first_word(after)
         {
-            return Some(Words { process, kind, f: f.strip_prefix(':')?, rest });
+            return Some(EventLine { process, kind, f: f.strip_prefix(':')?, rest });
         }
         (before, rest) = (word, after);
     }
@@ -79,12 +80,12 @@ pub(super) fn read(text: &str) -> Result<Observations, Problem> {
 
 fn fields<'a>(
     line: usize,
-    words: &Words<'a>,
+    words: &EventLine<'a>,
     is_strict: bool,
 ) -> Result<BTreeMap<Edn<'a>, Edn<'a>>, Problem> {
     let value = match edn::read(words.rest) {
         Ok((value, _)) => value,
-        // Of what went wrong the value may be anything, such as the name of a Java object.
+        // After a failure the value may be anything, such as the name of a Java object.
         Err(_) if matches!(words.kind, "fail" | "info") || words.rest.trim().is_empty() => Edn::Nil,
         Err(_) => {
             let expected = texts::EDN_AFTER_CALL.to_owned();
@@ -105,7 +106,7 @@ fn fields<'a>(
 
 pub(super) fn write(observations: &Observations) -> Result<String, Unsayable> {
     let mut spelling = Spelling::of(observations);
-    log::one_after_the_other(observations)?;
+    log::require_sequential_sessions(observations)?;
     let mut keys: Vec<_> = observations.operations.iter().map(|operation| operation.key).collect();
     keys.dedup();
     if keys.len() > 1 {

@@ -1,8 +1,9 @@
-//! Jepsen's histories: `{:type :invoke, :f :write, :value 3, :process 0, :time 123, :index 0}`, one map for each call and
-//! each return, line by line or in a vector. What the fields mean is said in [`super::jepsen`].
+//! Jepsen's histories in EDN: `{:type :invoke, :f :write, :value 3, :process 0, :time 123, :index 0}`. There
+//! is one map for each call and each return, either one per line or in a vector. [`super::jepsen`] explains
+//! the fields.
 //!
-//! The text is read by a library that uses no recursion, form by form, so that no nesting can overflow the stack and
-//! every problem has its line.
+//! A non-recursive library parses the text one form at a time, so deep nesting can't overflow the stack, and
+//! every error has a line number.
 
 mod writing;
 
@@ -33,7 +34,7 @@ pub(super) fn read(text: &str) -> Result<Observations, Problem> {
     })
 }
 
-/// Puts into words what is wrong with the entry that begins at byte `start`.
+/// Describes the syntax error in the entry that begins at byte `start`.
 fn mistake(text: &str, start: usize, error: &Error) -> Problem {
     let at = error.ptr.map_or(text.len(), |offset| start + offset);
     let (at, what) = match error.code {

@@ -1,8 +1,9 @@
-//! Makes a history sayable in a form, and tells what that took.
+//! Adapts a history so that a format can express it, and reports the changes.
 //!
-//! Nothing that is done here changes whether a history is linearizable, though it may change what the sessions are: an
-//! operation that was refused says nothing, nor does a read without an answer; an update that returned without a known
-//! outcome may as well never have returned; and who called an operation does not matter.
+//! No change here affects whether the history is linearizable, although it may change the sessions. A refused
+//! operation constrains nothing, and neither does a read without a response. An update that returned with an
+//! unknown outcome is equivalent to one that never returned. And it doesn't matter which session called an
+//! operation.
 
 use std::collections::BTreeMap;
 
@@ -13,16 +14,16 @@ use super::{Format, log};
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session};
 use crate::texts::files as texts;
 
-/// A history that says as much as a form has words for.
+/// A history that has been adapted to a format.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fitted {
     pub observations: Observations,
-    /// What was left out or put differently, in one sentence each.
+    /// One sentence for each kind of omission or change.
     pub notes: Vec<String>,
 }
 
-/// Leaves out or puts differently what a form has no words for, as far as that does not touch linearizability. The
-/// operations on other keys than `key` are left out too, if there is one.
+/// Omits or rewrites what the format can't express, as far as that doesn't affect linearizability. If `key`
+/// is given, the operations on other keys are omitted too.
 pub fn fit(format: Format, observations: &Observations, key: Option<Key>) -> Fitted {
     let mut fitted = Fitted { observations: observations.clone(), notes: Vec::new() };
     if let Some(key) = key {
@@ -81,7 +82,8 @@ impl Fitted {
         }
     }
 
-    /// Lets a session go on as another one after an operation of unknown outcome, and while an operation is open.
+    /// Moves an operation to a new session if its own has an operation that is still open or has an unknown
+    /// outcome.
     fn split_sessions(&mut self) {
         let observations = &mut self.observations;
         let used = observations.operations.iter().map(|operation| operation.session.0 + 1).max();
@@ -91,7 +93,7 @@ impl Fitted {
         let mut lanes: BTreeMap<Session, Vec<Observation>> = BTreeMap::new();
         for operation in &mut observations.operations {
             let lanes = lanes.entry(operation.session).or_default();
-            if let Some(last) = lanes.iter_mut().find(|last| !log::is_process_over(last, operation)) {
+            if let Some(last) = lanes.iter_mut().find(|last| !log::needs_new_process(last, operation)) {
                 operation.session = last.session;
                 *last = *operation;
                 continue;
@@ -112,7 +114,7 @@ impl Fitted {
     }
 }
 
-/// A number behind all those in names such as `p3`.
+/// A number greater than all those in session names such as `p3`.
 fn free_name(sessions: &[String]) -> i64 {
     let numbers = sessions.iter().filter_map(|name| name.strip_prefix('p')?.parse::<i64>().ok());
     numbers.max().map_or(0, |most| most.saturating_add(1).max(0))

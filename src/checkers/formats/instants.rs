@@ -1,5 +1,5 @@
-//! Puts operations in order of which only the instants of call and return are known: lines may stand in any order, and two events
-//! may have the same instant.
+//! Orders operations by the times of their calls and returns. The lines of a file may be in any order, and
+//! two events may have the same time.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use netsplit_sim::ids::OpId;
 use crate::history::events::{self, Event};
 use crate::history::observation::{Observation, Observations, Session};
 
-/// Sorts operations by their calls. If two events have the same number, all are numbered anew.
+/// Sorts the operations by call. If two events have the same number, all events are renumbered.
 pub(super) fn put_in_order(observations: &mut Observations) {
     sort(&mut observations.operations);
     let events = events::all(observations);
@@ -18,7 +18,7 @@ pub(super) fn put_in_order(observations: &mut Observations) {
     }
     let mut ordered: Vec<Event> = Vec::with_capacity(events.len());
     for at_once in events.chunk_by(|a, b| a.number == b.number) {
-        let next = going_on(&observations.operations, at_once);
+        let next = back_to_back(&observations.operations, at_once);
         let others = |returns| {
             let is_next = move |event: &Event| next.is_some_and(|pair| pair.contains(event));
             at_once.iter().filter(move |event| event.returns == returns && !is_next(event))
@@ -47,12 +47,13 @@ fn sort(operations: &mut [Observation]) {
     }
 }
 
-/// Of the events of one instant, the return and the next call of one session.
+/// Among the events of one instant, finds a session's return and its next call.
 ///
-/// What happens at one instant may have happened in any order, so calls come before returns: the operations overlap, and none
-/// is blamed for having missed another. But a session that goes on at once did one thing after the other. That can be
-/// said for one session of each instant, and not for more without an order that nobody knows.
-fn going_on(operations: &[Observation], at_once: &[Event]) -> Option<[Event; 2]> {
+/// Simultaneous events may have happened in any order, so calls are put before returns. The operations then
+/// overlap, and none is reported for missing another. But a session that makes its next call immediately did
+/// those two things in sequence. That order can be kept for only one session per instant, because keeping it
+/// for more would invent an order between sessions.
+fn back_to_back(operations: &[Observation], at_once: &[Event]) -> Option<[Event; 2]> {
     let of = |event: &Event| &operations[event.operation.index()];
     let goes_on = |event: &&Event| event.returns && of(event).invoked < event.number;
     let returns: BTreeMap<Session, Event> =

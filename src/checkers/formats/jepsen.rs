@@ -1,19 +1,26 @@
-//! A history of Jepsen's events, one for each call and each return, whatever form they were written in: EDN, JSON or a log.
+//! Builds a history from Jepsen's events, whether they were written as EDN, as JSON or as a log. There is one
+//! event for each call and one for each return.
 //!
-//! - `:type` is `:invoke`, and then `:ok`, `:fail` (it surely had no effect) or `:info` (nobody knows; the process is
-//!   not heard of again). Why something `:fail`ed is not told, so a compare-and-set that did may have found what it
-//!   expected. Our own say more where they found another value: `:error :another-value`.
-//! - `:f` and `:value`: `:read` or `:get`, of which the return has the value, or a set or vector if there are several; `:write` or
-//!   `:put`; `:cas` with `[from to]`; `:append` of a text, or of an element to a list, which is a text such as `[1][2]` to us;
-//!   `:add` to a number or, if any read of the key found a collection, to a set; `:insert`, `:broadcast` and `:remove`, which are only
-//!   of sets; `:delete`, which writes `nil` (or removes an element of a set). What a read was called with is ignored: some tools put its answer there too.
-//! - The key may be told in three ways ([`keys`]); without any, all is about one key.
-//! - `:index` is the number of the event and `:time` its nanoseconds, where every event has them; -1 means none.
+//! - `:type` is `:invoke` for a call. For a return it is `:ok`, `:fail` (the operation definitely had no
+//!   effect) or `:info` (the outcome is unknown, and the process ends). Jepsen doesn't record why an
+//!   operation failed, so a failed compare-and-set may have found the expected value. Netsplit's own
+//!   histories add `:error :another-value` if it found another one.
+//! - `:f` names the operation, and `:value` is its argument or result:
+//!   - `:read` or `:get` returns a value, or a set or vector of several. The value in its call is ignored,
+//!     because some tools put the result there too.
+//!   - `:write` or `:put` takes a value, and `:cas` takes `[from to]`.
+//!   - `:append` appends to a text, or adds an element to a list, which is stored as a text such as `[1][2]`.
+//!   - `:add` adds to a counter, or to a set if any read of the key returned a collection.
+//!   - `:insert`, `:broadcast` and `:remove` apply only to sets.
+//!   - `:delete` writes `nil`, or removes an element from a set.
+//! - The key may be given in three ways ([`keys`]). Without one, the history has a single key.
+//! - `:index` is the event's number and `:time` is its time in nanoseconds, if every event has them. A value
+//!   of -1 means that there is none.
 //! - `:final? true` marks a final read, as in Maelstrom's tests.
-//! - `:session`, which is ours, says that a process goes on with the session of another one: in Jepsen's form a
-//!   process is over after an `:info`, and never does two things at once.
+//! - `:session` is Netsplit's extension, and says that a process continues another one's session. It is
+//!   needed because a Jepsen process ends after an `:info`, and never has two operations open.
 //!
-//! What other processes than numbered ones do, such as `:nemesis`, is skipped.
+//! Events of processes without a number, such as `:nemesis`, are skipped.
 
 mod keys;
 
@@ -25,14 +32,14 @@ use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::time::{Span, Time};
 
 use super::log::Log;
-use super::{Name, unjudged};
+use super::{Name, unsupported};
 use crate::formats::jsonl::{OPERATIONS_LIMIT, Problem};
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
-/// The name of the key where there is only one and nobody names it.
+/// The name of the key in a history that doesn't name its only key.
 pub(super) const ONLY_KEY: &str = "x";
-/// Says of a compare-and-set that it failed because the key held another value.
+/// The `:error` of a compare-and-set that failed because the key had another value.
 pub(super) const ANOTHER_VALUE: &str = "another-value";
 
 pub(super) struct Event<'a> {
@@ -40,11 +47,11 @@ pub(super) struct Event<'a> {
     process: i64,
     kind: Kind,
     f: Function,
-    /// The key, where it has a field of its own; else `nil`.
-    told_key: Edn<'a>,
+    /// The `:key` field, or `nil` if there is none.
+    key_field: Edn<'a>,
     /// The number of the key, once all events are known.
     key: Key,
-    /// Without its tag.
+    /// The value, without its EDN tag.
     value: Edn<'a>,
     is_tagged: bool,
     session: i64,
@@ -75,13 +82,13 @@ enum Function {
 }
 
 impl<'a> Event<'a> {
-    /// The event that a map describes; nothing if no client did it.
+    /// Parses the event that a map describes. Returns `None` if it isn't a client's event.
     pub(super) fn of(line: usize, mut fields: BTreeMap<Edn<'a>, Edn<'a>>) -> Result<Option<Self>, Problem> {
         let problem = |field, expected: &str| Problem { line, field, expected: expected.to_owned() };
         let expected = |field, expected| Err(problem(field, expected));
         let mut take = |name: &'static str| fields.remove(&Edn::key(name)).unwrap_or(Edn::Nil);
         let (process, name, value) = (take("process"), take("f"), take("value"));
-        // First, because Elle's histories may lack the other fields.
+        // This is checked first, because Elle's histories may lack the other fields.
         if !matches!(word(&process), "nemesis") && is_transaction(word(&name), &value) {
             return expected("", texts::NO_TRANSACTIONS);
         }
@@ -108,9 +115,9 @@ impl<'a> Event<'a> {
             "add" => Function::Add,
             "insert" | "broadcast" => Function::Insert,
             "remove" => Function::Remove,
-            // A return does what its call said.
+            // A return takes its function from its call, so this is only a placeholder.
             _ if kind != Kind::Invoke => Function::Read,
-            other => return expected(":f", &unjudged::instead_of(other, texts::EDN_CALLS)),
+            other => return expected(":f", &unsupported::instead_of(other, texts::EDN_CALLS)),
         };
         let number = |field, told: Edn<'_>| match told {
             Edn::Nil | Edn::Int(-1) => Ok(None),
@@ -127,7 +134,7 @@ impl<'a> Event<'a> {
             process,
             kind,
             f,
-            told_key: take("key"),
+            key_field: take("key"),
             key: Key(0),
             is_tagged: matches!(value, Edn::Tagged(..)),
             value: untagged(value),
@@ -140,14 +147,15 @@ impl<'a> Event<'a> {
     }
 }
 
-/// By its name, or by a value such as `[[:r 1 nil] [:w 2 3]]`, which some workloads call a read or a write.
+/// Recognises a transaction by its name, or by a value such as `[[:r 1 nil] [:w 2 3]]`, which some workloads
+/// call a read or a write.
 fn is_transaction(name: &str, value: &Edn<'_>) -> bool {
-    let is_step = |step: &Edn<'_>| matches!(inner(step), Edn::Vector(step) if step.len() == 3 && unjudged::is_step(word(&step[0])));
-    unjudged::is_transaction(name)
+    let is_step = |step: &Edn<'_>| matches!(inner(step), Edn::Vector(step) if step.len() == 3 && unsupported::is_step(word(&step[0])));
+    unsupported::is_transaction(name)
         || matches!(inner(value), Edn::Vector(steps) | Edn::List(steps) if steps.first().is_some_and(is_step))
 }
 
-/// A keyword, or a text in its place: JSON has no keywords.
+/// The name of a keyword, or of a string in its place, since JSON has no keywords.
 fn word<'a>(value: &'a Edn<'_>) -> &'a str {
     match value {
         Edn::Key(word) | Edn::Str(word) => word.trim().trim_start_matches(':'),
@@ -155,7 +163,7 @@ fn word<'a>(value: &'a Edn<'_>) -> &'a str {
     }
 }
 
-/// Keeps an event, if it is one of a client.
+/// Adds a client's event to the list, unless the list is full.
 pub(super) fn push<'a>(events: &mut Vec<Event<'a>>, event: Option<Event<'a>>) -> Result<(), Problem> {
     let Some(event) = event else { return Ok(()) };
     if events.len() == 2 * OPERATIONS_LIMIT {
@@ -166,7 +174,7 @@ pub(super) fn push<'a>(events: &mut Vec<Event<'a>>, event: Option<Event<'a>>) ->
     Ok(())
 }
 
-/// The history that the events of a text make; `only_key` is the name of the key that nobody names.
+/// Builds the history from a text's events. `only_key` is the name to use for an unnamed key.
 pub(super) fn history(
     text: &str,
     mut events: Vec<Event<'_>>,
@@ -176,7 +184,7 @@ pub(super) fn history(
     if events.iter().all(|event| event.index.is_some()) && !events.is_sorted_by_key(|event| event.index) {
         events.put_in_order_by_key(|event| event.index);
     }
-    keys::tell(&mut log.builder, &mut events, only_key)?;
+    keys::assign(&mut log.builder, &mut events, only_key)?;
     let (sets, lists) = collections(&events);
     if mark_final_reads(&mut events, &sets) {
         log.builder.observations.notes.push(texts::UNMARKED_FINAL_READS.to_owned());
@@ -195,7 +203,7 @@ const RECOVERY: Span = Span(10_000_000_000);
 /// Maelstrom's g-set workload doesn't mark its final reads, so they are recognised by their pattern: in the history of one
 /// unnamed set, a long pause is followed only by one read per process. Returns whether there were such reads.
 fn mark_final_reads(events: &mut [Event<'_>], sets: &BTreeSet<Key>) -> bool {
-    let fits = |event: &Event<'_>| !event.is_final && event.told_key == Edn::Nil && event.key == Key(0);
+    let fits = |event: &Event<'_>| !event.is_final && event.key_field == Edn::Nil && event.key == Key(0);
     if sets.is_empty() || !events.iter().all(fits) {
         return false;
     }
@@ -217,14 +225,14 @@ fn mark_final_reads(events: &mut [Event<'_>], sets: &BTreeSet<Key>) -> bool {
 
 /// A value without its tags.
 pub(super) fn untagged(mut value: Edn<'_>) -> Edn<'_> {
-    // By hand and not by a pattern: the library's values have a destructor of their own.
+    // The library's values implement `Drop`, so a pattern can't move the inner value out.
     while let Edn::Tagged(_, inner) = &mut value {
         value = std::mem::replace(&mut **inner, Edn::Nil);
     }
     value
 }
 
-/// Like [`untagged`], for a value that is only looked at.
+/// Like [`untagged`], for a borrowed value.
 fn inner<'a, 'e>(mut value: &'a Edn<'e>) -> &'a Edn<'e> {
     while let Edn::Tagged(_, inner) = value {
         value = inner;
@@ -232,8 +240,8 @@ fn inner<'a, 'e>(mut value: &'a Edn<'e>) -> &'a Edn<'e> {
     value
 }
 
-/// The keys that are sets, and those that are lists: which are added or appended to, and of which a read found a collection,
-/// or to which came what no number and no text is.
+/// Finds the keys that are sets, and those that are lists. A key with additions is a set, and a key with
+/// appends is a list, if a read returned a collection or an argument wasn't a number or a text, respectively.
 fn collections(events: &[Event<'_>]) -> (BTreeSet<Key>, BTreeSet<Key>) {
     let (mut added, mut appended) = (BTreeSet::new(), BTreeSet::new());
     let (mut collections, mut in_order) = (BTreeSet::new(), BTreeSet::new());
@@ -261,7 +269,7 @@ fn collections(events: &[Event<'_>]) -> (BTreeSet<Key>, BTreeSet<Key>) {
                 }
             }
             (Kind::Invoke, Function::Insert | Function::Remove) => drop(collections.insert(key)),
-            // What an update returns with says nothing.
+            // The value that an update returns is irrelevant.
             _ => {}
         }
     }
@@ -274,7 +282,7 @@ struct Reader {
     log: Log,
     sets: BTreeSet<Key>,
     lists: BTreeSet<Key>,
-    /// Whether every event so far told its time.
+    /// Whether every event so far has had a time.
     clock: bool,
 }
 
@@ -344,7 +352,7 @@ impl Reader {
         Ok(self.log.builder.several(elements))
     }
 
-    /// A list as a text from which every element can be told.
+    /// Encodes a list as a text in which the elements can be told apart.
     fn list(&mut self, elements: &[&Edn<'_>]) -> Result<Option<Value>, Problem> {
         let mut text = String::new();
         for element in elements {

@@ -1,4 +1,5 @@
-//! JSON objects one after the other, and Jepsen's events among them: `{"type":"invoke","f":"write","value":3,"process":0}`.
+//! Parses a sequence of JSON objects, including Jepsen's events in JSON:
+//! `{"type":"invoke","f":"write","value":3,"process":0}`.
 
 use std::collections::BTreeMap;
 
@@ -11,13 +12,13 @@ use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
 use crate::texts::files as texts;
 
-/// The object with which a text begins, and what comes after it.
+/// Parses the object at the start of a text, and returns it with the rest of the text.
 pub(crate) fn object(line: usize, text: &str) -> Result<(Map<String, Json>, &str), Problem> {
     let mut values = serde_json::Deserializer::from_str(text).into_iter();
     let expected = |line, expected| Err(Problem { line, field: "", expected });
     match values.next() {
         Some(Ok(Json::Object(mut object))) => {
-            object.values_mut().for_each(whole);
+            object.values_mut().for_each(floats_to_integers);
             Ok((object, &text[values.byte_offset()..]))
         }
         Some(Err(error)) if error.is_eof() => expected(line, texts::json_object_at(1, texts::NEVER_CLOSED)),
@@ -45,10 +46,10 @@ pub(crate) fn is_from_etcd(object: &Map<String, Json>) -> bool {
     ["Input", "Call", "Output", "Return"].iter().all(|name| object.contains_key(*name))
 }
 
-/// Makes 4 of 4.0: that is how tables of Python write whole numbers where one is missing.
-fn whole(value: &mut Json) {
+/// Converts 4.0 to 4, because Python's data frames write integers that way in a column with missing values.
+fn floats_to_integers(value: &mut Json) {
     match value {
-        Json::Array(list) => list.iter_mut().for_each(whole),
+        Json::Array(list) => list.iter_mut().for_each(floats_to_integers),
         Json::Number(number) if number.is_f64() => {
             let float = number.as_f64().unwrap_or(f64::NAN);
             // Beyond 2^53 a float stands for several whole numbers.
@@ -60,7 +61,7 @@ fn whole(value: &mut Json) {
     }
 }
 
-/// Reads a text, and if that fails once more without the commas that people leave before a closing bracket.
+/// Parses a text. If that fails, removes trailing commas before closing brackets and tries again.
 pub(crate) fn read_leniently(
     text: &str,
     read: impl Fn(&str) -> Result<Observations, Problem>,
@@ -70,7 +71,7 @@ pub(crate) fn read_leniently(
         for c in text.chars() {
             if !is_quoted && matches!(c, ']' | '}') {
                 let end = plain.trim_end().len();
-                // A blank keeps the column, and so what is said of other mistakes.
+                // A space keeps the column numbers in later error messages correct.
                 if plain[..end].ends_with(',') {
                     plain.replace_range(end - 1..end, " ");
                 }
@@ -88,8 +89,8 @@ pub(super) fn is_event(text: &str) -> bool {
     object(1, text).is_ok_and(|(object, _)| object.contains_key("type") && !object.contains_key("call"))
 }
 
-/// Whether the first object says what was called.
-pub(super) fn tells_a_call(text: &str) -> bool {
+/// Whether the first object names an operation.
+pub(super) fn names_an_operation(text: &str) -> bool {
     let item = items::skip(text).trim_start_matches('[');
     object(1, items::skip(item)).is_ok_and(|(object, _)| object.contains_key("f") || is_from_etcd(&object))
 }

@@ -1,29 +1,29 @@
-//! Histories as text: one operation a line, as a JSON object, or a list of them. The same form serves for
-//! histories of other systems, of which the clients were recorded, and for those of our own runs.
+//! The JSON lines format: one operation per line as a JSON object, or a list of such objects. It is used both
+//! for histories recorded on other systems and for simulated runs.
 //!
 //! ```text
 //! {"process":0, "f":"write", "key":"x", "value":3, "out":null, "call":0, "return":4, "ok":true}
 //! ```
 //!
-//! - `process` is the session, a whole number. `key` is a text. `f` is `read`, `write`, `delete` or `cas`; or `append` for a text that
-//!   grows, `add` for a number that is added to, `insert` and `remove` for a set. A key is only one of these three.
-//! - `value` is the argument: a whole number or a text, `[from, to]` for a compare-and-set, `null` for a read. What is written
-//!   may also be `null`, which is the same as the empty text: the value that every key begins with. A key that holds nothing is
-//!   the number 0 to `add`, and an empty set.
-//! - `call` and `return` are event numbers or instants; `return` is `null` if it never returned. Operations may stand in any
-//!   order, and two events with one number are in no order.
-//! - `ok` is `true` if the outcome is known; `out` is then what a read returned: a value, or a list of different values, which
-//!   are the elements of a set or siblings; an update needs none. `false` says for a compare-and-set that it found another
-//!   value, for anything else that it surely had no effect. `null` says that it may have taken effect or not, or may yet.
-//!
-//! - `call_ns` and `return_ns`, nanoseconds, may say when that was. If every operation has them, the history has a clock.
-//!
-//! - `query`, a whole number, is the same for operations that were asked for together.
-//!
+//! - `process` is the session, an integer. `key` is a string.
+//! - `f` is `read`, `write`, `delete` or `cas`. It may also be `append` for a text, `add` for a counter, or
+//!   `insert` and `remove` for a set. A key can have only one of these three types.
+//! - `value` is the argument: an integer or a string, `[from, to]` for a compare-and-set, or `null` for a
+//!   read. A write may also have `null`, which is the same as the empty string and is every key's initial
+//!   value. A key with no value counts as 0 for a counter, and as empty for a set.
+//! - `call` and `return` are event numbers or times. `return` is `null` if the operation never returned. The
+//!   operations may be in any order, and two events with the same number are unordered.
+//! - `ok` is `true` if the operation succeeded. For a read, `out` is then the result: a value, or a list of
+//!   distinct values, which are siblings or the elements of a set. An update needs no `out`. `false` means
+//!   that a compare-and-set found another value, or that any other operation definitely had no effect. `null`
+//!   means that the operation may have taken effect, or still may.
+//! - `call_ns` and `return_ns` are optional times in nanoseconds. If every operation has them, the history
+//!   has a clock.
+//! - `query` is an integer that is the same for operations that were requested together.
 //! - `final` is `true` for a read made at the end of a test, after the system had time to settle.
 //!
-//! Other fields are ignored, and so are empty lines. The reader is total: every text gives either a
-//! history or the first [`Problem`], with its line, its field and what was expected there.
+//! Other fields are ignored, and so are empty lines. The parser is total: every text gives either a history
+//! or the first [`Problem`], with its line, its field and what was expected there.
 
 use std::fmt::{self, Write};
 
@@ -31,7 +31,7 @@ use netsplit_sim::ids::Value;
 use netsplit_sim::time::Time;
 use serde_json::{Map, Value as Json, json};
 
-use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unjudged, unsayable};
+use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unsayable, unsupported};
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
@@ -139,7 +139,7 @@ type Field<T> = Result<T, Problem>;
 
 struct Reader {
     builder: Builder,
-    /// Whether every operation so far told its times.
+    /// Whether every operation so far has had times.
     clock: bool,
 }
 
@@ -206,8 +206,8 @@ impl Reader {
     fn refuse_other_kinds(&self, object: &Map<String, Json>) -> Field<()> {
         let (f, example) = (object.get("f"), || Format::JsonLines.example());
         let first_step = object.get("value").and_then(|steps| steps.get(0)?.get(0)?.as_str());
-        if f.and_then(Json::as_str).is_some_and(unjudged::is_transaction)
-            || first_step.is_some_and(unjudged::is_step)
+        if f.and_then(Json::as_str).is_some_and(unsupported::is_transaction)
+            || first_step.is_some_and(unsupported::is_step)
         {
             self.expected("", texts::NO_TRANSACTIONS)
         } else if f.is_some() || object.contains_key("process") {
@@ -238,7 +238,7 @@ impl Reader {
             },
             "insert" => Ok(Call::Insert(self.element(value)?)),
             "remove" => Ok(Call::Remove(self.element(value)?)),
-            other => self.expected("f", unjudged::instead_of(other, texts::JSON_CALLS)),
+            other => self.expected("f", unsupported::instead_of(other, texts::JSON_CALLS)),
         }
     }
 

@@ -1,9 +1,11 @@
-//! The key-value logs among Porcupine's tests: `{:process 0, :type :invoke, :f :get, :key "0", :value nil}`, one map a line.
+//! The key-value logs in Porcupine's tests, with one map per line:
+//! `{:process 0, :type :invoke, :f :get, :key "0", :value nil}`.
 //!
-//! A key holds a text, the empty one to begin with. `:get` reads it, `:put` replaces it and `:append` puts a text behind it.
-//! Every operation returns `:ok` or is still open at the end; a read that is open there would be taken for
-//! one that found nothing, so we write none. There are no times, and an event's number is its place. Porcupine
-//! looks for quotes and knows no escapes: texts with quotes, backslashes or line ends can't be written. It is read as Jepsen's EDN.
+//! A key holds a text, which is initially empty. `:get` reads it, `:put` replaces it and `:append` extends
+//! it. Every operation returns `:ok` or is still open at the end. Porcupine would treat an open read as one
+//! that found nothing, so the writer refuses those. There are no times, and events are numbered by position.
+//! Porcupine doesn't support escapes, so texts with quotes, backslashes or line breaks can't be written.
+//! These logs are parsed as Jepsen's EDN.
 
 use std::fmt::Write;
 
@@ -13,7 +15,7 @@ use super::{Name, Spelling, Unsayable, log, unsayable};
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
-/// Whether a line is one of such a log. Our own events have a number, and these have none.
+/// Whether a line belongs to such a log. Unlike the EDN that Netsplit writes, these events have no `:index`.
 pub(super) fn is_line(line: &str) -> bool {
     let Ok(Edn::Map(map)) = &edn::read_string(line) else { return false };
     let has = |name: &'static str| map.contains_key(&Edn::key(name));
@@ -23,7 +25,7 @@ pub(super) fn is_line(line: &str) -> bool {
 
 pub(super) fn write(observations: &Observations) -> Result<String, Unsayable> {
     let mut spelling = Spelling::of(observations);
-    log::one_after_the_other(observations)?;
+    log::require_sequential_sessions(observations)?;
     let quoted = |text: String| {
         if text.contains(['"', '\\']) || text.contains(char::is_control) {
             return unsayable(texts::no_escapes(text));

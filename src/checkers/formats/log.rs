@@ -1,4 +1,4 @@
-//! What the forms have in common that have a line for each call and one for each return.
+//! Code shared by the formats that have one line for each call and one for each return.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +10,8 @@ use crate::history::events::{self, Event};
 use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::texts::files as texts;
 
-/// A history in the making, line by line. A process does one thing after the other, and ends when the outcome of
-/// one is unknown.
+/// A history that is being built line by line. A process has one operation open at a time, and ends after an
+/// unknown outcome.
 pub(super) struct Log {
     pub(super) builder: Builder,
     processes: BTreeMap<i64, Process>,
@@ -62,7 +62,7 @@ impl Log {
         Ok(observation)
     }
 
-    /// The operation that a process is at, for its return.
+    /// The operation that a process has open.
     pub(super) fn open(&self, process: i64) -> Result<Observation, Problem> {
         match self.processes.get(&process).filter(|last| !last.ended) {
             Some(last) => Ok(self.builder.observations.operations[last.operation.index()]),
@@ -87,12 +87,12 @@ impl Log {
     }
 }
 
-/// Refuses a history in which a session does several things at once, or goes on after an unknown outcome.
-pub(super) fn one_after_the_other(observations: &Observations) -> Result<(), Unsayable> {
+/// Rejects a history in which a session has concurrent operations, or continues after an unknown outcome.
+pub(super) fn require_sequential_sessions(observations: &Observations) -> Result<(), Unsayable> {
     let mut last: BTreeMap<_, Observation> = BTreeMap::new();
     for operation in &observations.operations {
         if let Some(before) = last.insert(operation.session, *operation)
-            && is_process_over(&before, operation)
+            && needs_new_process(&before, operation)
         {
             let session = observations.session_name(operation.session);
             return unsayable(texts::overlaps(session, operation.id.0, before.id.0));
@@ -101,8 +101,9 @@ pub(super) fn one_after_the_other(observations: &Observations) -> Result<(), Uns
     Ok(())
 }
 
-/// Whether the next operation of a session can't be the same process's as the one before.
-pub(super) fn is_process_over(before: &Observation, next: &Observation) -> bool {
+/// Whether a session's next operation needs a new process, because the previous one is still open or has an
+/// unknown outcome.
+pub(super) fn needs_new_process(before: &Observation, next: &Observation) -> bool {
     before.outcome == Outcome::Unknown || before.returned.is_none_or(|returned| returned > next.invoked)
 }
 

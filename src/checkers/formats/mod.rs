@@ -1,17 +1,18 @@
-//! Histories in the words of other people's tools, in and out.
+//! Reads and writes histories in the formats of other tools.
 //!
-//! - **JSON lines**: one operation a line ([`crate::formats::jsonl`]). It says everything but the node.
-//! - **Jepsen's events**, one for each call and each return ([`jepsen`]): in EDN, as in the `history.edn` of a Jepsen test; as JSON;
-//!   or as its console log and `history.txt`, which have no times. Porcupine has such logs of etcd in its tests.
-//! - **Porcupine's key-value logs**: texts by key with get, put and append. No times, no unknown outcomes.
-//! - **Tables** with a header ([`table`]): one operation a row, with or without times.
-//! - **Textbook notation** ([`textbook`]): `P1: W(x)a R(y)NIL`, without times.
+//! - **JSON lines** ([`jsonl`]): one operation per line. It doesn't record the node.
+//! - **Jepsen's events** (`jepsen`), one for each call and each return. They may be in EDN, as in the
+//!   `history.edn` of a Jepsen test, in JSON, or in its console log or `history.txt`, which have no times.
+//!   Porcupine's tests include such logs of etcd.
+//! - **Porcupine's key-value logs** (`kv`): get, put and append on texts, without times or unknown outcomes.
+//! - **Tables** with a header (`table`): one operation per row, with or without times.
+//! - **Textbook notation** (`textbook`): `P1: W(x)a R(y)NIL`, without times.
 //!
-//! The readers are total: every text gives a history or the first [`Problem`], with its line, its field and what was
-//! expected there. The writers say all or nothing: what a form has no words for is a sentence and not a changed
-//! history. In all of the forms that are written sessions are numbers and not names, and only the order of the events is kept where
-//! there are no numbers for them. [`fit()`] makes a history sayable without changing whether it is linearizable, and tells
-//! what it had to leave out.
+//! The parsers are total: every text gives either a history or the first [`Problem`], with its line, its
+//! field and what was expected there. The writers never alter a history. If a format can't express something,
+//! they return an error that says why. All written formats identify sessions by number rather than by name,
+//! and those without event numbers keep only the order of the events. [`fit()`] adapts a history to a format
+//! without changing whether it is linearizable, and reports what it left out.
 
 mod absent;
 mod builder;
@@ -31,7 +32,7 @@ mod spelling;
 mod table;
 mod textbook;
 mod tidy;
-pub(crate) mod unjudged;
+pub(crate) mod unsupported;
 mod untimed;
 
 use std::fmt;
@@ -51,7 +52,7 @@ pub use tidy::tidy;
 pub enum Format {
     JsonLines,
     JepsenEdn,
-    /// What Jepsen prints, of which Porcupine reads what is about one register of whole numbers.
+    /// Jepsen's console log. Porcupine reads such logs for a single register of integers.
     PorcupineEtcd,
     /// The key-value logs among Porcupine's tests.
     PorcupineKv,
@@ -70,7 +71,7 @@ impl Format {
         Self::Table,
         Self::Textbook,
     ];
-    /// Those that are written too.
+    /// The formats that can be written as well as read.
     pub const WRITTEN: [Self; 4] = [Self::JsonLines, Self::JepsenEdn, Self::PorcupineEtcd, Self::PorcupineKv];
 
     /// The name on the command line.
@@ -82,12 +83,12 @@ impl Format {
         self.about()[1]
     }
 
-    /// The ending of a file's name.
+    /// The file name extension.
     pub fn extension(self) -> &'static str {
         self.about()[2]
     }
 
-    /// What it looks like: a whole line, and of a table the header too.
+    /// A sample of the format: a complete line, with the header if it is a table.
     pub fn example(self) -> &'static str {
         self.about()[3]
     }
@@ -111,7 +112,7 @@ impl Format {
     }
 }
 
-/// What a form has no words for, as a sentence.
+/// An error that explains what the format can't express.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unsayable(pub String);
 
@@ -127,17 +128,19 @@ pub(crate) fn unsayable<T>(why: impl Into<String>) -> Result<T, Unsayable> {
     Err(Unsayable(why.into()))
 }
 
+/// The options for [`open`].
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Reading<'a> {
-    /// If it is `None`, the text tells.
+    /// The format, or `None` to detect it from the text.
     pub format: Option<Format>,
-    /// Which columns of a table are which, such as `client=who,start=from` or `client=#1,start=#2`; empty where their names say it.
+    /// The meaning of a table's columns, such as `client=who,start=from` or `client=#1,start=#2`. If it is
+    /// empty, the columns are recognised by name.
     pub columns: &'a str,
-    /// The value that registers begin with; empty for nothing.
+    /// The initial value of registers, or empty if they have none.
     pub initial: &'a str,
 }
 
-/// Reads a history in whatever form it has.
+/// Parses a history in any of the formats.
 pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
     let told = reading.format.or_else(|| (!reading.columns.is_empty()).then_some(Format::Table));
     let Some(format) = told.or_else(|| detect(text)) else {
@@ -169,7 +172,7 @@ pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), 
     Ok((format, seen))
 }
 
-/// A line may look right and still be wrong.
+/// Adds a hint if the faulty line contains an invisible character, because such a line may look correct.
 fn with_hidden_character(problem: Problem, text: &str) -> Problem {
     match tidy(text).lines().nth(problem.line - 1).and_then(hidden_character) {
         Some(character) => Problem { expected: texts::and_hidden(&problem.expected, character), ..problem },
@@ -177,28 +180,28 @@ fn with_hidden_character(problem: Problem, text: &str) -> Problem {
     }
 }
 
-/// The columns of a text that is a table, with those that `told` says which they are: see [`Reading::columns`].
+/// The columns of a text, if it is a table. `told` assigns their meanings, as in [`Reading::columns`].
 pub fn columns(text: &str, told: &str) -> Option<Columns> {
     let is_table = !told.is_empty() || detect(text) == Some(Format::Table);
     is_table.then(|| table::columns(&tidy(text), told).ok().flatten()).flatten()
 }
 
-/// Whether JSON or a table, which may be anything, looks like a history.
+/// Whether a text in JSON, a table or textbook notation looks like a history rather than unrelated data.
 pub fn is_history(text: &str) -> bool {
     match detect(text) {
         Some(Format::Table) => columns(text, "").is_some_and(|columns| columns.missing().is_none()),
-        Some(Format::JsonLines | Format::JepsenJson) => json::tells_a_call(&tidy(text)),
+        Some(Format::JsonLines | Format::JepsenJson) => json::names_an_operation(&tidy(text)),
         Some(Format::Textbook) => true,
         _ => false,
     }
 }
 
-/// The format that a text seems to have, by how it begins. An empty text is an empty history in JSON lines.
+/// Guesses a text's format from its beginning. An empty text is an empty history in JSON lines.
 pub fn detect(text: &str) -> Option<Format> {
     let text = &*tidy(text);
     let begin = items::skip(text);
     let first = begin.lines().next().unwrap_or_default();
-    // A log may begin with anything, but what begins with a bracket is most likely no log.
+    // A log may begin with anything, but a text that begins with a bracket is unlikely to be one.
     let looked_at = if begin.starts_with(['{', '[', '(', '#']) { 100 } else { usize::MAX };
     if console::is_line(first) || text.lines().take(looked_at).any(console::is_event) {
         return Some(Format::PorcupineEtcd);

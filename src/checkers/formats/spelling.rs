@@ -1,5 +1,5 @@
-//! The names of a history's sessions, keys and values as a writer puts them down, so that a reader makes the same
-//! history of them.
+//! Chooses how the writers spell sessions, keys and values, so that parsing the output gives the same
+//! history.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,12 +33,12 @@ impl<'a> Spelling<'a> {
         }
     }
 
-    /// The number of a session: the one in a name such as `p3`, if all of them have such names.
+    /// A session's process number. It comes from the session's name if all sessions have names such as `p3`.
     pub(crate) fn process(&self, session: Session) -> i64 {
         self.processes.get(&session).copied().unwrap_or(i64::from(session.0))
     }
 
-    /// Like [`Self::process`], for a form without negative numbers.
+    /// Like [`Self::process`], for a format without negative numbers.
     pub(crate) fn positive_process(&self, session: Session) -> Result<i64, Unsayable> {
         let process = self.process(session);
         if process < 0 { unsayable(texts::negative(process)) } else { Ok(process) }
@@ -49,7 +49,7 @@ impl<'a> Spelling<'a> {
         self.processes.values().max().map_or(0, |&most| most.saturating_add(1).max(0))
     }
 
-    /// A value, or nothing for the one that every key begins with.
+    /// The spelling of a value, or `None` for the initial value.
     pub(crate) fn value(&mut self, value: Option<Value>) -> Result<Option<Name>, Unsayable> {
         let Some(value) = value else { return Ok(None) };
         if value == Value::TOMBSTONE {
@@ -64,7 +64,7 @@ impl<'a> Spelling<'a> {
         spelled.map(Some).ok_or_else(|| Unsayable(texts::alike_values(name)))
     }
 
-    /// Like [`Self::value`], for a form in which every value is a text.
+    /// Like [`Self::value`], for a format in which every value is a text.
     pub(crate) fn text(&mut self, value: Option<Value>) -> Result<String, Unsayable> {
         self.appended.extend(value);
         match self.value(value)? {
@@ -80,7 +80,7 @@ impl<'a> Spelling<'a> {
     }
 }
 
-/// The name of a value without ornament: the number itself in a run of the simulator.
+/// The bare name of a value. In a simulated run, that is its number without the `v`.
 pub(crate) fn plain_value(observations: &Observations, value: Value) -> String {
     match observations.number(value) {
         Some(number) if observations.values.is_empty() => number.to_string(),
@@ -88,12 +88,13 @@ pub(crate) fn plain_value(observations: &Observations, value: Value) -> String {
     }
 }
 
-/// The number that a text is, if a reader would take a number for exactly this text.
+/// Parses an integer, but only if printing it gives exactly the same text.
 pub(crate) fn exact_number(text: &str) -> Option<i64> {
     text.parse().ok().filter(|number: &i64| number.to_string() == text)
 }
 
-/// A word without what people put between its parts: `timed out`, `Timed-Out` and `timedOut` are one.
+/// Lowercases a text and keeps only its letters and digits, so that `timed out`, `Timed-Out` and `timedOut`
+/// are equal.
 pub(super) fn letters(text: &str) -> String {
     text.chars().filter(|c| c.is_alphanumeric()).collect::<String>().to_lowercase()
 }
@@ -108,7 +109,8 @@ fn processes(observations: &Observations) -> BTreeMap<Session, i64> {
     sessions.into_iter().map(|session| (session, process(session))).collect()
 }
 
-/// The names given so far. What looks like a number is a number, and the second of that name is a text.
+/// The spellings chosen so far. A name that looks like a number is written as one, and a second item with
+/// that name is written as a text.
 struct Names<T> {
     given: BTreeMap<T, Name>,
     taken: BTreeSet<Name>,

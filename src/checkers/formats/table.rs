@@ -1,10 +1,12 @@
-//! Tables with a header, as a spreadsheet or a database writes them: one operation a row.
+//! Tables with a header, as exported by a spreadsheet or a database, with one operation per row.
 //!
-//! - The columns are found by their usual names ([`columns()`]), in any order, or by those that somebody tells.
-//! - Times are dates or numbers of any unit ([`times`]), and rows may be in any order. Without times, each client's rows are
-//!   in the order of its operations.
-//! - What a read found stands where a write has its value, or in a column of its own. An empty cell is nothing.
-//! - An operation that ended was answered, if its result says nothing else. One that timed out may have taken effect or not.
+//! - The columns may be in any order. They are recognised by their usual names ([`columns()`]), or the user
+//!   assigns them.
+//! - Times are dates, or numbers in any unit ([`times`]), and the rows may be in any order. Without times,
+//!   each client's rows must be in the order of its operations.
+//! - A read's result is in the value column, or in a column of its own. An empty cell means no value.
+//! - An operation with an end time succeeded, unless its result says otherwise. One that timed out may or may
+//!   not have taken effect.
 
 mod columns;
 mod rows;
@@ -19,39 +21,43 @@ pub use self::columns::{Columns, Sought};
 use self::rows::{Row, rows};
 use self::times::Clock;
 use super::spelling::{exact_number, letters};
-use super::{Builder, Name, absent, unjudged};
+use super::{Builder, Name, absent, unsupported};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
-/// How many rows may stand above the header, such as a title.
-const ABOVE: usize = 8;
+/// How many rows are searched for the header, since a title may precede it.
+const HEADER_ROWS: usize = 8;
 
-/// Whether a text looks like a table: it has columns for clients and operations, or two of its first rows have as many cells, and
-/// more than a few.
+/// Whether a text looks like a table: it has columns for clients and operations, or two consecutive rows near
+/// the top have the same number of cells, at least four.
 pub(super) fn is_table(text: &str) -> bool {
     let names_two = |row| {
         Columns::of(&row, "").is_ok_and(|columns| columns.has(Column::Client) && columns.has(Column::Op))
     };
-    if rows(text).take(ABOVE).any(names_two) {
+    if rows(text).take(HEADER_ROWS).any(names_two) {
         return true;
     }
-    let cells: Vec<usize> = rows(text).take(ABOVE).map(|row| row.cells.len()).collect();
+    let cells: Vec<usize> = rows(text).take(HEADER_ROWS).map(|row| row.cells.len()).collect();
     cells.windows(2).any(|pair| pair[0] == pair[1] && pair[0] > 3)
 }
 
 /// Whether one of the first rows names the columns that every history has.
 pub(super) fn has_header(text: &str) -> bool {
-    rows(text).take(ABOVE).any(|row| Columns::of(&row, "").is_ok_and(|columns| columns.missing().is_none()))
+    rows(text)
+        .take(HEADER_ROWS)
+        .any(|row| Columns::of(&row, "").is_ok_and(|columns| columns.missing().is_none()))
 }
 
-/// The columns of a table; nothing if it has no rows. `told` says which are which, where their names don't: `client=who,start=from`.
-pub(super) fn columns(text: &str, told: &str) -> Result<Option<Columns>, Problem> {
+/// The columns of a table, or `None` if it has no rows. `mapping` assigns the columns that have unusual
+/// names, as in `client=who,start=from`.
+pub(super) fn columns(text: &str, mapping: &str) -> Result<Option<Columns>, Problem> {
     let is_whole = |columns: &Result<Columns, _>| {
         columns.as_ref().is_ok_and(|columns: &Columns| columns.missing().is_none())
     };
-    let headers = rows(text).take(ABOVE).map(|row| (row.cells.len(), Columns::of(&row, told)));
-    // The first row in which all columns are found; else the widest one says what is missing.
+    let headers = rows(text).take(HEADER_ROWS).map(|row| (row.cells.len(), Columns::of(&row, mapping)));
+    // The header is the first row that names all required columns. Otherwise the widest row is used to report
+    // what is missing.
     let header = headers.reduce(|best, next| {
         let is_better = !is_whole(&best.1) && (is_whole(&next.1) || next.0 > best.0);
         if is_better { next } else { best }
@@ -64,14 +70,14 @@ pub(super) fn columns(text: &str, told: &str) -> Result<Option<Columns>, Problem
     Ok(columns)
 }
 
-pub(super) fn read(text: &str, told: &str) -> Result<Observations, Problem> {
+pub(super) fn read(text: &str, mapping: &str) -> Result<Observations, Problem> {
     let mut builder = Builder::new(text)?;
-    let Some(columns) = columns(text, told)? else { return Ok(builder.finish(false)) };
+    let Some(columns) = columns(text, mapping)? else { return Ok(builder.finish(false)) };
     let header = columns.line;
     let body = || rows(text).skip_while(|row| row.line <= header);
-    // First, because such tables usually lack a column too.
+    // This is checked first, because such tables usually lack a column too.
     if let Some((line, expected)) =
-        body().take(ABOVE).find_map(|row| Some((row.line, other_kind(&columns, &row)?)))
+        body().take(HEADER_ROWS).find_map(|row| Some((row.line, other_kind(&columns, &row)?)))
     {
         return Err(Problem { line, field: "", expected: expected.to_owned() });
     }
@@ -90,9 +96,9 @@ pub(super) fn read(text: &str, told: &str) -> Result<Observations, Problem> {
     Ok(builder.finish(has_clock))
 }
 
-/// The refusal for a row that is a transaction, or just one of an operation's two events.
+/// The error message for a row that is a transaction, or just one of an operation's two events.
 fn other_kind(columns: &Columns, row: &Row<'_>) -> Option<&'static str> {
-    if unjudged::is_transaction(columns.cell(row, Column::Op)) {
+    if unsupported::is_transaction(columns.cell(row, Column::Op)) {
         return Some(texts::NO_TRANSACTIONS);
     }
     let is_event = !columns.has(Column::End)
@@ -102,7 +108,7 @@ fn other_kind(columns: &Columns, row: &Row<'_>) -> Option<&'static str> {
 
 struct Table {
     columns: Columns,
-    /// How times are told; known from the first row on.
+    /// The format of the times, which the first row determines.
     clock: Option<Clock>,
     /// By operation, when it was called and when it returned.
     instants: Vec<(i128, Option<i128>)>,
@@ -140,23 +146,25 @@ impl Table {
         }
         let call = match letters(cell(Column::Op)).as_str() {
             "read" | "get" | "r" => Call::Read,
-            "write" | "put" | "set" | "w" => Call::Write(held(builder, value)?),
+            "write" | "put" | "set" | "w" => Call::Write(parse_value(builder, value)?),
             "delete" | "del" | "d" | "unlink" => Call::Write(None),
             "remove" if value.is_empty() => Call::Write(None),
-            "cas" | "compareandset" | "compareandswap" => match two(value) {
-                Some((from, to)) => Call::Cas { from: held(builder, from)?, to: held(builder, to)? },
+            "cas" | "compareandset" | "compareandswap" => match cas_values(value) {
+                Some((from, to)) => {
+                    Call::Cas { from: parse_value(builder, from)?, to: parse_value(builder, to)? }
+                }
                 None => return builder.expected("value", texts::TWO_FOR_CAS),
             },
             "add" | "increment" => match value.parse() {
                 Ok(amount) => Call::Add(amount),
                 Err(_) => return builder.expected("value", texts::NUMBER_FOR_ADD),
             },
-            other => return builder.expected("op", unjudged::instead_of(other, texts::TABLE_CALLS)),
+            other => return builder.expected("op", unsupported::instead_of(other, texts::TABLE_CALLS)),
         };
         let found = if self.columns.has(Column::Found) { cell(Column::Found) } else { value };
         let result = letters(cell(Column::Result));
         let is_not_found = result == "404" || absent::is_not_found(&result);
-        // Whether it was done, where somebody knows.
+        // Whether the operation succeeded, or `None` if that is unknown.
         let done = match result.as_str() {
             // For a read or a delete, this is a proper response: the key has no value.
             _ if is_not_found => Some(matches!(call, Call::Read | Call::Write(None))),
@@ -174,7 +182,7 @@ impl Table {
             (_, None) => return builder.expected("end", texts::TIME_IF_ANSWERED),
             (Some(false), _) => Outcome::Refused,
             (Some(true), _) if call == Call::Read && is_not_found => Outcome::Read(None),
-            (Some(true), _) if call == Call::Read => Outcome::Read(held(builder, found)?),
+            (Some(true), _) if call == Call::Read => Outcome::Read(parse_value(builder, found)?),
             (Some(true), _) => Outcome::Done,
         };
         let client = name(cell(Column::Client));
@@ -188,7 +196,8 @@ impl Table {
         Ok(())
     }
 
-    /// Numbers the events by their instants, and says whether these are times.
+    /// Numbers the events in time order. Returns whether the times have a unit, so that the history has a
+    /// clock.
     fn number(&self, observations: &mut Observations) -> bool {
         let mut all: Vec<i128> =
             self.instants.iter().flat_map(|(called, ended)| [Some(*called), *ended]).flatten().collect();
@@ -214,7 +223,7 @@ fn is_error(cell: &str) -> bool {
 }
 
 fn name(cell: &str) -> Name {
-    // Spreadsheets make 4.0 or 4E+00 of 4.
+    // Spreadsheets turn 4 into 4.0 or 4E+00.
     let whole = cell.strip_suffix("E+00").unwrap_or(cell);
     let whole = whole
         .split_once('.')
@@ -223,8 +232,8 @@ fn name(cell: &str) -> Name {
     exact_number(whole).map_or_else(|| Name::Text(cell.to_owned()), Name::Number)
 }
 
-/// A value. What Python and databases write for nothing is nothing.
-fn held(builder: &mut Builder, cell: &str) -> Result<Option<Value>, Problem> {
+/// Parses a value. The spellings of null in Python and in databases mean no value.
+fn parse_value(builder: &mut Builder, cell: &str) -> Result<Option<Value>, Problem> {
     if ["null", "nil", "(nil)", "<nil>", "none", "nan"]
         .iter()
         .any(|nothing| cell.eq_ignore_ascii_case(nothing))
@@ -241,7 +250,7 @@ fn held(builder: &mut Builder, cell: &str) -> Result<Option<Value>, Problem> {
 }
 
 /// The two values of a compare-and-set: `3 4`, `[3, 4]` or `3->4`.
-fn two(cell: &str) -> Option<(&str, &str)> {
+fn cas_values(cell: &str) -> Option<(&str, &str)> {
     let cell = cell.trim_matches(['[', ']', '(', ')']);
     let (from, to) =
         cell.split_once("->").or_else(|| cell.split_once(',')).or_else(|| cell.split_once(' '))?;

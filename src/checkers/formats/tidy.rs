@@ -1,9 +1,9 @@
-//! Takes off a text what belongs to its file and not to what it says.
+//! Removes the artefacts of a file or of copying and pasting from a text before it is parsed.
 
 use std::borrow::Cow;
 
-/// The text without a byte order mark, without the fence of ``` that chats put around it, and with line ends that everybody
-/// knows: old Macs ended lines with a carriage return alone.
+/// Removes a byte order mark and an enclosing Markdown code fence, and converts the carriage returns that old
+/// Macs used as line endings.
 pub fn tidy(text: &str) -> Cow<'_, str> {
     let text = text.trim_start_matches('\u{feff}');
     let text = unfenced(text).unwrap_or(text);
@@ -13,7 +13,8 @@ pub fn tidy(text: &str) -> Cow<'_, str> {
     Cow::Borrowed(text)
 }
 
-/// What is between two fences. It begins with the end of the first one's line, so that lines keep their numbers.
+/// The text inside a code fence. It starts with the line break after the opening fence, so that line numbers
+/// don't change.
 fn unfenced(text: &str) -> Option<&str> {
     let inside = text.trim_start().strip_prefix("```")?;
     let inside = &inside[inside.find(['\n', '\r'])?..];

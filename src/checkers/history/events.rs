@@ -1,4 +1,4 @@
-//! The calls and returns of a history in their total order: what the checkers are fed.
+//! The calls and returns of a history in their total order. The checkers process these events one by one.
 
 use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;

@@ -1,8 +1,9 @@
-//! What the clients saw: the neutral form that every checker judges by.
+//! The operations that the clients observed, in the form that every checker takes as input.
 //!
-//! It comes from a run of the simulator ([`Observations::from_history`]) or from a file of somebody
-//! else's system ([`crate::formats::jsonl`]). Calls and returns are numbered in one total order; that order,
-//! and not the clock, says what came before what. Times are only for the sentences.
+//! A history comes from a run of the simulator ([`Observations::from_history`]) or from a file recorded on
+//! another system ([`crate::formats`]). Calls and returns are numbered in one total order. That order, not
+//! the clock, decides which operation precedes which. Times are used only in sentences and for bounded
+//! staleness.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -23,17 +24,17 @@ pub enum Call {
     Write(Option<Value>),
     /// Write `to` if the key holds `from`.
     Cas {
-        /// What it must hold; `None` if it must hold nothing.
+        /// The expected value, or `None` if the key is expected to have no value.
         from: Option<Value>,
         to: Option<Value>,
     },
-    /// Put this text behind the one that the key holds.
+    /// Append this text to the key's text.
     Append(Option<Value>),
-    /// Add to the number that the key holds; one that holds nothing counts from 0.
+    /// Add to the key's counter. A key without a value counts as 0.
     Add(i64),
-    /// Put this element into the set that the key holds.
+    /// Insert this element into the key's set.
     Insert(Value),
-    /// Take this element out of the set that the key holds.
+    /// Remove this element from the key's set.
     Remove(Value),
 }
 
@@ -48,9 +49,10 @@ pub enum Outcome {
     Done,
     /// A compare-and-set found another value and wrote nothing.
     NotSwapped,
-    /// It surely had no effect.
+    /// The operation definitely had no effect.
     Refused,
-    /// It returned, but may take effect at any time after its call, or never.
+    /// The operation returned without a known outcome. It may take effect at any time after its call, or
+    /// never.
     Unknown,
 }
 
@@ -58,12 +60,12 @@ pub enum Outcome {
 pub struct Observation {
     pub id: OpId,
     pub session: Session,
-    /// The key; the index into [`Observations::keys`] where that has names.
+    /// The key, which is an index into [`Observations::keys`] if the keys have names.
     pub key: Key,
-    /// The node that it was first sent to, where that is known.
+    /// The node that the request was first sent to, if that is known.
     pub node: Option<NodeId>,
     pub call: Call,
-    /// What it was asked for together with: operations of one query have one number.
+    /// The number of the query that it belongs to. Operations that were requested together share a number.
     pub query: Option<u32>,
     pub outcome: Outcome,
     /// Whether it is a read made at the end of a test, after the system had time to settle.
@@ -78,15 +80,16 @@ pub struct Observation {
     pub returned_at: Time,
 }
 
-/// The operations of a run in the order of their calls, and the names to speak of them.
+/// The operations of a history in call order, and the names of its sessions, keys and values.
 ///
-/// A value is a number: its own in a run of the simulator, its index into `values` where that has
-/// names. `None` is a key that was never written.
+/// A [`Value`] is a number. In a simulated run that number is the value itself, and in a recorded history it
+/// is an index into `values`. `None` means that the key has no value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Observations {
     /// The operations; [`OpId`] is the index.
     pub operations: Vec<Observation>,
-    /// What the reads that found several values returned, in ascending order; [`ValuesId`] is the index.
+    /// The results of the reads that returned several values, each in ascending order. [`ValuesId`] is the
+    /// index.
     pub several: Vec<Vec<Value>>,
     /// Names of the sessions; a session without a name is `c1`, `c2`, …
     pub sessions: Vec<String>,
@@ -94,20 +97,22 @@ pub struct Observations {
     pub keys: Vec<String>,
     /// The values as texts; a value without one is `v` and its number.
     pub values: Vec<String>,
-    /// Whether the times mean something. If not, sentences speak of event numbers.
+    /// Whether the operations have real times. If not, sentences use event numbers.
     pub clock: bool,
     /// Whether only the order within each session is known. The event numbers are then just one possible interleaving.
     pub untimed: bool,
-    /// The value that registers begin with, if it is not nothing: `None` stands for it there. See [`Self::begin_with`].
+    /// The initial value of registers, if they have one. `None` then stands for this value in the operations
+    /// on registers. See [`Self::begin_with`].
     pub first: Option<String>,
-    /// The texts that look like another value: “0” beside the number 0.
+    /// The text values that look like a value of another type, such as “0” in a history that also has the
+    /// number 0.
     pub texts: BTreeSet<Value>,
-    /// What is odd in the file that it comes from, one sentence each, without full stops.
+    /// Remarks about the source file, one sentence each, without full stops.
     pub notes: Vec<String>,
 }
 
 impl Call {
-    /// The value that it leaves behind if it takes effect, where that does not depend on the one before.
+    /// The value that the call writes if it takes effect, unless the result depends on the previous value.
     pub fn writes(self) -> Option<Option<Value>> {
         match self {
             Self::Write(value) | Self::Cas { to: value, .. } => Some(value),
@@ -115,7 +120,8 @@ impl Call {
         }
     }
 
-    /// Whether what it leaves behind depends on what was there: it appends, adds, or changes a set.
+    /// Whether the result depends on the previous value, as it does for an append, an addition or a change to
+    /// a set.
     pub fn builds(self) -> bool {
         matches!(self, Self::Append(_) | Self::Add(_) | Self::Insert(_) | Self::Remove(_))
     }
@@ -128,14 +134,14 @@ impl Call {
         matches!(self, Self::Insert(_) | Self::Remove(_))
     }
 
-    /// What it adds to a number.
+    /// The amount that the call adds to a counter, or 0 if it isn't an addition.
     pub(crate) fn amount(self) -> i64 {
         if let Self::Add(amount) = self { amount } else { 0 }
     }
 }
 
 impl Observation {
-    /// An operation that was called at an event, without a number and without times.
+    /// A pending operation that was called at the event `invoked`. It has no id and no times yet.
     pub(crate) fn new(session: Session, key: Key, call: Call, invoked: u64) -> Self {
         Self {
             id: OpId(0),
@@ -191,12 +197,13 @@ impl Observation {
         self.call.is_update() && self.outcome == Outcome::Done
     }
 
-    /// Whether it may have written, now or later.
+    /// Whether it is an update that took effect or still may.
     pub fn may_update(&self) -> bool {
         self.call.is_update() && !matches!(self.outcome, Outcome::Refused | Outcome::NotSwapped)
     }
 
-    /// The value that a register held according to it.
+    /// The value that the operation observed in a register: a read's result, or the expected value of a
+    /// successful compare-and-set.
     pub(crate) fn found(&self) -> Option<Option<Value>> {
         match (self.call, self.outcome) {
             (_, Outcome::Read(value)) => Some(value),
@@ -225,7 +232,7 @@ impl Observations {
         }
     }
 
-    /// What a read that found several values returned, in ascending order and each once.
+    /// The distinct values of a read that returned several, in ascending order.
     pub fn values_of(&self, id: ValuesId) -> &[Value] {
         &self.several[id.0 as usize]
     }
@@ -243,7 +250,7 @@ impl Observations {
         one.into_iter().chain(several.iter().map(|value| value.live()))
     }
 
-    /// The number that a read of a number found; one that was never written is 0.
+    /// The number that a read of a counter returned. A counter that was never written is 0.
     pub(crate) fn number_read(&self, read: &Observation) -> Option<i64> {
         match read.outcome {
             Outcome::Read(None) => Some(0),
@@ -260,7 +267,7 @@ impl Observations {
         }
     }
 
-    /// The operation that wrote a value, if it can be only one.
+    /// The operation that wrote a value, if exactly one can have written it.
     pub(crate) fn only_writer(&self, key: Key, value: Option<Value>) -> Option<OpId> {
         let wrote =
             |one: &&Observation| one.key == key && one.may_update() && one.call.writes() == Some(value);
@@ -269,15 +276,15 @@ impl Observations {
         writers.next().is_none().then_some(first.id)
     }
 
-    /// Lets every register of a recorded history begin with a value, by its name, and not with nothing. What is added to,
-    /// appended to or a set begins as it does.
+    /// Gives every register of a recorded history the initial value named `first`. Counters, sets and texts
+    /// that are appended to still start empty.
     pub fn begin_with(&mut self, first: &str) {
         let built = self.operations.iter().filter(|operation| operation.call.builds());
         let built: BTreeSet<Key> = built.map(|operation| operation.key).collect();
         let is_text = |value: usize| self.texts.contains(&Value(value as u64));
         let is_first: Vec<bool> =
             self.values.iter().enumerate().map(|(value, name)| name == first && !is_text(value)).collect();
-        // To hold nothing is then as good as to hold any other value.
+        // `None` now stands for the initial value, so “no value” needs an ordinary value of its own.
         let nothing = Value(self.values.len() as u64);
         self.values.push("nil".to_owned());
         let exchange = |value: Option<Value>| match value {
@@ -303,7 +310,8 @@ impl Observations {
         self.first = Some(first.to_owned());
     }
 
-    /// Whether a call writes nothing. After [`Self::begin_with`], `None` is the first value instead.
+    /// Whether a call deletes the key. After [`Self::begin_with`], `None` stands for the initial value
+    /// instead.
     pub fn is_delete(&self, call: Call) -> bool {
         call == Call::Write(None) && self.first.is_none()
     }
@@ -329,7 +337,7 @@ impl Observations {
         if self.texts.contains(&value) { Cow::Owned(format!("“{name}”")) } else { name }
     }
 
-    /// The number that a value is, for histories that add; nothing if it is a text.
+    /// The value as a counter's number, or `None` if it isn't a number.
     pub fn number(&self, value: Value) -> Option<i64> {
         if self.values.is_empty() {
             return Some(value.0 as i64);
@@ -338,14 +346,14 @@ impl Observations {
         index.and_then(|index| self.values.get(index)).and_then(|name| name.parse().ok())
     }
 
-    /// The text of a value, for histories that append; nothing if it has none.
+    /// The value as text, for histories with appends. It is empty if the value has no name.
     pub fn text(&self, value: Option<Value>) -> &str {
         let index = value.and_then(|value| usize::try_from(value.0).ok());
         index.and_then(|index| self.values.get(index)).map_or("", String::as_str)
     }
 }
 
-/// Ascending values, each once: a node that lies may tell the same one in every place.
+/// Sorts the values and removes duplicates, which a Byzantine node may return.
 pub(crate) fn distinct(values: &[Value]) -> Vec<Value> {
     let mut values = values.to_vec();
     values.put_in_order();

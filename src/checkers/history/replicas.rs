@@ -1,4 +1,4 @@
-//! What the replicas hold at one instant, as plain data.
+//! A snapshot of the replicas' state, as plain data.
 
 use std::collections::BTreeMap;
 
@@ -8,38 +8,39 @@ use netsplit_sim::sharding::{ShardMap, ShardState, ShardingView};
 
 use crate::history::observation::distinct;
 
-/// The contents of every replica, and whether the cluster has come to rest.
+/// The contents of every replica, and whether the cluster is quiescent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replicas {
     pub replicas: Vec<Replica>,
-    /// Whether the network is whole (no cut, no node down or paused) and has been quiet for long enough
-    /// that whatever was going to spread has spread. Who takes the picture decides how long that is.
+    /// Whether the cluster is healthy (no link is cut, and no node is down or paused) and has been idle long
+    /// enough for replication to finish. The caller decides how long that is.
     pub settled: bool,
-    /// By [`netsplit_sim::ids::OpId`]: whether some copy has shown what this operation wrote, at any time so far. Empty
-    /// where that is not known.
+    /// For each [`netsplit_sim::ids::OpId`], whether any replica has ever held the value that the operation
+    /// wrote. It is empty if that isn't known.
     pub shown: Vec<bool>,
 }
 
-/// The content of one replica: what a read of this copy would return.
+/// The contents of one replica, as a read from it would return them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replica {
     pub node: NodeId,
     /// Empty for the usual `n1`, `n2`, …
     pub name: String,
-    /// Whether the node runs. For one that does not, the values are those on its disk.
+    /// Whether the node is running. If it isn't, the values are those on its disk.
     pub live: bool,
-    /// The values, by key, in ascending order: several of them are siblings, or the elements of a set. A
-    /// key that holds nothing, or only tombstones, is absent.
+    /// Each key's values, in ascending order. Several values are siblings or the elements of a set. A key
+    /// with no value, or with only tombstones, is omitted.
     pub values: BTreeMap<Key, Vec<Value>>,
-    /// By key: whether this replica is one of those that hold it, in a cluster whose data is split; it may still
-    /// have others. `None`: it holds every key.
+    /// In a sharded cluster, whether this replica is responsible for each key. It may still store other keys.
+    /// `None` means that it is responsible for every key.
     pub holds: Option<Vec<bool>>,
 }
 
 impl Replicas {
-    /// The contents in a frame, and whether the cluster has `settled`, which a frame alone can't tell.
+    /// Copies the replicas' contents from a frame. The caller passes `settled`, because one frame doesn't
+    /// show it.
     pub fn from_frame(frame: &Frame, settled: bool) -> Self {
-        let map = newest(frame);
+        let map = current_shard_map(frame);
         let last = frame.nodes.iter().filter_map(|node| node.replica.keys.last());
         let keys = last.map(|view| view.key.0 + 1).max().unwrap_or(0);
         let replicas = frame.nodes.iter().map(|node| {
@@ -51,7 +52,7 @@ impl Replicas {
             values.retain(|_, several| several[..] != [Value::TOMBSTONE]);
             let part = node.replica.part;
             let holds = match map {
-                Some(map) => Some(held(map, node.replica.sharding.as_ref())),
+                Some(map) => Some(served_keys(map, node.replica.sharding.as_ref())),
                 None => part.map(|part| (0..keys).map(|key| part.has(Key(key))).collect()),
             };
             Replica { node: node.id, name: String::new(), live: node.status != Status::Down, values, holds }
@@ -60,15 +61,15 @@ impl Replicas {
     }
 }
 
-/// The newest map of a cluster whose data is split: that of the node that keeps it, or the newest that anybody knows.
-fn newest(frame: &Frame) -> Option<&ShardMap> {
+/// The current shard map: the one on the node that maintains it, or else the newest that any node knows.
+fn current_shard_map(frame: &Frame) -> Option<&ShardMap> {
     let views = || frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
     let kept = views().find(|view| view.keeps_map);
     kept.or_else(|| views().max_by_key(|view| view.map.version)).map(|view| &*view.map)
 }
 
-/// By key: whether a node has a copy that serves of the shard that holds it.
-fn held(map: &ShardMap, view: Option<&ShardingView>) -> Vec<bool> {
+/// For each key, whether the node has a serving replica of the key's shard.
+fn served_keys(map: &ShardMap, view: Option<&ShardingView>) -> Vec<bool> {
     let serves = |shard: &netsplit_sim::sharding::Shard| {
         let copies = view.map_or(&[][..], |view| &view.copies);
         copies.iter().any(|copy| copy.id == shard.id && copy.state == ShardState::Serving)

@@ -1,16 +1,19 @@
-//! The writes of a growing history: who may have written a value, and since when it has surely been in effect.
+//! An index of the writes in a growing history: which operations may have written each value, and since when
+//! the value has definitely been in effect.
 //!
-//! The session guarantees and lost writes are about *older* and *newer* values, and so need an order of the writes. A
-//! system's own order (log indices, timestamps) is hidden from its clients, so the checkers use the one that any client
-//! could vouch for: A is **surely older** than B if A was in effect before B was called. A write is in effect once it is
-//! acknowledged, or once somebody saw its value. What a key begins with is older than every write. Everything else (writes
-//! that overlap, writes of unknown outcome that nobody saw) is in no order, and no checker complains about it.
+//! The session guarantees and the check for lost writes compare *older* and *newer* values, so they need an
+//! order on the writes. A system's own order (log indices, timestamps) is hidden from its clients, so the
+//! checkers use one that clients can observe: A is **definitely older** than B if A was in effect before B
+//! was called. A write is **in effect** once it is acknowledged, or once a client has read its value. A key's
+//! initial value is older than every write. All other writes (concurrent ones, and ones of unknown outcome
+//! that no client read) are unordered, and no checker reports a violation because of their order.
 //!
-//! So the checkers are sound for every store that behaves like one copy. A store that orders writes by skewed clocks may
-//! disagree with real time; then a checker reports what the clients experienced.
+//! The checkers are therefore sound for every linearizable store. A store that orders writes by skewed clocks
+//! may disagree with real time. A checker then reports what the clients experienced.
 //!
-//! That is about registers, whose values name their writes. Of a number only the sums are kept, and of a set the insertions
-//! and removals of each element. The calls that were not refused decide which of these a key is ([`KeyKind`]).
+//! This order applies to registers, where a value identifies its write. For a counter the index keeps only
+//! sums, and for a set it keeps each element's insertions and removals. The calls that weren't refused
+//! determine a key's type ([`KeyKind`]).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,7 +30,7 @@ pub(crate) struct Writes {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KeyWrites {
     values: BTreeMap<Option<Value>, Vec<Writer>>,
-    /// The updates that may have taken effect and are not surely in effect.
+    /// The updates that may have taken effect, but aren't known to be in effect.
     unsettled: BTreeSet<OpId>,
     /// How many calls of each kind were not refused.
     writes: u32,
@@ -38,29 +41,30 @@ pub(crate) struct KeyWrites {
     elements: BTreeMap<Value, Element>,
 }
 
-/// What a key is, as far as the calls tell that were not refused.
+/// A key's data type, inferred from the calls that weren't refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum KeyKind {
-    /// Only written to: its values name their writes.
+    /// The key is only overwritten, so each value identifies its write.
     Register,
     Number,
     Set,
     Text,
-    /// Several of these: what it holds does not tell which of the updates it saw.
+    /// The key has several kinds of update, so its value doesn't show which of them it reflects.
     Mixed,
 }
 
+/// The additions to a counter that weren't refused.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sums {
-    /// The sum of those above 0.
+    /// The sum of the positive amounts.
     pub(crate) up: i128,
-    /// The sum of those below 0.
+    /// The sum of the negative amounts.
     pub(crate) down: i128,
-    /// The sum of those that were acknowledged.
+    /// The sum of the acknowledged amounts.
     pub(crate) acknowledged: i128,
     /// The acknowledged additions, in the order of their returns.
     pub(crate) sure: Vec<OpId>,
-    /// Those that may have taken effect or not.
+    /// The additions that may or may not have taken effect, with their amounts.
     pub(crate) open: BTreeMap<OpId, i64>,
 }
 
@@ -91,7 +95,7 @@ impl Change {
 }
 
 impl Element {
-    /// Whether no removal can have come after this event: all were acknowledged before it.
+    /// Whether every removal was acknowledged before this event, so that none can take effect after it.
     pub(crate) fn is_kept_from(&self, event: u64) -> bool {
         self.removals.iter().all(|removal| removal.is_done_before(event))
     }
@@ -112,39 +116,39 @@ struct Writer {
 /// Where a value may have come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Origin {
-    /// The earliest call among its writers; zero if the key may have begun with it.
+    /// The earliest call among the value's writers, or zero if it may be the initial value.
     pub(crate) invoked: u64,
-    /// The event from which on all its writers were surely in effect; zero for the value that a key begins
-    /// with, and [`NEVER`] if that can't be told of one of them.
+    /// The event from which all of the value's writers were definitely in effect. It is zero for an initial
+    /// value that no operation wrote, and [`NEVER`] if one of the writers isn't known to be in effect.
     pub(crate) in_effect: u64,
-    /// Its writer, or one of them; `None` for the value that a key begins with.
+    /// The first of the value's writers, or `None` for an initial value that no operation wrote.
     pub(crate) writer: Option<OpId>,
-    /// Whether it may have come from several places, so that a read of it does not tell which write it saw.
+    /// Whether the value has several possible sources, so that reading it doesn't identify a write.
     pub(crate) ambiguous: bool,
 }
 
 const NEVER: u64 = u64::MAX;
 
 impl Origin {
-    /// Whether a value was surely in effect before this event, wherever it came from. If an operation that
-    /// wrote something else was called then, the value was surely older.
+    /// Whether the value was definitely in effect before this event, whichever write it came from. If so, it
+    /// is definitely older than a write of another value that was called at this event.
     pub(crate) fn is_before(&self, event: u64) -> bool {
         self.in_effect <= event && self.in_effect != NEVER
     }
 }
 
 impl Writes {
-    /// The writes of a whole history. `look` is called after each event.
-    pub(crate) fn follow(observations: &Observations, mut look: impl FnMut(&Self, Event)) -> Self {
+    /// Indexes a whole history, and calls `on_event` after each event.
+    pub(crate) fn follow(observations: &Observations, mut on_event: impl FnMut(&Self, Event)) -> Self {
         let mut writes = Self::default();
         for event in events::all(observations) {
             writes.event(observations, event);
-            look(&writes, event);
+            on_event(&writes, event);
         }
         writes
     }
 
-    /// Takes note of an event; events come in order. Of a call only the request is looked at.
+    /// Records the next event. For a call, the operation's outcome is ignored.
     pub(crate) fn event(&mut self, observations: &Observations, event: Event) {
         let operation = &observations.operations[event.operation.index()];
         let is_reading = operation.call == Call::Read;
@@ -171,7 +175,7 @@ impl Writes {
         self.keys.get(&key)
     }
 
-    /// Where a value of a key may have come from; `None` if nobody wrote it.
+    /// The possible sources of a key's value, or `None` if no operation wrote it.
     pub(crate) fn origin(&self, key: Key, value: Option<Value>) -> Option<Origin> {
         match self.keys.get(&key) {
             Some(writes) => writes.origin(value),
@@ -201,7 +205,7 @@ impl KeyWrites {
         }
     }
 
-    /// Counts a call, or takes it back.
+    /// Adds `by` to the count for this kind of call: 1 when it is called, and -1 when it is refused.
     fn count(&mut self, call: Call, by: i32) {
         let kind = match call {
             Call::Read => return,
@@ -244,15 +248,16 @@ impl KeyWrites {
                     change.acknowledged = event;
                 }
             }
-            (_, Outcome::Refused | Outcome::NotSwapped) => self.void(operation),
+            (_, Outcome::Refused | Outcome::NotSwapped) => self.discard(operation),
             _ => {}
         }
     }
 
-    /// An update surely had no effect.
-    fn void(&mut self, operation: &Observation) {
+    /// Removes an update that definitely had no effect.
+    fn discard(&mut self, operation: &Observation) {
         self.unsettled.remove(&operation.id);
-        // A compare-and-set that failed shows that the key is a register as well as one that did not.
+        // A compare-and-set that found another value still shows that the key is a register, so it stays
+        // counted.
         if operation.outcome == Outcome::Refused {
             self.count(operation.call, -1);
         }
@@ -280,7 +285,7 @@ impl KeyWrites {
         }
     }
 
-    /// Somebody saw the value. If it has one writer only, that one is in effect.
+    /// Records that a client read the value. If the value has only one writer, that write is now in effect.
     fn saw(&mut self, value: Option<Value>, event: u64) {
         if let Some([writer]) = self.values.get_mut(&value).map(Vec::as_mut_slice)
             && value.is_some()
@@ -290,8 +295,8 @@ impl KeyWrites {
         }
     }
 
-    /// Whether every update called so far, but this one, is surely in effect.
-    pub(crate) fn is_settled_but(&self, operation: OpId) -> bool {
+    /// Whether every update called so far, except this one, is definitely in effect.
+    pub(crate) fn is_settled_except(&self, operation: OpId) -> bool {
         self.unsettled.iter().all(|&unsettled| unsettled == operation)
     }
 
@@ -309,7 +314,7 @@ impl KeyWrites {
         self.appends > 0 && self.writes + self.adds + self.changes == 0
     }
 
-    /// What was done to an element; nothing if nobody named it.
+    /// The insertions and removals of an element, or `None` if no call mentioned it.
     pub(crate) fn element(&self, element: Value) -> Option<&Element> {
         self.elements.get(&element)
     }
@@ -318,7 +323,7 @@ impl KeyWrites {
         self.elements.iter().map(|(&element, changes)| (element, changes))
     }
 
-    /// The first delete that wasn't surely in effect before this event, and the event of its call.
+    /// The first delete that wasn't definitely in effect before this event, and the event of its call.
     pub(crate) fn first_delete_from(&self, event: u64) -> Option<(OpId, u64)> {
         let first = self.values.get(&None)?.iter().find(|delete| delete.in_effect > event)?;
         Some((first.operation, first.invoked))

@@ -1,22 +1,23 @@
 //! The set of dead ends of a search, by fingerprint.
 //!
-//! A configuration is a set of placed operations and a state. Its fingerprint is 128 bits: one random word for each placed
-//! operation, combined by exclusive or (Zobrist 1970), so that placing one more operation costs one instruction whatever the
-//! size of the set, and a word for the state. Two different configurations share a fingerprint with a probability of 2^-128; a
-//! search that meets a billion of them errs with a probability of less than 2^-68. The words come from a fixed generator, so
-//! that a verdict is the same on every machine.
+//! A configuration is a set of placed operations and a state. Its fingerprint is the 128-bit exclusive or of
+//! a random word for each placed operation (Zobrist 1970) and a word for the state. Placing one more
+//! operation therefore costs one instruction, whatever the size of the set. Two different configurations
+//! share a fingerprint with a probability of 2^-128, so a search that visits a billion of them is wrong with
+//! a probability below 2^-68. The words come from a fixed generator, so that a verdict is the same on every
+//! machine.
 
 /// A set of fingerprints: a table with open addressing, because the standard hash set is not used in
 /// this project (its order differs between machines) and a tree is several times slower.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Memo {
-    /// Zero is an empty place. The length is a power of two, or zero.
+    /// Zero marks an empty slot. The length is a power of two, or zero.
     table: Vec<u128>,
     len: usize,
 }
 
-/// The most dead ends that are remembered: 32 MB. A search that finds more forgets the later ones, which
-/// costs it steps and never its soundness.
+/// The maximum number of dead ends to remember, which takes 32 MB. A search that finds more doesn't store the
+/// later ones. That costs steps, but doesn't affect soundness.
 const MEMO_LIMIT: usize = 1 << 20;
 
 impl Memo {
@@ -44,7 +45,7 @@ impl Memo {
         }
     }
 
-    /// Where the fingerprint is, or would go.
+    /// The slot that contains the fingerprint, or the empty slot where it belongs.
     fn place(&self, fingerprint: u128) -> usize {
         let mask = self.table.len() - 1;
         let mut place = (fingerprint >> 64) as usize & mask;
@@ -64,7 +65,7 @@ impl Memo {
     }
 }
 
-/// The random word of a number.
+/// Hashes a number to a pseudo-random 128-bit word.
 pub(crate) fn scramble(number: u128) -> u128 {
     let low = splitmix(number as u64 ^ splitmix((number >> 64) as u64));
     let high = splitmix(low ^ (number as u64).rotate_left(32));

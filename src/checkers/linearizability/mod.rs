@@ -1,19 +1,29 @@
-//! Linearizability (Herlihy and Wing 1990): the cluster behaves like one copy. Each operation took effect at one instant
-//! between its call and its return, and each read saw the last write before it.
+//! The checker for linearizability (Herlihy and Wing 1990): the cluster behaves like a single copy of the
+//! data. Each operation takes effect at one instant between its call and its return, and each read sees the
+//! last write before that instant.
 //!
-//! The calls decide what a key is: a register (read, write, compare-and-set), a number with additions, a set with insertions
-//! and removals, a text that grows. A register never shows two values at once, so a read that found siblings is a violation.
+//! The calls determine a key's type: a register (read, write, compare-and-set), a counter, a set, or a text
+//! with appends. A register never has two values at once, so a read that returns siblings is a violation.
 //!
-//! The work is done by `search`, key by key, following the events of the history. This file deals out the budget: the keys
-//! are searched in rounds of growing size, so that one hard key can't hide an easy violation on another. The answer names
-//! the earliest return, over all keys, that no order explains; `shapes` puts it in words.
+//! Each key is searched separately, event by event. This file divides the budget among the keys. It searches
+//! them in rounds of growing size, so that one hard key can't hide an easy violation on another. The verdict
+//! names the earliest return, over all keys, that no order explains, and `explain::anomalies` describes it.
+//!
+//! | module | content |
+//! |---|---|
+//! | `search` | the backtracking search for a legal order of one key's operations |
+//! | `specification` | the sequential specification: how each operation changes a key's state |
+//! | `encoding` | converts a history's calls and values to the search's actions and states |
+//! | `memo` | the set of dead ends that the search has visited |
+//! | `zones` | a fast test for registers in which each value is written once |
+//! | `quick_checks`, `subset_sum` | fast tests for counters and sets |
 
-pub(crate) mod content;
+pub(crate) mod encoding;
 pub(crate) mod memo;
-pub(crate) mod register;
+pub(crate) mod quick_checks;
 pub(crate) mod search;
-pub(crate) mod sums;
-pub(crate) mod tally;
+pub(crate) mod specification;
+pub(crate) mod subset_sum;
 pub(crate) mod zones;
 
 use std::collections::BTreeMap;
@@ -21,10 +31,10 @@ use std::collections::BTreeMap;
 use netsplit_sim::ids::{Key, OpId};
 
 use crate::explain::anomalies;
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::events::{self, Event};
 use crate::history::observation::{Call, Observation, Observations, Outcome};
-use crate::linearizability::content::{Content, feed_return};
+use crate::linearizability::encoding::{Encoding, feed_return};
 use crate::linearizability::search::{Progress, Search};
 use crate::linearizability::zones::Zones;
 use crate::{Checker, Input, Unknown, Verdict, Witness, texts};
@@ -36,11 +46,12 @@ pub const CHECKER: Checker = Checker {
     check,
 };
 
-/// The moment at which an operation may have taken effect.
+/// A linearization point: the moment at which an operation takes effect in a legal order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
     pub operation: OpId,
-    /// The event after which it took effect; events of one number are in the order of the list.
+    /// The event after which the operation takes effect. Points with the same event are ordered as in the
+    /// list.
     pub event: u64,
 }
 
@@ -60,52 +71,53 @@ fn check(input: &Input<'_>, budget: u64) -> Verdict {
 
 /// The steps that a key may spend in the first round.
 const FIRST_ROUND: u64 = 1_000;
-/// The steps that a key may spend, and as many for each operation, when [`Zones`] knows the answer and the search
-/// is only for the points.
-const SEARCH_FOR_POINTS: u64 = 10_000;
-const SEARCH_FOR_EACH: u64 = 20;
-/// The steps that the search may spend on one answer before [`tally`] has a look at it, and as many for each
-/// operation so far: about what that look costs.
-const STEPS_BEFORE_TALLY: u64 = 1_000;
-const STEPS_FOR_EACH_TALLIED: u64 = 20;
+/// The budget of a key, plus a budget for each operation, when [`Zones`] has decided the result and the
+/// search runs only to find the linearization points.
+const STEPS_FOR_POINTS: u64 = 10_000;
+const POINT_STEPS_PER_OPERATION: u64 = 20;
+/// How many steps the search may spend on one response before [`quick_checks`] examines it, plus a number for
+/// each operation so far. Together they are about the cost of those checks.
+const STEPS_BEFORE_QUICK_CHECKS: u64 = 1_000;
+const QUICK_CHECK_STEPS_PER_OPERATION: u64 = 20;
 
 /// The search over all keys of a history that may still grow.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Linearizability {
     indices: BTreeMap<Key, usize>,
-    keys: Vec<OneKey>,
+    keys: Vec<KeySearch>,
     /// The number of each operation in the search over its key.
     numbers: Vec<u32>,
-    /// The keys that have more to do.
+    /// The keys whose search isn't finished.
     busy: Vec<usize>,
     /// The earliest return that no order explains.
     broken: Option<Event>,
-    /// Its witness, found only once because that may take a while.
+    /// The witness for `broken`. It is cached, because finding it may be slow.
     witness: Option<Witness>,
     spent: u64,
 }
 
-/// What the calls so far say that a key is.
+/// A key's data type, inferred from the calls so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Kind {
-    /// A register: its values name their writes.
+    /// A register, in which each value identifies its write.
     #[default]
     Register,
+    /// A counter, or a text with appends.
     Growing,
     Set,
 }
 
 #[derive(Clone, Debug, Default)]
-struct OneKey {
+struct KeySearch {
     search: Search,
     /// The operations by their number in the search.
     operations: Vec<OpId>,
-    /// The events to be fed, in order; the first `fed` of them are.
+    /// The key's events, in order. The first `fed` of them have been passed to the search.
     events: Vec<Event>,
     fed: usize,
-    content: Content,
+    encoding: Encoding,
     kind: Kind,
-    /// The steps of the search when the last event was fed.
+    /// How many steps the search had spent when it received the last event.
     fed_at: u64,
     /// Whether the last event can't be explained, whatever came before.
     impossible: bool,
@@ -116,14 +128,15 @@ struct OneKey {
 }
 
 impl Linearizability {
-    /// Everything that happened in a whole history, still to be searched.
+    /// Queues all events of a history. [`Self::advance`] does the searching.
     fn of(observations: &Observations) -> Self {
         let mut whole = Self::default();
         for operation in observations.operations.iter().filter(|operation| operation.call.builds()) {
             let index = whole.index(operation.key);
             let key = &mut whole.keys[index];
-            key.content = key.content.with(operation.call);
-            // What it is to begin with counts before the first call that says so: a number is 0 then.
+            key.encoding = key.encoding.with(operation.call);
+            // The type applies even before the first call that reveals it. A counter, for example, starts at
+            // 0.
             key.note(operation.call);
         }
         for event in events::all(observations) {
@@ -134,12 +147,12 @@ impl Linearizability {
 
     fn index(&mut self, key: Key) -> usize {
         *self.indices.entry(key).or_insert_with(|| {
-            self.keys.push(OneKey::default());
+            self.keys.push(KeySearch::default());
             self.keys.len() - 1
         })
     }
 
-    /// Takes note of an event; events come in order. The search follows in [`Self::advance`].
+    /// Queues the next event. [`Self::advance`] does the searching.
     pub(crate) fn event(&mut self, observations: &Observations, event: Event) {
         if self.broken.is_some_and(|broken| broken < event) {
             return;
@@ -168,7 +181,7 @@ impl Linearizability {
         }
     }
 
-    /// Searches on, within a budget of steps for this call.
+    /// Continues the search for about `budget` more steps.
     pub(crate) fn advance(&mut self, observations: &Observations, budget: u64) {
         let end = self.spent.saturating_add(budget);
         let mut round = FIRST_ROUND;
@@ -221,8 +234,8 @@ impl Linearizability {
             let mut event = 0;
             for number in key.search.order() {
                 let operation = key.operations[number as usize];
-                // As early as its call and its forerunners allow; that is never after its return, because
-                // every forerunner was called before that.
+                // The point is as early as the call and the preceding operations allow. That is never after
+                // the return, because every preceding operation was called before it.
                 event = observations.operations[operation.index()].invoked.max(event);
                 points.push(Point { operation, event });
             }
@@ -231,7 +244,7 @@ impl Linearizability {
     }
 }
 
-impl OneKey {
+impl KeySearch {
     /// Feeds and searches until nothing is left to do before the event `last`, or the steps run out.
     /// Returns the event that no order explains.
     fn advance(
@@ -283,8 +296,8 @@ impl OneKey {
         let mut operation = observations.operations[event.operation.index()];
         if !event.returns {
             self.note(operation.call);
-            self.content = self.content.with(operation.call);
-            self.search.called(self.content.action(observations, operation.call));
+            self.encoding = self.encoding.with(operation.call);
+            self.search.called(self.encoding.action(observations, operation.call));
         } else {
             if self.kind != Kind::Set
                 && let Outcome::Values(id) = operation.outcome
@@ -296,30 +309,31 @@ impl OneKey {
                 }
             }
             let number = numbers[event.operation.index()];
-            feed_return(&mut self.search, number, operation.outcome, observations, self.content);
+            feed_return(&mut self.search, number, operation.outcome, observations, self.encoding);
         }
         if self.kind == Kind::Register && !self.impossible {
             self.zones.event(&operation, event);
         }
     }
 
-    /// Searches, as long as that is worth its steps.
+    /// Runs the search until it has spent `limit` steps in total, unless a faster test decides the result.
     fn search(&mut self, observations: &Observations, limit: u64) -> Progress {
         if self.kind == Kind::Register {
-            let worthwhile = SEARCH_FOR_POINTS + SEARCH_FOR_EACH * self.operations.len() as u64;
+            let worthwhile = STEPS_FOR_POINTS + POINT_STEPS_PER_OPERATION * self.operations.len() as u64;
             if self.zones.is_decisive() && self.search.spent() > worthwhile {
-                // The answer is known without it; only the points are not.
+                // The zones have decided the result, so the search would only add the linearization points.
                 return Progress::Fits;
             }
             return self.search.run(limit);
         }
-        // An answer that takes long to fit may be one that a look at the additions or at one element refutes.
-        let tally = STEPS_BEFORE_TALLY + STEPS_FOR_EACH_TALLIED * self.operations.len() as u64;
-        let hard = self.fed_at + tally;
+        // If a response takes long to explain, a quick check of the sums or of one element may refute it.
+        let allowance =
+            STEPS_BEFORE_QUICK_CHECKS + QUICK_CHECK_STEPS_PER_OPERATION * self.operations.len() as u64;
+        let hard = self.fed_at + allowance;
         let begun_hard = self.search.spent() >= hard;
         let mut progress = self.search.run(limit.min(hard));
         if progress == Progress::OutOfSteps && self.search.spent() >= hard {
-            if !begun_hard && self.is_refuted_by_tally(observations) {
+            if !begun_hard && self.is_refuted_by_quick_checks(observations) {
                 return Progress::Impossible;
             }
             progress = self.search.run(limit);
@@ -327,7 +341,7 @@ impl OneKey {
         progress
     }
 
-    fn is_refuted_by_tally(&self, observations: &Observations) -> bool {
+    fn is_refuted_by_quick_checks(&self, observations: &Observations) -> bool {
         let Some(&event) = self.fed.checked_sub(1).and_then(|last| self.events.get(last)) else {
             return false;
         };
@@ -338,6 +352,7 @@ impl OneKey {
             .collect();
         let last = observations.operations[event.operation.index()];
         event.returns
-            && tally::refuted(Words::until(observations, event.number), &operations, &last).is_some()
+            && quick_checks::refuted(WitnessText::until(observations, event.number), &operations, &last)
+                .is_some()
     }
 }

@@ -1,17 +1,20 @@
-//! A quick proof that no order exists, for registers whose values name their writes.
+//! A fast proof that a register's history isn't linearizable, for registers in which each value is written
+//! once.
 //!
-//! If a value was written only once, the register holds it during one stretch of time and never again, and all its
-//! operations (its write, its reads, the compare-and-sets that found it) take effect in that stretch. Let `f` be the first
-//! return among them and `s` the last call: something took effect by `f`, and something at `s` or later. So if `f < s` the
-//! stretch covers `f..s`, which is called its zone. The stretches of two values don't overlap, so there is no order if `f(a)
-//! < s(b)` and `f(b) < s(a)` for two values `a` and `b`. (If only one of the two is a true zone, the other one's `s..f` lies
-//! inside it, and its stretch can't reach out on either side.)
+//! If a value was written only once, the register holds it for one interval, its lifetime, and never again.
+//! All of the value's operations (its write, its reads, and the compare-and-sets that found it) take effect
+//! in that interval. Let `f` be the first return among them and `s` the last call. One of them took effect by
+//! `f`, and one at `s` or later. So if `f < s`, the lifetime covers `f..s`, which is called the value's zone.
+//! The lifetimes of two values don't overlap, so there is no legal order if `f(a) < s(b)` and `f(b) < s(a)`
+//! for two values `a` and `b`. (If only one of the two has `f < s`, the other's `s..f` lies inside that zone,
+//! so its lifetime can't be wholly before or after it.)
 //!
-//! For reads and writes with different values this finds every violation, together with reads of what nobody had written
-//! (Gibbons and Korach 1997, section 4). With compare-and-set it finds most, and the search of [`crate::linearizability::search`] the rest.
-//! It matters because a proof by search must undo everything back to the first operation, and this one takes a few steps.
+//! For reads and writes of distinct values, this test and a test for reads of unwritten values find every
+//! violation (Gibbons and Korach 1997, section 4). With compare-and-set they find most, and
+//! [`crate::linearizability::search`] finds the rest. This matters because the search has to backtrack to the
+//! first operation to prove a violation, whereas this test takes a few steps.
 //!
-//! Values that were written twice, or that the key began with and were written again, are left out.
+//! Values that were written twice are ignored, and so is an initial value that was written again.
 
 use std::collections::BTreeMap;
 
@@ -22,31 +25,31 @@ use crate::history::observation::{Call, Observation, Outcome};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Zones {
-    values: BTreeMap<Option<Value>, Stretch>,
-    /// The first return of each value that something returned for, ascending.
+    values: BTreeMap<Option<Value>, Lifetime>,
+    /// The first return of each value that has one, in ascending order.
     first_returns: Vec<u64>,
-    /// The last call of each of these; zero if the value is left out.
-    last_calls: Maxima,
+    /// The last call of each of those values, or zero if the value is ignored.
+    last_calls: MaxTree,
     is_decisive: bool,
     is_contradiction: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Stretch {
+struct Lifetime {
     writers: u32,
     /// The call of the write.
     written: u64,
-    /// The index in `first_returns`, once something returned.
+    /// The index in `first_returns`, once one of the value's operations has returned.
     zone: Option<u32>,
-    /// Whether a compare-and-set ended it.
+    /// Whether a compare-and-set has replaced the value.
     replaced: bool,
 }
 
 impl Default for Zones {
-    /// Of a key that holds nothing.
+    /// The zones of a key that has no value yet.
     fn default() -> Self {
-        let begun = Stretch { writers: 1, written: 0, zone: Some(0), replaced: false };
-        let mut last_calls = Maxima::default();
+        let begun = Lifetime { writers: 1, written: 0, zone: Some(0), replaced: false };
+        let mut last_calls = MaxTree::default();
         last_calls.push(0);
         Self {
             values: BTreeMap::from([(None, begun)]),
@@ -63,14 +66,14 @@ impl Zones {
         self.is_contradiction
     }
 
-    /// Whether there surely is an order if there is no contradiction: nothing but reads and writes so far, and
-    /// no value written twice.
+    /// Whether the absence of a contradiction proves that a legal order exists. It does if there have been
+    /// only reads and writes, and no value was written twice.
     pub(crate) fn is_decisive(&self) -> bool {
         self.is_decisive
     }
 
     pub(crate) fn event(&mut self, operation: &Observation, event: Event) {
-        // From 1, so that what the key begins with is before every event.
+        // Events are numbered from 1 here, so that the initial value precedes all of them.
         let (number, called) = (event.number.saturating_add(1), operation.invoked.saturating_add(1));
         match (operation.call, operation.outcome) {
             (call, _) if !event.returns => self.called(call, number),
@@ -82,7 +85,7 @@ impl Zones {
                 self.returned(from, called, number);
                 self.returned(to, called, number);
             }
-            (call, Outcome::NotSwapped | Outcome::Refused) => self.void(call),
+            (call, Outcome::NotSwapped | Outcome::Refused) => self.discard(call),
             _ => {}
         }
     }
@@ -92,33 +95,34 @@ impl Zones {
             self.is_decisive &= call == Call::Read;
             return;
         };
-        let stretch = self.values.entry(value).or_default();
-        stretch.writers += 1;
-        stretch.written = number;
-        self.is_decisive &= matches!(call, Call::Write(_)) && stretch.writers == 1;
-        if let (Some(zone), 2..) = (stretch.zone, stretch.writers) {
+        let lifetime = self.values.entry(value).or_default();
+        lifetime.writers += 1;
+        lifetime.written = number;
+        self.is_decisive &= matches!(call, Call::Write(_)) && lifetime.writers == 1;
+        if let (Some(zone), 2..) = (lifetime.zone, lifetime.writers) {
             self.last_calls.set(zone, 0);
         }
     }
 
     /// An operation of this value returned.
     fn returned(&mut self, value: Option<Value>, called: u64, number: u64) {
-        let Some(stretch) = self.values.get_mut(&value) else {
-            // Nobody had written it.
+        let Some(lifetime) = self.values.get_mut(&value) else {
+            // No operation had written this value.
             self.is_contradiction = true;
             return;
         };
-        if stretch.writers != 1 {
+        if lifetime.writers != 1 {
             return;
         }
-        let zone = *stretch.zone.get_or_insert_with(|| {
+        let zone = *lifetime.zone.get_or_insert_with(|| {
             self.first_returns.push(number);
             self.last_calls.push(0);
             self.first_returns.len() as u32 - 1
         });
-        let last_call = self.last_calls.maximum(zone, zone + 1).max(called).max(stretch.written);
+        let last_call = self.last_calls.maximum(zone, zone + 1).max(called).max(lifetime.written);
         self.last_calls.set(zone, last_call);
-        // Another value that something returned for before our last call, and was called for after our first return.
+        // Look for another value whose first return precedes this one's last call, and whose last call
+        // follows this one's first return.
         let before = self.first_returns.partition_point(|&other| other < last_call) as u32;
         let other = self.last_calls.maximum(0, zone.min(before));
         let other = other.max(self.last_calls.maximum(zone + 1, before));
@@ -127,19 +131,19 @@ impl Zones {
 
     /// A compare-and-set found this value and replaced it.
     fn replaced(&mut self, value: Option<Value>) {
-        if let Some(stretch) = self.values.get_mut(&value) {
-            self.is_contradiction |= stretch.replaced && stretch.writers == 1;
-            stretch.replaced = true;
+        if let Some(lifetime) = self.values.get_mut(&value) {
+            self.is_contradiction |= lifetime.replaced && lifetime.writers == 1;
+            lifetime.replaced = true;
         }
     }
 
-    /// An operation that could have written surely has not.
-    fn void(&mut self, call: Call) {
+    /// Handles an update that definitely had no effect.
+    fn discard(&mut self, call: Call) {
         let Some(value) = call.writes() else { return };
         match self.values.get(&value) {
-            // Somebody saw what nobody wrote.
-            Some(Stretch { writers: 1, zone: Some(_), .. }) => self.is_contradiction = true,
-            Some(Stretch { writers: 1, zone: None, .. }) => {
+            // A client has read the value, and this was its only write.
+            Some(Lifetime { writers: 1, zone: Some(_), .. }) => self.is_contradiction = true,
+            Some(Lifetime { writers: 1, zone: None, .. }) => {
                 self.values.remove(&value);
             }
             _ => {}
@@ -147,15 +151,15 @@ impl Zones {
     }
 }
 
-/// Numbers of which any can be set, any range asked for its maximum, and one more added: a complete
-/// binary tree in an array, the numbers in its second half and each node the larger of its two children.
+/// A segment tree for range maximum queries, which also supports appending. It is a complete binary tree in
+/// an array. The second half contains the numbers, and each inner node is the larger of its two children.
 #[derive(Clone, Debug, Default)]
-struct Maxima {
+struct MaxTree {
     tree: Vec<u64>,
     len: usize,
 }
 
-impl Maxima {
+impl MaxTree {
     fn push(&mut self, number: u64) {
         if self.len * 2 == self.tree.len() {
             let leaves = self.tree[self.tree.len() / 2..].to_vec();
@@ -179,7 +183,7 @@ impl Maxima {
         }
     }
 
-    /// The largest number from `start` on and before `end`; zero if there is none.
+    /// The largest number in `start..end`, or zero if the range is empty.
     fn maximum(&self, start: u32, end: u32) -> u64 {
         let half = self.tree.len() / 2;
         let (mut start, mut end) = (half + start as usize, half + end as usize);
@@ -212,7 +216,7 @@ mod tests {
         #![proptest_config(ProptestConfig { cases: scaled(5_000), failure_persistence: None, ..ProptestConfig::default() })]
 
         #[test]
-        fn they_decide_reads_and_writes_of_different_values(
+        fn zones_decide_reads_and_writes_of_distinct_values(
             clients in 1..5u32, operations in 1..10usize, unknown in 0..4u64, spoilt: bool, seed: u64,
         ) {
             let mut history = correct(Shape { clients, keys: 1, operations, values: 0, unknown }, seed);
@@ -236,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn they_decide_all_histories_of_two_writes_and_three_reads() {
+    fn zones_decide_all_histories_of_two_writes_and_three_reads() {
         let values = [None, Some(Value(1)), Some(Value(2))];
         let (mut contradictions, mut others) = (0, 0);
         for intervals in intervals(5) {
@@ -268,7 +272,7 @@ mod tests {
 
     #[test]
     fn maxima_of_ranges_are_those_of_a_list() {
-        let (mut maxima, mut list) = (Maxima::default(), Vec::new());
+        let (mut maxima, mut list) = (MaxTree::default(), Vec::new());
         for i in 0..40u64 {
             maxima.push(i * 7 % 11);
             list.push(i * 7 % 11);

@@ -20,13 +20,13 @@ type Message = (OpId, NodeId);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct DeliveryOrder {
-    /// By [`Order`].
+    /// One channel for each [`Order`].
     channels: [Channel; 4],
 }
 
 #[derive(Clone, Debug, Default)]
 struct Channel {
-    /// By node.
+    /// The state of each node.
     nodes: Vec<Node>,
     /// Under total order: the longest sequence of deliveries, each with the first node that made it.
     sequence: Vec<(Message, NodeId)>,
@@ -38,7 +38,7 @@ struct Node {
     past: Vec<Message>,
     /// For each of its broadcasts, the length of `past` at that time.
     broadcasts: OrderedMap<Message, usize>,
-    /// Each with its position in the order of delivery.
+    /// The messages that it has delivered, each with its position in the order of delivery.
     delivered: OrderedMap<Message, usize>,
     /// By sender: the length of the prefix of the sender's `past` that this node is known to have delivered.
     checked: Vec<usize>,

@@ -59,7 +59,7 @@ fn check(_history: &Input<'_>, _budget: u64) -> Verdict {
 /// Follows the milestones of a growing run, and keeps the first violation of each property.
 #[derive(Clone, Debug, Default)]
 pub struct Milestones {
-    /// How many it has seen.
+    /// How many milestones have been checked.
     seen: usize,
     agreement: Agreement,
     fencing: Fencing,

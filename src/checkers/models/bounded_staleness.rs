@@ -1,15 +1,17 @@
 //! Bounded staleness: a read may lag behind, but only by a number of versions and a span of time.
 //!
-//! Aiyer, Alvisi and Bazzi (2005) call a register k-atomic if a read returns one of the last k writes; Golab, Li and Shah
-//! (2011) call a history Δ-atomic if it becomes linearizable once every read may look Δ into the past. Deciding either
-//! exactly means a search for an order of the writes. This checker counts only what every order has in common. A write is
-//! **surely newer** than the value that a read returned if it was called after that value was in effect (see `writes`). The
-//! read is behind by as many versions as surely newer writes were acknowledged before it was called, and by the time since
-//! the first of those acknowledgements.
+//! Aiyer, Alvisi and Bazzi (2005) call a register k-atomic if a read returns one of the last k writes. Golab,
+//! Li and Shah (2011) call a history Δ-atomic if it becomes linearizable once every read may look Δ into the
+//! past. Deciding either exactly requires a search for an order of the writes, so this checker counts only
+//! what every order has in common. A write is **definitely newer** than the value that a read returned if it
+//! was called after that value was in effect (see `history::writes`). The read's lag in versions is the
+//! number of definitely newer writes that were acknowledged before it was called. Its lag in time is the time
+//! since the first of those acknowledgements.
 //!
-//! So a read that is accused is at least that stale, and a linearizable history is never accused. A read of several siblings
-//! is as stale as the newest of them. Only registers are judged: an answer from a set, a number or a text doesn't name its
-//! version. A history without a clock is judged by versions alone.
+//! So a reported read is at least as stale as the checker says, and a linearizable history is never reported.
+//! A read of several siblings is as stale as the newest of them. Only registers are checked, because the
+//! value of a set, a counter or a text doesn't identify a version. A history without a clock is checked by
+//! versions alone.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +19,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId};
 use netsplit_sim::time::{Span, Time};
 
-use crate::explain::witness_text::{Words, milliseconds};
+use crate::explain::witness_text::{WitnessText, milliseconds};
 use crate::history::events;
 use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::history::writes::{KeyKind, Writes};
@@ -31,7 +33,7 @@ pub const CHECKER: Checker = Checker {
     check,
 };
 
-/// How far a read may be behind. Both bounds hold at once.
+/// How far a read may lag. A read must be within both bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
     pub versions: u32,
@@ -45,19 +47,20 @@ impl Default for Bounds {
     }
 }
 
-/// The tightest bounds that a history keeps.
+/// The tightest bounds that a history satisfies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Staleness {
     pub versions: u32,
-    /// No read was behind by more time; zero in a history without a clock.
+    /// The longest lag in time, or zero in a history without a clock.
     pub within: Span,
-    /// The same counted in events, for histories without a clock.
+    /// The longest lag in events, for histories without a clock.
     pub events: u64,
-    /// The read that was furthest behind in versions, of those the one longest behind; `None` if none was behind.
+    /// The read that lagged by the most versions, with ties broken by time. It is `None` if no read was
+    /// stale.
     pub worst: Option<OpId>,
 }
 
-/// How stale the reads of a history were at worst.
+/// Measures the worst staleness of a history's reads.
 pub fn staleness(observations: &Observations) -> Staleness {
     let mut worst = Staleness::default();
     let mut furthest = (0, Span::ZERO, 0);
@@ -85,21 +88,21 @@ fn check(input: &Input<'_>, _budget: u64) -> Verdict {
         return Verdict::Broken(witness(observations, lag, bounds));
     }
     let Some(read) = unclear.map(|read| observations.operations[read.index()]) else { return Verdict::Holds };
-    let words = Words::of(observations);
-    Verdict::unknown(texts::not_a_register(words.key(read.key), words.short(&read)))
+    let wording = WitnessText::of(observations);
+    Verdict::unknown(texts::not_a_register(wording.key(read.key), wording.short(&read)))
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Lag {
     read: OpId,
-    /// How many surely newer writes were acknowledged before it was called.
+    /// How many definitely newer writes were acknowledged before the read was called.
     versions: u32,
-    /// The one of them that was acknowledged first.
+    /// The first of those writes to be acknowledged.
     first: OpId,
 }
 
 impl Lag {
-    /// Since when it is behind, when it is called: in time and in events.
+    /// How long the read's value had been stale when the read was called, in time and in events.
     fn age(&self, observations: &Observations) -> (Span, u64) {
         let operation = |id: OpId| &observations.operations[id.index()];
         let (read, first) = (operation(self.read), operation(self.first));
@@ -108,27 +111,28 @@ impl Lag {
     }
 }
 
-/// A read of a register, and the event from which on its value was surely in effect.
+/// A read of a register, and the event from which its value was definitely in effect.
 #[derive(Clone, Copy, Debug)]
-struct Reading {
+struct RegisterRead {
     read: OpId,
     invoked: u64,
     in_effect: u64,
 }
 
-/// Every read that is behind, and the first of which it can't be told.
+/// The lag of every stale read, and a read that can't be checked because its key isn't a register, if there
+/// is one.
 fn lags(observations: &Observations) -> (Vec<Lag>, Option<OpId>) {
     let mut writes = Writes::default();
-    let mut readings: BTreeMap<Key, Vec<Reading>> = BTreeMap::new();
+    let mut readings: BTreeMap<Key, Vec<RegisterRead>> = BTreeMap::new();
     for event in events::all(observations) {
         writes.event(observations, event);
         let read = &observations.operations[event.operation.index()];
         if event.returns && matches!(read.outcome, Outcome::Read(_) | Outcome::Values(_)) {
-            // A value that nobody wrote is wrong, but not old.
+            // A value that no operation wrote is wrong, but it isn't stale.
             let origins = observations.values_read(read).map(|value| writes.origin(read.key, value));
             let in_effect = origins.map(|origin| origin.map_or(u64::MAX, |origin| origin.in_effect)).max();
             let in_effect = in_effect.unwrap_or(u64::MAX);
-            let reading = Reading { read: read.id, invoked: read.invoked, in_effect };
+            let reading = RegisterRead { read: read.id, invoked: read.invoked, in_effect };
             readings.entry(read.key).or_default().push(reading);
         }
     }
@@ -150,13 +154,13 @@ fn lags(observations: &Observations) -> (Vec<Lag>, Option<OpId>) {
     (lags, unclear)
 }
 
-/// The lags of the reads of one key, which are in the order of their calls, as are the acknowledged writes.
-fn lags_of(writes: Vec<&Observation>, readings: &[Reading]) -> Vec<Lag> {
+/// The lags of one key's reads. The reads and the acknowledged writes must be in call order.
+fn lags_of(writes: Vec<&Observation>, readings: &[RegisterRead]) -> Vec<Lag> {
     let calls: Vec<u64> = writes.iter().map(|write| write.invoked).collect();
     let mut acknowledged: Vec<usize> = (0..writes.len()).collect();
     acknowledged.put_in_order_by_key(|&index| writes[index].returned);
     let mut acknowledged = acknowledged.into_iter().peekable();
-    let mut tree = Tree::new(writes.len());
+    let mut tree = FenwickTree::new(writes.len());
     let mut lags = Vec::new();
     for reading in readings {
         while let Some(index) = acknowledged.next_if(|&index| writes[index].returned < Some(reading.invoked))
@@ -171,14 +175,14 @@ fn lags_of(writes: Vec<&Observation>, readings: &[Reading]) -> Vec<Lag> {
     lags
 }
 
-/// How many of the places from one on are taken, and the least of what lies there: a Fenwick tree (1994), so that a
-/// store that is stale all the time costs no more than another.
-struct Tree {
+/// A Fenwick tree (1994) that returns the count and the minimum of the entries from a given index on. With
+/// it, checking a store that is always stale costs no more than checking any other.
+struct FenwickTree {
     counts: Vec<u32>,
     least: Vec<Option<(u64, OpId)>>,
 }
 
-impl Tree {
+impl FenwickTree {
     fn new(places: usize) -> Self {
         Self { counts: vec![0; places], least: vec![None; places] }
     }
@@ -207,15 +211,15 @@ impl Tree {
 fn witness(observations: &Observations, lag: &Lag, bounds: Bounds) -> Witness {
     let operation = |id: OpId| &observations.operations[id.index()];
     let (read, first) = (operation(lag.read), operation(lag.first));
-    let words = Words::until(observations, read.returned.unwrap_or(u64::MAX));
+    let wording = WitnessText::until(observations, read.returned.unwrap_or(u64::MAX));
     let versions =
         |count: u32| if count == 1 { texts::ONE_VERSION.to_owned() } else { texts::versions(count) };
     let mut allowed = versions(bounds.versions);
     if observations.clock {
         allowed = texts::versions_and_ms(allowed, milliseconds(Time(bounds.within.0)));
     }
-    let returned = texts::returned(words.all_older(read));
-    let stale = texts::and_still(words.began_after(first, read), returned);
+    let returned = texts::returned(wording.all_older(read));
+    let stale = texts::and_still(wording.began_after(first, read), returned);
     let sentence = texts::versions_behind(stale, versions(lag.versions), allowed);
     let mut operations = vec![lag.first, lag.read];
     operations.extend(

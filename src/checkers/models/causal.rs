@@ -1,14 +1,15 @@
-//! The three kinds of causal consistency, kept apart as by Bouajjani, Enea, Guerraoui and Hamza (POPL 2017, section 3). The
-//! patterns that break them are in `causality/patterns` and `causality/views`.
+//! The three kinds of causal consistency, as distinguished by Bouajjani, Enea, Guerraoui and Hamza (POPL
+//! 2017, section 3). The patterns that violate them are in [`patterns`] and [`views`].
 //!
-//! - **Causal** (CC; Ahamad, Neiger, Burns, Kohli and Hutto 1995): if one write may have caused another, because the same
-//!   session had made or read it before, a session that has seen the effect has seen the cause. Concurrent writes may be
-//!   seen in any order, which may even change from read to read.
-//! - **Causal convergence** (CCv, also causal+; Lloyd, Freedman, Kaminsky and Andersen 2011): all writes stand in one order
-//!   that keeps the causal order, and a read returns the last write to the key that it comes after. A store that sends
-//!   every write to all copies and lets the higher timestamp win is of this kind.
-//! - **Causal memory** (CM; Ahamad and others 1995): each session sees all writes in one order that keeps the causal order,
-//!   and everything that it ever read fits into that order. Other sessions may have other orders.
+//! - **Causal** (CC; Ahamad, Neiger, Burns, Kohli and Hutto 1995): one write may have caused another if the
+//!   same session had made or read it before. A session that has seen the effect has also seen the cause.
+//!   Concurrent writes may be seen in any order, which may even change from read to read.
+//! - **Causal convergence** (CCv, also causal+; Lloyd, Freedman, Kaminsky and Andersen 2011): there is one
+//!   order of all writes that respects the causal order, and a read returns the last write to its key among
+//!   those that causally precede it. An example is a store that sends every write to all replicas and lets
+//!   the higher timestamp win.
+//! - **Causal memory** (CM; Ahamad and others 1995): each session sees all writes in one order that respects
+//!   the causal order and explains all of the session's reads. Other sessions may see other orders.
 
 use crate::models::causality::origins::{self, Origin, Steps};
 use crate::models::causality::patterns::{self, BadPattern};
@@ -41,11 +42,11 @@ pub(crate) const CAUSAL_MEMORY: Checker = Checker {
 fn check(
     input: &Input<'_>,
     budget: u64,
-    judge: impl Fn(&Graph<'_>, &[Origin], &mut Steps) -> Option<BadPattern>,
+    find_pattern: impl Fn(&Graph<'_>, &[Origin], &mut Steps) -> Option<BadPattern>,
 ) -> Verdict {
     causality::verdict(input, budget, |graph, until, steps| {
-        origins::settle(graph, graph.all(), until, origins::any, steps, |origins, steps| {
-            judge(graph, origins, steps)
+        origins::assign(graph, graph.all(), until, origins::any, steps, |origins, steps| {
+            find_pattern(graph, origins, steps)
         })
     })
 }

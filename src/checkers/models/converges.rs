@@ -1,16 +1,17 @@
-//! Convergence: when nothing is written any more and the network is whole, all replicas come to hold the same. Eventual
-//! consistency promises this and no more.
+//! Convergence: once writes stop and the network is healthy, all replicas reach the same state. Eventual
+//! consistency guarantees this and nothing more.
 //!
-//! *Eventually* has no date, so [`Replicas::settled`] says whether the cluster has come to rest. Replicas that agree, agree;
-//! replicas that differ are a violation only then. A key may hold several values, siblings or the elements of a set: all of
-//! them are compared. Where the data is split, a key is compared among the replicas that hold it.
+//! *Eventually* has no deadline, so [`Replicas::settled`] says whether the cluster is quiescent. Replicas
+//! that agree satisfy the guarantee at any time, but replicas that differ violate it only in a quiescent
+//! cluster. If a key has several values (siblings, or the elements of a set), all of them are compared. In a
+//! sharded cluster, each key is compared among the replicas that are responsible for it.
 
 use std::collections::BTreeSet;
 
 use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::{Key, Value};
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::observation::{Call, Observations};
 use crate::history::replicas::{Replica, Replicas};
 use crate::texts;
@@ -28,19 +29,19 @@ pub(crate) fn verdict(observations: &Observations, replicas: Option<&Replicas>) 
     let Some(replicas) = replicas else {
         return Verdict::unknown(texts::ABOUT_REPLICAS);
     };
-    let words = Words::of(observations);
+    let wording = WitnessText::of(observations);
     let Some((key, [a, b])) = first_difference(replicas) else {
         return match differs_while_down(replicas) {
             Some(down) => Verdict::unknown(texts::not_settled(texts::down_and_behind(down.name()))),
             None => Verdict::Holds,
         };
     };
-    let difference = difference(words, key, a, b);
+    let difference = difference(wording, key, a, b);
     if !replicas.settled {
         return Verdict::unknown(texts::not_settled(difference));
     }
     let sentence = texts::still_differ(difference);
-    // The operations that wrote what only one of them holds, where the clients know of them.
+    // The witness lists the operations that wrote or removed a value that only one of the two replicas has.
     let (in_a, in_b) = (a.values_of(key), b.values_of(key));
     let differs = |value: &Value| in_a.contains(value) != in_b.contains(value);
     let writers = observations.operations.iter().filter(|operation| {
@@ -59,12 +60,13 @@ pub(crate) fn verdict(observations: &Observations, replicas: Option<&Replicas>) 
     })
 }
 
-/// In what two replicas differ, in words. Of several values the first one that only one of them holds is named.
-fn difference(words: Words<'_>, key: Key, a: &Replica, b: &Replica) -> String {
+/// Describes how two replicas differ. If they have several values, it names the first one that only one of
+/// them has.
+fn difference(wording: WitnessText<'_>, key: Key, a: &Replica, b: &Replica) -> String {
     let (in_a, in_b) = (a.values_of(key), b.values_of(key));
-    let name = words.key(key);
+    let name = wording.key(key);
     if in_a.len() < 2 && in_b.len() < 2 {
-        let (a_held, b_held) = (words.held(key, in_a), words.held(key, in_b));
+        let (a_held, b_held) = (wording.held(key, in_a), wording.held(key, in_b));
         return texts::different_values(a.name(), a_held, name, b.name(), b_held);
     }
     let only = |these: &[Value], those: &[Value]| {
@@ -75,7 +77,7 @@ fn difference(words: Words<'_>, key: Key, a: &Replica, b: &Replica) -> String {
         (Some(&element), _) => (a, b, Some(element)),
         (None, element) => (b, a, element.copied()),
     };
-    let element = words.held(key, element.as_slice());
+    let element = wording.held(key, element.as_slice());
     let sentence = texts::missing_value(holder.name(), element, name, other.name());
     match only_a.len() + only_b.len() {
         0 | 1 => sentence,
@@ -83,7 +85,7 @@ fn difference(words: Words<'_>, key: Key, a: &Replica, b: &Replica) -> String {
     }
 }
 
-/// The first key that two live replicas of it hold differently, and the first two that do.
+/// The first key on which two live replicas that are responsible for it disagree, and the first such pair.
 fn first_difference(replicas: &Replicas) -> Option<(Key, [&Replica; 2])> {
     keys(replicas).into_iter().find_map(|key| {
         let mut holders = replicas.replicas.iter().filter(|replica| replica.live && replica.is_holder(key));
@@ -93,7 +95,7 @@ fn first_difference(replicas: &Replicas) -> Option<(Key, [&Replica; 2])> {
     })
 }
 
-/// A node that is down and whose disk holds something else than the live replicas, which agree.
+/// A node that is down and whose disk differs from the live replicas, which must agree with each other.
 fn differs_while_down(replicas: &Replicas) -> Option<&Replica> {
     let keys = keys(replicas);
     let is_behind = |down: &Replica, key: Key| {

@@ -1,13 +1,28 @@
-//! The consistency models from strong to weak, and which follows from which: the lattice, as data.
+//! The checkers for the models that are weaker than linearizability, and the lattice of which model implies
+//! which.
 //!
-//! A history that keeps a model keeps everything below it. The arrows are those of Viotti and Vukolić (Consistency in
-//! Non-Transactional Distributed Storage Systems, 2016) as far as the definitions agree, with the three kinds of causal
-//! consistency apart as in Bouajjani, Enea, Guerraoui and Hamza (2017): of causal memory and causal convergence
-//! neither follows from the other, and only the first implies PRAM. The two session guarantees by the clock stand
-//! between linearizability and their namesakes. What can stay available while the network is cut is as Bailis, Davidson,
-//! Fekete, Ghodsi, Hellerstein and Stoica (Highly Available Transactions, 2013) have it.
+//! | module | checks |
+//! |---|---|
+//! | [`sequential`] | sequential consistency |
+//! | `causal` | causal consistency, causal convergence and causal memory |
+//! | `pram` | PRAM consistency |
+//! | `session_guarantees` | the four session guarantees |
+//! | `causality` | nothing by itself: it has the graph algorithms that the three modules above share |
+//! | `by_clock` | read your writes and monotonic reads, by real time |
+//! | [`bounded_staleness`] | how far reads lag behind |
+//! | `read_atomic` | that no client sees only some of a query's writes |
+//! | [`no_lost_writes`] | durability |
+//! | [`converges`] | that the replicas eventually agree |
 //!
-//! Each model comes with a small history that breaks it and keeps everything below it.
+//! This file has the lattice. A history that satisfies a model satisfies every model below it. The
+//! implications are those of Viotti and Vukolić (Consistency in Non-Transactional Distributed Storage
+//! Systems, 2016), as far as the definitions agree. The three kinds of causal consistency are distinguished
+//! as in Bouajjani, Enea, Guerraoui and Hamza (2017): neither causal memory nor causal convergence implies
+//! the other, and only causal memory implies PRAM. The two real-time session guarantees lie between
+//! linearizability and the session guarantees of the same names. Availability during a partition follows
+//! Bailis, Davidson, Fekete, Ghodsi, Hellerstein and Stoica (Highly Available Transactions, 2013).
+//!
+//! Each model comes with a small history that violates it and satisfies every model below it.
 
 pub mod bounded_staleness;
 pub(crate) mod by_clock;
@@ -29,14 +44,14 @@ use netsplit_sim::time::Time;
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session};
 use crate::{Checker, Input, Verdict, find, texts};
 
-/// Whether a model can be kept while the network is cut.
+/// Whether a system can stay available during a partition and still provide a model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Availability {
-    /// Some clients have to wait until the cut heals, or are refused.
+    /// Some clients are refused, or have to wait until the partition heals.
     None,
-    /// Clients are served as long as they stay with one copy.
+    /// Clients are served as long as each stays with one replica.
     Sticky,
-    /// Clients are served if they reach any copy.
+    /// Clients are served if they can reach any replica.
     Total,
 }
 
@@ -45,16 +60,17 @@ pub struct Model {
     /// The name of its checker.
     pub checker: &'static str,
     pub title: &'static str,
-    /// How far up it is: 0 is the strongest. Every model is above those that it implies.
+    /// Its row in the lattice, where 0 is the strongest. Every model is above those that it implies.
     pub level: u8,
     /// The models right below it, by name.
     pub implies: &'static [&'static str],
     pub availability: Availability,
-    /// What there is to add to that; empty if nothing.
+    /// A caveat about `availability`. It may be empty.
     pub availability_note: &'static str,
-    /// Two sentences for a student.
+    /// A two-sentence explanation for students.
     pub words: &'static str,
-    /// A small history that breaks it and keeps everything below it: see [`observations`].
+    /// A small history that violates this model and satisfies every model below it. See [`observations`] for
+    /// the notation.
     pub history: &'static str,
 }
 
@@ -107,7 +123,7 @@ pub fn model(name: &str) -> Option<&'static Model> {
 }
 
 impl Model {
-    /// Everything that follows from it, near and far, in the order of [`MODELS`].
+    /// Every model that this one implies, directly or indirectly, in the order of [`MODELS`].
     pub fn all_implied(&self) -> Vec<&'static Self> {
         let mut implied: Vec<&str> = self.implies.to_vec();
         let mut looked = 0;
@@ -120,19 +136,19 @@ impl Model {
         MODELS.iter().filter(|model| implied.contains(&model.checker)).collect()
     }
 
-    /// Its small history.
+    /// Parses the model's example history.
     pub fn observations(&self) -> Observations {
         observations(self.history).expect("the history of a model is well formed")
     }
 }
 
-/// How long a slot of a small history takes, in events; an event is a millisecond.
+/// The length of one time slot of an example history, in events. Each event takes a millisecond.
 const SLOT: u64 = 20;
 
-/// Reads a small history, such as `Wx1 Rx2 | Wx2 .`: the operations of each session one after another, the sessions
-/// apart by `|`. `W` writes and `R` reads; one letter names the key and a number the value, 0 being what a key begins
-/// with. What stands in the same place of different sessions happened at the same time, and a dot is a pause.
-/// `None` if the text is not like that.
+/// Parses an example history such as `Wx1 Rx2 | Wx2 .`, or returns `None` if it is malformed. Sessions are
+/// separated by `|`, and each lists its operations in order. `W` is a write and `R` a read, followed by a
+/// one-letter key and a number for the value, where 0 is the initial value. Operations at the same position
+/// in different sessions are concurrent, and a dot is a pause.
 pub fn observations(text: &str) -> Option<Observations> {
     let (mut keys, mut operations) = (BTreeMap::new(), Vec::new());
     for (session, line) in (0..).zip(text.split('|')) {
@@ -170,14 +186,14 @@ pub fn observations(text: &str) -> Option<Observations> {
     Some(Observations { operations, keys: names, clock: true, ..Observations::default() })
 }
 
-/// The verdicts on all models of the lattice, by name, in the order of [`MODELS`]. What follows from a model that holds is
-/// not judged again, and what implies one that is broken is broken: so there may be an answer here where a checker alone
-/// has none. `budget` is for each checker.
+/// The name and verdict of every model, in the order of [`MODELS`]. A model holds without being checked if a
+/// stronger one holds, and is violated if a weaker one is violated. So this may give a result where a single
+/// checker can't. Each checker gets the whole `budget`.
 pub fn judge(input: &Input<'_>, budget: u64) -> Vec<(&'static str, Verdict)> {
     judge_by(|checker| (checker.check)(input, budget))
 }
 
-/// Like [`judge`], for any way to ask a checker.
+/// Like [`judge`], but calls `ask` to run each checker.
 pub(crate) fn judge_by(ask: impl Fn(&'static Checker) -> Verdict) -> Vec<(&'static str, Verdict)> {
     let mut holds: Vec<&str> = Vec::new();
     let mut verdicts: Vec<(&'static str, Verdict)> = Vec::new();
@@ -189,7 +205,7 @@ pub(crate) fn judge_by(ask: impl Fn(&'static Checker) -> Verdict) -> Vec<(&'stat
         }
         verdicts.push((model.checker, verdict));
     }
-    // From weak to strong, so that it goes all the way up.
+    // Go from weak to strong, so that a violation propagates all the way up.
     for index in (0..verdicts.len()).rev() {
         let (name, Verdict::Unknown(_)) = &verdicts[index] else { continue };
         let implied = model(name).map_or(&[][..], |model| model.implies);

@@ -1,5 +1,6 @@
-//! The four session guarantees (Terry et al. 1994). What "older" means, by session order and reads-from alone, and what
-//! clients can prove, is in `causality/guarantees`. Two of them exist a second time, judged by real time, in `by_clock`.
+//! The checkers for the four session guarantees (Terry et al. 1994). [`super::causality::guarantees`] defines
+//! them by session order and reads-from alone, and explains which violations clients can prove.
+//! [`super::by_clock`] has real-time versions of two of them.
 
 use crate::models::causality::guarantees::{Guarantee, ask};
 use crate::models::causality::verdict;

@@ -1,7 +1,7 @@
-//! The weak models by their definitions, by trying everything. Nothing here knows of the patterns or clocks of the
-//! checkers: relations are bit masks, and orders are enumerated.
+//! Brute-force checkers that apply the definitions of the weak models directly. They share no patterns or
+//! clocks with the real checkers: relations are bit masks, and orders are enumerated.
 //!
-//! An operation of unknown outcome took effect or did not: both are tried.
+//! An operation of unknown outcome is tried both with and without its effect.
 
 use netsplit_sim::ids::{Key, Value};
 
@@ -18,7 +18,7 @@ pub(super) struct Small {
     pub(super) sessions: Relation,
 }
 
-/// What an answer says about the value it found.
+/// Whether an operation's result is consistent with finding this value.
 fn is_right(operation: &Observation, found: Option<Value>) -> bool {
     match (operation.call, operation.outcome) {
         (Call::Read, Outcome::Read(value)) => value == found,
@@ -74,7 +74,8 @@ impl Small {
         self.operations.len()
     }
 
-    /// Whether these operations have an order that keeps `order`, in which everybody in `right` finds what its answer says.
+    /// Whether the operations in `of` have an order that respects `order` and explains the results of those
+    /// in `right`.
     fn explains(&self, order: &Relation, of: u32, right: u32) -> bool {
         self.goes_on(order, of, right, &mut Vec::new())
     }
@@ -175,8 +176,8 @@ impl Small {
         self.explains(&self.sessions, all, all)
     }
 
-    /// Every causal order that is worth trying if it is enough that each answer comes after one write that explains it: session
-    /// order and one such write for each, closed.
+    /// The candidate causal orders: the transitive closure of session order and one explaining write for each
+    /// result.
     pub(super) fn chosen_orders(&self) -> Vec<Relation> {
         let mut orders = vec![self.sessions.clone()];
         for (index, operation) in self.operations.iter().enumerate() {
@@ -209,7 +210,7 @@ impl Small {
     }
 }
 
-/// The transitive closure; nothing if it runs in a circle.
+/// The transitive closure, or `None` if the relation has a cycle.
 pub(super) fn closed(mut order: Relation) -> Option<Relation> {
     loop {
         let next: Relation =
@@ -247,7 +248,7 @@ pub(super) fn bits(set: u32) -> impl Iterator<Item = usize> {
     (0..(u32::BITS - set.leading_zeros()) as usize).filter(move |index| set >> index & 1 == 1)
 }
 
-/// What the names of the models mean, tried by force with these causal orders.
+/// Whether a history satisfies the named model with one of these causal orders.
 pub(super) fn keeps(model: &str, small: &Small, orders: &[Relation]) -> bool {
     match model {
         "sequential" => small.is_sequential(),

@@ -1,4 +1,4 @@
-//! Small histories with known verdicts, and the sentences that go with them.
+//! Small histories with known verdicts, and the sentences that explain them.
 
 use std::collections::BTreeMap;
 
@@ -92,7 +92,7 @@ fn an_unknown_outcome_may_take_effect_at_any_later_time_or_never() {
 }
 
 #[test]
-fn the_common_shapes_have_sentences_of_their_own() {
+fn the_common_anomalies_have_sentences_of_their_own() {
     let lin = |text| says("linearizable", text);
     assert_eq!(
         lin("c1 w3 0 10; c1 w7 20 30; c2 r3 70 80"),

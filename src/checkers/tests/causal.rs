@@ -1,4 +1,4 @@
-//! CC, CCv, CM and PRAM against the definitions, tried by force, and against the cases of the literature.
+//! Tests CC, CCv, CM and PRAM against brute force, and against examples from the literature.
 
 use super::brute_force::{Relation, Small, keeps, partial_orders};
 use crate::history::observation::{Call, Observations, Outcome};
@@ -64,7 +64,7 @@ pub(super) fn every_history(sizes: &[usize], keys: u32, values: u64, look: &mut 
     }
 }
 
-/// Compares each of the models with what force finds.
+/// Compares each model's checker with brute force.
 fn compare(seen: &Observations, orders: &dyn Fn(&Small) -> Vec<Relation>) {
     let smalls = Small::all(seen);
     let orders: Vec<_> = smalls.iter().map(orders).collect();
@@ -77,7 +77,7 @@ fn compare(seen: &Observations, orders: &dyn Fn(&Small) -> Vec<Relation>) {
     }
 }
 
-/// What the witness names must be broken by itself, as far as a model that needs all writes can tell.
+/// Asserts that the witness's responses violate the model by themselves, when all writes are kept.
 fn check_witness(model: &str, seen: &Observations, verdict: &Verdict) {
     let Verdict::Broken(witness) = verdict else { return };
     assert!(!witness.operations.is_empty() && witness.event.is_some(), "{witness:?}");
@@ -231,7 +231,7 @@ fn figure_2_of_bouajjani_and_others_gets_its_verdicts() {
 }
 
 #[test]
-fn a_budget_that_is_spent_is_said() {
+fn an_exhausted_budget_is_reported() {
     let checker = find("causal-memory").expect("registered");
     let mut unknown = 0;
     for seed in 0..scaled(1_000) {

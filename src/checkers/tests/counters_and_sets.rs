@@ -1,5 +1,5 @@
-//! Numbers and sets: linearizability against a checker that tries every order, and every checker on histories
-//! that are correct or spoilt.
+//! Tests counters and sets: linearizability against brute force, and every checker on correct and corrupted
+//! histories.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -173,7 +173,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: scaled(1_000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn a_correct_number_or_set_is_accused_of_nothing(is_set: bool, shape in any_shape(), seed: u64) {
+    fn a_correct_counter_or_set_has_no_violation(is_set: bool, shape in any_shape(), seed: u64) {
         let (seen, states) = correct(is_set, shape, seed);
         prop_assert_eq!(judge("linearizable", &seen), Verdict::Holds);
         for checker in ALL {
@@ -183,7 +183,7 @@ proptest! {
     }
 
     #[test]
-    fn what_behaves_like_one_copy_keeps_every_promise(is_set: bool, shape in any_shape(), seed: u64) {
+    fn a_linearizable_history_satisfies_every_guarantee(is_set: bool, shape in any_shape(), seed: u64) {
         let (mut seen, _) = correct(is_set, shape, seed);
         spoil(&mut seen, seed ^ 4);
         keeps_every_promise(&seen)?;

@@ -1,5 +1,5 @@
-//! Histories as text: small ones of our own, wrong ones, and recorded ones of real systems with known
-//! verdicts, where there are any beside the project.
+//! Tests the JSON lines parser on small and malformed histories, and the checker on recordings of real
+//! systems with known verdicts, if those are available locally.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

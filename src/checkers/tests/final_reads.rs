@@ -1,4 +1,4 @@
-//! Final reads, as Maelstrom's workloads make them.
+//! Tests final reads, as Maelstrom's workloads make them.
 
 use super::user_files::{edn, opened};
 use crate::formats::{Format, write};

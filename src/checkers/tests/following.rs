@@ -1,4 +1,5 @@
-//! The checkers on histories that grow and shrink, and the session guarantees on histories that keep or break them.
+//! Tests incremental checking on histories that grow and are rewound, and the session guarantees on histories
+//! that satisfy or violate them.
 
 use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
@@ -65,7 +66,7 @@ proptest! {
     }
 
     #[test]
-    fn what_behaves_like_one_copy_keeps_every_promise(shape in any_shape(), seed: u64) {
+    fn a_linearizable_history_satisfies_every_guarantee(shape in any_shape(), seed: u64) {
         let mut observations = correct(shape, seed);
         spoil(&mut observations, seed ^ 4);
         keeps_every_promise(&observations)?;
@@ -110,7 +111,7 @@ proptest! {
 }
 
 #[test]
-fn a_broken_promise_stays_broken_and_is_mended_by_a_rewind() {
+fn a_violation_stays_until_a_rewind() {
     let observations = history("c1 w1 0 5; c1 w2 6 10; c2 r1 20 30; c1 w3 40 50; c2 r3 60 70");
     let mut live = Live::new();
     let mut names = Vec::new();
@@ -147,7 +148,7 @@ fn names_are_used_and_survive_a_reset() {
 }
 
 #[test]
-fn an_observer_of_nothing_says_that_all_is_well() {
+fn an_empty_run_has_no_violation() {
     let live = Live::new();
     let names: Vec<_> = live.verdicts(None).iter().map(|(_, verdict)| verdict.name()).collect();
     assert_eq!(names, ["holds", "holds", "holds", "holds", "unknown"]);

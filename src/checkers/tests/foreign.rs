@@ -1,4 +1,4 @@
-//! Histories as other people's tools write them, wrong ones, and texts that are no histories.
+//! Tests the parsers on other tools' histories, on malformed ones, and on texts that aren't histories.
 
 use netsplit_sim::ids::Value;
 use netsplit_sim::time::Time;

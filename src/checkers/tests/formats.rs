@@ -1,4 +1,4 @@
-//! The forms of histories: what is written is read as it was, and what can't be said is refused.
+//! Tests the writers: a written history is read back unchanged, and what a format can't express is refused.
 
 use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::time::Time;
@@ -8,7 +8,8 @@ use crate::formats::{Format, detect, fit, read, write};
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::testing::{Numbers, Shape, correct, history, judge, spoil};
 
-/// A history as everybody can say it: names instead of numbers, and events by their order.
+/// A history in a form that every format preserves: names instead of numbers, and only the order of the
+/// events.
 fn plain(observations: &Observations) -> Vec<String> {
     let value = |value: Option<Value>| match value {
         None => "nothing".to_owned(),
@@ -55,7 +56,7 @@ fn plain(observations: &Observations) -> Vec<String> {
     lines
 }
 
-/// What a form has no room for, left out.
+/// The history without its times, for formats that have none.
 fn without_times(observations: &Observations) -> Observations {
     let mut observations = observations.clone();
     observations.clock = false;
@@ -210,7 +211,7 @@ fn one_form_can_be_put_into_another() {
 }
 
 #[test]
-fn what_has_no_words_is_refused_by_a_sentence_or_left_out_and_told() {
+fn what_a_format_cannot_express_is_refused_or_omitted_with_a_note() {
     let refusal = |format, text: &str| write(format, &history(text)).expect_err(text).0;
     assert_eq!(
         refusal(Format::JsonLines, "c1 s1>2! 0 1"),

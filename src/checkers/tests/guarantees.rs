@@ -1,4 +1,5 @@
-//! The four session guarantees against their definitions, word by word, and against causal consistency and PRAM.
+//! Tests the four session guarantees against their literal definitions, and against causal consistency and
+//! PRAM.
 
 use netsplit_test_seeds::scaled;
 
@@ -293,7 +294,7 @@ fn a_compare_and_set_is_a_read_and_a_write() {
 }
 
 #[test]
-fn what_is_no_register_is_not_judged() {
+fn only_registers_are_checked() {
     let judge = |text: &str| judge("causal", &history(text));
     assert_eq!(
         judge("c1 i1 0 1; c2 m1 2 3").sentence(),

@@ -1,4 +1,4 @@
-//! The lattice of models: its arrows on random histories, and the small history of each model.
+//! Tests the lattice of models: its implications on random histories, and each model's example history.
 
 use netsplit_sim::ids::Value;
 use netsplit_test_seeds::scaled;
@@ -10,7 +10,7 @@ use crate::models::{Availability, MODELS, Model, model};
 use crate::testing::{Numbers, Shape, correct, judge, spoil};
 use crate::{ALL, DEFAULT_BUDGET, Input, Verdict, models};
 
-/// All arrows of the lattice.
+/// Asserts every implication of the lattice on one history.
 fn follow(seen: &Observations) {
     let verdicts: Vec<(&Model, Verdict)> =
         MODELS.iter().map(|model| (model, judge(model.checker, seen))).collect();
@@ -60,8 +60,8 @@ proptest! {
     }
 }
 
-/// What holds still holds when a client no longer knows what became of its write: it may have taken effect, and that is all
-/// that was needed.
+/// Asserts that a model still holds when a write's outcome becomes unknown, since the write may still have
+/// taken effect.
 fn doubt_breaks_nothing(seen: &Observations) {
     let holds = |checker| judge(checker, seen) == Verdict::Holds;
     for index in (0..seen.operations.len()).filter(|index| seen.operations[*index].outcome == Outcome::Done) {
@@ -85,7 +85,7 @@ fn doubt_breaks_nothing(seen: &Observations) {
 /// A client writes 4 and swaps it for 2, and another one reads 2 and then 4. If the write is in doubt, its session no longer
 /// puts it before the swap. Only what the swap found does.
 #[test]
-fn doubt_may_move_the_blame_for_a_stale_read() {
+fn an_unknown_outcome_may_change_which_guarantee_a_stale_read_violates() {
     let mut seen = anything(&mut Numbers(5_429_542_903_096_995_649), 6, 6);
     doubt_breaks_nothing(&seen);
     let verdicts =

@@ -1,4 +1,4 @@
-//! The checkers against known verdicts, against a checker that tries everything, and against each other.
+//! Tests the checkers against known verdicts, against brute force, and against each other.
 
 mod brute_force;
 mod cases;

@@ -1,5 +1,6 @@
-//! Our verdicts beside those of stateright's testers, which were written by other people and search in another way. They
-//! were asked once and their answers kept: the library and what it needs took longer to build than all checkers.
+//! Compares our verdicts with those of stateright's testers, which are independent and use another algorithm.
+//! Their results are stored in a file, because the library and its dependencies took longer to build than all
+//! the checkers.
 
 use netsplit_sim::ids::Value;
 

@@ -1,4 +1,4 @@
-//! Linearizability against a checker that tries every order.
+//! Tests the linearizability checker against one that tries every order.
 
 use proptest::prelude::*;
 

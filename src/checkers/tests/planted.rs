@@ -1,8 +1,10 @@
-//! Anomalies of every class, planted in histories of stores that keep the model: each is found, and named.
+//! Plants anomalies of every class in the histories of correct stores, and tests that each is found and
+//! named.
 //!
-//! A store has one copy for each session, which is served by it alone. Writes travel from copy to copy and arrive late: in the
-//! order in which the sender made them (PRAM), or after all that the sender had seen (causal). A copy that takes what arrives
-//! last shows each session one order of its own; one that takes the newest timestamp agrees with all others in the end.
+//! A store has one replica for each session, which uses only that replica. Writes are replicated with a
+//! delay. They arrive in the sender's order (PRAM), or after everything that the sender had seen (causal). If
+//! the last write to arrive wins, each session sees an order of its own. If the newest timestamp wins, the
+//! replicas converge.
 
 use std::collections::BTreeMap;
 

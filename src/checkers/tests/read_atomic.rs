@@ -1,4 +1,4 @@
-//! Writes that were made together, and queries that see all, nothing or half of them.
+//! Tests read atomicity on queries that see all, none or some of another query's writes.
 
 use crate::formats::jsonl;
 use crate::history::observation::Observations;

@@ -1,4 +1,4 @@
-//! Histories as other people record them, with the right answers: each stands for a kind that was once judged wrongly.
+//! Regression tests for recorded histories. Each represents a kind of history that once got a wrong verdict.
 
 use crate::formats::{Format, detect, read, write};
 use crate::history::observation::{Observations, Outcome};
@@ -109,7 +109,7 @@ fn our_own_histories_say_that_another_value_was_found() {
 }
 
 #[test]
-fn a_call_may_tell_the_answer_that_it_will_get() {
+fn the_call_of_a_read_may_include_its_result() {
     let register =
         edn("0 invoke write 6; 0 ok write 6; 1 invoke read 6; 1 ok read 6; 1 invoke read 5; 1 ok read 6");
     assert_eq!(says("linearizable", &register), "holds");
@@ -132,7 +132,7 @@ fn a_call_may_tell_the_answer_that_it_will_get() {
 }
 
 #[test]
-fn what_follows_from_a_model_is_not_asked_again() {
+fn implied_models_are_not_checked_again() {
     let all = |seen: &Observations| recording::judge_all(&Input::of(seen), DEFAULT_BUDGET);
     // Which of the two writes was read can't be told.
     let twice =
@@ -357,7 +357,7 @@ fn values_may_be_words_and_long_numbers() {
 }
 
 #[test]
-fn what_no_model_is_about_is_refused_by_its_name() {
+fn unsupported_operations_are_refused_by_name() {
     for (f, value, name) in [
         ("acquire", "nil", "lock"),
         ("enqueue", "1", "queue"),

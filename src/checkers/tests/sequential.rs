@@ -1,4 +1,5 @@
-//! Sequential consistency against trying every order, exhaustively over small histories and at random over larger ones.
+//! Tests sequential consistency against brute force, exhaustively on small histories and at random on larger
+//! ones.
 
 use std::collections::BTreeMap;
 
@@ -246,7 +247,7 @@ fn long_histories_are_decided() {
     assert!(broken > scaled(20) && unknown < 4, "{broken} broken, {unknown} unknown");
 }
 
-/// The same answers to clients of which each lives later than the one before.
+/// The same results, with each client's operations shifted later than the previous client's.
 fn late(observations: &Observations) -> Observations {
     let mut late = observations.clone();
     let far = observations.operations.iter().filter_map(|one| one.returned.max(Some(one.invoked))).max();

@@ -1,4 +1,4 @@
-//! Small histories of siblings, numbers and sets with known verdicts, and the sentences that go with them.
+//! Small histories of siblings, counters and sets with known verdicts, and the sentences that explain them.
 
 use netsplit_sim::ids::{Key, NodeId, Value};
 
@@ -47,7 +47,7 @@ fn a_register_never_shows_two_values_at_once() {
 }
 
 #[test]
-fn what_a_liar_told_is_named_so() {
+fn a_forged_value_is_reported_as_forged() {
     let forged = |text: &str| {
         let mut observations = history(text);
         for operation in &mut observations.operations {

@@ -1,4 +1,4 @@
-//! Replicas of a cluster whose data is split: each key has holders of its own.
+//! Tests the replica checks in a sharded cluster, where each key has its own replicas.
 
 use std::rc::Rc;
 

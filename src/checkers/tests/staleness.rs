@@ -1,4 +1,4 @@
-//! Bounded staleness against its definition, word for word.
+//! Tests bounded staleness against its literal definition.
 
 use netsplit_sim::ids::{OpId, Value};
 use netsplit_sim::time::{Span, Time};
@@ -71,7 +71,7 @@ fn newer<'a>(all: &'a Observations, read: &Observation) -> Vec<&'a Observation> 
 }
 
 #[test]
-fn it_is_its_definition() {
+fn the_checker_agrees_with_the_definition() {
     let (mut stale, mut most) = (0, 0);
     let mut numbers = Numbers(7);
     for seed in 0..scaled(20_000) {

@@ -1,4 +1,4 @@
-//! Histories without times: textbook notation, and tables.
+//! Tests histories without times, in textbook notation and in tables.
 
 use super::user_files::{opened, refused};
 use crate::formats::{Format, Reading, detect, open, write};

@@ -1,4 +1,4 @@
-//! Files as people bring them, each for a kind that was once refused or misread, with the right answer.
+//! Regression tests for users' files. Each represents a kind of file that was once rejected or misread.
 
 use crate::Verdict;
 use crate::formats::{Format, Reading, columns, detect, is_history, open, write};
@@ -119,7 +119,7 @@ fn a_text_and_a_number_that_look_the_same_are_told_apart() {
 }
 
 #[test]
-fn what_belongs_to_the_file_is_no_part_of_the_history() {
+fn file_artefacts_are_ignored() {
     let line = edn("0 invoke write 1; 0 ok write 1; 1 invoke read nil; 1 ok read 1", "");
     let json = r#"{"process":0,"f":"write","key":"x","value":1,"call":0,"return":1,"ok":true}
 {"process":1,"f":"read","key":"x","value":null,"out":1,"call":2,"return":3,"ok":true}
@@ -287,7 +287,7 @@ fn a_broken_history_is_blamed_on_few_operations() {
 }
 
 #[test]
-fn json_and_tables_that_are_no_histories_are_known() {
+fn json_and_tables_that_are_not_histories_are_recognised() {
     assert!(is_history(EVENTS) && is_history(TABLE) && is_history(&format!("[{EVENTS}]")));
     for other in
         [r#"{"etcd_000": true}"#, r#"{"name": "shop", "type": "module"}"#, "[1, 2]", "a,b,c,d\n1,2,3,4\n"]
@@ -297,7 +297,7 @@ fn json_and_tables_that_are_no_histories_are_known() {
 }
 
 #[test]
-fn a_long_past_is_blamed_by_one_read_of_it() {
+fn one_read_stands_in_for_a_long_prefix_in_a_witness() {
     // Two clients update at once, a third one reads after each round, and the last read is five rounds old.
     let number = |rounds: usize| 3 * rounds;
     let text = |rounds: usize| format!("\"{}\"", "aba".repeat(rounds));

@@ -1,9 +1,9 @@
-//! What is said of histories in files: what is wrong with one, what a form can't say, and what was changed.
+//! Messages about history files: parse errors, what a format can't express, and what was changed.
 
 use netsplit_texts::texts;
 
 texts! {
-    // Recordings that are judged.
+    // Results of checking a recording.
     NO_OPERATION = "Nothing to check: the history has no operations";
     NO_SUCCESS = "Nothing to check: no operation succeeded";
     recorded_as_failed(write) = "{write} is recorded as failed, which means it certainly had no effect. Record a write that timed out as unknown (`:info` in Jepsen’s histories)";
@@ -31,7 +31,7 @@ texts! {
     missing_in_all(sentence, count) = "{sentence}. In all, it is missing {count} acknowledged elements";
     final_read_is_old(read, found, write) = "{read} returned {found}, even though {write} was acknowledged";
 
-    // The forms of histories.
+    // The names of the formats.
     JSON_LINES = "JSON lines";
     JEPSEN_EDN = "Jepsen's EDN";
     JEPSEN_LOG = "Jepsen's console log";
@@ -40,7 +40,7 @@ texts! {
     TABLE = "CSV with a header";
     TEXTBOOK = "Textbook notation";
 
-    // Where a file is wrong: each of these follows "expected".
+    // Parse errors. Each of these follows "expected".
     in_line(line, expected) = "line {line}: expected {expected}";
     in_field(line, field, expected) = "line {line}, field `{field}`: expected {expected}";
     a_history(forms) = "a history in one of these formats: {forms}";
@@ -102,7 +102,7 @@ texts! {
     TOO_DEEP = "lists or objects are nested too deeply";
     never_closed(what) = "the file ends in the middle of {what}, so a closing bracket or quote is missing";
 
-    // Characters that can't be seen.
+    // Invisible characters.
     hidden_character(column, name, code, remedy) = "column {column} has {name} ({code}); {remedy}";
     NO_BREAK_SPACE = "a no-break space";
     ZERO_WIDTH_SPACE = "a zero-width space";
@@ -115,7 +115,7 @@ texts! {
     USE_A_QUOTE = "replace it with a straight quote (\")";
     DELETE_IT = "delete it";
 
-    // Calls that can't be judged.
+    // Unsupported operations.
     JSON_CALLS = "read, write, delete, cas, append, add, insert or remove";
     EDN_CALLS = ":read, :write, :delete, :cas, :append, :add, :insert or :remove";
     TABLE_CALLS = "read, write, delete, cas or add";
@@ -154,7 +154,7 @@ texts! {
     TWO_FOR_CAS = "two values for a cas, such as `3 4`";
     RESULTS = "ok, not found, failed or unknown (a timeout is unknown)";
 
-    // What a form has no words for.
+    // What a format can't express.
     WITHOUT_TIMES = "this format needs times, and the history has none";
     only_read(form) = "{form} can be read, but not written";
     overlaps(session, next, before) = "{session} calls operation {next} before the outcome of operation {before} is known, and this format doesn't let a process do that";
@@ -179,7 +179,7 @@ texts! {
     alike_keys(name) = "several keys are called “{name}”, and this format can't tell them apart";
     number_or_text(number) = "the number {number} and the text “{number}” are the same in this format";
 
-    // What was changed, or is odd.
+    // Notes about changes and oddities.
     ONE_WAS = "1 operation was";
     were(count) = "{count} operations were";
     left_out(operations, why) = "{operations} left out: {why}";

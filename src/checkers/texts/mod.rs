@@ -1,11 +1,11 @@
-//! Every sentence of the checkers that people read. What is said of files is in [`files`].
+//! All user-facing text of the checkers. The messages about files are in [`files`].
 
 pub(crate) mod files;
 
 use netsplit_texts::texts;
 
 texts! {
-    // The promises: the name of each, and what it means, for a student.
+    // The name of each guarantee, and its explanation for students.
     LINEARIZABLE = "Linearizable";
     LINEARIZABLE_MEANS = "The cluster behaves as if there were one copy of the data. Every operation takes effect at one instant \
         between its request and its response, so once a write is acknowledged, no later read returns anything \
@@ -127,7 +127,7 @@ texts! {
     UNKNOWN_OUTCOME = "ended without a known outcome";
     PENDING = "is still in progress";
 
-    // When something happened.
+    // Times and intervals.
     in_brackets(sentence, more) = "{sentence} ({more})";
     JUST_AFTER = "just after";
     ms_after(ms) = "{ms} ms after";
@@ -139,7 +139,7 @@ texts! {
     from_to_events(from, to) = "events {from} to {to}";
     from_event(event) = "from event {event}";
 
-    // Reads that were too old.
+    // Stale reads.
     own(session, what) = "{session}'s own {what}";
     and_returned(began, returned) = "{began}, and {returned}";
     as_if_backwards(sentence) = "{sentence}, as if time ran backwards";
@@ -154,7 +154,7 @@ texts! {
     versions(count) = "{count} versions";
     versions_and_ms(versions, ms) = "{versions} and {ms} ms";
 
-    // Answers that no order of the operations explains.
+    // Responses that no order of the operations explains.
     no_order_on(key, answers) = "No order of the operations on {key} explains all of these results: {answers}";
     earlier_ones(count) = "and {count} earlier ones";
     several_at_once(read, values, origins) = "{read} returned {values} together, but a register holds only one value: they are {origins}";
@@ -175,7 +175,7 @@ texts! {
     failed_for_no_reason(cas, gap, write) = "{cas} failed, though it began {gap} {write} was acknowledged, and nothing else \
         had been written since";
 
-    // Numbers and sets.
+    // Counters and sets.
     wrong_sum(found, before, others) = "{found}, but {before}, and {others}";
     NO_ADDITION_BEFORE = "no addition was acknowledged before it began";
     additions_before(sum) = "the additions acknowledged before it began add up to {sum}";

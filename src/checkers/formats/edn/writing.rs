@@ -35,7 +35,7 @@ pub(in crate::formats) fn write(observations: &Observations) -> Result<String, U
             (true, Outcome::Refused) => (":fail", argument, ""),
             (true, Outcome::Unknown | Outcome::Pending) => (":info", argument, ""),
         };
-        // Knossos' models want plain values, and skip fields that they don't know.
+        // Knossos's models need plain values, and skip fields that they don't know.
         let key = written(Some(spelling.key(operation.key, false)?));
         let (value, key) = match observations.key_name(operation.key) {
             _ if has_pairs => (format!("[{key} {value}]"), String::new()),
@@ -70,7 +70,7 @@ fn call(spelling: &mut Spelling<'_>, call: Call, shown: bool) -> Result<(&'stati
         Call::Append(None) => (":append", "\"\"".to_owned()),
         Call::Append(end) => (":append", value(end)?),
         Call::Add(amount) => (":add", amount.to_string()),
-        // An element that no read shows would be taken for a number to add.
+        // If no read of the key returns a collection, `:add` would be parsed as an addition to a counter.
         Call::Insert(element) => (if shown { ":add" } else { ":insert" }, value(Some(element))?),
         Call::Remove(element) => (":remove", value(Some(element))?),
     })
@@ -84,7 +84,7 @@ fn written(name: Option<Name>) -> String {
     }
 }
 
-/// The keys of which a read found several values.
+/// The keys for which some read returned a collection.
 fn collections(observations: &Observations) -> Result<BTreeSet<Key>, Unsayable> {
     let shown = |one: &&Observation| matches!(one.outcome, Outcome::Values(_));
     let shown: BTreeSet<Key> = observations.operations.iter().filter(shown).map(|one| one.key).collect();
@@ -106,12 +106,12 @@ impl Processes {
     fn of(observations: &Observations, spelling: &Spelling<'_>) -> Self {
         let mut free = spelling.free_process();
         let mut several = BTreeMap::new();
-        // By session: its processes, with what each did last.
+        // Each session's processes, with the last operation of each.
         let mut lanes: BTreeMap<Session, Vec<(i64, Observation)>> = BTreeMap::new();
         let mut processes = Vec::with_capacity(observations.operations.len());
         for operation in &observations.operations {
             let lanes = lanes.entry(operation.session).or_default();
-            let goes_on = lanes.iter_mut().find(|(_, last)| !log::is_process_over(last, operation));
+            let goes_on = lanes.iter_mut().find(|(_, last)| !log::needs_new_process(last, operation));
             let process = if let Some((process, last)) = goes_on {
                 *last = *operation;
                 *process

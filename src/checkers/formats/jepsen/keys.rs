@@ -1,10 +1,10 @@
-//! Which key an event is about.
+//! Finds the key of each event. There are three notations:
 //!
-//! - `:key` may be a field of its own, beside a plain value.
-//! - `[k v]` in the place of a value `v` is about the key `k` (`jepsen.independent`), as a vector or as a tagged tuple
-//!   or map, and `[k from to]` is a compare-and-set of `k`.
-//! - `[k [version v]]` says besides which version the value has, and the call does not know that yet: `[k [nil v]]`. Jepsen's
-//!   tests of etcd write so. The versions are taken off.
+//! - `:key` may be a separate field next to a plain value.
+//! - `[k v]` in place of a value `v` refers to the key `k` (`jepsen.independent`). It may be a vector, a
+//!   tagged tuple or a map. `[k from to]` is a compare-and-set on `k`.
+//! - `[k [version v]]` also gives the value's version, which the call doesn't know yet, so it has
+//!   `[k [nil v]]`. Jepsen's etcd tests use this notation. The versions are discarded.
 
 use std::collections::BTreeMap;
 
@@ -15,16 +15,16 @@ use crate::formats::jsonl::Problem;
 use crate::formats::{Builder, Name};
 use crate::texts::files as texts;
 
-/// Tells each event its key, and leaves the value alone.
-pub(super) fn tell(builder: &mut Builder, events: &mut [Event<'_>], only_key: &str) -> Result<(), Problem> {
-    take_versions_off(events);
+/// Sets each event's key. If the key was part of the event's value, it is removed from there.
+pub(super) fn assign(builder: &mut Builder, events: &mut [Event<'_>], only_key: &str) -> Result<(), Problem> {
+    strip_versions(events);
     let has_pairs = events.iter().any(names_a_key);
     let mut asked = BTreeMap::new();
     for event in events {
         builder.line = event.line;
         if event.kind == Kind::Invoke {
-            let in_value = if event.told_key == Edn::Nil { take_key(event, has_pairs) } else { None };
-            let told = in_value.as_ref().or(Some(&event.told_key).filter(|key| **key != Edn::Nil));
+            let in_value = if event.key_field == Edn::Nil { take_key(event, has_pairs) } else { None };
+            let told = in_value.as_ref().or(Some(&event.key_field).filter(|key| **key != Edn::Nil));
             let name = match told {
                 None => Name::Text(only_key.to_owned()),
                 Some(key) => name(builder, key)?.unwrap_or(Name::Text(String::new())),
@@ -44,7 +44,7 @@ pub(super) fn tell(builder: &mut Builder, events: &mut [Event<'_>], only_key: &s
     Ok(())
 }
 
-/// The two of a pair, however it is put down.
+/// The two elements of a pair, which may be a vector, a list or a map.
 pub(super) fn pair<'a, 'e>(value: &'a Edn<'e>) -> Option<(&'a Edn<'e>, &'a Edn<'e>)> {
     match inner(value) {
         Edn::Vector(two) | Edn::List(two) => match two.as_slice() {
@@ -69,11 +69,12 @@ fn take_pair<'e>(value: &mut Edn<'e>) -> Option<(Edn<'e>, Edn<'e>)> {
     Some((first, untagged(second)))
 }
 
-/// Whether it is a call that surely tells its key in its value. A read may be called with its answer, and that may be a pair.
+/// Whether the event is a call whose value definitely includes its key. A read's call may carry its result,
+/// which may be a pair too.
 fn names_a_key(event: &Event<'_>) -> bool {
     let value = &event.value;
     event.kind == Kind::Invoke
-        && event.told_key == Edn::Nil
+        && event.key_field == Edn::Nil
         && match event.f {
             Function::Read => pair(value).is_some_and(|(_, answer)| event.is_tagged || *answer == Edn::Nil),
             Function::Cas => is_swap_with_key(value),
@@ -106,7 +107,7 @@ fn take_key<'e>(event: &mut Event<'e>, has_pairs: bool) -> Option<Edn<'e>> {
     Some(key)
 }
 
-fn take_versions_off(events: &mut [Event<'_>]) {
+fn strip_versions(events: &mut [Event<'_>]) {
     let has_no_version_yet = |value: &Edn<'_>| {
         matches!(inner(value), Edn::Vector(_) | Edn::List(_))
             && pair(value).is_some_and(|(version, _)| *version == Edn::Nil)

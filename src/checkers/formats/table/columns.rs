@@ -1,4 +1,4 @@
-//! Which column is which.
+//! Recognises the meaning of a table's columns.
 
 use super::letters;
 use super::rows::Row;
@@ -18,8 +18,8 @@ pub(super) enum Column {
     Found,
 }
 
-/// Each column with what it tells, in words, and its usual names; the first is the one by which `--columns` calls it. Words such as
-/// `time` and `id` may follow.
+/// Each column, with its description and its usual names. `--columns` uses the first name. A name may have a
+/// suffix such as `time` or `id`.
 const USUAL: [(Column, &str, &[&str]); 8] = [
     (Column::Client, texts::WHO, &["client", "process", "session", "thread", "worker", "user"]),
     (
@@ -42,7 +42,7 @@ const USUAL: [(Column, &str, &[&str]); 8] = [
     (Column::Result, texts::RESULT, &["result", "status", "outcome", "ok", "state"]),
     (Column::Found, texts::FOUND, &["found", "out", "output", "read"]),
 ];
-/// Without these there is no history.
+/// The columns that every table needs.
 const NEEDED: [Column; 3] = [Column::Client, Column::Op, Column::Value];
 /// A table has both or neither.
 const TIMES: [Column; 2] = [Column::Start, Column::End];
@@ -53,9 +53,9 @@ const NONE: &str = "none";
 pub struct Columns {
     pub offered: Vec<String>,
     pub(super) line: usize,
-    /// By column, its place.
+    /// The position of each [`Column`] in the header.
     places: [Option<usize>; 8],
-    /// The unit that the start tells, in nanoseconds: `start_ms`, `Start (ms)`.
+    /// The time unit in the start column's name, such as `start_ms` or `Start (ms)`, in nanoseconds.
     pub(super) unit: Option<i128>,
     /// Whether the user said that there are no times.
     is_untimed: bool,
@@ -63,21 +63,23 @@ pub struct Columns {
     has_unnamed_times: bool,
 }
 
+/// A column that the parser looks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sought {
-    /// What `--columns` calls it.
+    /// Its name in `--columns`.
     pub name: &'static str,
-    /// What the page calls it.
+    /// Its label in the UI.
     pub words: &'static str,
-    /// Whether there is no history without it.
+    /// Whether the column is required.
     pub is_needed: bool,
-    /// The place of its column in the header, if that is known.
+    /// Its position in the header, if it was found.
     pub place: Option<usize>,
 }
 
 impl Columns {
-    /// What this row tells if it is the header. `told` is `client=who,start=from`, or `client=#1` for the first column.
-    pub(super) fn of(row: &Row<'_>, told: &str) -> Result<Self, Problem> {
+    /// Interprets a row as the header. `mapping` is `client=who,start=from`, or `client=#1` for the first
+    /// column.
+    pub(super) fn of(row: &Row<'_>, mapping: &str) -> Result<Self, Problem> {
         let names: Vec<(String, Option<i128>)> = row.cells.iter().map(|cell| plain(cell)).collect();
         let places = USUAL.map(|(_, _, usual)| {
             usual.iter().find_map(|usual| names.iter().position(|(name, _)| name == usual))
@@ -85,7 +87,7 @@ impl Columns {
         let offered = row.cells.iter().map(|cell| cell.clone().into_owned()).collect();
         let mut columns =
             Self { offered, line: row.line, places, unit: None, is_untimed: false, has_unnamed_times: false };
-        for pair in told.split(',').filter(|pair| !pair.trim().is_empty()) {
+        for pair in mapping.split(',').filter(|pair| !pair.trim().is_empty()) {
             let (column, name) = pair.split_once('=').unwrap_or((pair, ""));
             let Some(column) = USUAL.iter().position(|(_, _, usual)| usual[0] == column.trim()) else {
                 let known = USUAL.map(|(_, _, usual)| usual[0]).join(", ");
@@ -119,7 +121,7 @@ impl Columns {
         self.has_unnamed_times = has_times && !self.is_untimed;
     }
 
-    /// The places of the columns that have no meaning.
+    /// The positions of the columns that have no meaning assigned.
     pub(super) fn unused(&self) -> impl Iterator<Item = usize> {
         (0..self.offered.len()).filter(|&place| !self.places.contains(&Some(place)))
     }
@@ -138,7 +140,7 @@ impl Columns {
         self.offered.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
     }
 
-    /// Everything that a table can tell, and where this one tells it.
+    /// Every column that the parser looks for, and its position in this table.
     pub fn sought(&self) -> impl Iterator<Item = Sought> {
         USUAL.iter().map(|&(column, words, usual)| Sought {
             name: usual[0],
@@ -149,7 +151,7 @@ impl Columns {
         })
     }
 
-    /// The first thing that is needed and was not found.
+    /// The name of the first required column that is missing.
     pub fn missing(&self) -> Option<&'static str> {
         let missing = self.sought().find(|sought| sought.is_needed && sought.place.is_none());
         let start = (self.has_unnamed_times && !self.has(Column::Start)).then_some("start");
@@ -174,7 +176,7 @@ impl Columns {
     }
 }
 
-/// A column's name without what people add to it, and the unit that it tells.
+/// A column's name without punctuation and suffixes, and its time unit if it has one.
 fn plain(name: &str) -> (String, Option<i128>) {
     let words: Vec<&str> =
         name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();

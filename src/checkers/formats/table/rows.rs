@@ -1,10 +1,10 @@
-//! The rows of a table: cells with commas, semicolons or tabs between them, some of them in quotes.
+//! Splits a table into rows. Cells are separated by commas, semicolons or tabs, and may be quoted.
 
 use std::borrow::Cow;
 
 use crate::formats::invisible::has_no_width;
 
-/// A row that is not empty and no comment.
+/// A row that is neither empty nor a comment.
 pub(super) struct Row<'t> {
     /// The line on which it begins, from 1.
     pub(super) line: usize,
@@ -16,10 +16,10 @@ pub(super) fn rows(text: &str) -> impl Iterator<Item = Row<'_>> {
     all.filter(|row| row.cells.iter().any(|cell| !cell.is_empty()) && !row.cells[0].starts_with('#'))
 }
 
-/// What is between the columns: what the first lines have most of.
+/// The column separator: whichever candidate is most frequent in the first lines.
 fn separator(text: &str) -> char {
     let count = |separator: &char| {
-        text.lines().take(super::ABOVE).flat_map(str::chars).filter(|c| c == separator).count()
+        text.lines().take(super::HEADER_ROWS).flat_map(str::chars).filter(|c| c == separator).count()
     };
     [',', ';', '\t'].into_iter().max_by_key(count).unwrap_or(',')
 }
@@ -55,7 +55,7 @@ impl<'t> Rows<'t> {
     fn cell(&mut self) -> Cow<'t, str> {
         let is_end = |c: char| c == self.separator || c == '\n';
         let quoted = self.rest.strip_prefix('"').and_then(|inside| {
-            // A quote within is written twice.
+            // A quote inside a quoted cell is doubled.
             let mut end = 0;
             loop {
                 end += inside[end..].find('"')?;

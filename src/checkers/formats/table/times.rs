@@ -2,7 +2,7 @@
 
 use crate::texts::files as texts;
 
-/// Instants are counted in these parts of a nanosecond, or of an unknown unit.
+/// Times are fixed-point numbers, with this many parts per nanosecond or per unknown unit.
 pub(super) const PARTS: i128 = 1_000_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ impl Clock {
         if date(first).is_some() { Self::Dates } else { Self::Numbers(unit) }
     }
 
-    /// Whether it says how much time passes, and not only what comes before what.
+    /// Whether the times give durations as well as an order.
     pub(super) fn has_unit(self) -> bool {
         self != Self::Numbers(None)
     }
@@ -38,7 +38,7 @@ impl Clock {
     }
 }
 
-/// A number with a point or a comma, in parts.
+/// Parses a number with a decimal point or comma, in units of 1 / [`PARTS`].
 fn number(text: &str) -> Option<i128> {
     if let Some((digits, power)) = text.split_once(['e', 'E']) {
         let (digits, power): (_, i32) = (number(digits)?, power.parse().ok()?);
@@ -57,12 +57,12 @@ fn number(text: &str) -> Option<i128> {
 }
 
 fn digits(text: &str) -> Option<i128> {
-    // Longer ones are no times, and would be too large in parts of a nanosecond.
+    // A longer number isn't a time, and would overflow when scaled.
     let is_number = text.len() < 20 && text.bytes().all(|byte| byte.is_ascii_digit());
     text.parse().ok().filter(|_| is_number)
 }
 
-/// The digits behind the point. What is smaller than a part is left out.
+/// Parses the digits after the decimal point. Digits beyond the ninth are dropped.
 fn parts(fraction: &str) -> Option<i128> {
     if fraction.is_empty() {
         return Some(0);
@@ -71,7 +71,7 @@ fn parts(fraction: &str) -> Option<i128> {
     digits(&format!("{fraction:0<9}")[..9])
 }
 
-/// A date with a time, in parts of nanoseconds since 1970.
+/// Parses a date and time, as nanoseconds since 1970 multiplied by [`PARTS`].
 fn date(text: &str) -> Option<i128> {
     let (date, time) = text.split_once(['T', 't', ' '])?;
     let date: Vec<i128> = date.split(['-', '/']).map(digits).collect::<Option<_>>()?;
@@ -86,14 +86,14 @@ fn date(text: &str) -> Option<i128> {
     if hour > 24 || minute > 59 || !(0..=60 * PARTS + PARTS).contains(&seconds) {
         return None;
     }
-    // Years begin in March, so that the day that some have more is the last.
+    // Count years from March, so that the leap day is the last day of the year.
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
     let minutes = (days * 24 + hour) * 60 + minute - ahead;
     Some((minutes * 60 * PARTS + seconds) * 1_000_000_000)
 }
 
-/// How far a zone such as `+01:00` is ahead.
+/// The offset of a time zone such as `+01:00` from UTC.
 fn minutes_ahead(zone: &str) -> Option<i128> {
     let hours: String = zone.chars().skip(1).filter(|c| *c != ':').collect();
     let minutes = match hours.len() {

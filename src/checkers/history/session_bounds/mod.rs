@@ -1,18 +1,21 @@
-//! What a session may count on: for each key, the newest write that it surely knows of.
+//! Lower bounds for each session's reads: for each key, the newest write that the session definitely knows
+//! of.
 //!
-//! The session guarantees of Terry et al. (1994) say that a session never reads anything older than its own writes (read
-//! your writes) or than what it had read (monotonic reads). The two checkers differ only in what raises the floor.
+//! The session guarantees of Terry et al. (1994) say that a session never reads anything older than its own
+//! writes (read your writes) or than its earlier reads (monotonic reads). The two checkers differ only in
+//! which operations raise the bound.
 //!
-//! **Registers.** A read breaks the guarantee if its value was surely older ([`crate::history::writes`]) than the floor of an
-//! operation of the same session that had returned before the read was called. A read that shows siblings breaks it only if
-//! every one of them was. (That another sibling has vanished can't be told from one that was rightly replaced.) Between
-//! operations that a session had open at once there is no order and no promise.
+//! **Registers.** A read violates the guarantee if its value is definitely older ([`crate::history::writes`])
+//! than the bound set by an operation of the same session that returned before the read was called. A read
+//! that returns siblings violates it only if all of them are older, because a sibling that vanished can't be
+//! distinguished from one that was correctly overwritten. Concurrent operations of one session are unordered,
+//! so nothing is guaranteed between them.
 //!
-//! A read that finds nothing doesn't say which delete it saw. It counts as having seen the first one that isn't below the
-//! session's floor, because that choice demands the least of later reads.
+//! A read that finds no value doesn't say which delete it saw. It counts as having seen the first delete that
+//! isn't below the session's bound, because that choice demands the least of later reads.
 //!
-//! **Numbers and sets** are in `numbers` and `sets`. A text that grows, and a key that is both written and added to, can't
-//! be judged.
+//! **Counters and sets** are in [`numbers`] and [`sets`]. A text that is appended to, and a key that is both
+//! written and added to, can't be checked.
 
 mod numbers;
 mod sets;
@@ -21,7 +24,7 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::ids::{Key, OpId, Value};
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::events::Event;
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session};
 use crate::history::writes::{KeyKind, Writes};
@@ -29,23 +32,23 @@ use crate::texts;
 use crate::verdict::{Verdict, Witness};
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Floors {
-    sessions: BTreeMap<(Session, Key), Known>,
+pub(crate) struct SessionBounds {
+    sessions: BTreeMap<(Session, Key), KeyBounds>,
     violation: Option<Violation>,
-    /// The first read of which it can't be told what it saw.
-    unclear: Option<(OpId, Why)>,
+    /// The first read that can't be traced to the writes it saw, and the reason.
+    undecidable: Option<(OpId, Undecidable)>,
 }
 
 #[derive(Clone, Debug, Default)]
-struct Known {
-    writes: Vec<Floor>,
-    numbers: Vec<numbers::Floor>,
-    elements: BTreeMap<Value, sets::Floor>,
+struct KeyBounds {
+    writes: Vec<LowerBound>,
+    numbers: Vec<numbers::LowerBound>,
+    elements: BTreeMap<Value, sets::LowerBound>,
 }
 
-/// From this return on, the session knows of a write that was called at `invoked`.
+/// From the event `returned` on, the session knows of a write that was called at `invoked`.
 #[derive(Clone, Copy, Debug)]
-struct Floor {
+struct LowerBound {
     returned: u64,
     invoked: u64,
     operation: OpId,
@@ -55,34 +58,34 @@ struct Floor {
 #[derive(Clone, Debug)]
 pub(crate) struct Violation {
     read: OpId,
-    /// The operation of the same session that set the floor.
+    /// The operation of the same session that set the bound.
     before: OpId,
-    pub(crate) kind: Kind,
+    pub(crate) kind: ViolationKind,
     others: Vec<OpId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum ViolationKind {
     Older,
-    /// The number is short of this.
+    /// The counter hasn't reached this value, which the session was entitled to expect.
     Short(i128),
-    /// This element is missing, though nobody can have removed it.
+    /// This element is missing, although no operation can have removed it.
     Missing(Value),
-    /// This element is there, though it was inserted only once and removed.
-    Back(Value),
+    /// This element is present, although it was inserted only once and then removed.
+    Reappeared(Value),
 }
 
-/// Why it can't be told what a read saw.
+/// The reason why a read can't be traced to the writes it saw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Why {
+enum Undecidable {
     Ambiguous,
     Text,
     BothWays,
     Mixed,
 }
 
-impl Floors {
-    /// From its return on, the session knows of an update of its own.
+impl SessionBounds {
+    /// Raises the session's bound when one of its own updates returns.
     pub(crate) fn raise_by_own(&mut self, writes: &Writes, operation: &Observation, event: Event) {
         if self.violation.is_some() {
             return;
@@ -101,7 +104,7 @@ impl Floors {
         }
     }
 
-    /// From its return on, the session knows of what this read showed.
+    /// Raises the session's bound to the result of one of its reads.
     pub(crate) fn raise_by_read(
         &mut self,
         observations: &Observations,
@@ -134,7 +137,8 @@ impl Floors {
         }
     }
 
-    /// The session has seen these elements. That alone promises nothing, but what it removes later, it knew.
+    /// Records that the session has seen these set elements. This raises no bound, but if the session later
+    /// removes one of them, it had observed the insertion.
     pub(crate) fn notice(&mut self, observations: &Observations, read: &Observation, event: Event) {
         if let (None, Outcome::Values(id)) = (&self.violation, read.outcome) {
             let known = self.sessions.entry((read.session, read.key)).or_default();
@@ -147,59 +151,60 @@ impl Floors {
     fn raise(&mut self, writes: &Writes, operation: &Observation, value: Option<Value>, event: Event) {
         let Some(origin) = writes.origin(operation.key, value) else { return };
         let Some(writer) = origin.writer else { return };
-        // Of its own write a session knows which one it was, even if others wrote an equal value.
+        // A session can identify its own write, even if other operations wrote an equal value.
         let own = operation.call.is_update();
-        let floors = &mut self.sessions.entry((operation.session, operation.key)).or_default().writes;
+        let bounds = &mut self.sessions.entry((operation.session, operation.key)).or_default().writes;
         let (writer, invoked) = match (own, value, operation.outcome) {
             (true, ..) => (operation.id, operation.invoked),
             (_, Some(_), _) => (writer, origin.invoked),
             (_, None, Outcome::Read(_)) => {
-                let floor = floors.iter().rfind(|floor| floor.returned < operation.invoked);
+                let bound = bounds.iter().rfind(|bound| bound.returned < operation.invoked);
                 let delete =
-                    floor.and_then(|floor| writes.key(operation.key)?.first_delete_from(floor.invoked));
+                    bound.and_then(|bound| writes.key(operation.key)?.first_delete_from(bound.invoked));
                 let Some(delete) = delete else { return };
                 delete
             }
             // A tombstone among siblings may be of any age.
             _ => return,
         };
-        if floors.last().is_none_or(|floor| floor.invoked < invoked) {
-            floors.push(Floor { returned: event.number, invoked, operation: operation.id, writer });
+        if bounds.last().is_none_or(|bound| bound.invoked < invoked) {
+            bounds.push(LowerBound { returned: event.number, invoked, operation: operation.id, writer });
         }
     }
 
-    pub(crate) fn read(&mut self, observations: &Observations, writes: &Writes, read: &Observation) {
+    /// Checks a read against its session's bound, and keeps the first violation.
+    pub(crate) fn check_read(&mut self, observations: &Observations, writes: &Writes, read: &Observation) {
         if self.violation.is_some() {
             return;
         }
         let known = self.sessions.get(&(read.session, read.key));
-        let below = match (writes.kind(read.key), writes.key(read.key)) {
-            (KeyKind::Text, _) => return self.is_unclear(read, Why::Text),
-            (KeyKind::Mixed, _) => return self.is_unclear(read, Why::Mixed),
+        let violated = match (writes.kind(read.key), writes.key(read.key)) {
+            (KeyKind::Text, _) => return self.mark_undecidable(read, Undecidable::Text),
+            (KeyKind::Mixed, _) => return self.mark_undecidable(read, Undecidable::Mixed),
             (KeyKind::Number, Some(key)) => {
                 let (Some(known), Some(number)) = (known, observations.number_read(read)) else { return };
-                match numbers::below(&known.numbers, &key.sums, read, number) {
-                    Ok(below) => below,
-                    Err(numbers::BothWays) => return self.is_unclear(read, Why::BothWays),
+                match numbers::check_read(&known.numbers, &key.sums, read, number) {
+                    Ok(violated) => violated,
+                    Err(numbers::BothWays) => return self.mark_undecidable(read, Undecidable::BothWays),
                 }
             }
             (KeyKind::Set, Some(key)) => {
                 let (Some(known), Some(found)) = (known, observations.elements_read(read)) else { return };
-                sets::below(&known.elements, key, read, found)
+                sets::check_read(&known.elements, key, read, found)
             }
-            _ => self.register_below(observations, writes, read),
+            _ => self.check_register_read(observations, writes, read),
         };
-        if let Some((before, kind, others)) = below {
+        if let Some((before, kind, others)) = violated {
             self.violation = Some(Violation { read: read.id, before, kind, others });
         }
     }
 
-    fn register_below(
+    fn check_register_read(
         &mut self,
         observations: &Observations,
         writes: &Writes,
         read: &Observation,
-    ) -> Option<Below> {
+    ) -> Option<BoundViolation> {
         let origins = observations.values_read(read).map(|value| writes.origin(read.key, value));
         let origins: Vec<_> = origins.collect::<Option<_>>()?;
         if observations
@@ -207,51 +212,52 @@ impl Floors {
             .zip(&origins)
             .any(|(value, origin)| origin.ambiguous && (value.is_some() || observations.first.is_some()))
         {
-            self.is_unclear(read, Why::Ambiguous);
+            self.mark_undecidable(read, Undecidable::Ambiguous);
         }
-        let floors = &self.sessions.get(&(read.session, read.key))?.writes;
-        let known = floors.partition_point(|floor| floor.returned < read.invoked);
-        let floor = floors[known.checked_sub(1)?];
-        if !origins.iter().all(|origin| origin.is_before(floor.invoked)) {
+        let bounds = &self.sessions.get(&(read.session, read.key))?.writes;
+        let known = bounds.partition_point(|bound| bound.returned < read.invoked);
+        let bound = bounds[known.checked_sub(1)?];
+        if !origins.iter().all(|origin| origin.is_before(bound.invoked)) {
             return None;
         }
         let older = origins.iter().filter_map(|origin| origin.writer);
-        Some((floor.operation, Kind::Older, older.chain([floor.writer]).collect()))
+        Some((bound.operation, ViolationKind::Older, older.chain([bound.writer]).collect()))
     }
 
-    fn is_unclear(&mut self, read: &Observation, why: Why) {
-        self.unclear.get_or_insert((read.id, why));
+    fn mark_undecidable(&mut self, read: &Observation, why: Undecidable) {
+        self.undecidable.get_or_insert((read.id, why));
     }
 
-    /// The verdict; `sentence` puts a read below its floor in words.
+    /// The verdict so far. `sentence` describes a violation, given the operation that set the bound and the
+    /// read.
     pub(crate) fn verdict(
         &self,
         observations: &Observations,
-        sentence: impl FnOnce(Words<'_>, &Violation, &Observation, &Observation) -> String,
+        sentence: impl FnOnce(WitnessText<'_>, &Violation, &Observation, &Observation) -> String,
     ) -> Verdict {
-        let words = Words::of(observations);
+        let wording = WitnessText::of(observations);
         let operation = |id: OpId| &observations.operations[id.index()];
         if let Some(violation) = &self.violation {
             let (before, read) = (operation(violation.before), operation(violation.read));
             let mut operations = violation.others.clone();
             operations.extend([violation.before, violation.read]);
-            let sentence = sentence(words, violation, before, read);
+            let sentence = sentence(wording, violation, before, read);
             return Verdict::Broken(Witness::new(observations, Some(read), operations, sentence));
         }
-        let Some((read, why)) = self.unclear else { return Verdict::Holds };
+        let Some((read, why)) = self.undecidable else { return Verdict::Holds };
         let read = operation(read);
-        let (key, reader) = (words.key(read.key), words.short(read));
+        let (key, reader) = (wording.key(read.key), wording.short(read));
         Verdict::unknown(match why {
-            Why::Ambiguous => {
+            Undecidable::Ambiguous => {
                 let found: Vec<Value> = observations.values_read(read).flatten().collect();
-                texts::several_writers(words.short_on_key(read), words.held(read.key, &found))
+                texts::several_writers(wording.short_on_key(read), wording.held(read.key, &found))
             }
-            Why::Text => texts::text_hides_writes(key, reader),
-            Why::BothWays => texts::sum_hides_writes(key, reader),
-            Why::Mixed => texts::mixture_hides_writes(key, reader),
+            Undecidable::Text => texts::text_hides_writes(key, reader),
+            Undecidable::BothWays => texts::sum_hides_writes(key, reader),
+            Undecidable::Mixed => texts::mixture_hides_writes(key, reader),
         })
     }
 }
 
-/// The operation that set the floor, how the read is below it, and the others involved.
-type Below = (OpId, Kind, Vec<OpId>);
+/// The operation that set the bound, how the read violates it, and the other operations involved.
+type BoundViolation = (OpId, ViolationKind, Vec<OpId>);

@@ -1,62 +1,69 @@
-//! What a session may count on of a number.
+//! Session bounds for counters.
 //!
-//! A number doesn't tell which additions it saw. But if nobody ever subtracts, it never goes down, so a session reads at
-//! least the sum of its own acknowledged additions, and at least what it has read before. (The other way round where nobody
-//! adds.) An own addition that is missing while additions of others make up for it can't be seen. Where a number goes both
-//! ways, one read tells nothing, and the answer is unknown.
+//! A counter's value doesn't show which additions it includes. But if no client ever subtracts, it never
+//! decreases, so a session must read at least the sum of its own acknowledged additions, and at least what it
+//! has read before. The reverse applies if no client ever adds. A session's missing addition goes undetected
+//! if other sessions' additions make up for it. If a counter moves in both directions, a single read proves
+//! nothing, and the result is unknown.
 
 use netsplit_sim::ids::OpId;
 
-use super::{Below, Kind};
+use super::{BoundViolation, ViolationKind};
 use crate::history::events::Event;
 use crate::history::observation::Observation;
 use crate::history::writes::Sums;
 
-/// From this return on, the session counts on the number.
+/// From the event `returned` on, the session can expect the counter to have reached `number`.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Floor {
+pub(super) struct LowerBound {
     returned: u64,
     number: i128,
     operation: OpId,
 }
 
-/// Numbers wrap at 64 bits; sums that could are not judged.
+/// Counters wrap at 64 bits, so sums that might have wrapped aren't checked.
 const WIDEST: i128 = 1 << 62;
 
 pub(super) struct BothWays;
 
-pub(super) fn raise_by_own(floors: &mut Vec<Floor>, operation: OpId, amount: i64, event: Event) {
-    let number = floors.last().map_or(0, |floor| floor.number) + i128::from(amount);
-    floors.push(Floor { returned: event.number, number, operation });
+pub(super) fn raise_by_own(bounds: &mut Vec<LowerBound>, operation: OpId, amount: i64, event: Event) {
+    let number = bounds.last().map_or(0, |bound| bound.number) + i128::from(amount);
+    bounds.push(LowerBound { returned: event.number, number, operation });
 }
 
-pub(super) fn raise_by_read(floors: &mut Vec<Floor>, sums: &Sums, read: OpId, number: i64, event: Event) {
+pub(super) fn raise_by_read(
+    bounds: &mut Vec<LowerBound>,
+    sums: &Sums,
+    read: OpId,
+    number: i64,
+    event: Event,
+) {
     let number = i128::from(number);
-    // What no additions make was told by a liar, or counted twice; nobody may count on it.
+    // A number outside the range of the additions was forged or counts one twice, so it sets no bound.
     let is_possible = (sums.down..=sums.up).contains(&number);
-    let last = floors.last().map_or(0, |floor| floor.number);
+    let last = bounds.last().map_or(0, |bound| bound.number);
     let is_further = if sums.up == 0 { number < last } else { number > last || sums.down != 0 };
     if is_possible && is_further {
-        floors.push(Floor { returned: event.number, number, operation: read });
+        bounds.push(LowerBound { returned: event.number, number, operation: read });
     }
 }
 
-pub(super) fn below(
-    floors: &[Floor],
+pub(super) fn check_read(
+    bounds: &[LowerBound],
     sums: &Sums,
     read: &Observation,
     number: i64,
-) -> Result<Option<Below>, BothWays> {
-    let known = floors.partition_point(|floor| floor.returned < read.invoked);
-    let Some(floor) = known.checked_sub(1).map(|last| floors[last]) else { return Ok(None) };
+) -> Result<Option<BoundViolation>, BothWays> {
+    let known = bounds.partition_point(|bound| bound.returned < read.invoked);
+    let Some(bound) = known.checked_sub(1).map(|last| bounds[last]) else { return Ok(None) };
     if sums.up - sums.down > WIDEST {
         return Ok(None);
     }
     let number = i128::from(number);
     let is_short = match (sums.up, sums.down) {
-        (_, 0) => number < floor.number,
-        (0, _) => number > floor.number,
+        (_, 0) => number < bound.number,
+        (0, _) => number > bound.number,
         _ => return Err(BothWays),
     };
-    Ok(is_short.then(|| (floor.operation, Kind::Short(floor.number), Vec::new())))
+    Ok(is_short.then(|| (bound.operation, ViolationKind::Short(bound.number), Vec::new())))
 }

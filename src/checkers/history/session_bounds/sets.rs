@@ -1,43 +1,43 @@
-//! What a session may count on of a set.
+//! Session bounds for sets.
 //!
-//! - What it inserted, or saw, is there, unless somebody asked to remove it, before the read returned and not
-//!   surely before the insertion.
-//! - What it removed is not there, if it was inserted only once, before the removal, and the session knew of
-//!   it then. (A set that merges, such as the observed-remove set of Shapiro et al. 2011, may rightly keep an element that
-//!   the remover had not seen.)
-//! - What it saw and then did not see does not come back, if it was inserted only once.
+//! - An element that the session inserted or saw must be present, unless a removal of it was called before
+//!   the read returned and isn't definitely older than the insertion.
+//! - An element that the session removed must be absent, if it was inserted only once, before the removal,
+//!   and the session knew of it at the time. (A set that merges, such as the observed-remove set of Shapiro
+//!   et al. 2011, may correctly keep an element that the remover hadn't seen.)
+//! - An element that the session saw and later found absent must not reappear, if it was inserted only once.
 
 use std::collections::BTreeMap;
 
 use netsplit_sim::ids::{OpId, Value};
 
-use super::{Below, Kind};
+use super::{BoundViolation, ViolationKind};
 use crate::history::events::Event;
 use crate::history::observation::{Call, Observation};
 use crate::history::writes::{Element, KeyWrites};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Floor {
-    inserted: Vec<Own>,
-    removed: Vec<Own>,
-    /// The return since which it knows that the element was there.
+pub(super) struct LowerBound {
+    inserted: Vec<OwnUpdate>,
+    removed: Vec<OwnUpdate>,
+    /// The return event at which the session first saw the element.
     noticed: Option<u64>,
-    /// The first read that showed it, and its return.
+    /// The return event and id of the first read that included the element.
     seen: Option<(u64, OpId)>,
-    /// The first later read that did not.
+    /// The same for the first later read that didn't include it.
     gone: Option<(u64, OpId)>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Own {
+struct OwnUpdate {
     operation: OpId,
     invoked: u64,
     returned: u64,
 }
 
-impl Floor {
+impl LowerBound {
     pub(super) fn own(&mut self, operation: &Observation, event: Event) {
-        let own = Own { operation: operation.id, invoked: operation.invoked, returned: event.number };
+        let own = OwnUpdate { operation: operation.id, invoked: operation.invoked, returned: event.number };
         if matches!(operation.call, Call::Insert(_)) {
             self.inserted.push(own);
         } else {
@@ -49,9 +49,9 @@ impl Floor {
         self.noticed.get_or_insert(event.number);
     }
 
-    /// The operation after which the element has to be there, if it has to.
-    fn must_be_there(&self, element: &Element, before: u64) -> Option<OpId> {
-        let own = |own: &&Own| own.returned < before && element.is_kept_from(own.invoked);
+    /// The operation that requires the element to be present in a read called at `before`, if there is one.
+    fn must_be_present(&self, element: &Element, before: u64) -> Option<OpId> {
+        let own = |own: &&OwnUpdate| own.returned < before && element.is_kept_from(own.invoked);
         let seen = || {
             let (returned, read) = self.seen?;
             let first = element.insertions.first()?;
@@ -60,49 +60,50 @@ impl Floor {
         self.inserted.iter().find(own).map(|own| own.operation).or_else(seen)
     }
 
-    /// The operation after which the element can't be there, if it can't.
-    fn must_be_gone(&self, element: &Element, before: u64) -> Option<OpId> {
+    /// The operation that requires the element to be absent from a read called at `before`, if there is one.
+    fn must_be_absent(&self, element: &Element, before: u64) -> Option<OpId> {
         let [insertion] = element.insertions[..] else { return None };
-        let knew = |removal: &Own| {
+        let knew = |removal: &OwnUpdate| {
             let own = self.inserted.iter().any(|own| own.returned < removal.invoked);
             own || self.noticed.is_some_and(|noticed| noticed < removal.invoked)
         };
-        let own = |own: &&Own| own.returned < before && insertion.is_done_before(own.invoked) && knew(own);
+        let own =
+            |own: &&OwnUpdate| own.returned < before && insertion.is_done_before(own.invoked) && knew(own);
         let gone = || self.gone.filter(|&(returned, _)| returned < before).map(|(_, read)| read);
         self.removed.iter().find(own).map(|own| own.operation).or_else(gone)
     }
 }
 
 pub(super) fn raise_by_read(
-    floors: &mut BTreeMap<Value, Floor>,
+    bounds: &mut BTreeMap<Value, LowerBound>,
     read: &Observation,
     found: &[Value],
     event: Event,
 ) {
-    for (element, floor) in floors.iter_mut() {
-        let was_seen = floor.seen.is_some_and(|(returned, _)| returned < read.invoked);
-        if was_seen && floor.gone.is_none() && found.binary_search(element).is_err() {
-            floor.gone = Some((event.number, read.id));
+    for (element, bound) in bounds.iter_mut() {
+        let was_seen = bound.seen.is_some_and(|(returned, _)| returned < read.invoked);
+        if was_seen && bound.gone.is_none() && found.binary_search(element).is_err() {
+            bound.gone = Some((event.number, read.id));
         }
     }
     for &element in found {
-        floors.entry(element).or_default().seen.get_or_insert((event.number, read.id));
+        bounds.entry(element).or_default().seen.get_or_insert((event.number, read.id));
     }
 }
 
-pub(super) fn below(
-    floors: &BTreeMap<Value, Floor>,
+pub(super) fn check_read(
+    bounds: &BTreeMap<Value, LowerBound>,
     key: &KeyWrites,
     read: &Observation,
     found: &[Value],
-) -> Option<Below> {
-    floors.iter().find_map(|(&value, floor)| {
+) -> Option<BoundViolation> {
+    bounds.iter().find_map(|(&value, bound)| {
         let element = key.element(value)?;
         let is_there = found.binary_search(&value).is_ok();
         let (before, kind) = if is_there {
-            (floor.must_be_gone(element, read.invoked)?, Kind::Back(value))
+            (bound.must_be_absent(element, read.invoked)?, ViolationKind::Reappeared(value))
         } else {
-            (floor.must_be_there(element, read.invoked)?, Kind::Missing(value))
+            (bound.must_be_present(element, read.invoked)?, ViolationKind::Missing(value))
         };
         Some((before, kind, element.insertions.iter().map(|insertion| insertion.operation).collect()))
     })

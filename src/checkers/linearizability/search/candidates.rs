@@ -1,46 +1,47 @@
-//! Which operations may come next in an order, and which are worth trying.
+//! Chooses the operations that may come next in an order and are worth trying.
 
 use netsplit_sim::ids::Value;
 
-use super::{Due, Search, Status};
-use crate::linearizability::register::{Action, State};
+use super::{Deadline, Search, Status};
+use crate::linearizability::specification::{Action, State};
 
 impl Search {
-    /// Whether a known operation changes nothing and fits the present state.
+    /// Whether an operation is a free move: its outcome is known, it changes nothing, and it fits the current
+    /// state.
     pub(super) fn is_free(&self, operation: u32) -> bool {
         let operation = self.operation(operation);
         !operation.placed
             && match operation.status {
                 Status::Happened(seen) => operation.action == Action::Read && seen == self.now.state,
                 Status::Failed(from) => from != self.now.state,
-                Status::Open | Status::GivenUp | Status::Void => false,
+                Status::Open | Status::GivenUp | Status::NoEffect => false,
             }
     }
 
-    /// The state after a known update, if it may come next.
+    /// The state after an acknowledged update, if that update may come next.
     pub(super) fn known_move(&self, operation: u32) -> Option<State> {
         let operation = self.operation(operation);
         let known = matches!(operation.status, Status::Happened(_)) && !operation.placed;
-        // A write would hide the optional operation before it, which was placed for somebody to see.
-        let hides = self.is_owing() && !matches!(operation.action, Action::Cas { .. });
+        // A write would overwrite the preceding optional operation, which was placed only to be observed.
+        let hides = self.is_after_optional() && !matches!(operation.action, Action::Cas { .. });
         if !known || hides || operation.action == Action::Read {
             return None;
         }
         operation.action.apply(self.now.state, &self.elements)
     }
 
-    /// Whether the operation that is due needs a state that nothing at hand can bring about.
-    pub(super) fn is_hopeless(&self, due: &Due) -> bool {
-        if !self.kinds.replace() {
+    /// Whether the operation with this deadline needs a state that no candidate can produce.
+    pub(super) fn is_hopeless(&self, deadline: &Deadline) -> bool {
+        if !self.kinds.only_overwrites() {
             return false;
         }
-        let Some(need) = self.need(due.operation) else { return false };
+        let Some(need) = self.need(deadline.operation) else { return false };
         need != self.now.state
-            && !self.opened[due.open.clone()].iter().any(|&operation| self.could_write(operation, need))
+            && !self.opened[deadline.open.clone()].iter().any(|&operation| self.could_write(operation, need))
             && !self.given_up_writing.get(&need).is_some_and(|places| {
                 places
                     .iter()
-                    .any(|&place| place < due.given_up && self.could_write(self.given_up[place], need))
+                    .any(|&place| place < deadline.given_up && self.could_write(self.given_up[place], need))
             })
     }
 
@@ -51,7 +52,7 @@ impl Search {
             && operation.action.writes() == Some(state)
     }
 
-    /// The state that a known operation must find.
+    /// The state that an operation of known outcome must observe, if there is one.
     fn need(&self, operation: u32) -> Option<State> {
         let operation = self.operation(operation);
         match (operation.status, operation.action) {
@@ -62,34 +63,36 @@ impl Search {
     }
 
     /// Puts the optional operations that are worth trying from here into `self.optional`.
-    pub(super) fn collect_optional(&mut self, due: &Due) {
+    pub(super) fn collect_optional(&mut self, deadline: &Deadline) {
         let mut optional = std::mem::take(&mut self.optional);
         optional.clear();
-        if !self.may_build(due) {
+        if !self.may_need_optional(deadline) {
             self.optional = optional;
             return;
         }
-        let open = &self.opened[due.open.clone()];
-        // Those open at the return, given up since or not; and those given up before it.
+        let open = &self.opened[deadline.open.clone()];
+        // The candidates are the operations that were open at the return, even if they timed out later, and
+        // those that had timed out before it.
         optional.extend(open.iter().copied().filter(|&operation| self.is_optional(operation)));
-        match self.wanted(due) {
+        match self.wanted(deadline) {
             None => {
-                let given_up = &self.given_up[..due.given_up];
+                let given_up = &self.given_up[..deadline.given_up];
                 self.spent += given_up.len() as u64;
                 optional.extend(given_up.iter().copied().filter(|&operation| self.is_optional(operation)));
                 if self.kinds.only_elements() {
-                    optional.retain(|&operation| self.is_wanted_element(operation, due));
+                    optional.retain(|&operation| self.is_wanted_element(operation, deadline));
                 }
             }
             Some(wanted) => {
                 optional
                     .retain(|&o| self.operation(o).action.writes().is_some_and(|to| wanted.contains(&to)));
                 let places = wanted.iter().filter_map(|state| self.given_up_writing.get(state)).flatten();
-                let before = places.filter(|&&place| place < due.given_up).map(|&place| self.given_up[place]);
+                let before =
+                    places.filter(|&&place| place < deadline.given_up).map(|&place| self.given_up[place]);
                 optional.extend(before.filter(|&operation| self.is_optional(operation)));
             }
         }
-        // Of twins the first one called stays.
+        // Among identical operations, keep the first one called.
         optional.sort_unstable_by_key(|&operation| (self.operation(operation).action, operation));
         optional.dedup_by_key(|&mut operation| self.operation(operation).action);
         self.optional = optional;
@@ -101,21 +104,22 @@ impl Search {
         !operation.placed
             && matches!(operation.status, Status::Open | Status::GivenUp)
             && operation.action != Action::Read
-            // A write would hide the optional operation before it.
-            && !(self.is_owing() && matches!(operation.action, Action::Write(_)))
+            // A write would overwrite the preceding optional operation.
+            && !(self.is_after_optional() && matches!(operation.action, Action::Write(_)))
             && operation.action.apply(self.now.state, &self.elements).is_some_and(|state| state != self.now.state)
     }
 
-    /// Whether an optional operation can be wanted at all. On a number that is only added to, and on a set, the updates at hand
-    /// do not need it: in any legal order it can be exchanged with the update that follows it, or dropped if that one undoes it
-    /// or does the same. So a read must follow, after other optional operations at the most, and it is at hand.
-    fn may_build(&self, due: &Due) -> bool {
+    /// Whether any optional operation may be needed here. On a counter or a set, no update needs one: in any
+    /// legal order, the optional operation can be exchanged with the update that follows it, or dropped if
+    /// that update undoes or repeats it. So it must be followed by a read, perhaps after more optional
+    /// operations, and that read must be among the candidates.
+    fn may_need_optional(&self, deadline: &Deadline) -> bool {
         let is_read = |&operation: &u32| self.unplaced_read(operation).is_some();
         !(self.kinds.only_adds() || self.kinds.only_elements())
-            || self.opened[due.open.clone()].iter().any(is_read)
+            || self.opened[deadline.open.clone()].iter().any(is_read)
     }
 
-    /// The state that a known read must find, if it is not placed.
+    /// The state that a read returned, if the read isn't placed yet.
     fn unplaced_read(&self, operation: u32) -> Option<State> {
         let entry = self.operation(operation);
         match (entry.status, entry.action) {
@@ -124,10 +128,11 @@ impl Search {
         }
     }
 
-    /// Whether a read at hand needs this optional change of a set, by the same argument: of the optional
-    /// operations just before a read, none is undone by another, so each brings about what the read saw.
-    fn is_wanted_element(&self, operation: u32, due: &Due) -> bool {
-        self.opened[due.open.clone()].iter().any(|&read| {
+    /// Whether a candidate read needs this optional change to a set. By the argument at
+    /// [`Self::may_need_optional`], none of the optional operations just before a read undoes another, so
+    /// each must agree with the read's result.
+    fn is_wanted_element(&self, operation: u32, deadline: &Deadline) -> bool {
+        self.opened[deadline.open.clone()].iter().any(|&read| {
             let Some(seen) = self.unplaced_read(read) else { return false };
             let found = self.seen.get(&read).map_or(&[][..], Vec::as_slice);
             let has = |element: Value| found.binary_search(&element).is_ok();
@@ -139,22 +144,25 @@ impl Search {
         })
     }
 
-    /// The states that optional operations are wanted to bring about; `None` if any change may help.
+    /// The states that an optional operation could usefully produce, or `None` if any change may help.
     ///
-    /// An optional operation need be placed only where the next operation could not take its place. Take a legal order with as
-    /// few optional operations as possible, and those as late as possible. What follows an optional operation can't be a write
-    /// (which would hide it: drop it), nor an operation without effect that is legal before it as well (exchange them: an
-    /// optional operation has no return to be late for), nor nothing at all (drop it). So it is a read or a successful
-    /// compare-and-set of the state that it leaves, or a failed one of the state that it replaces. The needed states are
-    /// therefore those of the known operations at hand, and what an optional compare-and-set needs to bring one of these about.
-    /// Appends keep what was there before, and so anything may be needed later. For additions and sets see [`Self::may_build`]
-    /// and [`Self::is_wanted_element`].
-    fn wanted(&self, due: &Due) -> Option<Vec<State>> {
-        if !self.kinds.replace() {
+    /// An optional operation only needs to be placed where the next operation depends on it. To see why, take
+    /// a legal order with as few optional operations as possible, each as late as possible. An optional
+    /// operation can't be last or be followed by a write, because it could then be dropped. Nor can it be
+    /// followed by an operation without effect that is also legal before it, because the two could be
+    /// exchanged: an optional operation has no deadline. So it is followed by a read or a successful
+    /// compare-and-set of the state that it writes, or by a failed compare-and-set of the state that it
+    /// replaces. The useful states are therefore those that the candidates of known outcome need, and those
+    /// that an optional compare-and-set needs to produce one of them.
+    ///
+    /// An append keeps the previous text, so any state may be needed later. For counters and sets, see
+    /// [`Self::may_need_optional`] and [`Self::is_wanted_element`].
+    fn wanted(&self, deadline: &Deadline) -> Option<Vec<State>> {
+        if !self.kinds.only_overwrites() {
             return None;
         }
         let mut wanted = Vec::new();
-        for &operation in &self.opened[due.open.clone()] {
+        for &operation in &self.opened[deadline.open.clone()] {
             let entry = self.operation(operation);
             if entry.placed {
                 continue;
@@ -171,7 +179,7 @@ impl Search {
         let mut next = 0;
         while let Some(&state) = wanted.get(next) {
             next += 1;
-            let open = self.opened[due.open.clone()].iter().copied();
+            let open = self.opened[deadline.open.clone()].iter().copied();
             let places = self.given_up_writing.get(&state).into_iter().flatten();
             for operation in open.chain(places.map(|&place| self.given_up[place])) {
                 let entry = self.operation(operation);

@@ -1,9 +1,9 @@
-//! Which kinds of updates a key has had, and so which shortcuts are sound.
+//! Tracks the kinds of update that a key has had, which determine the optimisations that are sound.
 
-use crate::linearizability::register::Action;
+use crate::linearizability::specification::Action;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Kinds {
+pub(super) struct UpdateKinds {
     /// Writes and compare-and-sets.
     writes: bool,
     appends: bool,
@@ -11,7 +11,7 @@ pub(super) struct Kinds {
     elements: bool,
 }
 
-impl Kinds {
+impl UpdateKinds {
     pub(super) fn note(&mut self, action: Action) {
         match action {
             Action::Read => {}
@@ -22,8 +22,9 @@ impl Kinds {
         }
     }
 
-    /// Only reads, writes and compare-and-sets: what an update leaves behind does not depend on what was there.
-    pub(super) fn replace(self) -> bool {
+    /// Whether there were only reads, writes and compare-and-sets, so that no update's result depends on the
+    /// previous state.
+    pub(super) fn only_overwrites(self) -> bool {
         !(self.appends || self.adds || self.elements)
     }
 

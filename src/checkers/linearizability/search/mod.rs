@@ -1,35 +1,41 @@
-//! The search for a legal order of the operations of one key: an order in which each took effect at one
-//! instant between its call and its return, and each saw what the ones before it had left.
+//! The search for a legal order of one key's operations. In a legal order, each operation takes effect at one
+//! instant between its call and its return, and sees the state that the previous ones left.
 //!
-//! The skeleton is Wing and Gong's (1993): place one operation after another, undo on a dead end. From Lowe (2017) it takes the
-//! memory of configurations (placed operations and state) that are known to be dead ends, and just-in-time placing: nothing is
-//! placed before a return demands it. That the keys are searched one by one is sound because linearizability is local (Herlihy
-//! and Wing 1990; Horn and Kroening 2015 call it P-compositionality).
+//! The basic algorithm is Wing and Gong's (1993): place one operation after another, and backtrack at a dead
+//! end. Two ideas come from Lowe (2017). The search memoises the configurations (placed operations and state)
+//! that are dead ends, and it linearizes just in time, placing nothing until a return requires it. Searching
+//! each key separately is sound because linearizability is local (Herlihy and Wing 1990; Horn and Kroening
+//! 2015 call it P-compositionality).
 //!
-//! **The search follows a run.** Calls and returns are fed in the order of events, and between them [`Search::run`] extends the
-//! present order. A return makes the search undo only as much as it refutes. Dead ends stay dead while the history grows: if a
-//! configuration could be completed after more events, the part of that completion up to the last return of today would
-//! complete it today (the operations still open then are optional today, with any outcome). So the memory is kept for ever, and
-//! every configuration is given up at most once in the life of a run. It also follows that the search fails at exactly the
-//! first return that no order explains.
+//! **The search is incremental.** It receives calls and returns in order, and between them [`Search::run`]
+//! extends the current order. A return undoes only the part of the order that it refutes. A dead end stays
+//! dead as the history grows: if a configuration could be completed after more events, then a prefix of that
+//! completion would complete it now, because the operations that are still open are optional and may have any
+//! outcome. So the memo is never cleared, and each configuration is abandoned at most once in a run. It also
+//! follows that the search fails at exactly the first return that no order explains.
 //!
-//! **Tricks**, each with the reason why it loses no legal order:
-//! - *Fingerprints* instead of sets, texts as hashes: see [`crate::linearizability::memo`] and [`crate::linearizability::register`].
-//! - *Flat lists*: the candidates at a return are the operations open at that return, one slice of one list. No other known
-//!   operation can come next: it was called after that return.
-//! - *Free moves*: a read of the present value, or a failed compare-and-set that expects another one, is placed at once and
-//!   without alternative. It changes nothing, and so any completion stays legal if it is moved to the front.
-//! - *Reads without an answer* are never placed: they change nothing and constrain nothing. Neither their calls nor their
-//!   returns enter the search.
-//! - *It stops* as soon as every operation that returned with a known outcome is placed. The rest may never take effect.
-//! - *Twins*: of optional operations (open, or of unknown outcome) that do the same, only the first one called is tried. Where
-//!   a legal order uses a later one and not the first, they can be exchanged; the first was called earlier, and an optional
-//!   operation has no return to be late for.
-//! - *Optional operations are placed only for somebody who needs them next*: see `Search::wanted`.
+//! An operation is **optional** if it is still open or its outcome is unknown.
 //!
-//! The last trick and the hashes of texts and sets are the only places where appends, additions and sets
-//! differ from writes. Which kinds of updates a key has may turn out while the run is followed: dead ends
-//! found before stay dead, because no new kind of update was open then.
+//! **Optimisations**, each with the reason why it loses no legal order:
+//! - *Hashing*: configurations, texts and sets are compared by hash. See [`crate::linearizability::memo`] and
+//!   [`crate::linearizability::specification`].
+//! - *Flat lists*: the candidates at a return are the operations that were open at that return, stored as a
+//!   slice of one list. No other operation of known outcome can come next, because it was called after that
+//!   return.
+//! - *Free moves*: a read of the current value, or a failed compare-and-set that expects another value, is
+//!   placed immediately, and no alternative is tried. It changes nothing, so any completion stays legal if it
+//!   is moved to the front.
+//! - *Reads without a response* are never placed, because they change nothing and constrain nothing.
+//! - *Early exit*: the search stops as soon as every operation that returned with a known outcome is placed.
+//!   The others may never take effect.
+//! - *Symmetry*: among identical optional operations, only the first one called is tried. If a legal order
+//!   uses a later one and not the first, the two can be exchanged, because the first was called earlier and
+//!   an optional operation has no deadline.
+//! - *An optional operation is placed only if the next operation needs it*: see `Search::wanted`.
+//!
+//! Appends, additions and sets differ from writes only in the last optimisation and in the hashing of texts
+//! and sets. A key may get a new kind of update during the run. Earlier dead ends stay dead, because no
+//! update of that kind was open at the time.
 
 mod candidates;
 mod kinds;
@@ -40,16 +46,16 @@ use std::ops::Range;
 use netsplit_sim::ids::Value;
 
 use crate::linearizability::memo::{Memo, scramble};
-use crate::linearizability::register::{Action, State};
-use kinds::Kinds;
+use crate::linearizability::specification::{Action, State};
+use kinds::UpdateKinds;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Progress {
     /// There is a legal order of everything fed so far.
     Fits,
-    /// There is none, and never will be.
+    /// There is no legal order, and later events can't change that.
     Impossible,
-    /// The steps ran out; it can go on.
+    /// The budget ran out. The search can be resumed.
     OutOfSteps,
 }
 
@@ -61,10 +67,10 @@ enum Status {
     GivenUp,
     /// It took effect before its return. A read saw this state.
     Happened(State),
-    /// A compare-and-set found something else than this.
+    /// A compare-and-set found a state other than this one.
     Failed(State),
-    /// It has no effect and says nothing.
-    Void,
+    /// The operation had no effect and constrains nothing.
+    NoEffect,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -74,59 +80,61 @@ struct Operation {
     placed: bool,
 }
 
-/// A return that demands something: its operation must be placed.
+/// A return with a known outcome, by which its operation must have been placed.
 #[derive(Clone, Debug)]
-struct Due {
+struct Deadline {
     operation: u32,
     /// The operations open at this return, itself included, in the order of their calls: a slice of [`Search::opened`].
     open: Range<usize>,
-    /// How many operations had been given up before it: a prefix of [`Search::given_up`].
+    /// How many operations had returned with an unknown outcome by then: the length of a prefix of
+    /// [`Search::given_up`].
     given_up: usize,
 }
 
-/// A configuration: what is placed is in [`Search::stack`].
+/// A configuration of the search. Its placed operations are in [`Search::stack`].
 #[derive(Clone, Copy, Debug, Default)]
 struct Configuration {
     state: State,
     fingerprint: u128,
     /// The index of the first return whose operation is not placed.
-    due: usize,
-    /// Whether the last one placed was optional, so that the next one must need it.
-    owing: bool,
+    deadline: usize,
+    /// Whether the last operation placed was optional, so that the next one must depend on it.
+    after_optional: bool,
     /// How many candidates have been tried from here.
     tried: usize,
-    /// How much was known then. With more knowledge all are tried again; the dead ends are remembered.
+    /// How many returns had been fed when they were tried. After another return, all candidates are tried
+    /// again, and the memo skips the dead ends.
     known: usize,
 }
 
 #[derive(Clone, Debug)]
 struct Placed {
     operation: u32,
-    /// The elements of the set that it replaced by something else, if it did.
+    /// The elements of the set that the operation overwrote, if it overwrote one.
     replaced: Option<BTreeSet<Value>>,
     /// Whether it was a free move, to which there is no alternative.
     free: bool,
     before: Configuration,
 }
 
-/// The most places in [`Search::opened`] (64 MB). A history that needs more has thousands of operations
-/// on one key at once, and no search would end.
+/// The maximum length of [`Search::opened`] (64 MB). A history that needs more has thousands of concurrent
+/// operations on one key, so no search would finish.
 const OPENED_LIMIT: usize = 1 << 24;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Search {
-    kinds: Kinds,
+    kinds: UpdateKinds,
     /// The elements of the present state, if it is a set.
     elements: BTreeSet<Value>,
-    /// What the reads that found several elements found.
+    /// The elements that each read of a set returned.
     seen: BTreeMap<u32, Vec<Value>>,
     operations: Vec<Operation>,
     open: Vec<u32>,
     opened: Vec<u32>,
     given_up: Vec<u32>,
-    /// The places in `given_up`, by the state that the operation writes.
+    /// The indices into `given_up`, by the state that the operation writes.
     given_up_writing: BTreeMap<State, Vec<usize>>,
-    dues: Vec<Due>,
+    deadlines: Vec<Deadline>,
     overflowed: bool,
     /// The number of returns fed.
     known: usize,
@@ -156,18 +164,18 @@ impl Search {
         operation
     }
 
-    /// An update took effect and its client knows it.
+    /// An update was acknowledged.
     pub(crate) fn happened(&mut self, operation: u32) {
-        self.demand(operation, Status::Happened(State::default()));
+        self.add_deadline(operation, Status::Happened(State::default()));
     }
 
     pub(crate) fn saw(&mut self, operation: u32, state: State) {
-        self.demand(operation, Status::Happened(state));
+        self.add_deadline(operation, Status::Happened(state));
     }
 
     pub(crate) fn saw_set(&mut self, operation: u32, elements: &[Value]) {
         self.seen.insert(operation, elements.to_vec());
-        self.demand(operation, Status::Happened(State::set(elements)));
+        self.add_deadline(operation, Status::Happened(State::set(elements)));
     }
 
     /// A compare-and-set found another value than it expected.
@@ -176,14 +184,14 @@ impl Search {
         let Action::Cas { from, .. } = self.operations[operation as usize].action else {
             unreachable!("only a compare-and-set can fail")
         };
-        self.demand(operation, Status::Failed(from));
+        self.add_deadline(operation, Status::Failed(from));
     }
 
     /// An operation returned with an unknown outcome.
     pub(crate) fn gave_up(&mut self, operation: u32) {
         let action = self.operations[operation as usize].action;
         if action == Action::Read {
-            return self.void(operation);
+            return self.had_no_effect(operation);
         }
         self.close(operation, Status::GivenUp);
         if let Some(state) = action.writes() {
@@ -192,19 +200,19 @@ impl Search {
         self.given_up.push(operation);
     }
 
-    /// An operation surely had no effect.
-    pub(crate) fn void(&mut self, operation: u32) {
+    /// An operation definitely had no effect.
+    pub(crate) fn had_no_effect(&mut self, operation: u32) {
         self.unplace(operation);
-        self.close(operation, Status::Void);
+        self.close(operation, Status::NoEffect);
     }
 
-    fn demand(&mut self, operation: u32, status: Status) {
+    fn add_deadline(&mut self, operation: u32, status: Status) {
         self.overflowed |= self.opened.len() + self.open.len() > OPENED_LIMIT;
         if !self.overflowed {
             let start = self.opened.len();
             self.opened.extend_from_slice(&self.open);
             let open = start..self.opened.len();
-            self.dues.push(Due { operation, open, given_up: self.given_up.len() });
+            self.deadlines.push(Deadline { operation, open, given_up: self.given_up.len() });
         }
         self.close(operation, status);
     }
@@ -215,23 +223,27 @@ impl Search {
         self.known += 1;
     }
 
-    /// Undoes everything since an operation was placed that turns out to have had no effect.
+    /// Backtracks until the operation is no longer placed, because it turned out to have had no effect.
     fn unplace(&mut self, operation: u32) {
         while self.operations[operation as usize].placed {
             self.pop().expect("what is placed is on the stack");
         }
     }
 
-    /// Whether there is a legal order, as far as can be told before `limit` steps are spent in all.
+    /// Searches for a legal order until it has spent `limit` steps in total.
     pub(crate) fn run(&mut self, limit: u64) -> Progress {
         if self.impossible {
             return Progress::Impossible;
         }
         loop {
-            while self.dues.get(self.now.due).is_some_and(|due| self.operation(due.operation).placed) {
-                self.now.due += 1;
+            while self
+                .deadlines
+                .get(self.now.deadline)
+                .is_some_and(|deadline| self.operation(deadline.operation).placed)
+            {
+                self.now.deadline += 1;
             }
-            let all_placed = self.now.due == self.dues.len();
+            let all_placed = self.now.deadline == self.deadlines.len();
             if all_placed && !self.overflowed {
                 return Progress::Fits;
             }
@@ -244,7 +256,7 @@ impl Search {
             }
             match self.next_move() {
                 Some((operation, state, free)) => self.place(operation, state, free),
-                None if !self.back_up() => {
+                None if !self.backtrack() => {
                     self.impossible = true;
                     return Progress::Impossible;
                 }
@@ -283,8 +295,8 @@ impl Search {
         self.now = Configuration {
             state,
             fingerprint: before.fingerprint ^ word(operation),
-            due: before.due,
-            owing: optional && self.kinds.replace(),
+            deadline: before.deadline,
+            after_optional: optional && self.kinds.only_overwrites(),
             tried: 0,
             known: self.known,
         };
@@ -313,12 +325,12 @@ impl Search {
         Some(placed)
     }
 
-    /// Leaves a dead end. False if there is nowhere left to go.
-    fn back_up(&mut self) -> bool {
+    /// Backtracks from a dead end. Returns false if no alternative is left.
+    fn backtrack(&mut self) -> bool {
         loop {
-            // A configuration that owes something is dead only as long as nobody returns who needs it,
-            // and so is not remembered; the one before it is.
-            if !self.is_owing() {
+            // A configuration that ends in an optional operation is dead only until an operation that needs
+            // it returns. So it isn't memoised, but the one before it is.
+            if !self.is_after_optional() {
                 self.dead.insert(self.now.fingerprint ^ scramble(self.now.state.0));
             }
             match self.pop() {
@@ -331,27 +343,28 @@ impl Search {
 
     /// The next operation to try from here, the state after it, and whether it is a free move.
     fn next_move(&mut self) -> Option<(u32, State, bool)> {
-        let due = self.dues[self.now.due].clone();
+        let deadline = self.deadlines[self.now.deadline].clone();
         if self.now.tried == 0 {
             self.now.tried = 1;
             let free =
-                self.opened[due.open.clone()].iter().copied().find(|&operation| self.is_free(operation));
+                self.opened[deadline.open.clone()].iter().copied().find(|&operation| self.is_free(operation));
             if let Some(operation) = free {
                 return Some((operation, self.now.state, true));
             }
-            if self.is_hopeless(&due) {
+            if self.is_hopeless(&deadline) {
                 return None;
             }
         }
-        // The one whose return is due comes first: the later the others, the more is known by then.
-        let known = 1 + due.open.len();
+        // Try the operation with this deadline first: the later the others are placed, the more is known
+        // about them.
+        let known = 1 + deadline.open.len();
         while self.now.tried <= known {
             let operation = if self.now.tried == 1 {
-                due.operation
+                deadline.operation
             } else {
-                self.opened[due.open.start + self.now.tried - 2]
+                self.opened[deadline.open.start + self.now.tried - 2]
             };
-            let again = self.now.tried > 1 && operation == due.operation;
+            let again = self.now.tried > 1 && operation == deadline.operation;
             self.now.tried += 1;
             self.spent += 1;
             if !again
@@ -361,21 +374,21 @@ impl Search {
                 return Some((operation, state, false));
             }
         }
-        self.collect_optional(&due);
+        self.collect_optional(&deadline);
         while let Some(&operation) = self.optional.get(self.now.tried - known - 1) {
             self.now.tried += 1;
             self.spent += 1;
             let state = self.operation(operation).action.apply(self.now.state, &self.elements)?;
-            if self.kinds.replace() || !self.is_dead(operation, state) {
+            if self.kinds.only_overwrites() || !self.is_dead(operation, state) {
                 return Some((operation, state, false));
             }
         }
         None
     }
 
-    /// Whether the optional operation placed last has to be needed by the next one.
-    fn is_owing(&self) -> bool {
-        self.now.owing && self.kinds.replace()
+    /// Whether the last operation placed was optional, so that the next one must depend on it.
+    fn is_after_optional(&self) -> bool {
+        self.now.after_optional && self.kinds.only_overwrites()
     }
 
     fn is_dead(&self, operation: u32, state: State) -> bool {

@@ -1,32 +1,36 @@
-//! The four session guarantees (Terry, Demers, Petersen, Spreitzer, Theimer and Welch 1994), as far as clients can tell.
+//! The four session guarantees (Terry, Demers, Petersen, Spreitzer, Theimer and Welch 1994), as far as
+//! clients can observe them.
 //!
-//! Terry and others speak of the writes that a server holds, and Viotti and Vukolić (2016) of which write is visible to
-//! which operation. Clients see neither, so this file finds the violations that sessions can prove by session order and
-//! reads-from alone. A session **knows** what it did and read, and what the writers of what it read had done before. One of
-//! two writes to a key is **older** if the session knew it when it made the other one itself, or if another session wrote
-//! first the one and then the other. What the key begins with is older than all. Then a session breaks
+//! Terry et al. define them by the writes that a server holds, and Viotti and Vukolić (2016) by which write
+//! is visible to which operation. Clients can see neither, so this file finds the violations that sessions
+//! can prove from session order and reads-from alone. A session **knows** its own operations, the writes that
+//! it read, and the operations that preceded those writes in their sessions. One write to a key is **older**
+//! than another if the session knew of the first when it made the second itself, or if another session made
+//! both in that order. The initial value is older than every write. A session then violates
 //!
-//! - **read your writes** if it reads a value older than a write of its own before;
-//! - **monotonic reads** if it reads a value older than one that it had read before;
-//! - **monotonic writes** if it has read a write of another session, and then reads a value older than what that session had
-//!   written to the key before that write;
-//! - **writes follow reads** if it has seen a write, and then reads a value older than one that the writer had read before
-//!   it wrote. This takes the causal order, and so the reads of other sessions.
+//! - **read your writes** if it reads a value older than one of its own earlier writes;
+//! - **monotonic reads** if it reads a value older than one that it has read before;
+//! - **monotonic writes** if it reads a write of another session, and then reads a value older than one that
+//!   the other session had written before that write;
+//! - **writes follow reads** if it sees a write, and then reads a value older than one that the writer had
+//!   read before it wrote. This needs the causal order, and therefore the reads of other sessions.
 //!
-//! A violation of the last two could also be one of monotonic reads at a server that holds neither write; a client can't
-//! tell. It counts as what it looks like, so each of the four can be broken alone. All four together are causal consistency
-//! (Brzeziński, Sobaniec and Wawrzyniak 2004), except for its bad patterns that are about no older value: a cycle, and a
-//! value from nowhere. PRAM implies the first three.
+//! A violation of the last two could also be a violation of monotonic reads at a server that has neither
+//! write, and a client can't tell the difference. It is attributed to the guarantee that it resembles, so
+//! each of the four can be violated alone. Together they are equivalent to causal consistency (Brzeziński,
+//! Sobaniec and Wawrzyniak 2004), except for the two bad patterns that involve no older value: a cycle, and a
+//! thin-air read. PRAM implies the first three.
 //!
-//! What a compare-and-set found is knowledge, but no read: the first two guarantees don't complain about it. One that
-//! failed, or whose outcome is unknown, says nothing here; nor does a read that returned before anybody had called a write
-//! of its value. So a history that keeps the guarantees by the clock keeps them here.
+//! The value that a compare-and-set found adds to a session's knowledge, but isn't a read, so it can't
+//! violate the first two guarantees. A compare-and-set that failed or has an unknown outcome constrains
+//! nothing here. Neither does a read that returned before any write of its value was called. So a history
+//! that satisfies the real-time guarantees also satisfies these.
 
 use std::collections::BTreeMap;
 
 use crate::models::causality::order::{Edges, Order};
-use crate::models::causality::origins::{Answer, Origin, Steps, settle};
-use crate::models::causality::patterns::{BadPattern, Older};
+use crate::models::causality::origins::{Answer, Origin, Steps, assign};
+use crate::models::causality::patterns::{BadPattern, StaleRead};
 use crate::models::causality::{Graph, NEVER, NodeIndex, Sees};
 use netsplit_sim::collections::sorting::InOrder;
 
@@ -38,17 +42,17 @@ pub(crate) enum Guarantee {
     WritesFollowReads,
 }
 
-/// Whether a history keeps a guarantee, by the answers given until an event.
+/// Checks one guarantee, using only the responses up to the event `until`.
 pub(crate) fn ask(graph: &Graph<'_>, guarantee: Guarantee, until: u64, steps: &mut Steps) -> Answer {
     if guarantee == Guarantee::WritesFollowReads {
         let readers = 0..graph.nodes.len() as NodeIndex;
-        return settle(graph, readers, until, choices, steps, |origins, steps| {
+        return assign(graph, readers, until, choices, steps, |origins, steps| {
             writes_follow_reads(graph, origins, steps)
         });
     }
     for session in 0..graph.sessions.len() as u32 {
         let readers = graph.sessions[session as usize].iter().copied();
-        let answer = settle(graph, readers, until, choices, steps, |origins, steps| {
+        let answer = assign(graph, readers, until, choices, steps, |origins, steps| {
             steps.spend(super::order::cost(graph) / graph.sessions.len() as u64 + 1);
             let mut bad = None;
             Knowledge::follow(graph, origins, session, &mut |knowledge, read| {
@@ -65,20 +69,20 @@ pub(crate) fn ask(graph: &Graph<'_>, guarantee: Guarantee, until: u64, steps: &m
     Answer::Holds
 }
 
-/// What a node may have seen, as far as these guarantees look at it.
+/// The possible origins of the value that a node observed, for the purposes of these guarantees.
 fn choices(graph: &Graph<'_>, index: NodeIndex) -> Vec<Origin> {
     let node = graph.node(index);
-    let Sees::Value(value) = node.sees else { return vec![Origin::Open] };
-    if !node.is_sure() {
-        return vec![Origin::Open];
+    let Sees::Value(value) = node.sees else { return vec![Origin::Unassigned] };
+    if !node.has_known_outcome() {
+        return vec![Origin::Unassigned];
     }
     let writers = graph.writers(node.key, value);
     let others = || writers.iter().copied().filter(|&writer| writer != index);
     let is_early = |writer: NodeIndex| graph.node(writer).invoked < node.returned;
     let mut choices: Vec<Origin> = others().filter(|&writer| is_early(writer)).map(Origin::Write).collect();
-    choices.extend(value.is_none().then_some(Origin::First));
+    choices.extend(value.is_none().then_some(Origin::Initial));
     if choices.is_empty() || others().any(|writer| !is_early(writer)) {
-        choices.push(Origin::Open);
+        choices.push(Origin::Unassigned);
     }
     choices
 }
@@ -90,23 +94,24 @@ struct Knowledge<'a> {
     session: u32,
     /// How many nodes of each lane it knows.
     knows: Vec<u32>,
-    /// How many nodes of each lane came before a write of another session that it has seen, in the session of that.
+    /// How many nodes of each lane precede, in session order, a write of another session that this session
+    /// has read.
     told: Vec<u32>,
     /// By key and lane: the last write that it has read.
     seen: BTreeMap<u32, BTreeMap<u32, u32>>,
     /// By key and lane: its own last write.
     own: BTreeMap<u32, BTreeMap<u32, u32>>,
-    /// What it knew when it called each of its writes.
+    /// The session's `knows` at the call of each of its writes.
     at_call: BTreeMap<NodeIndex, Vec<u32>>,
 }
 
 impl<'a> Knowledge<'a> {
-    /// Follows a session from its first event to its last, and looks at each of its reads when it is called.
+    /// Replays a session's events in order, and calls `on_read` at the call of each read.
     fn follow(
         graph: &'a Graph<'a>,
         origins: &'a [Origin],
         session: u32,
-        look: &mut dyn FnMut(&Self, NodeIndex),
+        on_read: &mut dyn FnMut(&Self, NodeIndex),
     ) {
         let lanes = graph.lanes.len();
         let mut knowledge = Self {
@@ -137,8 +142,8 @@ impl<'a> Knowledge<'a> {
             if graph.node(index).writes.is_some() {
                 knowledge.at_call.insert(index, knowledge.knows.clone());
             }
-            if matches!(origins[index as usize], Origin::First | Origin::Write(_)) {
-                look(&knowledge, index);
+            if matches!(origins[index as usize], Origin::Initial | Origin::Write(_)) {
+                on_read(&knowledge, index);
             }
         }
     }
@@ -187,11 +192,11 @@ impl<'a> Knowledge<'a> {
     fn bad(&self, read: NodeIndex, from: Option<NodeIndex>, newer: NodeIndex) -> BadPattern {
         let graph = self.graph;
         let edges = Edges::of(self.origins, |index| graph.node(index).session == self.session);
-        BadPattern::Older(Older { read, from, newer, edges: Box::new(edges) })
+        BadPattern::StaleRead(StaleRead { read, from, newer, edges: Box::new(edges) })
     }
 
-    /// Whether the session knows that one write is older than another one of the same key. `found` counts what a
-    /// compare-and-set found as known to itself.
+    /// Whether the session knows that `from` is older than `newer`, a write to the same key. If `found` is
+    /// set, a compare-and-set also knows of the value that it replaced.
     fn is_older(&self, from: Option<NodeIndex>, newer: NodeIndex, found: bool) -> bool {
         let (Some(from), graph) = (from, self.graph) else { return true };
         if graph.node(newer).session != self.session {
@@ -210,7 +215,7 @@ impl<'a> Knowledge<'a> {
 
 fn writes_follow_reads(graph: &Graph<'_>, origins: &[Origin], steps: &mut Steps) -> Option<BadPattern> {
     let edges = Edges::of(origins, |_| true);
-    // A cycle is an effect before its cause, and breaks causal consistency; it is about no older value.
+    // A cycle violates causal consistency, but not this guarantee, because it involves no older value.
     let order = Order::of(graph, &edges, steps).ok()?;
     let mut bad = None;
     for session in 0..graph.sessions.len() as u32 {
@@ -230,8 +235,9 @@ fn writes_follow_reads(graph: &Graph<'_>, origins: &[Origin], steps: &mut Steps)
                     && from.is_none_or(|from| order.is_before(graph, from, newer))
             };
             let newer = graph.last_writes(graph.node(read).key, order.clock(read)).find(is_newer);
-            bad = newer
-                .map(|newer| BadPattern::Older(Older { read, from, newer, edges: Box::new(edges.clone()) }));
+            bad = newer.map(|newer| {
+                BadPattern::StaleRead(StaleRead { read, from, newer, edges: Box::new(edges.clone()) })
+            });
         });
     }
     bad

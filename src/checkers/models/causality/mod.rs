@@ -1,22 +1,25 @@
-//! The graph by which the weak models are judged: what each session did in which order, and which write each read saw.
+//! The graph on which causal consistency, PRAM and the session guarantees are checked. It records the order
+//! of each session's operations, and the write that each read saw.
 //!
-//! The nodes are the operations that took effect or returned an answer. **Session order**: an operation comes after those
-//! that had returned to its session before it was called; operations that a session had open at once are in no order.
-//! **Reads-from**: a read comes after the write whose value it returned. A compare-and-set that succeeded is a read and a
-//! write in one node. The **causal order** follows from both. Real time plays no part.
+//! The nodes are the operations that took effect or returned a result. In **session order**, an operation
+//! follows those that had returned to its session before it was called, so a session's concurrent operations
+//! are unordered. In **reads-from**, a read follows the write whose value it returned. A successful
+//! compare-and-set is a read and a write in one node. The **causal order** is the transitive closure of both
+//! relations. Real time plays no part.
 //!
-//! An operation of unknown outcome may take effect at any time after its call, or never. It comes after what its session did
-//! before, and nothing comes after it. If nobody read what it wrote, it is left out: it would only add to what must be
-//! explained.
+//! An operation of unknown outcome may take effect at any time after its call, or never. It follows its
+//! session's earlier operations, but none of the later ones follows it. If no client can have read its value,
+//! it is left out, because it would only add constraints.
 //!
-//! Whether one operation comes before another is asked very often, so each has a vector clock (Mattern 1989; Fidge 1988)
-//! that counts the operations before it, lane by lane. A **lane** is a chain of operations of one session, each called after
-//! the one before had returned. A session whose operations never overlap is one lane; each operation of unknown outcome has
-//! a lane of its own.
+//! The checkers often ask whether one operation precedes another, so each has a vector clock (Mattern 1989;
+//! Fidge 1988) that counts its predecessors in each lane. A **lane** is a chain of one session's operations,
+//! each called after the previous one returned. A session whose operations never overlap is one lane, and
+//! each operation of unknown outcome has a lane of its own.
 //!
-//! Reading order: this file (the nodes), `order` (edges and clocks), `origins` (which write a read saw, where several wrote
-//! the same value), `patterns` and `views` (what is wrong: Bouajjani, Enea, Guerraoui and Hamza 2017), `guarantees` (the
-//! four of Terry et al. 1994), `verdict`, `witness` (its sentence).
+//! Read this file first, for the nodes. Then read [`order`] (edges and clocks), [`origins`] (which write a
+//! read saw, if several wrote the same value), [`patterns`] and [`views`] (the bad patterns of Bouajjani,
+//! Enea, Guerraoui and Hamza 2017), [`guarantees`] (the four session guarantees of Terry et al. 1994),
+//! `verdict.rs` (the shared driver) and [`witness`] (the sentences).
 
 pub(crate) mod guarantees;
 pub(crate) mod order;
@@ -37,20 +40,20 @@ pub(crate) use crate::models::causality::verdict::verdict;
 /// An index into [`Graph::nodes`].
 pub(crate) type NodeIndex = u32;
 
-/// No event: the operation has not returned, or it is not known what came of it.
+/// Stands in for the return event of an operation that is pending or has an unknown outcome.
 pub(crate) const NEVER: u64 = u64::MAX;
 
-/// What an operation learnt of what its key held.
+/// What an operation observed about its key's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sees {
     Nothing,
-    /// That it held exactly this.
+    /// The key had exactly this value.
     Value(Option<Value>),
-    /// That it held something else: a compare-and-set failed.
+    /// The key had some other value, because a compare-and-set failed.
     Not(Option<Value>),
 }
 
-/// An operation on a register that took effect or returned an answer, or may have taken effect.
+/// An operation on a register that returned a result, took effect, or may have taken effect.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Node {
     pub(crate) operation: OpId,
@@ -61,7 +64,7 @@ pub(crate) struct Node {
     /// The event of its return; [`NEVER`] if its outcome is not known.
     pub(crate) returned: u64,
     pub(crate) sees: Sees,
-    /// What it leaves behind.
+    /// The value that it writes, if it is an update.
     pub(crate) writes: Option<Option<Value>>,
     pub(crate) is_read: bool,
     /// Its lane, and its position there.
@@ -70,7 +73,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(crate) fn is_sure(&self) -> bool {
+    pub(crate) fn has_known_outcome(&self) -> bool {
         self.returned != NEVER
     }
 }
@@ -90,14 +93,16 @@ pub(crate) struct Graph<'a> {
     /// The nodes of each lane, in session order.
     pub(crate) lanes: Vec<Vec<NodeIndex>>,
     pub(crate) writes: Vec<KeyWrites>,
-    /// In the order of their returns: a good start for sorting.
+    /// The nodes in the order of their returns, which is a good starting point for a topological sort.
     pub(crate) by_return: Vec<NodeIndex>,
-    /// By key and value, in the order of the calls.
+    /// The writers of each key and value, in call order.
     writers: BTreeMap<(u32, Option<Value>), Vec<NodeIndex>>,
-    /// The last ones before each node in the lanes of its session, and where each node's begin.
+    /// Each node's last predecessor in each lane of its session, concatenated. `previous_of` has the index at
+    /// which each node's entries begin.
     previous: Vec<NodeIndex>,
     previous_of: Vec<u32>,
-    /// An operation whose answer is not judged.
+    /// The first operation whose result can't be checked, because its key isn't a register or it returned
+    /// siblings.
     unclear: Option<OpId>,
 }
 
@@ -107,7 +112,7 @@ impl<'a> Graph<'a> {
             .operations
             .iter()
             .filter(|operation| {
-                // A number counts from 0 even where every addition was refused.
+                // A counter starts at 0 even if every addition was refused.
                 let is_added_to = matches!(operation.call, Call::Add(_));
                 operation.call.builds() && (is_added_to || operation.outcome != Outcome::Refused)
             })
@@ -132,7 +137,7 @@ impl<'a> Graph<'a> {
                 _ => false,
             };
             if several || built.contains(&operation.key) {
-                if says_something(operation) {
+                if observes_state(operation) {
                     graph.unclear.get_or_insert(operation.id);
                 }
                 continue;
@@ -143,15 +148,16 @@ impl<'a> Graph<'a> {
                 graph.nodes.push(node);
             }
         }
-        graph.forget_what_nobody_can_have_read();
+        graph.drop_unobserved_writes();
         graph.sessions = vec![Vec::new(); sessions.len()];
         graph.writes = vec![KeyWrites::default(); keys.len()];
         graph.lay_out();
         graph
     }
 
-    /// A write of unknown outcome that nobody can have read never needs to have taken effect.
-    fn forget_what_nobody_can_have_read(&mut self) {
+    /// Drops the writes of unknown outcome that no operation can have observed, since they need not have
+    /// taken effect.
+    fn drop_unobserved_writes(&mut self) {
         let seen: BTreeSet<(u32, Option<Value>)> = self
             .nodes
             .iter()
@@ -164,11 +170,13 @@ impl<'a> Graph<'a> {
             self.nodes.iter().filter(|node| matches!(node.sees, Sees::Not(_))).map(|node| node.key).collect();
         self.nodes.retain(|node| {
             let wrote = node.writes.map(|value| (node.key, value));
-            node.is_sure() || failed.contains(&node.key) || wrote.is_some_and(|wrote| seen.contains(&wrote))
+            node.has_known_outcome()
+                || failed.contains(&node.key)
+                || wrote.is_some_and(|wrote| seen.contains(&wrote))
         });
     }
 
-    /// Lanes, session order, and the writes by key and by value.
+    /// Assigns the nodes to lanes, and builds the session order and the indexes of the writes.
     fn lay_out(&mut self) {
         let mut lanes_of: Vec<Vec<u32>> = vec![Vec::new(); self.sessions.len()];
         self.previous_of.push(0);
@@ -182,7 +190,7 @@ impl<'a> Graph<'a> {
                 let before = nodes.partition_point(|&other| returned(other) < node.invoked);
                 let Some(&last) = before.checked_sub(1).and_then(|last| nodes.get(last)) else { continue };
                 self.previous.push(last);
-                if before == nodes.len() && node.is_sure() {
+                if before == nodes.len() && node.has_known_outcome() {
                     best = best.max(Some((returned(last), lane)));
                 }
             }
@@ -190,7 +198,7 @@ impl<'a> Graph<'a> {
             let lane = best.map_or(self.lanes.len() as u32, |(_, lane)| lane);
             if best.is_none() {
                 self.lanes.push(Vec::new());
-                if node.is_sure() {
+                if node.has_known_outcome() {
                     lanes_of[session].push(lane);
                 }
             }
@@ -224,13 +232,13 @@ impl<'a> Graph<'a> {
         &self.observations.operations[self.node(index).operation.index()]
     }
 
-    /// The last ones before a node in the lanes of its session.
+    /// A node's last predecessor in each lane of its session.
     pub(crate) fn previous(&self, index: NodeIndex) -> &[NodeIndex] {
         let range = self.previous_of[index as usize] as usize..self.previous_of[index as usize + 1] as usize;
         &self.previous[range]
     }
 
-    /// Whether there is an answer that may come from more than one write.
+    /// Whether any result may come from more than one write.
     fn is_ambiguous(&self) -> bool {
         let is_unclear = |index: NodeIndex| {
             let node = self.node(index);
@@ -243,7 +251,7 @@ impl<'a> Graph<'a> {
         self.all().any(is_unclear)
     }
 
-    /// In the order of the calls.
+    /// The nodes that write this value to the key, in call order.
     pub(crate) fn writers(&self, key: u32, value: Option<Value>) -> &[NodeIndex] {
         self.writers.get(&(key, value)).map_or(&[], Vec::as_slice)
     }
@@ -257,8 +265,8 @@ impl<'a> Graph<'a> {
         earlier.session == later.session && earlier.returned < later.invoked
     }
 
-    /// The last write to a key in each lane, of those that a clock counts. An earlier one in the same lane came before it,
-    /// so it can prove no more than this one.
+    /// In each lane, the last write to a key among those that `clock` includes. An earlier write in the same
+    /// lane precedes it, so it can't prove anything more.
     pub(crate) fn last_writes<'b>(
         &'b self,
         key: u32,
@@ -272,7 +280,7 @@ impl<'a> Graph<'a> {
     }
 }
 
-fn says_something(operation: &Observation) -> bool {
+fn observes_state(operation: &Observation) -> bool {
     match operation.outcome {
         Outcome::Read(_) | Outcome::Values(_) | Outcome::NotSwapped => true,
         Outcome::Done => matches!(operation.call, Call::Cas { .. }),
@@ -280,7 +288,7 @@ fn says_something(operation: &Observation) -> bool {
     }
 }
 
-/// The node of an operation on a register; its session, key and lane come later.
+/// The node for an operation on a register. Its session, key and lane are filled in later.
 fn node(observations: &Observations, operation: &Observation) -> Option<Node> {
     let returned = operation.returned.unwrap_or(NEVER);
     let (returned, sees) = match (operation.call, operation.outcome) {
@@ -309,7 +317,7 @@ fn node(observations: &Observations, operation: &Observation) -> Option<Node> {
     })
 }
 
-/// The number of something, counted from zero in the order of appearance.
+/// Numbers items from zero in order of first appearance, and returns this item's number.
 fn number<T: Ord>(numbers: &mut BTreeMap<T, u32>, of: T) -> u32 {
     let next = numbers.len() as u32;
     *numbers.entry(of).or_insert(next)

@@ -1,4 +1,4 @@
-//! The edges between the operations, and the clocks that tell what comes before what.
+//! The edges between operations, and the vector clocks that say which operation precedes which.
 
 use std::collections::VecDeque;
 
@@ -7,14 +7,14 @@ use crate::models::causality::{Graph, NodeIndex};
 
 const NONE: u32 = u32::MAX;
 
-/// The edges of one order: session order, some of reads-from, and what was inferred from them.
+/// The edges of one order: session order, a subset of reads-from, and the edges inferred from them.
 #[derive(Clone, Debug)]
 pub(crate) struct Edges {
-    /// The write that each node reads from; [`NONE`] if that does not count.
+    /// The write that each node reads from, or [`NONE`] if the order has no such edge.
     from: Vec<NodeIndex>,
     /// The last inferred edge into each node, as an index into `inferred`.
     last: Vec<u32>,
-    /// They are taken back in reverse order.
+    /// The inferred edges. Backtracking removes them in reverse order.
     inferred: Vec<Inferred>,
 }
 
@@ -22,7 +22,7 @@ pub(crate) struct Edges {
 pub(crate) struct Inferred {
     pub(crate) earlier: NodeIndex,
     pub(crate) later: NodeIndex,
-    /// The read that it was inferred from, if it was not just tried.
+    /// The read that the edge was inferred from, or `None` if the search guessed it.
     pub(crate) read: Option<NodeIndex>,
     /// The inferred edge before this one into the same node.
     next: u32,
@@ -55,7 +55,7 @@ impl Edges {
         self.inferred.len()
     }
 
-    /// Takes back all but the first `length`.
+    /// Removes all but the first `length` inferred edges.
     pub(crate) fn truncate(&mut self, length: usize) {
         while self.inferred.len() > length {
             if let Some(edge) = self.inferred.pop() {
@@ -64,7 +64,7 @@ impl Edges {
         }
     }
 
-    /// The inferred edges into a node, and how many were inferred before each.
+    /// The inferred edges into a node, each with its index among all inferred edges.
     pub(crate) fn inferred(&self, later: NodeIndex) -> impl Iterator<Item = (usize, Inferred)> {
         let mut at = self.last[later as usize] as usize;
         std::iter::from_fn(move || {
@@ -73,7 +73,7 @@ impl Edges {
         })
     }
 
-    /// Everything that has an edge to a node. Of the inferred edges only the `first` ones count.
+    /// A node's direct predecessors. Only the `first` inferred edges count.
     fn before<'a>(
         &'a self,
         graph: &'a Graph<'_>,
@@ -85,8 +85,8 @@ impl Edges {
         graph.previous(index).iter().copied().chain(self.from(index)).chain(inferred)
     }
 
-    /// A path along the edges from one node to another, both included, that goes through as few sessions as can be;
-    /// nothing if there is none. Of the inferred edges only the `first` ones count.
+    /// A path from one node to another, including both, that changes session as rarely as possible. Returns
+    /// `None` if there is no path. Only the `first` inferred edges count.
     pub(crate) fn path(
         &self,
         graph: &Graph<'_>,
@@ -96,7 +96,7 @@ impl Edges {
     ) -> Option<Vec<NodeIndex>> {
         let mut towards = vec![NONE; graph.nodes.len()];
         let mut is_done = vec![false; graph.nodes.len()];
-        // An edge of session order costs nothing, and any other one a step.
+        // This is a 0-1 breadth-first search: a session order edge costs 0, and any other edge costs 1.
         let mut line = VecDeque::from([(to, NONE)]);
         while let Some((later, next)) = line.pop_front() {
             if std::mem::replace(&mut is_done[later as usize], true) {
@@ -126,7 +126,7 @@ impl Edges {
     }
 }
 
-/// Leaves out of a path what stands between two operations of one session.
+/// Removes each node of a path whose two neighbours are already in session order.
 pub(crate) fn shorten(graph: &Graph<'_>, path: &mut Vec<NodeIndex>) {
     let mut at = 1;
     while at + 1 < path.len() {
@@ -138,29 +138,31 @@ pub(crate) fn shorten(graph: &Graph<'_>, path: &mut Vec<NodeIndex>) {
     }
 }
 
-/// What a search spends on one order, in steps. It also bounds the memory: a step pays for 16 bytes of clocks. In a long history
-/// each time-out ends a session, and so the clocks grow faster than the history.
+/// The cost of computing one order, in steps. It also bounds the memory, because each step pays for 16 bytes
+/// of clocks. In a long history each timeout ends a session, so the clocks grow faster than the history.
 pub(crate) fn cost(graph: &Graph<'_>) -> u64 {
     let (nodes, lanes) = (graph.nodes.len() as u64, graph.lanes.len() as u64);
     nodes / 4 + nodes * lanes / 4 + 1
 }
 
-/// For each node, how many nodes of each lane come before it.
+/// A partial order, as a vector clock for each node: how many nodes of each lane precede it.
 #[derive(Clone, Debug)]
 pub(crate) struct Order {
     lanes: usize,
     clocks: Vec<u32>,
-    /// The index of each node in one order that keeps all edges.
+    /// The index of each node in a topological order.
     pub(crate) rank: Vec<u32>,
 }
 
 impl Order {
-    /// The order that the edges make, or a cycle of them: each before the next, and the last before the first.
+    /// Computes the order that the edges define. If they form a cycle, returns its nodes, where each precedes
+    /// the next and the last precedes the first.
     pub(crate) fn of(graph: &Graph<'_>, edges: &Edges, steps: &mut Steps) -> Result<Self, Vec<NodeIndex>> {
         steps.spend(cost(graph));
         let (count, lanes) = (graph.nodes.len(), graph.lanes.len());
         let mut order = Self { lanes, clocks: vec![0; count * lanes], rank: vec![NONE; count] };
-        // A node is on the stack, with those before it that are still to be looked at, until all of them have clocks.
+        // This is a depth-first search. A node stays on the stack, with its position among its predecessors,
+        // until all of them have clocks.
         let mut is_open = vec![false; count];
         let mut stack: Vec<(NodeIndex, usize, u32)> = Vec::new();
         let mut ranked = 0;

@@ -1,9 +1,10 @@
-//! Which write each read saw.
+//! Chooses the reads-from relation: the write that each read saw.
 //!
-//! Where every value is written once, the value tells. Where several writes wrote the same value, or a compare-and-set
-//! failed (it saw any value but one), there is a choice, and a model holds if one choice for all of them is good. More
-//! knowledge never removes a bad pattern. So a choice that is bad with all others still open is struck out; the rest is
-//! tried one read after another until all fit or the steps are spent.
+//! If every value is written once, the value identifies the write. If several writes have the same value, or
+//! a compare-and-set failed (and so saw any value but one), there is a choice. A model holds if some
+//! combination of choices has no bad pattern. Assigning more origins never removes a bad pattern, so a choice
+//! that is bad while all others are unassigned is eliminated. The remaining choices are tried one read at a
+//! time, until all fit or the budget runs out.
 
 use crate::models::causality::patterns::BadPattern;
 use crate::models::causality::{Graph, NodeIndex, Sees};
@@ -11,12 +12,13 @@ use netsplit_sim::collections::sorting::InOrder;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// Nothing is said about it.
-    Open,
-    /// The value that the key begins with.
-    First,
+    /// No origin is assigned, so the node constrains nothing.
+    Unassigned,
+    /// The key's initial value.
+    Initial,
     Write(NodeIndex),
-    Nowhere,
+    /// No operation wrote the value.
+    ThinAir,
 }
 
 #[derive(Clone, Debug)]
@@ -29,9 +31,9 @@ pub(crate) enum Answer {
 #[derive(Clone, Debug)]
 pub(crate) struct Violation {
     pub(crate) bad: BadPattern,
-    /// The choice of origins that it is about.
+    /// The choice of origins in which the bad pattern occurs.
     pub(crate) origins: Vec<Origin>,
-    /// Whether other choices are broken in other ways.
+    /// Whether other choices were possible, and have bad patterns of their own.
     pub(crate) is_one_of_several: bool,
 }
 
@@ -52,7 +54,7 @@ impl Steps {
         self.spent = self.spent.saturating_add(steps);
     }
 
-    /// Allows as many steps again as in the beginning.
+    /// Restores the full budget.
     pub(crate) fn refill(&mut self) {
         self.left = self.budget;
     }
@@ -64,42 +66,43 @@ impl Steps {
 
 pub(crate) type Choices = fn(&Graph<'_>, NodeIndex) -> Vec<Origin>;
 
-/// Everything that a node may have seen: any write of that value, whenever it was called.
+/// Every possible origin of a node's result, including writes that were called after it returned.
 pub(crate) fn any(graph: &Graph<'_>, index: NodeIndex) -> Vec<Origin> {
     let node = graph.node(index);
     let mut choices: Vec<Origin> = match node.sees {
-        Sees::Nothing => return vec![Origin::Open],
+        Sees::Nothing => return vec![Origin::Unassigned],
         Sees::Value(value) => {
             let writers = graph.writers(node.key, value).iter().map(|&writer| Origin::Write(writer));
-            writers.chain(value.is_none().then_some(Origin::First)).collect()
+            writers.chain(value.is_none().then_some(Origin::Initial)).collect()
         }
         Sees::Not(value) => {
             let writers = graph.all_writers(node.key);
             let others = writers.filter(|&writer| graph.node(writer).writes != Some(value));
-            others.map(Origin::Write).chain(value.is_some().then_some(Origin::First)).collect()
+            others.map(Origin::Write).chain(value.is_some().then_some(Origin::Initial)).collect()
         }
     };
     choices.retain(|&choice| choice != Origin::Write(index));
     if choices.is_empty() {
-        choices.push(Origin::Nowhere);
+        choices.push(Origin::ThinAir);
     }
     choices
 }
 
-/// Looks for a choice that `judge` finds nothing wrong with, for the answers of `readers` that were given until an event.
-pub(crate) fn settle(
+/// Searches for a choice of origins in which `find_pattern` finds no bad pattern. Only the responses to
+/// `readers` up to the event `until` count.
+pub(crate) fn assign(
     graph: &Graph<'_>,
     readers: impl Iterator<Item = NodeIndex>,
     until: u64,
     choices: Choices,
     steps: &mut Steps,
-    mut judge: impl FnMut(&[Origin], &mut Steps) -> Option<BadPattern>,
+    mut find_pattern: impl FnMut(&[Origin], &mut Steps) -> Option<BadPattern>,
 ) -> Answer {
-    let mut origins = vec![Origin::Open; graph.nodes.len()];
+    let mut origins = vec![Origin::Unassigned; graph.nodes.len()];
     let mut unclear: Vec<(NodeIndex, Vec<Origin>)> = Vec::new();
     for index in readers {
         let node = graph.node(index);
-        if node.sees == Sees::Nothing || node.is_sure() && node.returned > until {
+        if node.sees == Sees::Nothing || node.has_known_outcome() && node.returned > until {
             continue;
         }
         match choices(graph, index) {
@@ -110,25 +113,25 @@ pub(crate) fn settle(
     let broken = |bad, origins: &[Origin], is_one_of_several| {
         Answer::Broken(Box::new(Violation { bad, origins: origins.to_vec(), is_one_of_several }))
     };
-    if let Some(bad) = judge(&origins, steps) {
+    if let Some(bad) = find_pattern(&origins, steps) {
         return broken(bad, &origins, false);
     }
     if unclear.is_empty() {
         return if steps.are_spent() { Answer::OutOfSteps } else { Answer::Holds };
     }
-    // What looks most likely, all at once.
+    // First try the likeliest origin for every read at once.
     for (index, choices) in &mut unclear {
         prefer(graph, *index, choices, &origins);
         origins[*index as usize] = choices[0];
     }
-    let Some(bad) = judge(&origins, steps) else {
+    let Some(bad) = find_pattern(&origins, steps) else {
         return if steps.are_spent() { Answer::OutOfSteps } else { Answer::Holds };
     };
     let likely = broken(bad, &origins, true);
     for (index, _) in &unclear {
-        origins[*index as usize] = Origin::Open;
+        origins[*index as usize] = Origin::Unassigned;
     }
-    // What is bad by itself goes; half of the steps are kept for the search.
+    // Eliminate the choices that are bad by themselves, but keep half of the budget for the search.
     let enough = steps.left / 2;
     for (index, choices) in &mut unclear {
         if steps.left < enough {
@@ -137,9 +140,9 @@ pub(crate) fn settle(
         let only = choices.len() == 1;
         choices.retain(|&choice| {
             origins[*index as usize] = choice;
-            steps.are_spent() || judge(&origins, steps).is_none()
+            steps.are_spent() || find_pattern(&origins, steps).is_none()
         });
-        origins[*index as usize] = Origin::Open;
+        origins[*index as usize] = Origin::Unassigned;
         if choices.is_empty() && !steps.are_spent() {
             return likely;
         }
@@ -152,7 +155,7 @@ pub(crate) fn settle(
     while !steps.are_spent() {
         let Some((index, choices)) = unclear.get(depth) else { return Answer::Holds };
         let Some(&choice) = choices.get(tried[depth]) else {
-            (origins[*index as usize], tried[depth]) = (Origin::Open, 0);
+            (origins[*index as usize], tried[depth]) = (Origin::Unassigned, 0);
             if depth == 0 {
                 return likely;
             }
@@ -161,7 +164,7 @@ pub(crate) fn settle(
             continue;
         };
         origins[*index as usize] = choice;
-        if judge(&origins, steps).is_none() {
+        if find_pattern(&origins, steps).is_none() {
             depth += 1;
         } else {
             tried[depth] += 1;
@@ -170,8 +173,9 @@ pub(crate) fn settle(
     Answer::OutOfSteps
 }
 
-/// Puts the likely ones first: what the session itself touched last, then the write called last before the answer, then
-/// what the key begins with, and at the end writes that were called after the answer.
+/// Sorts the choices by likelihood: the session's own last write or read of the key, then the writes called
+/// before the response (latest first), then the initial value, and finally the writes called after the
+/// response.
 fn prefer(graph: &Graph<'_>, index: NodeIndex, choices: &mut [Origin], origins: &[Origin]) {
     let node = graph.node(index);
     let own = graph.sessions[node.session as usize].iter().rev().find_map(|&other| {
@@ -180,7 +184,7 @@ fn prefer(graph: &Graph<'_>, index: NodeIndex, choices: &mut [Origin], origins: 
         }
         match (graph.node(other).writes, origins[other as usize]) {
             (Some(_), _) => Some(Origin::Write(other)),
-            (None, Origin::Open) => None,
+            (None, Origin::Unassigned) => None,
             (None, origin) => Some(origin),
         }
     });
@@ -190,7 +194,7 @@ fn prefer(graph: &Graph<'_>, index: NodeIndex, choices: &mut [Origin], origins: 
             invoked if invoked < node.returned => (1, u64::MAX - invoked),
             invoked => (3, invoked),
         },
-        Origin::First => (2, 0),
-        Origin::Open | Origin::Nowhere => (4, 0),
+        Origin::Initial => (2, 0),
+        Origin::Unassigned | Origin::ThinAir => (4, 0),
     });
 }

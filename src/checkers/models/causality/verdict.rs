@@ -1,16 +1,17 @@
-//! From a history and a question to a verdict.
+//! The driver that the causal checkers share. It builds the graph, runs a check, and finds the earliest
+//! violation.
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::linearizability;
 use crate::models::causality::origins::{Answer, Steps, Violation};
 use crate::models::causality::{Graph, NEVER, Sees, order, witness};
 use crate::{Input, Unknown, Verdict, texts};
 use netsplit_sim::collections::sorting::InOrder;
 
-/// The most steps for the question whether the history is linearizable.
+/// The budget for the preliminary linearizability check.
 const LINEARIZABLE_FIRST: u64 = 100_000;
 
-/// Judges a history by one of the weak models. `ask` judges the answers given until an event.
+/// Checks a history against one of the weak models. `ask` checks the responses up to a given event.
 pub(crate) fn verdict(
     input: &Input<'_>,
     budget: u64,
@@ -21,7 +22,7 @@ pub(crate) fn verdict(
     let cost = order::cost(&graph);
     let answer = if cost > budget {
         Answer::OutOfSteps
-    } else if graph.is_ambiguous() && is_one_copy(input, &mut steps) {
+    } else if graph.is_ambiguous() && is_linearizable(input, &mut steps) {
         Answer::Holds
     } else {
         ask(&graph, NEVER, &mut steps)
@@ -39,28 +40,29 @@ pub(crate) fn verdict(
         Answer::Holds => match graph.unclear {
             None => Verdict::Holds,
             Some(operation) => {
-                let words = Words::of(input.observations);
+                let wording = WitnessText::of(input.observations);
                 let operation = &input.observations.operations[operation.index()];
-                let answered = format!("{} {}", words.short_on_key(operation), words.answer(operation));
+                let answered = format!("{} {}", wording.short_on_key(operation), wording.answer(operation));
                 Verdict::Unknown(Unknown { spent: steps.spent, reason: texts::only_registers(answered) })
             }
         },
     }
 }
 
-/// Where it is not clear which write each read saw, the search for it may be long. A linearizable history, which is soon
-/// found out, keeps every model that is judged here.
-fn is_one_copy(input: &Input<'_>, steps: &mut Steps) -> bool {
+/// Checks linearizability, which is usually fast and implies every model here. This can avoid a long search
+/// when reads have several possible origins.
+fn is_linearizable(input: &Input<'_>, steps: &mut Steps) -> bool {
     let budget = LINEARIZABLE_FIRST.min(steps.left);
-    let is_one_copy = (linearizability::CHECKER.check)(input, budget) == Verdict::Holds;
-    if !is_one_copy {
+    let is_linearizable = (linearizability::CHECKER.check)(input, budget) == Verdict::Holds;
+    if !is_linearizable {
         steps.spend(budget / 4);
     }
-    is_one_copy
+    is_linearizable
 }
 
-/// The earliest event whose answer breaks the model together with those before, and how. To forget an answer never
-/// breaks anything, so halving finds it. When the steps are spent, it is the earliest that is known.
+/// Finds the earliest response that violates the model together with the earlier ones, and returns its event
+/// and the violation. Ignoring a response never causes a violation, so a binary search works. If the budget
+/// runs out, the result is the earliest found so far.
 fn earliest(
     graph: &Graph<'_>,
     mut violation: Violation,
@@ -70,7 +72,7 @@ fn earliest(
     let mut events: Vec<u64> = graph
         .nodes
         .iter()
-        .filter(|node| node.is_sure() && node.sees != Sees::Nothing)
+        .filter(|node| node.has_known_outcome() && node.sees != Sees::Nothing)
         .map(|node| node.returned)
         .collect();
     events.put_in_order();

@@ -1,21 +1,22 @@
-//! One session's view: an order of the writes that explains everything that the session itself saw.
+//! A session's view: an order of the writes that explains all of that session's reads.
 //!
-//! Other sessions may see other orders. All views share a part: for PRAM the session order of each session, for causal memory
-//! the causal order. From there a view grows (Bouajjani and others call it happens-before, `HB`): if a read of the session
-//! comes after one write and returned the value of another, the first write was the older one. That is inferred until nothing
-//! new follows. The view is bad if it has a cycle (**CyclicHB**), or if a read that returned what the key begins with comes
-//! after a write to it (**WriteHBInitRead**). If the view explains the last operation of a session, it explains all before it.
+//! Other sessions may see other orders. All views share a base order: every session's own order for PRAM, or
+//! the causal order for causal memory. A view extends that base (Bouajjani et al. call the result
+//! happens-before, `HB`): if a read of the session follows one write and returned the value of another, the
+//! first write is older. This rule is applied until it reaches a fixed point. The view is bad if it has a
+//! cycle (**CyclicHB**), or if a read that returned the initial value follows a write to its key
+//! (**WriteHBInitRead**). A view that explains a session's last operation also explains all earlier ones.
 //!
-//! That is exact because a session does one thing after another: in that order, each read finds its write last among all
-//! that come before it. Operations that a session had open at once are in no order. Then the order of their returns is
-//! tried, and if it doesn't fit, others.
+//! This test is exact if the session's operations are sequential, because each read's write is then the last
+//! among those that precede the read. A session's concurrent operations are unordered. For them, the order of
+//! their returns is tried first, and then the other orders.
 
 use crate::models::causality::order::{Edges, Order};
 use crate::models::causality::origins::{Origin, Steps};
-use crate::models::causality::patterns::{self, BadPattern, Older};
+use crate::models::causality::patterns::{self, BadPattern, StaleRead};
 use crate::models::causality::{Graph, NodeIndex};
 
-/// What is wrong with the view of a session that starts from these edges.
+/// Finds a bad pattern in a session's view, starting from these edges.
 pub(crate) fn view(
     graph: &Graph<'_>,
     origins: &[Origin],
@@ -30,7 +31,8 @@ pub(crate) fn view(
         .iter()
         .copied()
         .filter(|&index| {
-            graph.node(index).is_sure() && matches!(origins[index as usize], Origin::First | Origin::Write(_))
+            graph.node(index).has_known_outcome()
+                && matches!(origins[index as usize], Origin::Initial | Origin::Write(_))
         })
         .collect();
     let view = View { graph, origins, reads: &reads, session };
@@ -81,7 +83,7 @@ impl View<'_> {
                     }
                 } else if let Some(newer) = writes.next() {
                     let edges = Box::new(edges.clone());
-                    return Err(BadPattern::Older(Older { read, from: None, newer, edges }));
+                    return Err(BadPattern::StaleRead(StaleRead { read, from: None, newer, edges }));
                 }
             }
             if edges.len() == known {
@@ -93,14 +95,14 @@ impl View<'_> {
         }
     }
 
-    /// The reads in an order that keeps all edges.
+    /// The reads in topological order.
     fn sorted(&self, order: &Order) -> Vec<NodeIndex> {
         let mut sorted = self.reads.to_vec();
         sorted.sort_by_key(|&read| order.rank[read as usize]);
         sorted
     }
 
-    /// Tries the orders of reads that were open at once, one pair after another.
+    /// Tries the possible orders of concurrent reads, one pair at a time.
     fn search(&self, edges: &mut Edges, order: &Order, steps: &mut Steps) -> Option<BadPattern> {
         let sorted = self.sorted(order);
         let pair = sorted.windows(2).find(|pair| !order.is_before(self.graph, pair[0], pair[1]))?;
@@ -126,7 +128,7 @@ impl View<'_> {
     }
 }
 
-/// Everything that CC asks for, and a view for each session that starts from the causal order: causal memory.
+/// Checks causal memory: CC holds, and each session has a view that extends the causal order.
 pub(crate) fn memory(graph: &Graph<'_>, origins: &[Origin], steps: &mut Steps) -> Option<BadPattern> {
     let (_, edges, _) = match patterns::causal(graph, origins, steps) {
         Ok(causal) => causal,
@@ -135,17 +137,18 @@ pub(crate) fn memory(graph: &Graph<'_>, origins: &[Origin], steps: &mut Steps) -
     (0..graph.sessions.len() as u32).find_map(|session| view(graph, origins, edges.clone(), session, steps))
 }
 
-/// A view for one session that starts from the session order of all writes and its own reads: PRAM.
+/// Checks PRAM for one session: it has a view that extends the session order of all writes and its own reads.
 pub(crate) fn pram(
     graph: &Graph<'_>,
     origins: &[Origin],
     session: u32,
     steps: &mut Steps,
 ) -> Option<BadPattern> {
-    let own = |index: NodeIndex| graph.node(index).session == session && graph.node(index).is_sure();
+    let own =
+        |index: NodeIndex| graph.node(index).session == session && graph.node(index).has_known_outcome();
     let active: Vec<bool> = (0..graph.nodes.len() as NodeIndex).map(own).collect();
-    if let Some(index) = patterns::nowhere(origins, &active) {
-        return Some(BadPattern::Nowhere(index));
+    if let Some(index) = patterns::thin_air_read(origins, &active) {
+        return Some(BadPattern::ThinAirRead(index));
     }
     view(graph, origins, Edges::of(origins, own), session, steps)
 }

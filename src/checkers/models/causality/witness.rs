@@ -1,25 +1,25 @@
-//! How a weak model is broken, in one sentence.
+//! Explains a bad pattern in one sentence, and lists the operations that prove it.
 
 use std::collections::BTreeSet;
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::observation::Outcome;
 use crate::models::causality::order::{Edges, shorten};
 use crate::models::causality::origins::{Origin, Violation};
-use crate::models::causality::patterns::{self, BadPattern, Older};
+use crate::models::causality::patterns::{self, BadPattern, StaleRead};
 use crate::models::causality::{Graph, NodeIndex, Sees};
 use crate::texts;
 use crate::verdict::Witness;
 use netsplit_sim::collections::sorting::InOrder;
 
 /// How many operations a sentence names at most.
-const NAMED: usize = 6;
+const MAX_NAMED: usize = 6;
 /// How many writes are tried for the shortest proof.
 const TRIED: usize = 40;
 
-/// The witness of a violation; the answer at `event` made it certain.
+/// The witness for a violation that became certain with the response at `event`.
 pub(super) fn witness(graph: &Graph<'_>, violation: &Violation, event: Option<u64>) -> Witness {
-    let explainer = Explainer { graph, violation, words: Words::of(graph.observations) };
+    let explainer = Explainer { graph, violation, wording: WitnessText::of(graph.observations) };
     let (mut involved, sentence) = explainer.explain(&violation.bad);
     explainer.add_readers(&mut involved);
     let sentence = if violation.is_one_of_several { texts::with_the_likeliest(sentence) } else { sentence };
@@ -32,7 +32,7 @@ pub(super) fn witness(graph: &Graph<'_>, violation: &Violation, event: Option<u6
 struct Explainer<'a> {
     graph: &'a Graph<'a>,
     violation: &'a Violation,
-    words: Words<'a>,
+    wording: WitnessText<'a>,
 }
 
 type Explained = (BTreeSet<NodeIndex>, String);
@@ -40,9 +40,9 @@ type Explained = (BTreeSet<NodeIndex>, String);
 impl Explainer<'_> {
     fn explain(&self, bad: &BadPattern) -> Explained {
         match bad {
-            BadPattern::Nowhere(index) => (BTreeSet::from([*index]), self.nowhere(*index)),
+            BadPattern::ThinAirRead(index) => (BTreeSet::from([*index]), self.thin_air_read(*index)),
             BadPattern::Cycle(cycle) => self.cycle(cycle),
-            BadPattern::Older(older) => self.older(older),
+            BadPattern::StaleRead(older) => self.older(older),
             BadPattern::NoOrder { session, cycle, edges } => self.no_order(*session, cycle, edges),
             BadPattern::Either(first, second) => {
                 let (mut involved, sentence) = self.explain(first);
@@ -52,20 +52,23 @@ impl Explainer<'_> {
         }
     }
 
-    /// An operation of unknown outcome took effect only if somebody read what it wrote. Those reads are part of the proof.
+    /// Adds the reads that prove that an involved operation of unknown outcome took effect.
     fn add_readers(&self, involved: &mut BTreeSet<NodeIndex>) {
         let mut open: Vec<NodeIndex> = involved.iter().copied().collect();
         let active = patterns::active(self.graph, &self.violation.origins);
         while let Some(index) = open.pop() {
-            if self.graph.node(index).is_sure() {
+            if self.graph.node(index).has_known_outcome() {
                 continue;
             }
             let saw = |&other: &NodeIndex| active[other as usize] && self.reads_from(other, index);
             let readers: Vec<NodeIndex> = self.graph.all().filter(saw).collect();
-            if readers.iter().any(|reader| involved.contains(reader) && self.graph.node(*reader).is_sure()) {
+            if readers
+                .iter()
+                .any(|reader| involved.contains(reader) && self.graph.node(*reader).has_known_outcome())
+            {
                 continue;
             }
-            let sure = readers.iter().find(|&&reader| self.graph.node(reader).is_sure());
+            let sure = readers.iter().find(|&&reader| self.graph.node(reader).has_known_outcome());
             if let Some(&reader) = sure.or(readers.first())
                 && involved.insert(reader)
             {
@@ -80,12 +83,12 @@ impl Explainer<'_> {
 
     /// `c3's read of x`
     fn short(&self, index: NodeIndex) -> String {
-        self.words.short_on_key(self.graph.operation(index))
+        self.wording.short_on_key(self.graph.operation(index))
     }
 
     /// `c3's write of v1 to x`
     fn operation(&self, index: NodeIndex) -> String {
-        self.words.operation_on_key(self.graph.operation(index))
+        self.wording.operation_on_key(self.graph.operation(index))
     }
 
     /// `returned v1`
@@ -93,9 +96,11 @@ impl Explainer<'_> {
         let operation = self.graph.operation(index);
         match self.graph.node(index).sees {
             Sees::Value(value) if operation.outcome == Outcome::Done => {
-                texts::found(self.words.value(operation.key, value))
+                texts::found(self.wording.value(operation.key, value))
             }
-            Sees::Value(_) | Sees::Not(_) if self.graph.node(index).is_sure() => self.words.answer(operation),
+            Sees::Value(_) | Sees::Not(_) if self.graph.node(index).has_known_outcome() => {
+                self.wording.answer(operation)
+            }
             _ => texts::TOOK_EFFECT.into(),
         }
     }
@@ -105,20 +110,22 @@ impl Explainer<'_> {
         format!("{} {}", self.short(index), self.found(index))
     }
 
-    /// `v1`, what a write left behind
+    /// `v1`, the value of a write
     fn value(&self, write: NodeIndex) -> String {
         let value = self.graph.node(write).writes.flatten();
-        self.words.value(self.graph.operation(write).key, value)
+        self.wording.value(self.graph.operation(write).key, value)
     }
 
     fn session(&self, index: NodeIndex) -> String {
-        self.words.session(self.graph.operation(index))
+        self.wording.session(self.graph.operation(index))
     }
 
-    fn nowhere(&self, index: NodeIndex) -> String {
+    fn thin_air_read(&self, index: NodeIndex) -> String {
         let node = self.graph.node(index);
-        if !node.is_sure() {
-            let saw = |&other: &NodeIndex| self.graph.node(other).is_sure() && self.reads_from(other, index);
+        if !node.has_known_outcome() {
+            let saw = |&other: &NodeIndex| {
+                self.graph.node(other).has_known_outcome() && self.reads_from(other, index)
+            };
             let reader = self.graph.all().find(saw);
             let reader = reader.map_or_else(|| texts::SOMEBODY.into(), |reader| self.short(reader));
             return texts::impossible_effect(reader, self.operation(index));
@@ -126,8 +133,8 @@ impl Explainer<'_> {
         match node.sees {
             Sees::Not(_) => texts::failed_alone(self.operation(index)),
             _ => {
-                let perhaps = self.words.perhaps(self.graph.operation(index));
-                texts::which_nobody_wrote(self.answered(index)) + &perhaps
+                let hint = self.wording.recording_hint(self.graph.operation(index));
+                texts::which_nobody_wrote(self.answered(index)) + &hint
             }
         }
     }
@@ -142,16 +149,16 @@ impl Explainer<'_> {
                 _ => texts::which(self.operation(index), self.found(index)),
             }
         };
-        let operations: Vec<String> = (0..cycle.len().min(NAMED)).map(operation).collect();
-        let more = if cycle.len() > NAMED { texts::AND_SO_ON } else { "" };
+        let operations: Vec<String> = (0..cycle.len().min(MAX_NAMED)).map(operation).collect();
+        let more = if cycle.len() > MAX_NAMED { texts::AND_SO_ON } else { "" };
         let sentence = texts::effect_before_cause(operations.join("; ")) + more;
         (cycle.iter().copied().collect(), sentence)
     }
 
-    /// A cycle without what stands between two operations of one session.
+    /// The cycle without the nodes whose two neighbours are already in session order.
     fn shortened(&self, cycle: &[NodeIndex]) -> Vec<NodeIndex> {
         let mut cycle = cycle.to_vec();
-        // Begins where the cycle goes from one session to another: that operation stays.
+        // Start where the cycle crosses from one session to another, because that operation must stay.
         let crosses = |&step: &usize| {
             let before = cycle[(step + cycle.len() - 1) % cycle.len()];
             !self.graph.is_in_session_before(before, cycle[step])
@@ -162,8 +169,8 @@ impl Explainer<'_> {
         cycle
     }
 
-    fn older(&self, older: &Older) -> Explained {
-        let Older { read, from, .. } = *older;
+    fn older(&self, older: &StaleRead) -> Explained {
+        let StaleRead { read, from, .. } = *older;
         let (newer, path) = self.nearest(older);
         let mut involved: BTreeSet<NodeIndex> = path.iter().copied().collect();
         involved.extend([read, newer]);
@@ -175,7 +182,7 @@ impl Explainer<'_> {
         });
         let (reader, still) = (self.short(read), self.still(older));
         if self.graph.is_in_session_before(newer, read) {
-            let (session, write) = (self.session(read), self.words.call(self.graph.operation(newer)));
+            let (session, write) = (self.session(read), self.wording.call(self.graph.operation(newer)));
             let after = texts::came_after(reader, texts::own(session, write));
             let after = why.map_or(after.clone(), |why| texts::comma(after, why));
             return (involved, texts::and_still(after, still));
@@ -204,7 +211,7 @@ impl Explainer<'_> {
             self.graph.node(pair[0]).session != session && self.graph.node(pair[1]).session == session
         })?;
         let (write, saw) = (path[entered], path[entered + 1]);
-        let key = self.words.key(self.graph.operation(newer).key);
+        let key = self.wording.key(self.graph.operation(newer).key);
         let (value, writer) = (texts::of(self.value(newer), key), self.session(write));
         let how = match &path[..=entered] {
             [_, _] => texts::wrote_after(writer, value),
@@ -213,8 +220,11 @@ impl Explainer<'_> {
             }
             path => came_after(value, path),
         };
-        let found =
-            if self.graph.node(saw).is_sure() { self.found(saw) } else { texts::found(self.value(write)) };
+        let found = if self.graph.node(saw).has_known_outcome() {
+            self.found(saw)
+        } else {
+            texts::found(self.value(write))
+        };
         Some(texts::comma(format!("{} {found}", self.short(saw)), how))
     }
 
@@ -231,11 +241,13 @@ impl Explainer<'_> {
         }
     }
 
-    /// Of all writes that prove it, the one that takes the fewest words, and the path from there to the read.
-    fn nearest(&self, older: &Older) -> (NodeIndex, Vec<NodeIndex>) {
+    /// Among the newer writes that prove the read stale, the one with the shortest proof, and the path from
+    /// it to the read.
+    fn nearest(&self, older: &StaleRead) -> (NodeIndex, Vec<NodeIndex>) {
         let graph = self.graph;
         let key = graph.node(older.read).key;
-        // This search only shortens the sentence: the writes called last before the answer are enough.
+        // This search only shortens the sentence, so it is enough to try the latest writes before the
+        // response.
         let mut writers: Vec<NodeIndex> = graph.all_writers(key).collect();
         writers.retain(|&writer| graph.node(writer).invoked < graph.node(older.read).returned);
         writers.put_in_order_by_key(|&writer| std::cmp::Reverse(graph.node(writer).invoked));
@@ -258,10 +270,10 @@ impl Explainer<'_> {
     }
 
     /// `returned the older value v1`
-    fn still(&self, older: &Older) -> String {
+    fn still(&self, older: &StaleRead) -> String {
         let operation = self.graph.operation(older.read);
         match self.graph.node(older.read).sees {
-            Sees::Value(value) => Words::found(operation, self.words.older(operation.key, value)),
+            Sees::Value(value) => WitnessText::found(operation, self.wording.older(operation.key, value)),
             _ => texts::FAILED_AS_IF_OLDER.into(),
         }
     }
@@ -269,7 +281,7 @@ impl Explainer<'_> {
     fn no_order(&self, session: Option<u32>, cycle: &[NodeIndex], edges: &Edges) -> Explained {
         let graph = self.graph;
         let cycle = &self.shortened(cycle)[..];
-        // Everything that the cycle rests on: the edges along it, and what those were inferred from.
+        // Collect the evidence for the cycle: its edges, and the edges that those were inferred from.
         let (mut involved, mut reads) = (BTreeSet::new(), BTreeSet::new());
         let mut open: Vec<(NodeIndex, NodeIndex)> =
             (0..cycle.len()).map(|step| (cycle[step], cycle[(step + 1) % cycle.len()])).collect();
@@ -291,8 +303,8 @@ impl Explainer<'_> {
                 open.extend(path.windows(2).map(|pair| (pair[0], pair[1])));
             }
         }
-        let told: Vec<String> = reads.iter().take(NAMED).map(|&read| self.answered(read)).collect();
-        let told = match reads.len().saturating_sub(NAMED) {
+        let told: Vec<String> = reads.iter().take(MAX_NAMED).map(|&read| self.answered(read)).collect();
+        let told = match reads.len().saturating_sub(MAX_NAMED) {
             0 => told.join("; "),
             more => texts::and_more(told.join("; ") + ",", more),
         };

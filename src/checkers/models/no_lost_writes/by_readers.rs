@@ -1,35 +1,36 @@
-//! What the readers alone prove of numbers, sets and texts: what was acknowledged before a read began is in it, unless it
-//! was taken away. If it is missing in all later reads too, it is lost.
+//! Finds lost updates to counters, sets and texts from the reads alone. A read should reflect every update
+//! that was acknowledged before it began, unless the update was undone. If all later reads miss it too, it is
+//! lost.
 
 use std::collections::BTreeMap;
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId, Value};
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::history::writes::{KeyKind, KeyWrites, Sums, Writes};
-use crate::linearizability::sums::can_make;
+use crate::linearizability::subset_sum::is_subset_sum;
 use crate::texts;
 use crate::verdict::Witness;
 
 #[derive(Clone, Debug)]
 pub(super) enum Finding {
-    /// None is known to be missing.
+    /// No update is known to be missing.
     Kept,
     Lost(Witness),
     Unclear(String),
 }
 
 const NEVER: u64 = u64::MAX;
-/// The most pairs of changes of one element that are compared.
+/// The maximum number of pairs of an insertion and a removal to compare for one element.
 const PAIRS_LIMIT: usize = 1 << 20;
-/// The most bytes that are looked through for what was appended.
+/// The maximum number of bytes to scan for appended texts.
 const BYTES_LIMIT: usize = 1 << 28;
-/// The most reads of a number that goes up and down that are looked at one by one.
+/// The maximum number of reads to check one by one on a counter that moves in both directions.
 const READS_LIMIT: usize = 1_000;
 
-/// What became of the updates of all keys that are no registers.
+/// Looks for lost updates on every key that isn't a register.
 pub(super) fn finding(observations: &Observations, writes: &Writes) -> Finding {
     let mut reads: BTreeMap<Key, Vec<&Observation>> = BTreeMap::new();
     for read in &observations.operations {
@@ -41,7 +42,7 @@ pub(super) fn finding(observations: &Observations, writes: &Writes) -> Finding {
     for (key, written) in writes.keys().filter(|(_, written)| written.kind() != KeyKind::Register) {
         let mut reads = reads.remove(&key).unwrap_or_default();
         reads.put_in_order_by_key(|read| read.returned);
-        let readers = Readers { words: Words::of(observations), key, reads };
+        let readers = Readers { wording: WitnessText::of(observations), key, reads };
         match readers.finding(written) {
             Finding::Kept => {}
             Finding::Lost(witness) => return Finding::Lost(witness),
@@ -55,7 +56,7 @@ pub(super) fn finding(observations: &Observations, writes: &Writes) -> Finding {
 
 /// The reads of one key, in the order of their returns.
 struct Readers<'a> {
-    words: Words<'a>,
+    wording: WitnessText<'a>,
     key: Key,
     reads: Vec<&'a Observation>,
 }
@@ -68,13 +69,13 @@ impl Readers<'_> {
             KeyKind::Set => self.set(written),
             KeyKind::Text if written.is_only_appended_to() => self.text(),
             KeyKind::Text | KeyKind::Mixed => {
-                Finding::Unclear(texts::mixture_hides_its_writes(self.words.key(self.key)))
+                Finding::Unclear(texts::mixture_hides_its_writes(self.wording.key(self.key)))
             }
         }
     }
 
     fn operations(&self) -> impl Iterator<Item = &Observation> {
-        self.words.observations.operations.iter().filter(|operation| operation.key == self.key)
+        self.wording.observations.operations.iter().filter(|operation| operation.key == self.key)
     }
 
     /// The first read that began after one event, and returned after a second and before a third.
@@ -87,7 +88,7 @@ impl Readers<'_> {
     }
 
     fn set(&self, written: &KeyWrites) -> Finding {
-        let observations = self.words.observations;
+        let observations = self.wording.observations;
         let mut shown: BTreeMap<Value, u64> = BTreeMap::new();
         for read in &self.reads {
             let found = observations.values_read(read).flatten();
@@ -98,7 +99,7 @@ impl Readers<'_> {
             let last_shown = shown.get(&value).copied().unwrap_or(0);
             if element.insertions.len().saturating_mul(element.removals.len()) > PAIRS_LIMIT {
                 unclear.get_or_insert_with(|| {
-                    texts::too_often(self.words.value(self.key, Some(value)), self.words.key(self.key))
+                    texts::too_often(self.wording.value(self.key, Some(value)), self.wording.key(self.key))
                 });
                 continue;
             }
@@ -114,7 +115,8 @@ impl Readers<'_> {
                     break;
                 }
                 unclear.get_or_insert_with(|| {
-                    let (read, insertion) = (self.words.short_on_key(read), self.words.operation(insertion));
+                    let (read, insertion) =
+                        (self.wording.short_on_key(read), self.wording.operation(insertion));
                     texts::late_or_lost(texts::missed_and_removed(read, insertion))
                 });
             }
@@ -127,7 +129,7 @@ impl Readers<'_> {
 
     fn text(&self) -> Finding {
         let Some(last) = self.reads.last() else { return Finding::Kept };
-        let observations = self.words.observations;
+        let observations = self.wording.observations;
         let Outcome::Read(found) = last.outcome else { return Finding::Kept };
         let found = observations.text(found);
         let mut ends: BTreeMap<&str, Vec<&Observation>> = BTreeMap::new();
@@ -139,7 +141,7 @@ impl Readers<'_> {
             }
         }
         ends.remove("");
-        let tells_nothing = || Finding::Unclear(texts::text_hides_its_writes(self.words.key(self.key)));
+        let tells_nothing = || Finding::Unclear(texts::text_hides_its_writes(self.wording.key(self.key)));
         if ends.len().saturating_mul(found.len()) > BYTES_LIMIT {
             return tells_nothing();
         }
@@ -157,16 +159,16 @@ impl Readers<'_> {
         if overlap { tells_nothing() } else { Finding::Kept }
     }
 
-    /// An element or an end of a text that a read missed, and how many more are lost.
+    /// Reports an insertion or append that a read missed. `more` is the number of other lost updates.
     fn lost(&self, read: &Observation, update: &Observation, more: usize) -> Finding {
-        let words = self.words;
+        let wording = self.wording;
         let what = match update.call {
             Call::Insert(element) => Some(element),
             Call::Append(end) => end,
             _ => None,
         };
-        let began = words.began_after(update, read);
-        let sentence = texts::not_seen_since(texts::not_in_it(began, words.value(self.key, what)));
+        let began = wording.began_after(update, read);
+        let sentence = texts::not_seen_since(texts::not_in_it(began, wording.value(self.key, what)));
         let sentence = match more {
             0 => sentence,
             1 => texts::one_more_lost(sentence),
@@ -176,20 +178,21 @@ impl Readers<'_> {
     }
 
     fn witness(&self, read: &Observation, operations: Vec<OpId>, sentence: String) -> Finding {
-        Finding::Lost(Witness::new(self.words.observations, Some(read), operations, sentence))
+        Finding::Lost(Witness::new(self.wording.observations, Some(read), operations, sentence))
     }
 
     fn number(&self, sums: &Sums) -> Finding {
-        let (words, observations) = (self.words, self.words.observations);
+        let (wording, observations) = (self.wording, self.wording.observations);
         let operation = |id: &OpId| &observations.operations[id.index()];
-        // At each place, the sum of the acknowledged additions before it.
+        // The prefix sums of the acknowledged additions.
         let mut so_far = vec![0_i128];
         for id in &sums.sure {
             so_far.push(so_far[so_far.len() - 1] + i128::from(operation(id).call.amount()));
         }
         let acknowledged =
             |read: &Observation| sums.sure.partition_point(|id| operation(id).returned < Some(read.invoked));
-        // By how much a read is above what was acknowledged before it began, and what may explain that.
+        // How far a read exceeds the sum that was acknowledged before it began, and the additions that may
+        // explain that.
         let over = |read: &Observation| {
             let number = observations.number_read(read)?;
             Some(i128::from(number) - so_far[acknowledged(read)])
@@ -205,7 +208,7 @@ impl Readers<'_> {
         let Some((&(last, over), before)) = numbers.split_last() else { return Finding::Kept };
         let parts = open(last);
         let makes = |read: &Observation| {
-            let answered = format!("{} {}", words.short_on_key(read), words.answer(read));
+            let answered = format!("{} {}", wording.short_on_key(read), wording.answer(read));
             texts::but(answered, texts::additions_before(so_far[acknowledged(read)]))
         };
         if is_short(over) {
@@ -217,15 +220,15 @@ impl Readers<'_> {
         if over == 0 && parts.is_empty() {
             return Finding::Kept;
         }
-        if !can_make(over, &parts) {
+        if !is_subset_sum(over, &parts) {
             return Finding::Unclear(texts::lost_or_twice(makes(last)));
         }
         if goes_both_ways && before.len() > READS_LIMIT {
-            return Finding::Unclear(texts::up_and_down(words.key(self.key)));
+            return Finding::Unclear(texts::up_and_down(wording.key(self.key)));
         }
         let missed = before
             .iter()
-            .find(|&&(read, over)| is_short(over) || goes_both_ways && !can_make(over, &open(read)));
+            .find(|&&(read, over)| is_short(over) || goes_both_ways && !is_subset_sum(over, &open(read)));
         missed.map_or(Finding::Kept, |(read, _)| Finding::Unclear(texts::late_or_lost(makes(read))))
     }
 }

@@ -1,37 +1,40 @@
 //! No acknowledged write is lost (durability, as clients experience it).
 //!
-//! A read that misses a write proves little: the write may be late. So a write to a register counts as lost in two cases only.
+//! A read that misses a write proves little, because the write may only be late. So a write to a register
+//! counts as lost in only two cases.
 //!
-//! **The replicas prove it.** The cluster is whole and at rest ([`Replicas::settled`]), a write was acknowledged, and every
-//! replica holds values that are surely older (see `writes`), or nothing. Whatever replaced the write would be held, or be
-//! older itself. This happens when a primary that was cut off acknowledges a write, and later takes over a history that ends
-//! earlier.
+//! **The replicas prove it.** The cluster is healthy and quiescent ([`Replicas::settled`]), a write was
+//! acknowledged, and every replica has only definitely older values (see `history::writes`), or none. If the
+//! write had been overwritten, some replica would have a value that isn't older. This happens when a
+//! partitioned primary acknowledges a write, and later adopts a log that ends before it.
 //!
-//! **The clients can't tell it from lost.** A write was acknowledged; every other write of its key was surely in effect
-//! before it was called, so none replaced it; a read that began after the acknowledgement returned an older value; and
-//! neither a read nor a live replica has shown the write since. If it turns up again it was late, and the verdict is
-//! withdrawn. If it is replaced before anybody has seen it again, the answer is unknown.
+//! **To the clients, it looks lost.** A write was acknowledged. Every other write to its key was definitely
+//! in effect before it was called, so none overwrote it. A read that began after the acknowledgement returned
+//! an older value, and no read or live replica has shown the write since. If the write reappears, it was only
+//! late, and the verdict is withdrawn. If it is overwritten before it reappears, the result is unknown.
 //!
-//! **What this can't see.** Two primaries each acknowledge writes, and one history wins. If the winner's last write to the key
-//! was called after the loser's, or overlaps it, it may have replaced it: a register promises no more. [`crate::linearizability`]
-//! catches such runs if a read on one side missed what was acknowledged on the other. In a store with siblings, a write beside
-//! its rivals is not lost, and one that a later write replaced without having seen it is not known to be.
+//! **What this misses.** Suppose that two primaries each acknowledge writes, and one log wins. If the
+//! winner's last write to the key was called after the loser's, or overlaps it, it may have overwritten it,
+//! and a register guarantees no more. [`crate::linearizability`] catches such runs if a read on one side
+//! missed a write that was acknowledged on the other. In a store with siblings, a write that survives as a
+//! sibling isn't lost. A write that was replaced by a later one that hadn't seen it isn't detected.
 //!
-//! **Numbers and sets** of a cluster are judged at rest. A number must be the sum of the acknowledged additions and of some
-//! of those without a known outcome. An element that was inserted and can't have been removed since must be there; one that
-//! was inserted only once, and then removed, must not.
+//! **Counters and sets** are checked when the cluster is quiescent. A counter must equal the sum of the
+//! acknowledged additions and a subset of those of unknown outcome. An element that was inserted and can't
+//! have been removed since must be present. An element that was inserted only once and then removed must be
+//! absent.
 //!
-//! **Where nothing is known of the replicas** the readers have to do, for texts that grow as well (`by_readers`): what was
-//! acknowledged and is missing in a read, and in all later ones, is lost.
+//! **If the replicas' state is unknown**, counters, sets and texts with appends are checked from the reads
+//! alone (`by_readers`). An acknowledged update is lost if a read and all later reads miss it.
 
-mod at_rest;
 mod by_readers;
+mod quiescent;
 
 use std::collections::BTreeMap;
 
 use netsplit_sim::ids::{Key, OpId, Value};
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::events::Event;
 use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::history::replicas::{Replica, Replicas};
@@ -39,8 +42,8 @@ use crate::history::writes::{KeyKind, KeyWrites, Writes};
 use crate::texts;
 use crate::verdict::{Verdict, Witness};
 use crate::{Checker, Input};
-use at_rest::AtRest;
 use by_readers::Finding;
+use quiescent::QuiescentCluster;
 
 pub const CHECKER: Checker = Checker {
     name: "no-lost-writes",
@@ -76,9 +79,9 @@ struct Updates {
 #[derive(Clone, Copy, Debug)]
 struct Update {
     operation: OpId,
-    /// Whether all updates before it were surely in effect when it was called.
+    /// Whether all earlier updates were definitely in effect when it was called.
     alone: bool,
-    /// The first read that missed it, unless somebody saw it since.
+    /// The first read that missed it, unless a client has seen it since.
     missed: Option<Miss>,
 }
 
@@ -90,7 +93,7 @@ struct Miss {
 }
 
 impl NoLostWrites {
-    /// Takes note of an event that `writes` knows already; events come in order.
+    /// Records the next event, which `writes` must have recorded already.
     pub(crate) fn event(&mut self, observations: &Observations, writes: &Writes, event: Event) {
         let operation = &observations.operations[event.operation.index()];
         let is_register = |writes: &&KeyWrites| writes.kind() == KeyKind::Register;
@@ -104,7 +107,7 @@ impl NoLostWrites {
             }
             (Call::Read, _) => {}
             _ if !event.returns => {
-                let alone = written.is_settled_but(operation.id);
+                let alone = written.is_settled_except(operation.id);
                 updates.recent.push(Update { operation: operation.id, alone, missed: None });
             }
             (call, Outcome::Done) => {
@@ -132,10 +135,10 @@ impl NoLostWrites {
         writes: &Writes,
         replicas: Option<&Replicas>,
     ) -> Verdict {
-        let words = Words::of(observations);
+        let wording = WitnessText::of(observations);
         let settled = replicas.filter(|replicas| replicas.settled && !replicas.replicas.is_empty());
-        let at_rest = settled.map(|replicas| AtRest { observations, writes, replicas });
-        if let Some(lost) = at_rest.and_then(|at_rest| self.lost_at_rest(writes, at_rest)) {
+        let cluster = settled.map(|replicas| QuiescentCluster { observations, writes, replicas });
+        if let Some(lost) = cluster.and_then(|cluster| self.lost_when_quiescent(writes, cluster)) {
             return Verdict::Broken(lost);
         }
         let holds = |miss: &Miss, live: bool| {
@@ -161,16 +164,16 @@ impl NoLostWrites {
             let shown =
                 |op: OpId| replicas.is_some_and(|r| r.shown.get(op.index()).copied().unwrap_or(false));
             let unclear =
-                self.unclear(words, writes, |miss| holds(miss, true).is_some() || shown(miss.write));
+                self.unclear(wording, writes, |miss| holds(miss, true).is_some() || shown(miss.write));
             return match (unclear, finding) {
                 (Verdict::Holds, Finding::Unclear(why)) => Verdict::unknown(why),
-                (Verdict::Holds, _) if replicas.is_some() => not_followed(words, writes),
+                (Verdict::Holds, _) if replicas.is_some() => unsupported_keys(wording, writes),
                 (unclear, _) => unclear,
             };
         };
         let (write, read) = miss.operations(observations);
-        let returned = texts::returned(words.all_older(read));
-        let sentence = texts::and_returned(words.began_after(write, read), returned);
+        let returned = texts::returned(wording.all_older(read));
+        let sentence = texts::and_returned(wording.began_after(write, read), returned);
         if let Some(down) = holds(&miss, false) {
             return Verdict::unknown(texts::only_down(sentence, down.name()));
         }
@@ -186,38 +189,40 @@ impl NoLostWrites {
         registers.map(|(&key, updates)| (key, updates))
     }
 
-    fn lost_at_rest(&self, writes: &Writes, at_rest: AtRest<'_>) -> Option<Witness> {
+    fn lost_when_quiescent(&self, writes: &Writes, cluster: QuiescentCluster<'_>) -> Option<Witness> {
         writes.keys().find_map(|(key, written)| match written.kind() {
-            KeyKind::Register => at_rest.lost_write(key, self.keys.get(&key)?.acknowledged?),
-            KeyKind::Number => at_rest.wrong_number(key, &written.sums),
-            KeyKind::Set => at_rest.wrong_element(key, written),
+            KeyKind::Register => cluster.lost_write(key, self.keys.get(&key)?.acknowledged?),
+            KeyKind::Number => cluster.wrong_number(key, &written.sums),
+            KeyKind::Set => cluster.wrong_element(key, written),
             KeyKind::Text | KeyKind::Mixed => None,
         })
     }
 
-    /// Nothing is surely lost, but something may be.
-    fn unclear(&self, words: Words<'_>, writes: &Writes, held: impl Fn(&Miss) -> bool) -> Verdict {
+    /// The verdict when no write is definitely lost. It is unknown if a write was missed and then
+    /// overwritten.
+    fn unclear(&self, wording: WitnessText<'_>, writes: &Writes, held: impl Fn(&Miss) -> bool) -> Verdict {
         let replaced = self.registers(writes).flat_map(|(_, updates)| {
             let recent = updates.recent.split_last().map_or(&[][..], |(_, replaced)| replaced);
             updates.replaced.iter().copied().chain(recent.iter().filter_map(|update| update.missed))
         });
         let first = replaced.filter(|miss| !held(miss)).min_by_key(|miss| miss.event);
         if let Some(miss) = first {
-            let (write, read) = miss.operations(words.observations);
-            let (read, write) = (words.short_on_key(read), words.operation(write));
+            let (write, read) = miss.operations(wording.observations);
+            let (read, write) = (wording.short_on_key(read), wording.operation(write));
             return Verdict::unknown(texts::late_or_lost(texts::missed_and_replaced(read, write)));
         }
         Verdict::Holds
     }
 }
 
-/// What the replicas don't tell either.
-fn not_followed(words: Words<'_>, writes: &Writes) -> Verdict {
+/// An unknown result if some key is a text or has mixed updates, since not even the replicas' state shows
+/// which updates it reflects.
+fn unsupported_keys(wording: WitnessText<'_>, writes: &Writes) -> Verdict {
     let unclear = writes.keys().find(|(_, written)| matches!(written.kind(), KeyKind::Text | KeyKind::Mixed));
     unclear.map_or(Verdict::Holds, |(key, written)| {
         Verdict::unknown(match written.kind() {
-            KeyKind::Text => texts::text_hides_its_writes(words.key(key)),
-            _ => texts::mixture_hides_its_writes(words.key(key)),
+            KeyKind::Text => texts::text_hides_its_writes(wording.key(key)),
+            _ => texts::mixture_hides_its_writes(wording.key(key)),
         })
     })
 }
@@ -230,7 +235,7 @@ impl Miss {
 }
 
 impl Updates {
-    /// Somebody saw a value: its writes are not lost.
+    /// Records that a client saw a value, so its writes aren't lost.
     fn saw(&mut self, observations: &Observations, value: Option<Value>) {
         let writes = |operation: OpId| observations.operations[operation.index()].call.writes();
         self.replaced.retain(|miss| writes(miss.write) != Some(value));
@@ -259,7 +264,7 @@ impl Updates {
         }
     }
 
-    /// An update was acknowledged: those called before it will not be seen again, if it was the last.
+    /// Records that an update was acknowledged, so the updates called before it count as overwritten.
     fn replaced_by(&mut self, operation: OpId) {
         let Some(place) = self.recent.iter().position(|update| update.operation == operation) else { return };
         let before = self.recent.drain(..place);

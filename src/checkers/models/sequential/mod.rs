@@ -1,26 +1,29 @@
-//! Sequential consistency (Lamport 1979): one order of all operations of all keys keeps the order of each session and explains
-//! every answer. It need not be the order of the clock: everybody may see the past, as long as all see the same past.
+//! Sequential consistency (Lamport 1979): there is one order of all operations on all keys that respects each
+//! session's order and explains every response. It needn't match real time, so clients may see the past, as
+//! long as they all see the same past.
 //!
-//! In its session an operation comes after what had returned before it was called. One of unknown outcome may take effect at
-//! any time after that, or never. What was refused is left out. The calls decide what a key is (a register, a number, a set,
-//! a text), as for linearizability.
+//! In session order, an operation follows those that had returned before it was called. An operation of
+//! unknown outcome may take effect at any time after those, or never. Refused operations are left out. As for
+//! linearizability, the calls determine whether a key is a register, a counter, a set or a text.
 //!
-//! To decide it is NP-complete even where every value is written once (Gibbons and Korach 1997), and it can't be done key by
-//! key. So the easy answers come first: what one element of a set or one sum refutes (`plain`); a linearizable history is
-//! sequentially consistent; a cycle among the steps that every order has in common proves that there is none (`saturation`).
-//! Otherwise `search` tries the orders, within a budget.
+//! Deciding sequential consistency is NP-complete even if every value is written once (Gibbons and Korach
+//! 1997), and it can't be done key by key. So the cheap tests come first. One set element or one sum may
+//! refute the history (`quick_checks`). A linearizable history is sequentially consistent. A cycle among the
+//! constraints that every order must satisfy proves that there is no order (`saturation`). If none of these
+//! decides, `search` tries the orders, within a budget.
 //!
-//! A witness is made small in two steps. First the shortest prefix of the answers that fails is found. Updates that returned
-//! later stay in, without their answers: sequential consistency may explain a read by a write that was called later. Then as
-//! many answers as possible are forgotten (`blame`), and the sentence lists the rest, session by session.
+//! A witness is minimised in two steps (`witness`). The first finds the shortest prefix of the responses that
+//! has no order. Updates that returned later stay in, with unknown outcomes, because sequential consistency
+//! may explain a read by a write that was called later. The second forgets as many responses as possible, and
+//! the sentence lists the rest, session by session.
 
-mod blame;
-mod plain;
 mod problem;
+mod quick_checks;
 mod saturation;
 mod search;
+mod witness;
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::observation::{Observations, Outcome};
 use crate::linearizability;
 use crate::{Checker, Input, Unknown, Verdict, Witness, texts};
@@ -37,7 +40,7 @@ enum Answer {
     OutOfSteps,
 }
 
-/// The most steps that the question of linearizability is worth.
+/// The budget for the preliminary linearizability check.
 const STEPS_FOR_LINEARIZABLE: u64 = 300_000;
 
 fn check(input: &Input<'_>, budget: u64) -> Verdict {
@@ -45,23 +48,23 @@ fn check(input: &Input<'_>, budget: u64) -> Verdict {
     if let Some(witness) = siblings(observations) {
         return Verdict::Broken(witness);
     }
-    if let Some(operations) = plain::refuted(observations) {
-        return Verdict::Broken(blame::of(observations, operations));
+    if let Some(operations) = quick_checks::refuted(observations) {
+        return Verdict::Broken(witness::of(observations, operations));
     }
     let for_linearizable = STEPS_FOR_LINEARIZABLE.min(budget / 2);
     if (linearizability::CHECKER.check)(input, for_linearizable) == Verdict::Holds {
         return Verdict::Holds;
     }
-    // What it spent is not told exactly; it is no more than this.
+    // The linearizability check doesn't report its cost here, so this is an upper bound.
     let mut spent = for_linearizable;
     match decide(&Problem::whole(observations), budget, &mut spent) {
         Answer::Holds => Verdict::Holds,
-        Answer::Impossible => Verdict::Broken(blame::witness(observations)),
+        Answer::Impossible => Verdict::Broken(witness::witness(observations)),
         Answer::OutOfSteps => Verdict::Unknown(Unknown { spent, reason: texts::too_many_orders(spent) }),
     }
 }
 
-/// Decides a problem within a budget, to which it adds what it spent.
+/// Decides a problem within a budget, and adds the steps that it took to `spent`.
 fn decide(problem: &Problem, budget: u64, spent: &mut u64) -> Answer {
     if !problem.explains_every_value() {
         return Answer::Impossible;
@@ -74,7 +77,7 @@ fn decide(problem: &Problem, budget: u64, spent: &mut u64) -> Answer {
     }
 }
 
-/// A register that showed several values at once.
+/// Finds a read that returned several values from a register.
 fn siblings(observations: &Observations) -> Option<Witness> {
     let sets = problem::sets(observations);
     let mut reads: Vec<_> = observations
@@ -85,7 +88,7 @@ fn siblings(observations: &Observations) -> Option<Witness> {
         .collect();
     reads.put_in_order_by_key(|read| read.returned);
     let read = reads.first()?;
-    let words = Words::of(observations);
-    let sentence = texts::several_in_register(words.short_on_key(read), words.answer(read));
+    let wording = WitnessText::of(observations);
+    let sentence = texts::several_in_register(wording.short_on_key(read), wording.answer(read));
     Some(Witness::new(observations, Some(read), vec![read.id], sentence))
 }

@@ -1,22 +1,22 @@
-//! The question: which operations are to be ordered, and what each of them demands.
+//! The input to the search: the operations to order, and the constraint that each one imposes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::ids::{Key, Value};
 
 use crate::history::observation::{Call, Observation, Observations, Outcome};
-use crate::linearizability::content::Content;
-use crate::linearizability::register::{Action, State};
+use crate::linearizability::encoding::Encoding;
+use crate::linearizability::specification::{Action, State};
 
-/// What has to be true of an operation's place in the order.
+/// The condition that an operation imposes on its position in the order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Constraint {
     Saw(State),
-    /// It did not find this state.
+    /// The operation found a state other than this one.
     Missed(State),
     /// It took effect.
     Done,
-    /// It may take effect or not.
+    /// The operation may or may not take effect.
     Nothing,
 }
 
@@ -31,12 +31,12 @@ pub(super) struct Step {
 }
 
 impl Step {
-    /// Whether it has to be in the order.
+    /// Whether the operation's outcome is known, so that it must be in the order.
     pub(super) fn is_known(&self) -> bool {
         self.constraint != Constraint::Nothing
     }
 
-    /// The state that it has to find, as far as that is one state.
+    /// The state that the operation must observe, if there is exactly one.
     pub(super) fn needs(&self) -> Option<State> {
         match (self.constraint, self.action) {
             (Constraint::Saw(state), _) => Some(state),
@@ -45,7 +45,7 @@ impl Step {
         }
     }
 
-    /// The state that it leaves behind if it takes effect, where that does not depend on the one before.
+    /// The state that the operation writes if it takes effect, unless that depends on the previous state.
     pub(super) fn writes(&self) -> Option<State> {
         match self.constraint {
             Constraint::Saw(_) | Constraint::Missed(_) => None,
@@ -58,29 +58,30 @@ impl Step {
 pub(super) struct Problem {
     /// The operations in the order of their calls.
     pub(super) steps: Vec<Step>,
-    /// By session, the operations that have to be in the order, and those that may be, in the order of their calls.
+    /// For each session, in call order: the operations that must be in the order, and those that may be.
     pub(super) known: Vec<Vec<usize>>,
     pub(super) optional: Vec<Vec<usize>>,
-    /// By key: whether it is a register, so that what is written does not depend on what was there.
+    /// For each key, whether it is a register, so that no update's result depends on the previous state.
     pub(super) registers: Vec<bool>,
-    /// What the reads of sets found, by step.
+    /// The elements that each read of a set returned, by step.
     pub(super) found: BTreeMap<usize, Vec<Value>>,
 }
 
 impl Problem {
-    /// All answers of a history.
+    /// The problem with all responses of a history.
     pub(super) fn whole(observations: &Observations) -> Self {
         Self::of(observations, |_| true)
     }
 
-    /// Only those answers of a history that `counts` chooses; the others are unknown.
+    /// The problem with only the responses that `counts` selects. The other operations get an unknown
+    /// outcome.
     pub(super) fn of(observations: &Observations, counts: impl Fn(&Observation) -> bool) -> Self {
         let sets = sets(observations);
-        let mut contents: BTreeMap<Key, Content> = BTreeMap::new();
+        let mut encodings: BTreeMap<Key, Encoding> = BTreeMap::new();
         let mut builds = BTreeSet::new();
         for operation in observations.operations.iter().filter(|operation| operation.call.builds()) {
-            let content = contents.entry(operation.key).or_default();
-            *content = content.with(operation.call);
+            let encoding = encodings.entry(operation.key).or_default();
+            *encoding = encoding.with(operation.call);
             builds.insert(operation.key);
         }
         let mut problem = Self {
@@ -92,18 +93,18 @@ impl Problem {
         };
         let (mut keys, mut sessions) = (BTreeMap::new(), BTreeMap::new());
         for operation in &observations.operations {
-            let content = contents.get(&operation.key).copied().unwrap_or_default();
-            let action = content.action(observations, operation.call);
+            let encoding = encodings.get(&operation.key).copied().unwrap_or_default();
+            let action = encoding.action(observations, operation.call);
             let constraint = match operation.outcome {
                 Outcome::Refused => continue,
                 _ if !counts(operation) && operation.may_update() => Constraint::Nothing,
                 _ if !counts(operation) => continue,
                 Outcome::Pending | Outcome::Unknown if operation.call == Call::Read => continue,
                 Outcome::Pending | Outcome::Unknown => Constraint::Nothing,
-                Outcome::Read(value) => Constraint::Saw(content.state(observations, value)),
+                Outcome::Read(value) => Constraint::Saw(encoding.state(observations, value)),
                 Outcome::Values(id) => match observations.values_of(id) {
                     values if sets.contains(&operation.key) => Constraint::Saw(State::set(values)),
-                    values => Constraint::Saw(content.state(observations, values.first().copied())),
+                    values => Constraint::Saw(encoding.state(observations, values.first().copied())),
                 },
                 Outcome::Done => Constraint::Done,
                 Outcome::NotSwapped => match action {
@@ -132,12 +133,12 @@ impl Problem {
             let invoked = operation.invoked;
             problem.steps.push(Step { session, key, action, constraint, invoked, returned });
         }
-        problem.forget_the_useless();
+        problem.drop_unobserved_updates();
         problem
     }
 
-    /// Leaves out the optional updates of registers that nobody needs: in no order is anything lost without them.
-    fn forget_the_useless(&mut self) {
+    /// Drops the optional updates of registers that no operation can have observed. No order needs them.
+    fn drop_unobserved_updates(&mut self) {
         let mut needed = BTreeSet::new();
         let mut missed = BTreeSet::new();
         for step in &self.steps {
@@ -163,7 +164,7 @@ impl Problem {
         }
     }
 
-    /// Whether everything that was found in a register was written by somebody.
+    /// Whether every value that was observed in a register was written by some operation.
     pub(super) fn explains_every_value(&self) -> bool {
         let writes = |step: &Step| Some((step.key, step.writes()?));
         let written: BTreeSet<_> = self.steps.iter().filter_map(writes).collect();

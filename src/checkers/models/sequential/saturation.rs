@@ -1,38 +1,38 @@
-//! The steps that all orders have in common.
+//! Infers the ordering constraints that every legal order satisfies.
 //!
-//! A read comes after the write that it saw, and each session's operations follow each other. If another write to the key
-//! comes before the read, it comes before the write that was seen too; if it comes after the write that was seen, it comes
-//! after the read. Inferring this until nothing new follows takes polynomial time (Biswas and Enea 2019, section 4, call it
-//! saturation; the rules are those of Gibbons and Korach 1997). A cycle shows that there is no order. Without one, what was
-//! inferred narrows the search.
+//! A read follows the write that it saw, and each session's operations follow each other. If another write to
+//! the key precedes the read, it also precedes the write that was seen. If it follows the write that was
+//! seen, it also follows the read. Applying these rules until they reach a fixed point takes polynomial time
+//! (Biswas and Enea 2019, section 4, call it saturation; the rules are those of Gibbons and Korach 1997). A
+//! cycle proves that there is no order. Otherwise, the inferred constraints narrow the search.
 //!
-//! On a register this is about states that only one operation can have written. An update of unknown outcome takes part if
-//! somebody saw what it wrote: then it took effect. On a set it is about the elements that nobody ever removes, each alone
-//! (`elements`).
+//! On a register, the rules apply to states that only one operation can have written. An update of unknown
+//! outcome is included if a client saw its value, because it then took effect. On a set, they apply
+//! separately to each element that is never removed ([`add_set_constraints`]).
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::ids::Value;
 
 use super::problem::{Constraint, Problem, Step};
-use crate::linearizability::register::{Action, State};
+use crate::linearizability::specification::{Action, State};
 
 pub(super) enum Saturation {
     /// There is no order.
     Cycle,
-    /// What comes before what in every order, as far as the budget went.
+    /// The constraints that were inferred within the budget.
     Order(Order),
     /// There are too many operations.
     TooLarge,
 }
 
-/// For each operation, what comes before it in every order.
+/// For each operation, the operations that precede it in every legal order.
 pub(super) struct Order {
     before: Vec<Bits>,
 }
 
 impl Order {
-    /// Whether everything that has to come before an operation is in the set.
+    /// Whether all of an operation's predecessors are in `placed`.
     pub(super) fn allows(&self, step: usize, placed: &Bits) -> bool {
         self.before[step].is_in(placed)
     }
@@ -69,28 +69,30 @@ impl Bits {
     }
 }
 
-/// The most operations for which the sets are kept: 2 MB.
+/// The maximum number of operations for which the bit sets are built. They then take 2 MB.
 const STEPS_LIMIT: usize = 4_096;
 
-/// A read, or a compare-and-set that swapped, and the write that it saw; `None` if it saw the beginning.
-struct Seen {
+/// A read or a successful compare-and-set, and the write that it saw. The writer is `None` for the initial
+/// value.
+struct ReadsFrom {
     reader: usize,
     writer: Option<usize>,
 }
 
-/// Draws all conclusions within a budget of steps, of which one is a few words of the sets.
+/// Applies the rules until they reach a fixed point or the budget runs out. One step pays for a few words of
+/// the bit sets.
 pub(super) fn saturate(problem: &Problem, budget: u64, spent: &mut u64) -> Saturation {
     let steps = &problem.steps;
     if steps.len() > STEPS_LIMIT {
         return Saturation::TooLarge;
     }
     let end = spent.saturating_add(budget);
-    let (seen, takes_part) = what_was_seen(problem);
-    let mut follows = sessions(problem);
+    let (seen, takes_part) = reads_from(problem);
+    let mut follows = session_order(problem);
     for one in &seen {
         follows[one.reader].extend(one.writer);
     }
-    elements(problem, &mut follows, spent);
+    add_set_constraints(problem, &mut follows, spent);
     let mut writers: Vec<Vec<usize>> = vec![Vec::new(); problem.registers.len()];
     for (index, step) in steps.iter().enumerate().filter(|&(index, _)| takes_part[index]) {
         if step.writes().is_some() {
@@ -123,7 +125,7 @@ pub(super) fn saturate(problem: &Problem, budget: u64, spent: &mut u64) -> Satur
 }
 
 impl Order {
-    /// What comes before each operation if it follows these; nothing if there is a cycle.
+    /// The transitive closure of the direct predecessors in `follows`, or `None` if they form a cycle.
     fn of(follows: &[Vec<usize>], spent: &mut u64) -> Option<Self> {
         let count = follows.len();
         let mut left: Vec<usize> = follows.iter().map(Vec::len).collect();
@@ -151,9 +153,9 @@ impl Order {
     }
 }
 
-/// What the elements of sets say that are never removed: a read that shows one comes after its insertion, if there is only
-/// one; and a read that does not comes before all of them that took effect.
-fn elements(problem: &Problem, follows: &mut [Vec<usize>], spent: &mut u64) {
+/// Adds the constraints for set elements that are never removed. A read that includes an element follows its
+/// insertion, if there is only one. A read that lacks it precedes every insertion of it that took effect.
+fn add_set_constraints(problem: &Problem, follows: &mut [Vec<usize>], spent: &mut u64) {
     let mut insertions: BTreeMap<(usize, Value), Vec<usize>> = BTreeMap::new();
     let (mut removed, mut others) = (BTreeSet::new(), BTreeSet::new());
     for (index, step) in problem.steps.iter().enumerate().filter(|(_, step)| !problem.registers[step.key]) {
@@ -165,7 +167,8 @@ fn elements(problem: &Problem, follows: &mut [Vec<usize>], spent: &mut u64) {
         }
     }
     insertions.retain(|element, _| !removed.contains(element) && !others.contains(&element.0));
-    // An insertion of unknown outcome took effect if somebody saw the element and there is no other.
+    // An insertion of unknown outcome took effect if a client saw the element and there is no other
+    // insertion.
     let mut seen = BTreeSet::new();
     for (&read, found) in &problem.found {
         *spent += found.len() as u64 / 4;
@@ -177,7 +180,8 @@ fn elements(problem: &Problem, follows: &mut [Vec<usize>], spent: &mut u64) {
         };
         let sure: Vec<usize> = insertions.iter().filter(sure).copied().collect();
         for known in &problem.known {
-            // Of each session the first read that shows it and the last that does not say it for the others.
+            // In each session, the first read with the element and the last read without it imply the
+            // constraints for the other reads.
             let (mut first, mut last) = (None, None);
             for &read in known.iter().filter(|&&read| problem.steps[read].key == element.0) {
                 let Constraint::Saw(state) = problem.steps[read].constraint else { continue };
@@ -199,8 +203,8 @@ fn elements(problem: &Problem, follows: &mut [Vec<usize>], spent: &mut u64) {
     }
 }
 
-/// What was surely seen, and which operations surely took effect.
-fn what_was_seen(problem: &Problem) -> (Vec<Seen>, Vec<bool>) {
+/// The reads-from pairs that are certain and, for each operation, whether it definitely took effect.
+fn reads_from(problem: &Problem) -> (Vec<ReadsFrom>, Vec<bool>) {
     let steps = &problem.steps;
     let mut writers: BTreeMap<(usize, State), Vec<usize>> = BTreeMap::new();
     for (index, step) in steps.iter().enumerate() {
@@ -221,9 +225,9 @@ fn what_was_seen(problem: &Problem) -> (Vec<Seen>, Vec<bool>) {
         if let Some(writer) = writer {
             takes_part[writer] = true;
         }
-        seen.push(Seen { reader, writer });
+        seen.push(ReadsFrom { reader, writer });
     }
-    // What took effect by somebody's having seen it saw something itself, if it is a compare-and-set.
+    // If an optional compare-and-set was observed, it took effect, so it also read its expected value.
     let mut index = 0;
     while index < seen.len() {
         if let Some(writer) = seen[index].writer
@@ -233,10 +237,10 @@ fn what_was_seen(problem: &Problem) -> (Vec<Seen>, Vec<bool>) {
         {
             let writers = writers.get(&(key, from)).map_or(&[][..], Vec::as_slice);
             match (writers, from == State::default()) {
-                ([], true) => seen.push(Seen { reader: writer, writer: None }),
+                ([], true) => seen.push(ReadsFrom { reader: writer, writer: None }),
                 ([one], false) => {
                     takes_part[*one] = true;
-                    seen.push(Seen { reader: writer, writer: Some(*one) });
+                    seen.push(ReadsFrom { reader: writer, writer: Some(*one) });
                 }
                 _ => {}
             }
@@ -246,8 +250,8 @@ fn what_was_seen(problem: &Problem) -> (Vec<Seen>, Vec<bool>) {
     (seen, takes_part)
 }
 
-/// What each operation follows in its session, without what follows from that.
-fn sessions(problem: &Problem) -> Vec<Vec<usize>> {
+/// Each operation's direct predecessors in session order.
+fn session_order(problem: &Problem) -> Vec<Vec<usize>> {
     let steps = &problem.steps;
     // By session, the known operations by their return.
     let mut returned: Vec<Vec<usize>> = problem.known.clone();
@@ -259,7 +263,8 @@ fn sessions(problem: &Problem) -> Vec<Vec<usize>> {
         let end = known.partition_point(|&other| steps[other].returned < step.invoked);
         let mut covered = 0;
         let last = known[..end].iter().rev().copied().take_while(|&other| {
-            // What returned before another one of them was called is before that one already.
+            // An operation that returned before another predecessor was called is already implied by that
+            // one.
             let is_needed = steps[other].returned > covered;
             covered = covered.max(steps[other].invoked);
             is_needed

@@ -1,19 +1,24 @@
-//! The search for an order: place one operation after another, undo on a dead end, and remember dead ends.
+//! The search for a sequential order: place one operation after another, backtrack at a dead end, and memoise
+//! the dead ends.
 //!
-//! A dead end is a set of placed operations and the state of every key, by fingerprint ([`crate::linearizability::memo`]). What narrows
-//! the search, each with the reason why it loses no order:
+//! A dead end is a set of placed operations and the state of every key, stored as a fingerprint
+//! ([`crate::linearizability::memo`]). These rules prune the search, and none of them loses a legal order:
 //!
-//! - *Free moves*: a read of the present state, or a failed compare-and-set that expects another one, is placed at once
-//!   and without alternative. It changes nothing, so an order in which it comes later stays one if it is moved here.
-//! - *The common order* of `saturation`: what has to come after something that is not placed is not placed.
-//! - *Readers left behind*: nothing replaces a state of a register that somebody still has to see, if nobody is left
-//!   who could write it again.
-//! - *Optional operations are placed only for somebody who needs them next*: on a register, an update of unknown
-//!   outcome that is overwritten unseen can be left out of the order; and because nothing has to come after it, it can
-//!   be moved to just before the next operation on its key. So that one is placed next, and it needs what was written.
-//! - *Twins*: of optional operations that do the same, one is tried.
+//! - *Free moves*: a read of the current state, or a failed compare-and-set that expects another state, is
+//!   placed immediately, and no alternative is tried. It changes nothing, so an order that has it later stays
+//!   legal if it is moved here.
+//! - *Inferred constraints* from [`super::saturation`]: an operation isn't placed until all of its
+//!   predecessors are.
+//! - *Stranded readers*: a register's state isn't overwritten if an unplaced operation must observe it and no
+//!   unplaced operation could write it again.
+//! - *An optional operation is placed only if the next operation needs it*: on a register, an update of
+//!   unknown outcome can be left out if it is overwritten unseen. Nothing has to follow it, so it can also be
+//!   moved to just before the next operation on its key. That operation is therefore placed next, and must
+//!   depend on the update.
+//! - *Symmetry*: only one of several identical optional operations is tried.
 //!
-//! Among the rest, what returned first is tried first: most histories are nearly in the order of the clock.
+//! The remaining candidates are tried in order of return, because most histories are close to real-time
+//! order.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,9 +28,9 @@ use super::Answer;
 use super::problem::{Constraint, Problem, Step};
 use super::saturation::{Bits, Order};
 use crate::linearizability::memo::{Memo, scramble};
-use crate::linearizability::register::{Action, State};
+use crate::linearizability::specification::{Action, State};
 
-/// Searches within a budget, to which it adds what it spent.
+/// Searches within a budget, and adds the steps that it took to `spent`.
 pub(super) fn search(problem: &Problem, order: Option<&Order>, budget: u64, spent: &mut u64) -> Answer {
     let mut search = Search::new(problem, order);
     let answer = search.run(budget.saturating_sub(*spent));
@@ -39,7 +44,7 @@ struct Cell {
     elements: BTreeSet<Value>,
 }
 
-/// The operations not yet placed that have to see a state of a register, and those that could write it.
+/// For one state of a register, how many unplaced operations must observe it, and how many could write it.
 #[derive(Clone, Copy, Debug, Default)]
 struct Interest {
     readers: u32,
@@ -47,9 +52,10 @@ struct Interest {
 }
 
 struct Frame {
-    /// What was placed to get here, and what its key held before; nothing for the beginning.
+    /// The operation that was placed to get here, and its key's previous state. It is `None` in the first
+    /// frame.
     placed: Option<(usize, Cell)>,
-    owing: Option<usize>,
+    unobserved_key: Option<usize>,
     candidates: Vec<usize>,
 }
 
@@ -57,18 +63,19 @@ struct Search<'a> {
     problem: &'a Problem,
     order: Option<&'a Order>,
     placed: Bits,
-    /// By session: how many of its known operations, in the order of their calls, are all placed.
+    /// For each session, the length of the fully placed prefix of its operations of known outcome, in call
+    /// order.
     done: Vec<usize>,
     left: usize,
-    /// By key: how many known operations are left on it.
+    /// For each key, how many operations of known outcome are still unplaced.
     left_on: Vec<usize>,
     cells: Vec<Cell>,
     interests: BTreeMap<(usize, State), Interest>,
-    /// What optional compare-and-sets expect.
+    /// The keys and states that optional compare-and-sets expect.
     expected: BTreeSet<(usize, State)>,
     fingerprint: u128,
-    /// The key on which the last operation was optional, so that the next one there has to need it.
-    owing: Option<usize>,
+    /// The key of the last optional operation placed, until another operation has depended on it.
+    unobserved_key: Option<usize>,
     frames: Vec<Frame>,
     dead: Memo,
     spent: u64,
@@ -89,7 +96,7 @@ impl<'a> Search<'a> {
             interests: BTreeMap::new(),
             expected: BTreeSet::new(),
             fingerprint: 0,
-            owing: None,
+            unobserved_key: None,
             frames: Vec::new(),
             dead: Memo::default(),
             spent: 0,
@@ -118,13 +125,13 @@ impl<'a> Search<'a> {
                 Some(step) => {
                     self.place(step);
                 }
-                None => self.back_up(),
+                None => self.backtrack(),
             }
         }
         Answer::Holds
     }
 
-    fn back_up(&mut self) {
+    fn backtrack(&mut self) {
         let here = self.configuration();
         self.dead.insert(here);
         let Some(frame) = self.frames.pop() else { return };
@@ -134,7 +141,7 @@ impl<'a> Search<'a> {
         self.placed.clear(step);
         self.fingerprint ^= word(step);
         self.count(entry, 1);
-        self.owing = frame.owing;
+        self.unobserved_key = frame.unobserved_key;
         if entry.is_known() {
             self.left += 1;
             self.left_on[entry.key] += 1;
@@ -144,7 +151,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Places an operation, unless it is known that nothing can come of it.
+    /// Places an operation. If the result is known to be a dead end, the new frame gets no candidates.
     fn place(&mut self, step: usize) {
         let entry = &self.problem.steps[step];
         let cell = &self.cells[entry.key];
@@ -157,7 +164,7 @@ impl<'a> Search<'a> {
         };
         self.spent += cell.elements.len() as u64 / 16;
         let old = cell.clone();
-        let owing = self.owing;
+        let unobserved_key = self.unobserved_key;
         if state != old.state {
             let cell = &mut self.cells[entry.key];
             match entry.action {
@@ -182,50 +189,52 @@ impl<'a> Search<'a> {
             while known.get(*done).is_some_and(|&next| self.placed.has(next)) {
                 *done += 1;
             }
-            if self.owing == Some(entry.key) {
-                self.owing = None;
+            if self.unobserved_key == Some(entry.key) {
+                self.unobserved_key = None;
             }
         } else {
-            self.owing = self.problem.registers[entry.key].then_some(entry.key);
+            self.unobserved_key = self.problem.registers[entry.key].then_some(entry.key);
         }
-        let is_left_behind = state != old.state
+        let strands_a_reader = state != old.state
             && self.problem.registers[entry.key]
             && self
                 .interests
                 .get(&(entry.key, old.state))
                 .is_some_and(|interest| interest.readers > 0 && interest.writers == 0);
-        let is_hopeless = is_left_behind || self.dead.contains(self.configuration());
-        self.push(Some((step, old, owing)));
+        let is_hopeless = strands_a_reader || self.dead.contains(self.configuration());
+        self.push(Some((step, old, unobserved_key)));
         if is_hopeless && let Some(frame) = self.frames.last_mut() {
             frame.candidates.clear();
         }
     }
 
-    /// Opens a new configuration with what can be tried in it.
+    /// Pushes a frame for the current configuration, with its candidates.
     fn push(&mut self, from: Option<(usize, Cell, Option<usize>)>) {
         let candidates = self.candidates();
         self.spent += candidates.len() as u64 / 4;
-        let (placed, owing) = match from {
+        let (placed, unobserved_key) = match from {
             None => (None, None),
-            Some((step, cell, owing)) => (Some((step, cell)), owing),
+            Some((step, cell, unobserved_key)) => (Some((step, cell)), unobserved_key),
         };
-        self.frames.push(Frame { placed, owing, candidates });
+        self.frames.push(Frame { placed, unobserved_key, candidates });
     }
 
     fn configuration(&self) -> u128 {
         let keys = self.cells.iter().enumerate();
         let states = keys.filter(|(_, cell)| cell.state != State::default());
         let states = states.fold(0, |all, (key, cell)| all ^ scramble(cell.state.0 ^ scramble(key as u128)));
-        let owing = self.owing.map_or(0, |key| scramble(!(key as u128)));
-        self.fingerprint ^ states ^ owing
+        let unobserved_key = self.unobserved_key.map_or(0, |key| scramble(!(key as u128)));
+        self.fingerprint ^ states ^ unobserved_key
     }
 
-    /// What can be placed next, the best last.
+    /// The operations that can be placed next, with the most promising last.
     fn candidates(&mut self) -> Vec<usize> {
         let steps = &self.problem.steps;
-        // What its session has got to; and of that, what may come next.
+        // `near` has the operations that session order allows next, and `ready` has those that the inferred
+        // constraints also allow.
         let (mut near, mut ready): (Vec<usize>, Vec<usize>) = (Vec::new(), Vec::new());
-        // By session, the return before which the optional ones have to be called.
+        // For each session, the return before which an optional operation must have been called to be a
+        // candidate.
         let mut bounds = Vec::with_capacity(self.done.len());
         for (session, known) in self.problem.known.iter().enumerate() {
             let mut bound = u64::MAX;
@@ -282,18 +291,18 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Whether a known operation that is no free move can take effect now.
+    /// Whether an operation of known outcome that isn't a free move can take effect now.
     fn is_possible(&self, step: &Step) -> bool {
         let state = self.cells[step.key].state;
         match (step.constraint, step.action) {
-            _ if self.owing.is_some_and(|key| key != step.key) => false,
+            _ if self.unobserved_key.is_some_and(|key| key != step.key) => false,
             (Constraint::Saw(_) | Constraint::Missed(_), _) => false,
             (_, Action::Cas { from, .. }) => from == state,
-            _ => self.owing.is_none(),
+            _ => self.unobserved_key.is_none(),
         }
     }
 
-    /// Whether somebody may need an optional operation next.
+    /// Whether the next operation may depend on this optional one.
     fn is_wanted(&self, step: &Step, near: &[usize]) -> bool {
         let cell = &self.cells[step.key];
         let Some(state) = step.action.apply(cell.state, &cell.elements) else { return false };
@@ -301,7 +310,7 @@ impl<'a> Search<'a> {
             return false;
         }
         let builds_on_it = matches!(step.action, Action::Cas { .. });
-        if self.owing.is_some_and(|key| key != step.key || !builds_on_it) {
+        if self.unobserved_key.is_some_and(|key| key != step.key || !builds_on_it) {
             return false;
         }
         if !self.problem.registers[step.key] {

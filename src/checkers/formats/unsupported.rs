@@ -1,4 +1,5 @@
-//! Other people's histories have operations in them that no model here is about. A refusal names the kind.
+//! Recognises operations that no checker supports, such as transactions, locks and queues, so that the error
+//! message can name them.
 
 use crate::texts::files as texts;
 
@@ -13,7 +14,7 @@ pub(crate) fn is_step(word: &str) -> bool {
     matches!(word.trim_start_matches(':'), "r" | "w" | "append" | "read" | "write")
 }
 
-/// That calls such as `known` were expected in the place of `found`.
+/// The error message for the unsupported operation `found`, where one of `known` was expected.
 pub(crate) fn instead_of(found: &str, known: &str) -> String {
     match found {
         "" => known.to_owned(),

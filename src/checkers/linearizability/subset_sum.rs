@@ -1,14 +1,14 @@
-//! Whether some of the additions whose effect is unknown can explain a number.
+//! The subset sum problem: whether some of the additions of unknown outcome can explain a counter's value.
 
 use std::collections::BTreeSet;
 
-/// The most sums that are tried one by one.
+/// The maximum number of distinct sums to enumerate.
 const SUMS_LIMIT: usize = 4_096;
 
-/// Whether some of `parts`, each at most once, may sum up to `whole`. *No* is certain; where there are too many
-/// different parts to try, the answer is *yes* if the bounds allow it.
-pub(crate) fn can_make(whole: i128, parts: &[i64]) -> bool {
-    // Numbers wrap at 64 bits; sums that may have wrapped are not judged.
+/// Whether a subset of `parts` may add up to `whole`. A result of `false` is certain. If there are too many
+/// sums to try, the result is `true` as long as `whole` lies between the smallest and the largest sum.
+pub(crate) fn is_subset_sum(whole: i128, parts: &[i64]) -> bool {
+    // Counters wrap at 64 bits, so sums that might have wrapped aren't checked.
     let widest = i128::from(i64::MAX) / 2;
     let reach: i128 = parts.iter().map(|&part| i128::from(part).abs()).sum();
     if reach + whole.abs() > widest {
@@ -52,7 +52,7 @@ mod tests {
                     parts.map(|(_, &part)| i128::from(part)).sum::<i128>()
                 };
                 let expected = choices.any(|choice| chosen(choice) == whole);
-                assert_eq!(can_make(whole, parts), expected, "{whole} of {parts:?}");
+                assert_eq!(is_subset_sum(whole, parts), expected, "{whole} of {parts:?}");
                 *if expected { &mut yes } else { &mut no } += 1;
             }
         }
@@ -60,11 +60,11 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_much_to_try_may_be() {
+    fn too_many_sums_count_as_possible() {
         let many: Vec<i64> = (0..40).map(|i| 3_i64.pow(i / 2) * 2).collect();
-        assert!(can_make(7_777, &many), "odd, but there are too many to know");
-        assert!(!can_make(-2, &many), "the bounds tell");
-        assert!(can_make(i128::from(i64::MAX), &[1]), "it may have wrapped");
-        assert!(can_make(1_000, &[1; 1_000]) && !can_make(1_001, &[1; 1_000]));
+        assert!(is_subset_sum(7_777, &many), "odd, but there are too many to know");
+        assert!(!is_subset_sum(-2, &many), "the bounds tell");
+        assert!(is_subset_sum(i128::from(i64::MAX), &[1]), "it may have wrapped");
+        assert!(is_subset_sum(1_000, &[1; 1_000]) && !is_subset_sum(1_001, &[1; 1_000]));
     }
 }

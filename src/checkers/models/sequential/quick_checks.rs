@@ -1,11 +1,13 @@
-//! Answers about numbers and sets that no order explains, found without looking for one.
+//! Quick checks that refute a read of a counter or a set without searching for an order.
 //!
-//! The elements of a set have nothing to do with each other, so what one of them refutes alone need not be searched for
-//! among all. Only what the sessions know of themselves counts here, not the clock:
+//! The elements of a set are independent, so one element alone can refute a history. These checks use only
+//! session order, not real time. They find
 //!
-//! - an element is there that nobody ever inserted;
-//! - an element is missing that nobody ever removed, and that the session had inserted or seen before;
-//! - a number is more than all additions make, or less than what the session had added itself, where nobody subtracts.
+//! - an element that is present although no operation inserted it;
+//! - an element that is absent although no operation removed it, and the session had inserted or seen it
+//!   before;
+//! - a counter that is outside the range of all additions, or that is less than the session's own additions
+//!   although no client subtracts.
 
 use std::collections::BTreeMap;
 
@@ -16,20 +18,20 @@ use crate::history::observation::{Call, Observation, Observations, Outcome, Sess
 use crate::history::writes::{KeyKind, KeyWrites, Writes};
 
 #[derive(Default)]
-struct Known {
-    /// The elements that have to be there from now on, with the event since when and the operation that shows it.
+struct SessionState {
+    /// The elements that must be present from now on, each with the event and the operation that proved it.
     elements: BTreeMap<Value, (u64, OpId)>,
-    /// Its own additions: the return, the sum so far, and the operation.
+    /// The session's own additions, each with its return event, the sum so far, and its id.
     sums: Vec<(u64, i128, OpId)>,
 }
 
-/// The operations of which one answer can't be true, if there is a plain case.
+/// The operations of the first violation that these checks find, if there is one.
 pub(super) fn refuted(observations: &Observations) -> Option<Vec<OpId>> {
     if !observations.operations.iter().any(|operation| operation.call.builds()) {
         return None;
     }
     let (events, writes) = (events::all(observations), Writes::follow(observations, |_, _| {}));
-    let mut sessions: BTreeMap<(Session, Key), Known> = BTreeMap::new();
+    let mut sessions: BTreeMap<(Session, Key), SessionState> = BTreeMap::new();
     events.iter().filter(|event| event.returns).find_map(|event| {
         let operation = &observations.operations[event.operation.index()];
         let written = writes.key(operation.key)?;
@@ -42,7 +44,7 @@ pub(super) fn refuted(observations: &Observations) -> Option<Vec<OpId>> {
     })
 }
 
-impl Known {
+impl SessionState {
     fn set(
         &mut self,
         observations: &Observations,
@@ -83,7 +85,7 @@ impl Known {
         event: u64,
     ) -> Option<Vec<OpId>> {
         let sums = &written.sums;
-        // Numbers wrap at 64 bits; sums that could are not judged.
+        // Counters wrap at 64 bits, so sums that might have wrapped aren't checked.
         if sums.up - sums.down > i128::from(i64::MAX) / 2 {
             return None;
         }

@@ -1,40 +1,40 @@
-//! The operations of a history as the search sees them.
+//! Converts a history's calls, values and outcomes to the actions and states of the search.
 
 use netsplit_sim::ids::Value;
 
 use crate::history::observation::{Call, Observations, Outcome};
-use crate::linearizability::register::{Action, State, Text};
 use crate::linearizability::search::Search;
+use crate::linearizability::specification::{Action, State, Text};
 
 pub(crate) fn feed_return(
     search: &mut Search,
     number: u32,
     outcome: Outcome,
     observations: &Observations,
-    content: Content,
+    encoding: Encoding,
 ) {
     match outcome {
-        Outcome::Read(value) => search.saw(number, content.state(observations, value)),
+        Outcome::Read(value) => search.saw(number, encoding.state(observations, value)),
         Outcome::Values(id) => search.saw_set(number, observations.values_of(id)),
         Outcome::Done => search.happened(number),
         Outcome::NotSwapped => search.failed(number),
-        Outcome::Refused => search.void(number),
+        Outcome::Refused => search.had_no_effect(number),
         Outcome::Unknown | Outcome::Pending => search.gave_up(number),
     }
 }
 
-/// What the values of a key are to the search.
+/// How a key's values are represented as states of the search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Content {
-    /// Themselves. In a run of the simulator they are the numbers to add to as well.
+pub(crate) enum Encoding {
+    /// Each value is its own state.
     #[default]
     Values,
     Numbers,
     Texts,
 }
 
-impl Content {
-    /// What a key holds on which this is called, if it held `self` so far.
+impl Encoding {
+    /// The key's encoding after this call, given that it was `self` before.
     pub(crate) fn with(self, call: Call) -> Self {
         match (self, call) {
             (_, Call::Append(_)) => Self::Texts,
@@ -43,7 +43,7 @@ impl Content {
         }
     }
 
-    /// A value as the search sees it: by its hash if it is a text.
+    /// The state that represents a value. A text is represented by its hash.
     pub(crate) fn state(self, observations: &Observations, value: Option<Value>) -> State {
         match (self, value) {
             (Self::Values, _) => State::exact(value),

@@ -1,15 +1,16 @@
-//! The object that a key is, as small as a search wants it: a register with write, compare-and-set and
-//! append, a number with add, a set with insert and remove. Which of these it is, its calls decide; a key
-//! that holds one of them refuses the calls of the others, and a write replaces whatever is there.
+//! The sequential specification of a key, with a compact state for the searches. A key is a register (write,
+//! compare-and-set, append), a counter (add) or a set (insert, remove), depending on its calls. An addition
+//! applies only to a number, and an insertion or removal only to a set. A write replaces any state.
 //!
-//! The state of a key that is never appended to is the value itself: equality is exact. A text that grows is kept as a
-//! polynomial hash instead, two residues modulo the prime 2^61 - 1 under two fixed bases, because the hash of a concatenation
-//! follows from the hashes of its parts in two multiplications. Two different texts of length n share a hash with a probability
-//! of about (n / 2^61)^2, so such a history can in principle be judged wrongly; for a thousand bytes that is one in 2^102.
+//! If a key is never appended to, its state is the value itself, so equality is exact. A text with appends is
+//! stored as a polynomial hash instead: two residues modulo the prime 2^61 - 1, with two fixed bases. The
+//! hash of a concatenation follows from the hashes of its parts in two multiplications. Two different texts
+//! of length n share a hash with a probability of about (n / 2^61)^2, so such a history could in principle
+//! get a wrong verdict. For a thousand bytes, the probability is one in 2^102.
 //!
-//! A set is kept as the exclusive or of a random word for each element (Zobrist 1970), as in
-//! [`crate::linearizability::memo`]. Such a hash does not tell whether an element is in the set, so the searches
-//! keep the elements of the present state beside it. The empty set is a key that holds nothing.
+//! A set is stored as the exclusive or of a random word for each element (Zobrist 1970), as in
+//! [`crate::linearizability::memo`]. That hash doesn't show whether an element is in the set, so the searches
+//! also keep the elements of the current state. The empty set is the same as a key with no value.
 
 use std::collections::BTreeSet;
 
@@ -38,9 +39,9 @@ pub(crate) enum Action {
     Remove(Value),
 }
 
-/// Marks the states that are sets that are not empty; no value, number or text reaches so high.
+/// Marks the state of a non-empty set. No value, number or text uses this bit.
 const SET: u128 = 1 << 126;
-/// Marks texts on a key that is added to: there is no number to add to.
+/// Marks a value that isn't a number on a key with additions, so that adding to it fails.
 const NO_NUMBER: u128 = 1 << 125;
 
 const PRIME: u64 = (1 << 61) - 1;
@@ -56,17 +57,17 @@ impl State {
         Self(value.map_or(0, |value| u128::from(value.0) + 1))
     }
 
-    /// The state that holds exactly this number, on a key that is added to. It counts from 0, so 0 is the same as nothing.
+    /// The state of a counter with this value. A counter starts at 0, so 0 is the same as no value.
     pub(crate) fn number(number: i64) -> Self {
         Self::exact(Some(Value(number as u64)).filter(|_| number != 0))
     }
 
-    /// The state that holds a value that is no number, on a key that is added to.
+    /// The state of a counter that holds something other than a number.
     pub(crate) fn no_number(value: Value) -> Self {
         Self(NO_NUMBER | u128::from(value.0))
     }
 
-    /// The state that holds exactly these elements, each named once.
+    /// The state of a set with exactly these elements, which must be distinct.
     pub(crate) fn set(elements: &[Value]) -> Self {
         let mark = if elements.is_empty() { 0 } else { SET };
         Self(elements.iter().fold(mark, |state, &element| state ^ element_word(element)))
@@ -77,7 +78,7 @@ impl State {
         self.0 & SET != 0
     }
 
-    /// The state after adding to the number, if it is one.
+    /// The state after an addition, or `None` if this state isn't a number.
     fn plus(self, amount: i64) -> Option<Self> {
         let number = match self.0.checked_sub(1) {
             None => 0,
@@ -116,8 +117,8 @@ impl Text {
 }
 
 impl Action {
-    /// The state afterwards, if it takes effect on `state`, whose elements are `elements` if it is a set. A
-    /// read leaves it as it is.
+    /// The state after the action, or `None` if it can't take effect in `state`. If the state is a set,
+    /// `elements` are its elements. A read leaves the state unchanged.
     pub(crate) fn apply(self, state: State, elements: &BTreeSet<Value>) -> Option<State> {
         let is_set = state.is_set() || state == State::default();
         match self {
@@ -139,7 +140,7 @@ impl Action {
         }
     }
 
-    /// The state that it leaves behind, where that does not depend on the one before.
+    /// The state that the action writes, unless the result depends on the previous state.
     pub(crate) fn writes(self) -> Option<State> {
         match self {
             Self::Write(to) | Self::Cas { to, .. } => Some(to),
@@ -148,14 +149,14 @@ impl Action {
     }
 }
 
-/// The word of an element in the hash of a set; it leaves the marks alone.
+/// An element's word in the hash of a set. It never has the [`SET`] or [`NO_NUMBER`] bit.
 fn element_word(element: Value) -> u128 {
     scramble(SET | u128::from(element.0)) & (NO_NUMBER - 1)
 }
 
 fn multiply(a: u64, b: u64) -> u64 {
     let product = u128::from(a) * u128::from(b);
-    // 2^61 is 1 modulo the prime, so the bits above the 61st count as they are.
+    // 2^61 is 1 modulo the prime, so the bits above the 61st can be added to the low bits.
     add((product as u64) & PRIME, (product >> 61) as u64)
 }
 

@@ -1,55 +1,57 @@
-//! Answers that the additions to a number, or the changes of one element of a set, refute at a glance.
+//! Quick checks that refute a read from the additions to a counter, or from the changes to one element of a
+//! set.
 //!
-//! The search of [`crate::linearizability::search`] would find each of these too; here they are found without trying any order, and put in
-//! one sentence. What was acknowledged before a read began counts for it; what was still under way, or ended without a known
-//! outcome, may count or not.
+//! [`crate::linearizability::search`] would find these violations too. These checks find them without trying
+//! any order, and describe them in one sentence. A read must reflect every update that was acknowledged
+//! before it began. It may or may not reflect an update that was still in progress or whose outcome is
+//! unknown.
 
 use netsplit_sim::ids::Value;
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::observation::{Call, Observation, Outcome};
-use crate::linearizability::sums::can_make;
+use crate::linearizability::subset_sum::is_subset_sum;
 use crate::texts;
 
-/// The operations that refute a read and the sentence that says how; nothing if the read may be right. The
-/// `operations` are those of its key, as known at the return of `read`.
+/// The operations that refute a read and a sentence that explains how, or `None` if the read may be correct.
+/// `operations` are those on the read's key, as they were known when it returned.
 pub(crate) fn refuted(
-    words: Words<'_>,
+    wording: WitnessText<'_>,
     operations: &[Observation],
     read: &Observation,
 ) -> Option<(Vec<Observation>, String)> {
     let updates: Vec<Observation> =
         operations.iter().filter(|operation| operation.may_update()).copied().collect();
-    let observations = words.observations;
-    let tally = Tally { operations, updates: &updates, read, words };
+    let observations = wording.observations;
+    let checks = QuickChecks { operations, updates: &updates, read, wording };
     let all = |is: fn(&Call) -> bool| updates.iter().all(|update| is(&update.call));
     match read.outcome {
-        Outcome::Read(value) if all(|call| matches!(call, Call::Add(_))) => tally.number(value),
-        _ if all(|call| call.is_of_set()) => tally.elements(observations.elements_read(read)?),
+        Outcome::Read(value) if all(|call| matches!(call, Call::Add(_))) => checks.number(value),
+        _ if all(|call| call.is_of_set()) => checks.elements(observations.elements_read(read)?),
         _ => None,
     }
 }
 
-struct Tally<'a> {
+struct QuickChecks<'a> {
     operations: &'a [Observation],
-    /// Those that may have taken effect.
+    /// The updates that may have taken effect.
     updates: &'a [Observation],
     read: &'a Observation,
-    words: Words<'a>,
+    wording: WitnessText<'a>,
 }
 
-type Found = (Vec<Observation>, String);
+type Explanation = (Vec<Observation>, String);
 
-impl Tally<'_> {
-    /// A number that no choice of the additions under way explains.
-    fn number(&self, value: Option<Value>) -> Option<Found> {
-        let (words, read) = (self.words, self.read);
-        let found = words.observations.number_read(read)?;
+impl QuickChecks<'_> {
+    /// Finds a counter value that no subset of the concurrent additions explains.
+    fn number(&self, value: Option<Value>) -> Option<Explanation> {
+        let (wording, read) = (self.wording, self.read);
+        let found = wording.observations.number_read(read)?;
         let (sure, open): (Vec<Observation>, Vec<Observation>) =
             self.updates.iter().partition(|update| update.is_done_before(read.invoked));
         let sum: i128 = sure.iter().map(|update| i128::from(update.call.amount())).sum();
         let parts: Vec<i64> = open.iter().map(|update| update.call.amount()).collect();
-        if can_make(i128::from(found) - sum, &parts) {
+        if is_subset_sum(i128::from(found) - sum, &parts) {
             return self.backwards(value, found);
         }
         let others = match parts.len() {
@@ -61,15 +63,16 @@ impl Tally<'_> {
             0 => texts::NO_ADDITION_BEFORE.to_owned(),
             _ => texts::additions_before(sum),
         };
-        let found = format!("{} {}", words.short_on_key(read), texts::returned(words.value(read.key, value)));
+        let found =
+            format!("{} {}", wording.short_on_key(read), texts::returned(wording.value(read.key, value)));
         let sentence = texts::wrong_sum(found, before, others);
         Some((sure.into_iter().chain([*read]).collect(), sentence))
     }
 
-    /// A number that was higher before, though nobody takes away; or lower, though nobody adds.
-    fn backwards(&self, value: Option<Value>, found: i64) -> Option<Found> {
-        let (words, read) = (self.words, self.read);
-        // Numbers wrap at 64 bits; sums that may have wrapped prove nothing.
+    /// Finds a counter that decreased although no client subtracts, or increased although no client adds.
+    fn backwards(&self, value: Option<Value>, found: i64) -> Option<Explanation> {
+        let (wording, read) = (self.wording, self.read);
+        // Counters wrap at 64 bits, so sums that might have wrapped prove nothing.
         let widest = self.updates.iter().map(|update| i128::from(update.call.amount()).abs()).sum::<i128>();
         if widest > i128::from(i64::MAX) / 2 {
             return None;
@@ -79,21 +82,21 @@ impl Tally<'_> {
         };
         let further = |earlier: &&Observation| {
             let further = |number: i64| (goes(true) && number > found) || (goes(false) && number < found);
-            earlier.precedes(read) && words.observations.number_read(earlier).is_some_and(further)
+            earlier.precedes(read) && wording.observations.number_read(earlier).is_some_and(further)
         };
         let earlier = self.operations.iter().find(further)?;
-        let first = format!("{} {}", words.short_on_key(earlier), words.answer(earlier));
-        let returned = texts::returned(words.value(read.key, value));
-        let sentence = texts::but_then(first, words.short(read), words.gap(earlier, read), returned);
+        let first = format!("{} {}", wording.short_on_key(earlier), wording.answer(earlier));
+        let returned = texts::returned(wording.value(read.key, value));
+        let sentence = texts::but_then(first, wording.short(read), wording.gap(earlier, read), returned);
         let sentence = texts::wrong_way(sentence);
         Some((vec![*earlier, *read], sentence))
     }
 
-    /// An element that can't be there, or can't be missing.
-    fn elements(&self, found: &[Value]) -> Option<Found> {
+    /// Finds an element that is wrongly present or wrongly absent.
+    fn elements(&self, found: &[Value]) -> Option<Explanation> {
         let there = found
             .iter()
-            .find_map(|&element| self.out_of_nowhere(element).or_else(|| self.still_there(element)));
+            .find_map(|&element| self.thin_air_read(element).or_else(|| self.still_there(element)));
         there.or_else(|| self.missing(found)).or_else(|| self.vanished(found))
     }
 
@@ -101,15 +104,15 @@ impl Tally<'_> {
         self.updates.iter().filter(move |update| update.call == call)
     }
 
-    /// An element that nobody had begun to insert.
-    fn out_of_nowhere(&self, element: Value) -> Option<Found> {
+    /// Finds that the element was read before any client had begun to insert it.
+    fn thin_air_read(&self, element: Value) -> Option<Explanation> {
         if self.of(Call::Insert(element)).next().is_some() {
             return None;
         }
-        let (words, read) = (self.words, self.read);
-        let returned = texts::returned(words.value(read.key, Some(element)));
-        let found = format!("{} {returned} {}", words.short_on_key(read), words.return_of(read));
-        let sentence = if words.is_forged(element) {
+        let (wording, read) = (self.wording, self.read);
+        let returned = texts::returned(wording.value(read.key, Some(element)));
+        let found = format!("{} {returned} {}", wording.short_on_key(read), wording.return_of(read));
+        let sentence = if wording.is_forged(element) {
             texts::which_nobody_wrote(found)
         } else {
             texts::before_the_insertion(found)
@@ -117,20 +120,20 @@ impl Tally<'_> {
         Some((vec![*read], sentence))
     }
 
-    /// An element that was surely removed after every insertion of it.
-    fn still_there(&self, element: Value) -> Option<Found> {
+    /// Finds that the element is present although it was definitely removed after its last insertion.
+    fn still_there(&self, element: Value) -> Option<Explanation> {
         let removed = |removal: &&Observation| {
             removal.is_done_before(self.read.invoked)
                 && self.of(Call::Insert(element)).all(|insertion| insertion.is_done_before(removal.invoked))
         };
         let removal = self.of(Call::Remove(element)).find(removed)?;
-        let sentence = texts::still_in_it(self.words.began_after(removal, self.read), self.name(element));
+        let sentence = texts::still_in_it(self.wording.began_after(removal, self.read), self.name(element));
         let mut involved: Vec<Observation> = self.of(Call::Insert(element)).copied().collect();
         involved.extend([*removal, *self.read]);
         Some((involved, sentence))
     }
 
-    /// Whether every removal of an element was surely in effect before this event.
+    /// Whether every removal of an element was acknowledged before this event.
     fn is_kept_from(&self, element: Value, event: u64) -> bool {
         self.of(Call::Remove(element)).all(|removal| removal.is_done_before(event))
     }
@@ -140,8 +143,8 @@ impl Tally<'_> {
         if removed { texts::not_removed_since(sentence) } else { texts::not_removed(sentence) }
     }
 
-    /// An element that was surely inserted and that nobody can have removed.
-    fn missing(&self, found: &[Value]) -> Option<Found> {
+    /// Finds a missing element that was definitely inserted and can't have been removed.
+    fn missing(&self, found: &[Value]) -> Option<Explanation> {
         let (insertion, element) = self.updates.iter().find_map(|update| match update.call {
             Call::Insert(element)
                 if found.binary_search(&element).is_err()
@@ -152,13 +155,13 @@ impl Tally<'_> {
             }
             _ => None,
         })?;
-        let sentence = texts::not_in_it(self.words.began_after(insertion, self.read), self.name(element));
+        let sentence = texts::not_in_it(self.wording.began_after(insertion, self.read), self.name(element));
         Some((vec![*insertion, *self.read], self.not_removed(element, sentence)))
     }
 
-    /// An element that an earlier read showed and that nobody can have removed.
-    fn vanished(&self, found: &[Value]) -> Option<Found> {
-        let (words, read) = (self.words, self.read);
+    /// Finds a missing element that an earlier read returned and that can't have been removed.
+    fn vanished(&self, found: &[Value]) -> Option<Explanation> {
+        let (wording, read) = (self.wording, self.read);
         self.operations.iter().find_map(|earlier| {
             let Outcome::Values(id) = earlier.outcome else { return None };
             if !earlier.precedes(read) {
@@ -170,10 +173,10 @@ impl Tally<'_> {
                     && insertions.peek().is_some()
                     && insertions.all(|insertion| self.is_kept_from(**element, insertion.invoked))
             };
-            let element = *words.observations.values_of(id).iter().find(gone)?;
-            let showed = texts::showed(words.short_on_key(earlier), self.name(element));
-            let gap = words.gap(earlier, read);
-            let sentence = texts::but_then(showed, words.short(read), gap, texts::DID_NOT);
+            let element = *wording.observations.values_of(id).iter().find(gone)?;
+            let showed = texts::showed(wording.short_on_key(earlier), self.name(element));
+            let gap = wording.gap(earlier, read);
+            let sentence = texts::but_then(showed, wording.short(read), gap, texts::DID_NOT);
             let mut involved: Vec<Observation> = self.of(Call::Insert(element)).copied().collect();
             involved.extend([*earlier, *read]);
             Some((involved, self.not_removed(element, sentence)))
@@ -181,6 +184,6 @@ impl Tally<'_> {
     }
 
     fn name(&self, element: Value) -> String {
-        self.words.value(self.read.key, Some(element))
+        self.wording.value(self.read.key, Some(element))
     }
 }

@@ -1,25 +1,26 @@
-//! What a cluster at rest proves: it is whole and quiet, and what its replicas hold now is what is left.
+//! Finds lost writes in a quiescent cluster. The cluster is healthy and idle, so its replicas' state is
+//! final.
 
 use netsplit_sim::ids::{Key, OpId, Value};
 
-use crate::explain::witness_text::Words;
+use crate::explain::witness_text::WitnessText;
 use crate::history::observation::{Observation, Observations};
 use crate::history::replicas::{Replica, Replicas};
 use crate::history::writes::{Change, KeyWrites, Sums, Writes};
-use crate::linearizability::sums::can_make;
+use crate::linearizability::subset_sum::is_subset_sum;
 use crate::texts;
 use crate::verdict::Witness;
 
 #[derive(Clone, Copy)]
-pub(super) struct AtRest<'a> {
+pub(super) struct QuiescentCluster<'a> {
     pub(super) observations: &'a Observations,
     pub(super) writes: &'a Writes,
     pub(super) replicas: &'a Replicas,
 }
 
-impl AtRest<'_> {
-    fn words(&self) -> Words<'_> {
-        Words::of(self.observations)
+impl QuiescentCluster<'_> {
+    fn wording(&self) -> WitnessText<'_> {
+        WitnessText::of(self.observations)
     }
 
     fn holders(&self, key: Key) -> impl Iterator<Item = &Replica> {
@@ -37,15 +38,15 @@ impl AtRest<'_> {
 
     /// `c1's write of v7 to k1, sent to n1, was acknowledged at 30.0 ms`
     fn acknowledged(&self, operation: &Observation) -> String {
-        let words = self.words();
+        let wording = self.wording();
         let sent = operation.node.map_or_else(String::new, |node| {
             let replica = self.replicas.replicas.iter().find(|replica| replica.node == node);
             replica.map_or_else(String::new, |replica| texts::sent_to(replica.name()))
         });
-        texts::acknowledged_when(words.operation_on_key(operation), sent, words.return_of(operation))
+        texts::acknowledged_when(wording.operation_on_key(operation), sent, wording.return_of(operation))
     }
 
-    /// An acknowledged write that no replica holds, or anything that may be newer.
+    /// Finds that an acknowledged write is lost, because every replica has only definitely older values.
     pub(super) fn lost_write(&self, key: Key, write: OpId) -> Option<Witness> {
         let write = self.operation(write);
         let is_older = |value: Option<Value>| {
@@ -56,13 +57,13 @@ impl AtRest<'_> {
             values => values.iter().all(|value| is_older(value.live())),
         };
         let first = self.holders(key).next().filter(|_| self.holders(key).all(holds_older))?;
-        let held = self.words().held(key, first.values_of(key));
+        let held = self.wording().held(key, first.values_of(key));
         let sentence = texts::lost_at_rest(self.acknowledged(write), first.name(), held);
         Some(self.witness(key, vec![write.id], sentence))
     }
 
-    /// A number that is not what the acknowledged additions make, whichever of the others counted. Replicas that
-    /// differ are for the convergence checker.
+    /// Finds a counter that differs from the sum of the acknowledged additions, whichever of the others took
+    /// effect. Replicas that disagree are left to the convergence checker.
     pub(super) fn wrong_number(&self, key: Key, sums: &Sums) -> Option<Witness> {
         let first = self.holders(key).next()?;
         let values = first.values_of(key);
@@ -76,15 +77,15 @@ impl AtRest<'_> {
         };
         let parts: Vec<i64> = sums.open.values().copied().collect();
         let over = i128::from(number) - sums.acknowledged;
-        if can_make(over, &parts) {
+        if is_subset_sum(over, &parts) {
             return None;
         }
         let (most, least) = (
             parts.iter().filter(|&&part| part > 0).map(|&part| i128::from(part)).sum::<i128>(),
             parts.iter().filter(|&&part| part < 0).map(|&part| i128::from(part)).sum::<i128>(),
         );
-        // Too little of what only grows was lost, and too much of it counted twice. Where amounts of both signs are
-        // about, either may be either.
+        // If a counter only grows, too low a value means a lost addition, and too high a value means a
+        // duplicate. With amounts of both signs, the two cases can't be distinguished.
         let what = match (over > most, over < least, sums.up, sums.down) {
             (true, _, _, 0) => texts::counted_twice(over - most),
             (_, true, _, 0) => texts::is_missing(least - over),
@@ -92,16 +93,16 @@ impl AtRest<'_> {
             (_, true, 0, _) => texts::counted_twice(over - least),
             _ => texts::MISSING_OR_TWICE.into(),
         };
-        let key_name = self.words().key(key);
+        let key_name = self.wording().key(key);
         let sentence = texts::wrong_at_rest(key_name, sums.acknowledged, first.name(), number, what);
         let sentence = if parts.is_empty() { sentence } else { texts::whichever_counted(sentence) };
         Some(self.witness(key, sums.sure.clone(), sentence))
     }
 
-    /// An element that is gone though nobody asked to remove it, or that is there though it was inserted only
-    /// once and removed after.
+    /// Finds an element that is absent although it can't have been removed, or present although it was
+    /// inserted only once and then removed.
     pub(super) fn wrong_element(&self, key: Key, writes: &KeyWrites) -> Option<Witness> {
-        let words = self.words();
+        let wording = self.wording();
         writes.elements().find_map(|(value, element)| {
             let holds = |replica: &Replica| replica.values_of(key).binary_search(&value).is_ok();
             let first = self.holders(key).next()?;
@@ -119,8 +120,8 @@ impl AtRest<'_> {
             if !self.holders(key).all(holds) {
                 return None;
             }
-            let removed = texts::removed(words.operation(removal), words.return_of(removal));
-            let inserted = texts::inserted(words.value(key, Some(value)), words.key(key));
+            let removed = texts::removed(wording.operation(removal), wording.return_of(removal));
+            let inserted = texts::inserted(wording.value(key, Some(value)), wording.key(key));
             let sentence = texts::back_at_rest(inserted, removed, first.name());
             Some(self.witness(key, vec![insertion.operation, removal.id], sentence))
         })
