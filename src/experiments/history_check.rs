@@ -1,4 +1,5 @@
-//! A history from somebody's file, judged and made ready to draw.
+//! Checks a history from a user's file and prepares it for drawing. It also exports a run in the formats of
+//! other tools.
 
 use netsplit_checkers::formats::{self, Format, Reading};
 use netsplit_checkers::history::observation::{
@@ -12,22 +13,29 @@ use serde::{Deserialize, Serialize};
 
 use crate::texts;
 
-/// The most operations that are drawn; all are judged.
+// Earlier names, for code outside this repository.
+#[doc(hidden)]
+pub use {
+    AmbiguousTable as Unclear, CheckedHistory as Opened, CheckerResult as Judgement, ColumnChoice as Sought,
+    DrawnOperation as Drawn, ExportedFile as Written, export_formats as forms,
+};
+
+/// The maximum number of operations that are drawn. All operations are checked.
 pub const DRAWN: usize = 2_000;
 
 /// The result of one checker, as plain data that a worker can send.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Judgement {
+pub struct CheckerResult {
     pub name: String,
     pub title: String,
     pub kind: VerdictKind,
     pub sentence: String,
     pub operations: Vec<u32>,
-    /// When it became certain, where there is a clock.
+    /// The time at which the violation became certain, if the history has timestamps.
     pub at_ns: Option<u64>,
 }
 
-impl Judgement {
+impl CheckerResult {
     pub fn of(name: &str, verdict: &Verdict) -> Self {
         let witness = match verdict {
             Verdict::Broken(witness) => Some(witness),
@@ -46,69 +54,70 @@ impl Judgement {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Opened {
+pub struct CheckedHistory {
     pub name: String,
     pub format: String,
     pub operations: u32,
     pub keys: u32,
     pub sessions: Vec<String>,
     /// The first operations, in the order of their calls.
-    pub drawn: Vec<Drawn>,
-    /// Whether calls and returns have times, in nanoseconds; if not, they are numbered.
+    pub drawn: Vec<DrawnOperation>,
+    /// Whether calls and returns have timestamps in nanoseconds. Otherwise they only have sequence numbers.
     pub clock: bool,
     /// Whether only the order within each session is known.
     pub untimed: bool,
-    pub verdicts: Vec<Judgement>,
-    /// What is odd in the file, one sentence each, without full stops.
+    pub verdicts: Vec<CheckerResult>,
+    /// Warnings about the file. Each is one sentence without a full stop.
     pub notes: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Drawn {
+pub struct DrawnOperation {
     pub session: u32,
     pub key: String,
-    /// What was asked and answered, such as `read x: 3`.
+    /// The call and its result, such as `read x: 3`.
     pub text: String,
-    /// As short as can be: `x = 3` for a write, `x: 3` for a read.
+    /// A compact label: `x = 3` for a write, or `x: 3` for a read.
     pub short: String,
     pub is_read: bool,
     pub known: bool,
     pub call: u64,
     /// The event of the return, if it returned.
     pub end: Option<u64>,
-    /// When it was called, in nanoseconds; zero without a clock.
+    /// The time of the call in nanoseconds, or zero if the history has no timestamps.
     pub call_ns: u64,
-    /// When it returned, in nanoseconds; zero without a clock.
+    /// The time of the return in nanoseconds, or zero if the history has no timestamps.
     pub end_ns: u64,
-    /// Its place in one legal order of its key, as the event after which it took effect; only if the history is linearizable.
+    /// Its linearization point, given as the event after which it took effect. It is set only if the history
+    /// is linearizable.
     pub point: Option<u64>,
 }
 
-/// A table of which some columns can't be told by their names: somebody has to say which they are.
+/// A table whose columns can't all be recognised by their names, so the user has to identify them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Unclear {
+pub struct AmbiguousTable {
     pub name: String,
     pub text: String,
     pub offered: Vec<String>,
-    /// What has to be known of each operation, or may be.
-    pub sought: Vec<Sought>,
+    /// The required and optional fields of an operation, each with the column that holds it.
+    pub sought: Vec<ColumnChoice>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Sought {
+pub struct ColumnChoice {
     pub name: String,
     pub words: String,
-    /// Whether there is no history without it.
+    /// Whether the field is required.
     pub is_needed: bool,
-    /// The column's place in the header, if that is known.
+    /// The column's index in the header, if it is known.
     pub place: Option<usize>,
 }
 
-impl Unclear {
-    /// Nothing, if the text is no table or its columns are known.
+impl AmbiguousTable {
+    /// Returns `None` if the text isn't a table, or if its columns are already known.
     pub fn of(name: &str, text: &str, columns: &str) -> Option<Self> {
         let found = formats::columns(text, columns).filter(|columns| columns.missing().is_some())?;
-        let sought = found.sought().map(|formats::Sought { name, words, is_needed, place }| Sought {
+        let sought = found.sought().map(|formats::Sought { name, words, is_needed, place }| ColumnChoice {
             name: name.to_owned(),
             words: words.to_owned(),
             is_needed,
@@ -118,16 +127,16 @@ impl Unclear {
         Some(Self { name: name.to_owned(), text: text.to_owned(), offered: found.offered, sought })
     }
 
-    /// What was chosen, as [`open`] wants it; nothing as long as something is missing.
+    /// The chosen columns in the syntax that [`open`] expects, or `None` while a required column is missing.
     pub fn chosen(&self) -> Option<String> {
         let has = |name| self.sought.iter().any(|sought| sought.name == name && sought.place.is_some());
-        // A table has both times or neither.
+        // A table must have both a start and an end time, or neither.
         if self.sought.iter().any(|sought| sought.is_needed && sought.place.is_none())
             || has("start") != has("end")
         {
             return None;
         }
-        let told = |sought: &Sought| match sought.place {
+        let told = |sought: &ColumnChoice| match sought.place {
             Some(place) => format!("{}=#{}", sought.name, place + 1),
             None => format!("{}=none", sought.name),
         };
@@ -135,64 +144,67 @@ impl Unclear {
     }
 }
 
-/// Reads a history in any form that is known, and judges it by every model. Its registers begin with `initial`, or with
-/// nothing if that is empty. `columns` says which columns of a table are which, where their names don't.
-pub fn open(name: &str, text: &str, initial: &str, columns: &str) -> Result<Opened, String> {
+/// Parses a history in any supported format, and checks it against every consistency model. `initial` is the
+/// initial value of the registers, or empty if they have none. `columns` identifies the columns of a table
+/// whose names aren't recognised.
+pub fn open(name: &str, text: &str, initial: &str, columns: &str) -> Result<CheckedHistory, String> {
     let reading = Reading { initial, columns, ..Reading::default() };
     let (format, seen) = formats::open(text, reading).map_err(|problem| format!("{name}: {problem}"))?;
     let judged = recording::explain_all(&Input::of(&seen), recording::budget(&seen));
-    let judged = judged
-        .into_iter()
-        .map(|(checker, verdict, sentence)| Judgement { sentence, ..Judgement::of(checker.name, &verdict) });
+    let judged = judged.into_iter().map(|(checker, verdict, sentence)| CheckerResult {
+        sentence,
+        ..CheckerResult::of(checker.name, &verdict)
+    });
     Ok(opened(name, format.title(), &seen, judged.collect()))
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Written {
+pub struct ExportedFile {
     pub name: String,
     pub text: String,
-    /// What the form has no words for and is not in it, in one sentence; empty if that is nothing.
+    /// One sentence that says what had to be left out of the file. It is empty if the file is complete.
     pub left_out: String,
 }
 
-/// The name of the form that draws a run as a log for ShiViz.
+/// The name of the format that exports a run as a log for ShiViz.
 pub const SHIVIZ: &str = "shiviz";
 
-/// The name of the form that holds the whole run: see [`crate::run_file`].
+/// The name of the format that exports the whole run: see [`crate::run_file`].
 pub const RUN: &str = "run";
 
-/// Every form in which a run can be written: name and title.
-pub fn forms() -> Vec<(&'static str, &'static str)> {
+/// The name and title of each export format, except for [`RUN`].
+pub fn export_formats() -> Vec<(&'static str, &'static str)> {
     let histories = Format::WRITTEN.iter().map(|format| (format.name(), format.title()));
     histories.chain([(SHIVIZ, texts::SHIVIZ)]).collect()
 }
 
-/// A session that gets as far as this form allows: a log for ShiViz needs every message.
+/// Enables thinning, so that a long run can be exported, unless the format is ShiViz, which needs every
+/// message.
 pub fn session_for(form: &str, session: Session) -> Session {
     if form == SHIVIZ { session } else { session.with_thinning() }
 }
 
-pub fn write(session: &mut Session, form: &str) -> Result<Written, String> {
+pub fn write(session: &mut Session, form: &str) -> Result<ExportedFile, String> {
     if form == RUN {
         let text = crate::run_file::write(session);
-        return Ok(Written { name: "netsplit-run.json".to_owned(), text, left_out: String::new() });
+        return Ok(ExportedFile { name: "netsplit-run.json".to_owned(), text, left_out: String::new() });
     }
     if form == SHIVIZ {
         let text = netsplit_scenario::export::shiviz::log(session);
         let end = netsplit_scenario::describe::units::playhead(session.now());
         let left_out = if session.is_full() { texts::log_ends(end) } else { String::new() };
-        return Ok(Written { name: "netsplit-shiviz.log".to_owned(), text, left_out });
+        return Ok(ExportedFile { name: "netsplit-shiviz.log".to_owned(), text, left_out });
     }
     let format = Format::find(form).ok_or_else(|| texts::no_such_form(form))?;
     let seen = Observations::from_history(session.cluster().history());
     let fitted = formats::fit(format, &seen, None);
     let text = formats::write(format, &fitted.observations).map_err(|unsayable| unsayable.to_string())?;
     let name = format!("netsplit-history.{}", format.extension());
-    Ok(Written { name, text, left_out: fitted.notes.join(" ") })
+    Ok(ExportedFile { name, text, left_out: fitted.notes.join(" ") })
 }
 
-fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<Judgement>) -> Opened {
-    // Without times there are no instants at which operations could take effect.
+fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<CheckerResult>) -> CheckedHistory {
+    // Without a real-time order, there are no linearization points.
     let points = if seen.untimed { None } else { linearizability::points(seen, recording::budget(seen)) };
     let (sessions, mut drawn) = drawn(seen);
     for point in points.unwrap_or_default() {
@@ -203,7 +215,7 @@ fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<Judgement
     let mut keys: Vec<_> = seen.operations.iter().map(|operation| operation.key).collect();
     keys.sort_unstable();
     keys.dedup();
-    Opened {
+    CheckedHistory {
         name: name.to_owned(),
         format: format.to_owned(),
         operations: seen.operations.len() as u32,
@@ -217,8 +229,8 @@ fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<Judgement
     }
 }
 
-/// The operations of a history ready to draw, and the names of its sessions.
-pub fn drawn(seen: &Observations) -> (Vec<String>, Vec<Drawn>) {
+/// Returns the names of a history's sessions, and its first [`DRAWN`] operations prepared for drawing.
+pub fn drawn(seen: &Observations) -> (Vec<String>, Vec<DrawnOperation>) {
     let sessions =
         seen.operations.iter().map(|operation| operation.session).max().map_or(0, |last| last.0 + 1);
     let names = (0..sessions).map(|session| seen.session_name(SessionId(session)).into_owned());
@@ -241,7 +253,7 @@ fn short(seen: &Observations, operation: &Observation) -> String {
     }
 }
 
-fn draw(seen: &Observations, operation: &Observation) -> Drawn {
+fn draw(seen: &Observations, operation: &Observation) -> DrawnOperation {
     let key = seen.key_name(operation.key).into_owned();
     let value = |value: Option<Value>| {
         value.map_or_else(|| texts::NOTHING.to_owned(), |value| seen.shown(value).into_owned())
@@ -269,7 +281,7 @@ fn draw(seen: &Observations, operation: &Observation) -> Drawn {
         Outcome::Refused => texts::refused(asked),
         Outcome::Unknown => texts::unknown(asked),
     };
-    Drawn {
+    DrawnOperation {
         session: operation.session.0,
         key,
         short: short(seen, operation),

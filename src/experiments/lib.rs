@@ -1,7 +1,8 @@
-//! Many runs: what one run can't tell.
+//! Experiments that need many runs, and the import and export of histories.
 //!
-//! A run is a pure function of its scenario, so a thousand runs are a thousand independent calls: the same code does
-//! them in a worker of the browser and on all cores of the command line, in slices, and hands out what it has so far.
+//! A run is a pure function of its scenario, so runs are independent of each other. The same code executes
+//! them in a browser's web workers and on all cores from the command line. It works in small slices, and can
+//! report partial results.
 //!
 //! | module | content |
 //! |---|---|

@@ -1,5 +1,5 @@
-//! A run as one JSON file: what it is, how to see it again, what its clients saw, and what was measured. The names are those
-//! of `netsplit run --json`.
+//! Exports a run as one JSON file, with its scenario, its link, its history, its metrics and its check
+//! results. The field names match those of `netsplit run --json`.
 
 use netsplit_checkers::Observations;
 use netsplit_checkers::history::observation::{Call, Outcome};
@@ -9,8 +9,8 @@ use netsplit_sim::history::{Operation, Outcome as SimOutcome};
 use netsplit_sim::ids::{OpId, Value as Held};
 use serde_json::{Map, Value, json};
 
-/// The number of this form. A reader that knows it knows every field.
-const FORM: u32 = 1;
+/// The version of the file format. Each version has a fixed set of fields.
+const FORMAT_VERSION: u32 = 1;
 
 pub fn write(session: &mut Session) -> String {
     let metrics: Map<String, Value> =
@@ -28,7 +28,7 @@ pub fn write(session: &mut Session) -> String {
         // Null if the client answered from its cache.
         fields.insert("node".to_owned(), one.node.map(|node| session.name_of(node.into())).into());
         fields.extend(one.query.map(|query| ("query".to_owned(), query.0.into())));
-        // All that was said, even by a node that lies and says one value twice.
+        // Keep every value in the response, even if a Byzantine node returned the same value twice.
         if let SimOutcome::Values(id) = one.outcome {
             fields.insert(
                 "found".to_owned(),
@@ -40,7 +40,7 @@ pub fn write(session: &mut Session) -> String {
     let operations: Vec<Value> = history.operations.iter().map(of_run).collect();
     let file = json!({
         "netsplit": env!("CARGO_PKG_VERSION"),
-        "form": FORM,
+        "form": FORMAT_VERSION,
         "title": session.scenario().title,
         "protocol": session.about().id,
         "seed": session.scenario().seed,
@@ -48,7 +48,7 @@ pub fn write(session: &mut Session) -> String {
         "hash": format!("{:016x}", session.hash()),
         "link": session.link().ok(),
         "full": session.is_full(),
-        // Every scenario in force has a written form; a number that JSON lacks would give null.
+        // Every valid scenario can be serialised. A number that JSON can't represent would become null.
         "scenario": serde_json::to_value(session.scenario()).unwrap_or_default(),
         "history": operations,
         "metrics": metrics,
@@ -57,7 +57,7 @@ pub fn write(session: &mut Session) -> String {
     format!("{file:#}\n")
 }
 
-/// An operation as JSON, in every file and answer that has some.
+/// An operation as JSON. Run files and the command line's output share this format.
 pub fn operation(seen: &Observations, id: OpId) -> Map<String, Value> {
     let operation = &seen.operations[id.index()];
     let held = |value: Held| match seen.number(value).filter(|_| !seen.texts.contains(&value)) {
@@ -110,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_file_holds_the_run_and_the_way_to_see_it_again() {
+    fn the_file_holds_the_run_and_a_link_that_replays_it() {
         let mut session = Session::new(Scenario::default()).expect("valid");
         session.seek(Time(2_000_000_000), u64::MAX);
         let text = write(&mut session);

@@ -1,22 +1,23 @@
-//! A mean over several seeds, and how sure it is.
+//! The mean of a metric over several seeds, and its confidence interval.
 //!
-//! The seeds are independent, so the mean over `n` of them lies within `t × s / √n` of the true one in 95 cases of a hundred
-//! (Student, *The Probable Error of a Mean*, Biometrika 1908), where `s` is the standard deviation and `t` the
-//! quantile of his distribution with `n − 1` degrees of freedom. With one seed nothing is known of the spread.
+//! The seeds are independent, so the 95% confidence interval for the mean of `n` values is `± t × s / √n`.
+//! Here `s` is the sample standard deviation, and `t` is the quantile of Student's t-distribution with
+//! `n − 1` degrees of freedom (Student, *The Probable Error of a Mean*, Biometrika 1908). A single seed gives
+//! no interval.
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Summary {
-    /// How many seeds had a value.
+    /// The number of seeds that produced a value.
     pub count: usize,
     pub mean: f64,
-    /// Half of the width of the 95 % confidence interval of the mean; `None` with fewer than two values.
+    /// Half the width of the mean's 95% confidence interval, or `None` if there are fewer than two values.
     pub half_width: Option<f64>,
     pub least: f64,
     pub most: f64,
 }
 
 impl Summary {
-    /// `None` if there are no values.
+    /// Summarises the values, or returns `None` if there are none.
     pub fn of(values: &[f64]) -> Option<Self> {
         let count = values.len();
         let (first, n) = (*values.first()?, count as f64);
@@ -38,15 +39,15 @@ impl Summary {
         }
     }
 
-    /// The ends of the confidence interval; twice the mean where nothing is known of it.
+    /// The ends of the confidence interval. If there is no interval, both ends are the mean.
     pub fn interval(&self) -> (f64, f64) {
         let half = self.half_width.unwrap_or(0.0);
         (self.mean - half, self.mean + half)
     }
 }
 
-/// The two-sided 95 % quantile of Student's distribution, from the usual table up to 30 degrees of freedom; beyond that by the
-/// expansion of Cornish and Fisher around the normal one, which there is exact to four digits.
+/// The two-sided 95% quantile of Student's t-distribution. Up to 30 degrees of freedom, it comes from the
+/// standard table. Beyond that it uses the Cornish-Fisher expansion, which is accurate to four digits there.
 pub fn t_95(freedom: usize) -> f64 {
     const TABLE: [f64; 30] = [
         12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.160, 2.145,
@@ -73,7 +74,8 @@ mod tests {
 
     #[test]
     fn a_summary_of_known_values() {
-        // Of 1 to 5: mean 3, standard deviation √2.5, t with four degrees of freedom 2.776.
+        // The values 1 to 5 have a mean of 3 and a standard deviation of √2.5. With four degrees of freedom,
+        // t is 2.776.
         let summary = Summary::of(&[1.0, 2.0, 3.0, 4.0, 5.0]).expect("there are values");
         assert_eq!((summary.count, summary.mean, summary.least, summary.most), (5, 3.0, 1.0, 5.0));
         assert!((summary.half_width.expect("there are several") - 1.9629).abs() < 1e-3);
@@ -94,7 +96,7 @@ mod tests {
         let mut random = stream(5, Purpose::Faults, 0, 0);
         for count in [2, 5, 20] {
             let sure = (0..4_000).filter(|_| {
-                // Twelve uniform draws are as good as normal.
+                // The sum of twelve uniform samples is approximately normal.
                 let normal =
                     |random: &mut netsplit_sim::random::Random| (0..12).map(|_| random.unit()).sum::<f64>();
                 let values: Vec<f64> = (0..count).map(|_| normal(&mut random)).collect();

@@ -1,9 +1,9 @@
-//! What a sweep can turn: one number of a scenario, by name, with its bounds.
+//! The parameters that a sweep can vary. Each is one numeric setting of a scenario, with an id and bounds.
 //!
-//! The names are those of the scenario's text where it has one (`acks`, `base_ms`, `per_second`); a parameter of the
-//! partitioning has `split.` before it, and the patience of clients `client_`, since protocols have timeouts too. A knob that is
-//! about all nodes or all clients sets all of them alike. What a scenario's settings are called, and their ranges, is told by
-//! their declarations (`scenario::settings`).
+//! An id matches the setting's name in a scenario file, if it has one (`acks`, `base_ms`, `per_second`).
+//! Sharding parameters have the prefix `split.`. The clients' timeout has the prefix `client_`, because
+//! protocols have timeouts too. A parameter of nodes or clients gives all of them the same value. The names
+//! and ranges of settings come from their declarations in [`settings`].
 
 use netsplit_protocols::partitioning;
 use netsplit_scenario::model::limits;
@@ -15,27 +15,31 @@ use netsplit_sim::time::Span;
 
 use crate::texts;
 
-/// The most steps of a range of values; a sweep takes fewer anyway.
+// Earlier names, for code outside this repository.
+#[doc(hidden)]
+pub use {SweepParameter as Knob, parameters_of as knobs, set_value as turn};
+
+/// The maximum number of steps in a range of values. A sweep's own limit is lower.
 const VALUES_OF_A_RANGE: u32 = 1_000;
 
-/// A number of a scenario that a sweep can change.
+/// A numeric setting of a scenario that a sweep can vary.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Knob {
+pub struct SweepParameter {
     /// The stable name, such as `acks` or `split.virtual_nodes`.
     pub id: String,
     pub title: String,
-    /// The unit of its values; empty for a plain number or a choice.
+    /// The unit of its values. It is empty for a plain number or a choice.
     pub unit: &'static str,
     pub bounds: (f64, f64),
-    /// Whether only whole numbers mean something.
+    /// Whether its values must be integers.
     pub whole: bool,
-    /// The names of the values 0, 1, …; empty unless it is a choice.
+    /// For a choice, the names of the values 0, 1 and so on. Otherwise it is empty.
     pub choices: Vec<String>,
-    /// The value in the scenario that it was made for.
+    /// Its current value in the scenario.
     pub now: f64,
 }
 
-impl Knob {
+impl SweepParameter {
     fn number(id: &str, title: &str, unit: &'static str, bounds: (f64, f64), now: f64) -> Self {
         let (id, title) = (id.to_owned(), title.to_owned());
         Self { id, title, unit, bounds, whole: false, choices: Vec::new(), now }
@@ -45,13 +49,13 @@ impl Knob {
         Self { whole: true, ..Self::number(id, title, "", bounds, now) }
     }
 
-    /// A value in words: its number, or the name of its choice.
+    /// Formats a value as a number, or as the name of a choice.
     pub fn value_text(&self, value: f64) -> String {
         let choice = self.choices.get(value as usize).filter(|_| value >= 0.0);
         choice.cloned().unwrap_or_else(|| format!("{value}"))
     }
 
-    /// Reads a value as a person writes it: a number, or the name of a choice.
+    /// Parses a number or the name of a choice, and checks that it is within the bounds.
     pub fn read(&self, text: &str) -> Result<f64, String> {
         let text = text.trim();
         if let Some(index) = self.choices.iter().position(|choice| choice == text) {
@@ -69,8 +73,9 @@ impl Knob {
     }
 }
 
-impl Knob {
-    /// Reads several values as a person writes them: `0, 1, 5`, or `1..9` for all whole numbers from 1 to 9, or `0..10 by 2.5`.
+impl SweepParameter {
+    /// Parses a list of values and ranges, such as `0, 1, 5`, `1..9` or `0..10 by 2.5`. A range includes both
+    /// ends, and its default step is 1.
     pub fn read_list(&self, text: &str) -> Result<Vec<f64>, String> {
         let mut values = Vec::new();
         for part in text.split(',').filter(|part| !part.trim().is_empty()) {
@@ -84,7 +89,7 @@ impl Knob {
             let step = step.ok_or_else(|| texts::expected_step(&self.id))?;
             for place in 0..=VALUES_OF_A_RANGE {
                 let value = first + f64::from(place) * step;
-                // Steps such as 0.1 do not add up to the last digit.
+                // Allow for the floating-point error of steps such as 0.1.
                 if value > last + step * 1e-9 {
                     break;
                 }
@@ -95,7 +100,7 @@ impl Knob {
         if values.is_empty() { Err(texts::expected_values(&self.id)) } else { Ok(values) }
     }
 
-    /// Values that are worth a look to begin with, as a person would write them.
+    /// Suggests values for a first sweep, in the syntax of [`Self::read_list`].
     pub fn suggestion(&self) -> String {
         let (least, most) = self.bounds;
         let list = |values: Vec<f64>| {
@@ -129,55 +134,71 @@ impl Knob {
     }
 }
 
-/// Everything that can be turned in a scenario, in the order of display.
-pub fn knobs(scenario: &Scenario) -> Vec<Knob> {
-    let mut knobs = Vec::new();
+/// All the parameters that a sweep of this scenario can vary, in display order.
+pub fn parameters_of(scenario: &Scenario) -> Vec<SweepParameter> {
+    let mut parameters = Vec::new();
     let group = scenario.group_size();
     for parameter in protocol_parameters(scenario) {
         let value = scenario.protocol.parameters.get(parameter.id);
-        knobs.push(of_parameter("", &parameter, group, value));
+        parameters.push(of_parameter("", &parameter, group, value));
     }
     if let Some(split) = &scenario.partitioning {
         let all = scenario.nodes.len() as u16;
         for parameter in split_parameters(scenario) {
-            knobs.push(of_parameter("split.", &parameter, all, split.parameters.get(parameter.id)));
+            parameters.push(of_parameter("split.", &parameter, all, split.parameters.get(parameter.id)));
         }
     }
-    knobs.extend([
-        Knob::number("distances", texts::DISTANCES, "times", (0.0, 100.0), 1.0),
-        Knob::count("nodes", texts::NODES, (1.0, limits::NODES as f64), scenario.nodes.len() as f64),
-        Knob::count("keys", texts::KEYS, (1.0, f64::from(limits::KEYS)), f64::from(scenario.keys)),
+    parameters.extend([
+        SweepParameter::number("distances", texts::DISTANCES, "times", (0.0, 100.0), 1.0),
+        SweepParameter::count(
+            "nodes",
+            texts::NODES,
+            (1.0, limits::NODES as f64),
+            scenario.nodes.len() as f64,
+        ),
+        SweepParameter::count("keys", texts::KEYS, (1.0, f64::from(limits::KEYS)), f64::from(scenario.keys)),
     ]);
     if let Some(first) = scenario.clients.first() {
         let count = scenario.clients.len() as f64;
-        knobs.push(Knob::count("clients", texts::CLIENTS, (1.0, limits::CLIENTS as f64), count));
+        parameters.push(SweepParameter::count(
+            "clients",
+            texts::CLIENTS,
+            (1.0, limits::CLIENTS as f64),
+            count,
+        ));
         if first.mix.read > 0 || first.mix.write > 0 {
             let all = f64::from(first.mix.read) + f64::from(first.mix.write);
             let share = f64::from(first.mix.read) / all;
-            knobs.push(Knob::number("read_share", texts::READ_SHARE, "share", (0.0, 1.0), share));
+            parameters.push(SweepParameter::number(
+                "read_share",
+                texts::READ_SHARE,
+                "share",
+                (0.0, 1.0),
+                share,
+            ));
         }
         let zipf = if let KeyPick::Zipf { exponent } = first.keys { exponent } else { 0.0 };
-        knobs.push(Knob::number("zipf", texts::ZIPF, "", (0.0, limits::SHAPE), zipf));
+        parameters.push(SweepParameter::number("zipf", texts::ZIPF, "", (0.0, limits::SHAPE), zipf));
     }
-    let mut all = Listing { knobs, of: "" };
-    each_setting(&mut scenario.clone(), &mut |of, thing| {
+    let mut all = Listing { parameters, of: "" };
+    each_setting(&mut scenario.clone(), &mut |of, owner| {
         all.of = of;
-        thing(&mut all);
+        owner(&mut all);
     });
-    all.knobs
+    all.parameters
 }
 
-pub(crate) fn find<'a>(all: &'a [Knob], id: &str) -> Result<&'a Knob, String> {
-    all.iter().find(|knob| knob.id == id).ok_or_else(|| {
-        let names: Vec<&str> = all.iter().map(|knob| knob.id.as_str()).collect();
+pub(crate) fn find<'a>(all: &'a [SweepParameter], id: &str) -> Result<&'a SweepParameter, String> {
+    all.iter().find(|parameter| parameter.id == id).ok_or_else(|| {
+        let names: Vec<&str> = all.iter().map(|parameter| parameter.id.as_str()).collect();
         texts::no_such_knob(id, names.join(", "))
     })
 }
 
-type Thing<'a> = &'a mut dyn FnMut(&mut dyn Visitor);
+type SettingsOwner<'a> = &'a mut dyn FnMut(&mut dyn Visitor);
 
-/// Goes through the settings of the network, of each node and of each client, and says whose they are.
-fn each_setting(scenario: &mut Scenario, visit: &mut dyn FnMut(&'static str, Thing<'_>)) {
+/// Visits the settings of the network, of each node and of each client, each with the title of its group.
+fn each_setting(scenario: &mut Scenario, visit: &mut dyn FnMut(&'static str, SettingsOwner<'_>)) {
     let mut network = Overrides::full(&scenario.network);
     visit(texts::NETWORK, &mut |each| network.settings(each));
     scenario.network = network.over(&scenario.network);
@@ -188,33 +209,34 @@ fn each_setting(scenario: &mut Scenario, visit: &mut dyn FnMut(&'static str, Thi
         .for_each(|client| visit(texts::CLIENTS, &mut |each| settings::client(client, each)));
 }
 
-fn knob_id(setting: &Setting) -> String {
+fn parameter_id(setting: &Setting) -> String {
     let is_shared = setting.name == "timeout_ms";
     format!("{}{}", if is_shared { "client_" } else { "" }, setting.name)
 }
 
-/// Makes a knob of each number that has a title and none yet.
+/// Adds a parameter for each numeric setting that has a title and isn't listed yet.
 struct Listing {
-    knobs: Vec<Knob>,
+    parameters: Vec<SweepParameter>,
     of: &'static str,
 }
 
 impl Visitor for Listing {
     fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
-        let id = knob_id(setting);
+        let id = parameter_id(setting);
         if let Some(now) = place.get()
             && !setting.title.is_empty()
-            && self.knobs.iter().all(|knob| knob.id != id)
+            && self.parameters.iter().all(|parameter| parameter.id != id)
         {
             let title = texts::setting_of(self.of, setting.title.to_lowercase());
-            let knob = Knob::number(&id, &title, setting.unit, (setting.least, setting.most), now);
-            self.knobs.push(Knob { whole: place.is_whole(), ..knob });
+            let parameter =
+                SweepParameter::number(&id, &title, setting.unit, (setting.least, setting.most), now);
+            self.parameters.push(SweepParameter { whole: place.is_whole(), ..parameter });
         }
         false
     }
 
     fn table(&mut self, name: &'static str, is_there: bool, inner: Inner<'_>) -> bool {
-        // Of the shares of operations there is one knob for all.
+        // Skip the operation mix, because the `read_share` parameter covers it.
         if is_there && name != "mix" {
             inner(self);
         }
@@ -222,15 +244,15 @@ impl Visitor for Listing {
     }
 }
 
-/// Gives a setting another value wherever there is one of that name.
-struct Turning<'a> {
+/// Sets every setting with this id to a value.
+struct Setter<'a> {
     id: &'a str,
     value: f64,
 }
 
-impl Visitor for Turning<'_> {
+impl Visitor for Setter<'_> {
     fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
-        let is_it = place.get().is_some() && knob_id(setting) == self.id;
+        let is_it = place.get().is_some() && parameter_id(setting) == self.id;
         if is_it {
             place.put(self.value);
         }
@@ -261,7 +283,7 @@ fn of_parameter(
     parameter: &Parameter,
     nodes: u16,
     value: Option<&netsplit_scenario::model::ParameterValue>,
-) -> Knob {
+) -> SweepParameter {
     use netsplit_scenario::model::ParameterValue as Given;
     let (least, most) = parameter.range.bounds(nodes);
     let choices = match &parameter.range {
@@ -276,7 +298,7 @@ fn of_parameter(
     };
     let is_time = matches!(parameter.range, Range::Time { .. });
     let scale = |raw: u64| if is_time { Span(raw).as_ms() } else { raw as f64 };
-    Knob {
+    SweepParameter {
         id: format!("{prefix}{}{}", parameter.id, if is_time { "_ms" } else { "" }),
         title: parameter.title.to_owned(),
         unit: if is_time { "ms" } else { "" },
@@ -287,11 +309,11 @@ fn of_parameter(
     }
 }
 
-/// Sets a knob of a scenario. What is out of its bounds is brought into them.
-pub fn turn(scenario: &mut Scenario, id: &str, value: f64) -> Result<(), String> {
-    let all = knobs(scenario);
-    let knob = find(&all, id)?;
-    let (least, most) = knob.bounds;
+/// Sets a parameter of a scenario. The value is clamped to the parameter's bounds.
+pub fn set_value(scenario: &mut Scenario, id: &str, value: f64) -> Result<(), String> {
+    let all = parameters_of(scenario);
+    let parameter = find(&all, id)?;
+    let (least, most) = parameter.bounds;
     let value = value.clamp(least, most);
     match id {
         "distances" => spread(scenario, value),
@@ -310,14 +332,14 @@ pub fn turn(scenario: &mut Scenario, id: &str, value: f64) -> Result<(), String>
             }
         }
         _ => {
-            turn_parameter(scenario, id, value);
-            each_setting(scenario, &mut |_, thing| thing(&mut Turning { id, value }));
+            set_protocol_or_sharding_parameter(scenario, id, value);
+            each_setting(scenario, &mut |_, owner| owner(&mut Setter { id, value }));
         }
     }
     Ok(())
 }
 
-fn turn_parameter(scenario: &mut Scenario, id: &str, value: f64) {
+fn set_protocol_or_sharding_parameter(scenario: &mut Scenario, id: &str, value: f64) {
     let raw = |parameter: &Parameter| match parameter.range {
         Range::Time { .. } => Span::from_ms_f64(value).0,
         _ => value as u64,
@@ -342,7 +364,7 @@ fn turn_parameter(scenario: &mut Scenario, id: &str, value: f64) {
     }
 }
 
-/// Moves every endpoint `times` as far from the middle of the nodes.
+/// Multiplies every endpoint's distance from the centroid of the nodes by `times`.
 fn spread(scenario: &mut Scenario, times: f64) {
     let count = scenario.nodes.len().max(1) as f64;
     let middle = |axis: fn(&netsplit_sim::setup::Position) -> i32| {
@@ -383,27 +405,32 @@ mod tests {
     }
 
     #[test]
-    fn every_knob_of_every_protocol_reaches_both_of_its_ends_and_says_so() {
+    fn every_parameter_of_every_protocol_can_be_set_to_both_bounds() {
         for scenario in all_scenarios() {
-            let all = knobs(&scenario);
-            for (place, knob) in all.iter().enumerate() {
-                assert!(all[..place].iter().all(|other| other.id != knob.id), "{} is there twice", knob.id);
-                for value in [knob.bounds.0, knob.bounds.1] {
-                    let mut turned = scenario.clone();
-                    turn(&mut turned, &knob.id, value).expect("the knob is there");
-                    if knob.id == "distances" {
-                        assert_ne!(turned, scenario, "{}", knob.id);
+            let all = parameters_of(&scenario);
+            for (place, parameter) in all.iter().enumerate() {
+                assert!(
+                    all[..place].iter().all(|other| other.id != parameter.id),
+                    "{} is there twice",
+                    parameter.id
+                );
+                for value in [parameter.bounds.0, parameter.bounds.1] {
+                    let mut changed = scenario.clone();
+                    set_value(&mut changed, &parameter.id, value).expect("the parameter is there");
+                    if parameter.id == "distances" {
+                        assert_ne!(changed, scenario, "{}", parameter.id);
                         continue;
                     }
-                    let now = knobs(&turned).into_iter().find(|other| other.id == knob.id);
-                    let now = now.expect("the knob stays");
-                    assert_eq!(now.now, value, "{} of {}", knob.id, scenario.protocol.name);
-                    // Parameters may contradict each other; the numbers themselves never do.
-                    if let Err(problems) = build(&turned) {
+                    let now = parameters_of(&changed).into_iter().find(|other| other.id == parameter.id);
+                    let now = now.expect("the parameter stays");
+                    assert_eq!(now.now, value, "{} of {}", parameter.id, scenario.protocol.name);
+                    // Only a protocol's parameters may contradict each other. Any other value within its
+                    // bounds must be valid.
+                    if let Err(problems) = build(&changed) {
                         assert!(
-                            protocol_parameters(&scenario).iter().any(|p| knob.id.starts_with(p.id)),
+                            protocol_parameters(&scenario).iter().any(|p| parameter.id.starts_with(p.id)),
                             "{} = {value} of {}: {problems:?}",
-                            knob.id,
+                            parameter.id,
                             scenario.protocol.name
                         );
                     }
@@ -415,40 +442,50 @@ mod tests {
     #[test]
     fn lists_and_ranges_of_values() {
         let scenario = Scenario::default();
-        let knob = |id: &str| knobs(&scenario).into_iter().find(|knob| knob.id == id).expect("it is there");
-        assert_eq!(knob("acks").read_list("0..2"), Ok(vec![0.0, 1.0, 2.0]));
-        assert_eq!(knob("loss").read_list("0..0.3 by 0.1, 0.5"), Ok(vec![0.0, 0.1, 0.2, 0.3, 0.5]));
-        assert_eq!(knob("reads").read_list("any").map(|values| values.len()), Ok(1));
-        assert!(knob("loss").read_list("0..1 by 0").unwrap_err().contains("a step above 0"));
-        assert!(knob("loss").read_list(" , ").unwrap_err().contains("such as 0, 1, 5"));
-        assert!(knob("acks").read_list("0..9").unwrap_err().contains("from 0 to 2"));
+        let parameter = |id: &str| {
+            parameters_of(&scenario).into_iter().find(|parameter| parameter.id == id).expect("it is there")
+        };
+        assert_eq!(parameter("acks").read_list("0..2"), Ok(vec![0.0, 1.0, 2.0]));
+        assert_eq!(parameter("loss").read_list("0..0.3 by 0.1, 0.5"), Ok(vec![0.0, 0.1, 0.2, 0.3, 0.5]));
+        assert_eq!(parameter("reads").read_list("any").map(|values| values.len()), Ok(1));
+        assert!(parameter("loss").read_list("0..1 by 0").unwrap_err().contains("a step above 0"));
+        assert!(parameter("loss").read_list(" , ").unwrap_err().contains("such as 0, 1, 5"));
+        assert!(parameter("acks").read_list("0..9").unwrap_err().contains("from 0 to 2"));
         for scenario in all_scenarios() {
-            for knob in knobs(&scenario) {
-                let suggested = knob.read_list(&knob.suggestion());
+            for parameter in parameters_of(&scenario) {
+                let suggested = parameter.read_list(&parameter.suggestion());
                 assert!(
                     suggested.is_ok_and(|values| !values.is_empty()),
                     "{}: {}",
-                    knob.id,
-                    knob.suggestion()
+                    parameter.id,
+                    parameter.suggestion()
                 );
             }
         }
     }
 
     #[test]
-    fn a_value_is_read_as_it_is_shown() {
+    fn a_formatted_value_parses_back() {
         let scenario = Scenario::default();
-        for knob in knobs(&scenario) {
-            assert_eq!(knob.read(&knob.value_text(knob.now)), Ok(knob.now), "{}", knob.id);
-            assert!(knob.read("x").unwrap_err().starts_with(&knob.id));
+        for parameter in parameters_of(&scenario) {
+            assert_eq!(
+                parameter.read(&parameter.value_text(parameter.now)),
+                Ok(parameter.now),
+                "{}",
+                parameter.id
+            );
+            assert!(parameter.read("x").unwrap_err().starts_with(&parameter.id));
         }
-        let acks = knobs(&scenario).into_iter().find(|knob| knob.id == "acks").expect("it is there");
+        let acks = parameters_of(&scenario)
+            .into_iter()
+            .find(|parameter| parameter.id == "acks")
+            .expect("it is there");
         assert_eq!(acks.read("3").unwrap_err(), "acks: expected a whole number from 0 to 2, but found “3”");
         assert_eq!(
             acks.read("0.5").unwrap_err(),
             "acks: expected a whole number from 0 to 2, but found “0.5”"
         );
-        let nothing = turn(&mut Scenario::default(), "nothing", 1.0).unwrap_err();
+        let nothing = set_value(&mut Scenario::default(), "nothing", 1.0).unwrap_err();
         assert!(nothing.contains("acks") && nothing.contains("base_ms"), "{nothing}");
     }
 }

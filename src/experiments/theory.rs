@@ -1,17 +1,20 @@
-//! What a formula says of a scenario, for the measures of which there is one.
+//! Theoretical predictions for some of a scenario's metrics.
 //!
-//! A prediction is made only where the scenario is what the formula is about; everywhere else there is none, and the
-//! chart shows the measurement alone.
+//! There is a prediction only if the scenario meets the formula's assumptions. Otherwise the chart shows just
+//! the measurement.
 //!
-//! - **Light floor**: no answer comes sooner than the light goes there and back through fibre (200 km per ms), plus the
-//!   delay that every message has besides distance. A bound, not an expectation.
-//! - **One queue**: a single node that everybody asks at random times. With exponential work the mean response is
-//!   `s / (1 - load)` (M/M/1), with constant work `s (1 + load / (2 (1 - load)))` (M/D/1, Pollaczek and Khinchine), both plus the
-//!   way there and back. With c workers and exponential work it is `s (1 + C / (c (1 - load)))` (M/M/c), where C is the chance
-//!   that an arrival has to wait (Erlang's C formula). Its utilisation is the load.
-//! - **Loss**: one copy and no second attempt: both messages have to arrive, `(1 - loss)²`.
-//! - **Tail at scale**: a query to all of `n` nodes, each slow with chance `p`, meets a slow one with chance `1 - (1 - p)ⁿ`
-//!   (Dean and Barroso 2013).
+//! - **Speed of light**: no response arrives sooner than a round trip of light through fibre (200 km per ms),
+//!   plus the base delay of both messages. This is a lower bound, not an expected value.
+//! - **One queue**: a single node with Poisson arrivals and a mean service time `s`. With exponential service
+//!   times, the mean response time is `s / (1 - load)` (M/M/1). With constant ones, it is
+//!   `s (1 + load / (2 (1 - load)))` (M/D/1, Pollaczek and Khinchine). With c workers and exponential service
+//!   times, it is `s (1 + C / (c (1 - load)))` (M/M/c), where C is the probability that an arrival has to
+//!   wait (Erlang's C formula). The network's round trip is added in each case. The node's utilisation equals
+//!   the load.
+//! - **Loss**: with one replica and no retries, both the request and the response must arrive, so the
+//!   availability is `(1 - loss)²`.
+//! - **Tail at scale**: if each of `n` nodes is slow with probability `p`, a query to all of them hits a slow
+//!   node with probability `1 - (1 - p)ⁿ` (Dean and Barroso 2013).
 
 use netsplit_scenario::model::{Home, Scenario};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
@@ -24,7 +27,7 @@ use crate::texts;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Prediction {
     pub value: f64,
-    /// Whether it is a bound that no run can be below; if not, it is what to expect.
+    /// Whether the value is a lower bound. Otherwise it is an expected value.
     pub is_floor: bool,
     pub formula: &'static str,
 }
@@ -33,7 +36,7 @@ fn expected(value: f64, formula: &'static str) -> Option<Prediction> {
     Some(Prediction { value, is_floor: false, formula })
 }
 
-/// What is to be expected of a measure in a run of this scenario, where a formula says so.
+/// Predicts a metric for this scenario, if a formula applies.
 pub fn predict(scenario: &Scenario, measure: &str) -> Option<Prediction> {
     match measure {
         "read.p50_ms" | "write.p50_ms" => {
@@ -67,13 +70,14 @@ pub fn predict(scenario: &Scenario, measure: &str) -> Option<Prediction> {
     }
 }
 
-/// One way between two places, without jitter.
-fn way_ms(scenario: &Scenario, from: Endpoint, to: Endpoint) -> f64 {
+/// The one-way delay between two endpoints, without jitter.
+fn one_way_ms(scenario: &Scenario, from: Endpoint, to: Endpoint) -> f64 {
     let network = &scenario.network;
     scenario.distance_km(from, to) * network.stretch / FIBRE_KM_PER_MS + network.base.as_ms()
 }
 
-/// The least round trip of any client to the node that it asks, and no node moves.
+/// The shortest round trip between any client and a node that it may contact. Returns `None` if the scenario
+/// has a script or individual link settings.
 fn floor_ms(scenario: &Scenario) -> Option<f64> {
     if !scenario.links.is_empty() || !scenario.script.is_empty() {
         return None;
@@ -84,21 +88,21 @@ fn floor_ms(scenario: &Scenario) -> Option<f64> {
             Home::Node(home) => home == *node,
             Home::Nearest | Home::RoundRobin => true,
         });
-        nodes.map(move |node| 2.0 * way_ms(scenario, id.into(), node.into()))
+        nodes.map(move |node| 2.0 * one_way_ms(scenario, id.into(), node.into()))
     });
     trips.min_by(f64::total_cmp)
 }
 
-/// The chance that somebody has to wait for one of `workers` that are busy for the share `load` of their time: Erlang's
-/// C formula, from the recursion of his B formula, which needs no factorials.
+/// The probability that an arrival has to wait for one of `workers` servers with utilisation `load`. This is
+/// Erlang's C formula, computed from the recurrence for his B formula, which needs no factorials.
 pub fn chance_to_wait(workers: u16, load: f64) -> f64 {
     let offered = f64::from(workers) * load;
     let lost = (1..=workers).fold(1.0, |lost, worker| offered * lost / (f64::from(worker) + offered * lost));
     lost / (1.0 - load * (1.0 - lost))
 }
 
-/// The load of a single node that serves everybody: the share of its time that it needs. `None` unless
-/// operations come at random times.
+/// The utilisation of a single node that serves all clients. Returns `None` unless the scenario is a stable
+/// queue with Poisson arrivals.
 fn load(scenario: &Scenario) -> Option<f64> {
     let [node] = scenario.nodes.as_slice() else { return None };
     if scenario.protocol.name != "single" || scenario.partitioning.is_some() || !scenario.script.is_empty() {
@@ -120,12 +124,12 @@ fn load(scenario: &Scenario) -> Option<f64> {
     (plain && load < 1.0 && load > 0.0).then_some(load)
 }
 
-/// The mean response of a single queue, with the way there and back.
+/// The mean response time of a single queue, including the network's round trip.
 fn response_ms(scenario: &Scenario) -> Option<Prediction> {
     let load = load(scenario)?;
     let node = scenario.nodes.first()?;
     let service = node.service.as_ms();
-    // Writes may wait for the disk, and only then does the node take the next message.
+    // The formulas don't cover the time that the node spends flushing writes to disk.
     if scenario.clients.iter().any(|client| client.mix.write > 0) && node.fsync.as_ms() > 0.0 {
         return None;
     }
@@ -140,7 +144,7 @@ fn response_ms(scenario: &Scenario) -> Option<Prediction> {
         .collect();
     let all: f64 = rates.iter().sum();
     let trips = (0..).map(ClientId).zip(&rates).map(|(client, rate)| {
-        rate / all * 2.0 * (way_ms(scenario, client.into(), NodeId(0).into()) + jitter)
+        rate / all * 2.0 * (one_way_ms(scenario, client.into(), NodeId(0).into()) + jitter)
     });
     let trip: f64 = trips.sum();
     let wait = service / (f64::from(node.workers) * (1.0 - load));
@@ -174,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_chance_to_wait_is_that_of_the_sum() {
+    fn erlang_c_matches_its_closed_form() {
         // C = a^c / c! / (1 - load) over itself plus the sum of a^k / k! for k < c, with a = c load.
         let by_the_sum = |workers: u16, load: f64| {
             let offered = f64::from(workers) * load;
@@ -186,7 +190,7 @@ mod tests {
             let (got, sum) = (chance_to_wait(workers, load), by_the_sum(workers, load));
             assert!((got - sum).abs() < 1e-12, "{workers} at {load}: {got} and {sum}");
         }
-        // Two known by hand.
+        // Two cases with simple exact values.
         assert!((chance_to_wait(2, 0.5) - 1.0 / 3.0).abs() < 1e-12);
         assert!((chance_to_wait(3, 2.0 / 3.0) - 4.0 / 9.0).abs() < 1e-12);
     }

@@ -4,7 +4,7 @@ use crate::faults::edit::{MessageEdit, Messages, Timers};
 use crate::history::{Call, Many};
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, SiteId};
 use crate::setup::{LinkQuality, Pace, Position};
-use crate::sites::Together;
+use crate::sites::SiteAction;
 use crate::time::Span;
 
 /// One change to a running cluster, applied at its time after every event of that time.
@@ -55,7 +55,7 @@ pub enum Action {
     Command(NodeId, u8, Option<NodeId>),
     Move(Endpoint, Position),
     /// Do something to everybody at a site.
-    Site(SiteId, Together),
+    Site(SiteId, SiteAction),
     /// Set a link's quality in both directions.
     SetLink(Endpoint, Endpoint, LinkQuality),
     SetNetwork(LinkQuality),

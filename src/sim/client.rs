@@ -5,7 +5,7 @@ use crate::history::{Call, Many, Operation, Outcome, QueryId};
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
 use crate::protocol::{Answer, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
-use crate::retry_policy::Restraint;
+use crate::retry_policy::RetryPolicy;
 use crate::setup::{ClientSetup, Home, KeyPick, Pace, keys_of_tenant, tenant_of_key};
 use crate::time::{Span, Time};
 
@@ -70,7 +70,7 @@ pub(crate) struct Client {
     /// Pending queries, and whether the client started them by itself.
     pub(crate) asking: Vec<(QueryId, bool)>,
     pub(crate) last: Option<OpId>,
-    pub(crate) restraint: Restraint,
+    pub(crate) restraint: RetryPolicy,
     started: u32,
     turn: u16,
     /// Operations started in this round of a job.
@@ -113,7 +113,7 @@ impl Client {
             waiting: Vec::new(),
             asking: Vec::new(),
             last: None,
-            restraint: Restraint::new(seed, id),
+            restraint: RetryPolicy::new(seed, id),
             started: 0,
             turn: 0,
             in_round: 0,

@@ -6,15 +6,15 @@
 //! The state is separate from the record. A checkpoint is a clone of the state and the lengths of the
 //! record; to go back is to put the state back and cut the record to those lengths.
 
-mod acting;
+mod actions;
+mod capacity;
 mod clients;
-mod editing;
+mod diagram;
+mod edits;
 mod effects;
-mod holding;
-mod looking;
-mod losing;
+mod frames;
+mod lost_writes;
 mod messages;
-mod observing;
 mod thinning;
 
 use std::any::Any;
@@ -29,8 +29,8 @@ use crate::history::{HISTORY_LIMIT, History};
 use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId};
 use crate::network::Network;
 use crate::node::{Node, Work};
-use crate::observe::activity::{Activity, Step, What};
-use crate::observe::lost_writes::{How, Ledger, Loss, Missing, Overwrite};
+use crate::observe::activity::{Activity, ActivityKind, Step};
+use crate::observe::lost_writes::{Loss, LossKind, LossTracker, Missing, Overwrite};
 use crate::observe::milestone::{self, Reached};
 use crate::observe::stamp::Stamps;
 use crate::observe::watch;
@@ -43,7 +43,7 @@ use crate::time::{Span, Time};
 use crate::trace::{DropCause, Event, EventKind, TRACE_LIMIT, Trace};
 use messages::{Flight, Payload};
 
-pub use observing::Observed;
+pub use diagram::Observed;
 pub use thinning::Extent;
 
 #[derive(Clone)]
@@ -54,7 +54,7 @@ pub struct Cluster {
     activity: Activity,
     /// Reasons given for events, in order.
     reasons: Vec<(EventId, &'static str)>,
-    ledger: Ledger,
+    ledger: LossTracker,
     milestones: Vec<Reached>,
     milestone_limit: usize,
     /// Actions that had no effect, by event.
@@ -193,7 +193,7 @@ impl Cluster {
             history: History::default(),
             activity: Activity::default(),
             reasons: Vec::new(),
-            ledger: Ledger::default(),
+            ledger: LossTracker::default(),
             milestones: Vec::new(),
             milestone_limit: milestone::limit(setup.nodes.len()),
             idle: Vec::new(),
@@ -252,8 +252,8 @@ impl Cluster {
             Due::Timeout { op, attempt } => self.timeout(op, attempt),
             Due::Retry { op } => self.retry(op),
             Due::Hedge { op } => self.hedge(op),
-            Due::Deadline { query } => self.gave_up(query),
-            Due::Gathered { client, node, gathering } => self.gathered(client, node, gathering),
+            Due::Deadline { query } => self.query_timed_out(query),
+            Due::Gathered { client, node, gathering } => self.linger_expired(client, node, gathering),
         }
         if !self.state.missing.is_empty() {
             self.settle_missing();
@@ -384,7 +384,7 @@ impl Cluster {
 
     /// Records a node's activity.
     #[inline]
-    fn note(&mut self, node: NodeId, what: What) {
+    fn note(&mut self, node: NodeId, what: ActivityKind) {
         if self.state.nodes[node.index()].takes_time() {
             self.activity.nodes.push(Step { at: self.state.now, node, what });
         }
@@ -415,13 +415,13 @@ impl Cluster {
             node.at_work += 1;
             if takes == Span::ZERO {
                 node.finished.push_back(slot);
-                self.note(id, What::Began);
+                self.note(id, ActivityKind::Began);
                 self.finish(id);
                 continue;
             }
             node.works(takes);
             let incarnation = node.incarnation;
-            self.note(id, What::Began);
+            self.note(id, ActivityKind::Began);
             if hiccup {
                 self.record(sent_event, EventKind::Hiccup { node: id, message });
             }
@@ -451,7 +451,7 @@ impl Cluster {
             let work = node.line.remove(place).expect("there is something at that place");
             let operations =
                 self.state.flights[done as usize].payload.as_ref().map_or(0, Payload::operations);
-            self.note(id, What::Served { place: place as u16, operations });
+            self.note(id, ActivityKind::Served { place: place as u16, operations });
             self.handle(id, work);
         }
     }
@@ -489,7 +489,7 @@ impl Cluster {
         // A node that forgets at once handles the message and then is what it was before.
         let forgets = self.state.nodes[id.index()].lie == Some(Lie::EmptyPromises);
         if forgets {
-            self.state.replicas.remember(id);
+            self.state.replicas.save_state(id);
         }
         match (payload, from.kind()) {
             (Payload::Peer(letter), EndpointKind::Node(from)) => {
@@ -515,7 +515,7 @@ impl Cluster {
             }
         }
         if forgets {
-            self.state.replicas.put_back(id);
+            self.state.replicas.restore_state(id);
         }
     }
 
@@ -583,7 +583,7 @@ impl Cluster {
             }
         }
         self.touch(id);
-        self.note(id, What::Crashed);
+        self.note(id, ActivityKind::Crashed);
         for work in line {
             match work {
                 Work::Message { slot } => self.drop_flight(slot, DropCause::NodeDown),
@@ -601,7 +601,7 @@ impl Cluster {
             }
         }
         if loses_unsynced {
-            self.look_for_losses(id, cause, How::Unsynced);
+            self.look_for_losses(id, cause, LossKind::Unsynced);
         }
     }
 
@@ -610,7 +610,7 @@ impl Cluster {
         if node.runs && !node.paused {
             node.paused = true;
             node.interrupt();
-            self.note(id, What::Stopped);
+            self.note(id, ActivityKind::Stopped);
         }
     }
 

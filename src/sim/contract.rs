@@ -1,23 +1,26 @@
-//! What a protocol promises, and under which faults: plain data that the page shows and the tests run.
+//! A protocol's guarantees, and the faults under which they hold. This is plain data, which the lab displays
+//! and the tests check.
 
 use crate::time::Span;
 
-/// A promise that a protocol makes about every run within its fault contract. Each has a checker.
+/// A guarantee that holds in every run whose faults the protocol tolerates. Each guarantee has a checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Promise {
-    /// Every operation seems to happen at one instant between its call and its return.
+    /// Every operation appears to take effect at one instant between its call and its return.
     Linearizable,
     /// A client sees its own acknowledged writes.
     ReadYourWrites,
-    /// A client that reads at a site sees what was acknowledged there. What was written elsewhere may still be on its way.
+    /// A read at a site sees the writes that were acknowledged at that site. Writes from other sites may not
+    /// have arrived yet.
     ReadLocalWrites,
     /// A client never sees an older value after a newer one.
     MonotonicReads,
     /// No acknowledged write is lost.
     NoLostWrites,
-    /// Once faults and writes stop, all replicas hold the same.
+    /// Once faults and writes stop, all replicas reach the same state.
     Converges,
-    /// Of what is written together, either all is written or nothing, and who reads it together sees all or nothing.
+    /// A transaction's writes are applied either all or not at all, and a multi-key read sees either all of
+    /// them or none.
     ReadAtomic,
     /// No two different values are ever chosen or learned for a key.
     Agreement,
@@ -54,7 +57,7 @@ impl Promise {
     pub fn checker(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
-            // For a client that stays at one site they are the same.
+            // The two are equivalent for a client that stays at one site.
             Self::ReadYourWrites | Self::ReadLocalWrites => "read-your-writes-by-clock",
             Self::MonotonicReads => "monotonic-reads-by-clock",
             Self::NoLostWrites => "no-lost-writes",
@@ -86,15 +89,16 @@ impl Promise {
 /// The strongest consistency model of a protocol's contract.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Consistency {
-    /// Every operation seems to happen at one instant between its call and its return.
+    /// Every operation appears to take effect at one instant between its call and its return.
     Linearizable,
-    /// All clients see one order of all operations, in which each client's own come in the order it made them.
+    /// All clients see the same order of operations, and it respects the order of each client's own
+    /// operations.
     Sequential,
-    /// Nobody sees an effect without its cause. Concurrent operations may be seen in any order.
+    /// No client sees an effect without its cause. Concurrent operations may be seen in any order.
     Causal,
-    /// Once writes stop and messages get through, all copies become the same.
+    /// Once writes stop and messages get through, all replicas converge.
     Eventual,
-    /// Copies may differ for ever.
+    /// Replicas may differ forever.
     None,
 }
 
@@ -110,19 +114,18 @@ impl Consistency {
     }
 }
 
-/// What a protocol promises with given parameters and a given number of nodes. The page shows it, and the tests check
-/// it.
+/// A protocol's guarantees for given parameters and a given number of nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Contract {
     pub consistency: Consistency,
-    /// In one sentence.
+    /// One sentence that says how safe an acknowledged write is.
     pub durability: &'static str,
-    /// What it takes for reads to be answered.
+    /// The nodes that a read needs.
     pub reads: Needs,
     pub writes: Needs,
-    /// What a checker can verify.
+    /// The guarantees that a checker can verify.
     pub promises: Vec<Promise>,
-    /// What it says about each fault. Every [`Fault`] is named once, in the order of [`Fault::ALL`].
+    /// The tolerance for each [`Fault`], in the order of [`Fault::ALL`].
     pub tolerances: Vec<Tolerance>,
     /// Whether one of two concurrent writes silently replaces the other. [`Promise::NoLostWrites`] does not cover
     /// that.
@@ -130,7 +133,7 @@ pub struct Contract {
     pub by_hand: Vec<ByHand>,
 }
 
-/// A command that ends some of the promises.
+/// An operator command that voids some of the guarantees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ByHand {
     /// The command: an index into [`crate::protocol::About::commands`].
@@ -140,7 +143,7 @@ pub struct ByHand {
 }
 
 impl Contract {
-    /// How safe an acknowledged write is.
+    /// Describes how safe an acknowledged write is, including whether a concurrent write can overwrite it.
     pub fn durability(&self) -> String {
         let others = if self.overwrites {
             " If two writes are concurrent, only the one with the newer timestamp is kept, even though both were acknowledged."
@@ -150,7 +153,7 @@ impl Contract {
         format!("{}{others}", self.durability)
     }
 
-    /// Drops the promises that a command ends. Returns why, if there were any.
+    /// Removes the guarantees that a command voids. If there were any, it returns the explanation.
     pub fn after(&mut self, command: u8) -> Option<&'static str> {
         let by_hand = self.by_hand.iter().find(|by_hand| by_hand.command == command)?;
         let before = self.promises.len();
@@ -161,8 +164,8 @@ impl Contract {
         (self.promises.len() < before).then_some(by_hand.then)
     }
 
-    /// How many nodes may suffer this fault while clients are still served. Faults that stop no node only slow
-    /// clients down.
+    /// The number of nodes that this fault can affect while the cluster stays available. Faults that stop no
+    /// node only slow clients down.
     pub fn serves(&self, fault: Fault, nodes: u16) -> Survives {
         let considered =
             |tolerance: &Tolerance| tolerance.fault == fault && tolerance.survives != Survives::None;
@@ -186,10 +189,11 @@ impl Contract {
     }
 }
 
-/// Which nodes an operation needs, running and able to reach each other and the client.
+/// The nodes that an operation needs. They must be running, and able to reach each other and the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Needs {
-    /// This many nodes, whichever they are. If a leader has to be found first, the operation waits for it.
+    /// Any nodes, as long as there are this many. If a leader has to be elected first, the operation waits
+    /// for it.
     Any(u16),
     /// The primary and this many others.
     Primary(u16),
@@ -203,11 +207,11 @@ pub enum Fault {
     Cut,
     /// Links cut in one direction.
     OneWayCut,
-    /// Messages lost at random or dropped by hand.
+    /// Messages that are lost at random, or dropped by the user.
     Loss,
     /// Messages that arrive twice.
     Duplication,
-    /// Messages that overtake each other, or are delayed by hand.
+    /// Messages that overtake each other, or that the user delays.
     Reordering,
     Crash,
     /// Nodes that crash and lose unsynced writes.
@@ -286,11 +290,11 @@ impl Fault {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Survives {
-    /// Any amount: no promise is broken, though clients may have to wait.
+    /// The guarantees hold under any amount of this fault, though clients may have to wait.
     Any,
-    /// No more than this many nodes in a run.
+    /// The guarantees hold if the fault affects at most this many nodes in a run.
     Nodes(u16),
-    /// Clocks that are wrong by no more than this.
+    /// The guarantees hold if no clock is off by more than this.
     Within(Span),
     None,
 }
@@ -299,6 +303,6 @@ pub enum Survives {
 pub struct Tolerance {
     pub fault: Fault,
     pub survives: Survives,
-    /// What happens, in one sentence.
+    /// One sentence that says what happens under this fault.
     pub then: &'static str,
 }

@@ -1,18 +1,18 @@
-//! What a disk keeps: the state that survives a crash, and the changes not yet on disk.
+//! State that survives a crash, including the changes that haven't been flushed to disk yet.
 //!
-//! A protocol changes its stable state in memory and asks for a sync ([`crate::protocol::Context::sync`]); until that
-//! is done the change may be lost. Most crashes are kind and lose none of these;
-//! [`crate::action::Action::CrashUnsynced`] loses them all.
+//! A protocol changes its stable state in memory, and then requests a sync
+//! ([`crate::protocol::Context::sync`]). Until the sync completes, the change may be lost. An ordinary crash
+//! keeps unsynced changes, but [`crate::action::Action::CrashUnsynced`] loses all of them.
 
 pub trait Durable: Clone + Default + 'static {
-    /// Everything is on disk now.
+    /// Marks every change so far as flushed to disk.
     fn synced(&mut self);
 
-    /// Takes back every change since the last sync.
+    /// Rolls back every change since the last sync.
     fn lose_unsynced(&mut self);
 }
 
-/// Makes a type durable whose fields are: all that are named here.
+/// Implements [`Durable`] for a struct by delegating to the listed fields.
 #[macro_export]
 macro_rules! durable_parts {
     ($disk:ty: $($part:ident),+) => {
@@ -28,14 +28,14 @@ macro_rules! durable_parts {
     };
 }
 
-/// For protocols without a disk.
+/// The stable state of a protocol that has no disk.
 impl Durable for () {
     fn synced(&mut self) {}
 
     fn lose_unsynced(&mut self) {}
 }
 
-/// A small value on a disk, such as a term: what it is now, and what the disk surely has.
+/// A small durable value, such as a term. It holds both the current value and the last synced one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Kept<T> {
     now: T,
@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_not_synced_is_lost() {
+    fn unsynced_changes_are_lost() {
         let mut term = Kept::<u64>::default();
         term.set(3);
         term.synced();

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use crate::ids::{ClientId, Endpoint, EndpointKind, NodeId, SiteId};
 use crate::random::{Purpose, Random, stream};
 use crate::setup::{LinkQuality, Position, REORDER_WINDOW, Setup};
-use crate::sites::{Coordinates, Map};
+use crate::sites::{Coordinates, SiteMap};
 use crate::time::{Span, Time};
 use crate::trace::DropCause;
 
@@ -43,7 +43,7 @@ pub(crate) struct Network {
     seed: u64,
     nodes: usize,
     positions: Vec<Position>,
-    map: Map,
+    map: SiteMap,
     /// By client.
     nearest: Vec<NodeId>,
     /// Of every link that has none of its own.
@@ -64,7 +64,7 @@ impl Network {
         let mut network = Self {
             seed: setup.seed,
             nodes: setup.nodes.len(),
-            map: Map::of(setup),
+            map: SiteMap::of(setup),
             nearest: Vec::new(),
             quality: Rc::new(setup.network),
             links: Vec::new(),

@@ -1,8 +1,9 @@
-//! The replicas of a cluster without the type of their protocol: the one part of the kernel that is compiled once for each
-//! protocol, and therefore small.
+//! A type-erased interface to a cluster's replicas. This is the only part of the kernel that is compiled once
+//! for each protocol, so it is kept small.
 //!
-//! It keeps what only the protocol understands: the replicas, their disks, and the content of messages and timers.
-//! The kernel knows a message by its [`MessageSlot`] and a timer by its slot.
+//! It stores everything whose type depends on the protocol: the replicas, their disks, and the content of
+//! messages and timers. The rest of the kernel refers to a message by its [`MessageSlot`], and to a timer by
+//! its slot.
 
 use std::any::Any;
 use std::hash::{Hash, Hasher};
@@ -16,12 +17,13 @@ use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
 use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
 
-/// A message between replicas: the place where its content is kept, until it is taken out or thrown away.
+/// A handle to the content of a message between replicas. It is valid until the message is handled or
+/// discarded.
 #[derive(Clone, Copy)]
 pub(crate) struct MessageSlot(u32);
 
 impl Hash for MessageSlot {
-    /// Where a message is kept is no part of a run; [`Replicas::digest`] gives its content.
+    /// The slot isn't part of the run hash. [`Replicas::digest`] adds the message's content instead.
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
@@ -37,52 +39,54 @@ pub(crate) enum Task<'a> {
 }
 
 pub(crate) trait Replicas: Any {
-    fn copied(&self) -> Box<dyn Replicas>;
+    fn boxed_clone(&self) -> Box<dyn Replicas>;
     /// Restarts a node from its disk.
     fn boot(&mut self, node: NodeId, parameters: &[u64]);
-    /// Whether clients ask all nodes, and what they then make of the answers.
+    /// Whether clients send each request to every node. If so, [`Self::weigh`] combines the responses.
     fn asks_all(&self) -> bool;
     fn weigh(&self, ballot: &Ballot<'_>) -> Option<Weighed>;
-    /// Lets a running replica handle something, and leaves what it asks for with the effects.
+    /// Runs a handler of a running replica, and adds its effects to the environment.
     fn handle(&mut self, node: NodeId, task: Task<'_>, environment: Environment<'_>);
-    /// The disk of a running node is done.
+    /// Tells a running node's stable state that its sync has completed.
     fn synced(&mut self, node: NodeId);
-    /// Takes everything but its disk from a running node.
+    /// Discards all of a running node's state except for its disk.
     fn crash(&mut self, node: NodeId, loses_unsynced: bool);
     fn wipe(&mut self, node: NodeId);
     /// Saves a replica's state.
-    fn remember(&mut self, node: NodeId);
+    fn save_state(&mut self, node: NodeId);
     /// Restores the saved state.
-    fn put_back(&mut self, node: NodeId);
+    fn restore_state(&mut self, node: NodeId);
     /// Adds a message's content to the run hash.
-    fn digest(&self, letter: MessageSlot, digest: &mut Digest);
+    fn digest(&self, slot: MessageSlot, digest: &mut Digest);
     /// Replaces every value in a message, and returns the new label.
-    fn forge(&mut self, letter: MessageSlot, value: Value) -> Label;
-    fn caption(&self, letter: MessageSlot) -> Option<Caption>;
+    fn forge(&mut self, slot: MessageSlot, value: Value) -> Label;
+    fn caption(&self, slot: MessageSlot) -> Option<Caption>;
 
     /// Copies a message.
-    fn duplicate(&mut self, letter: MessageSlot) -> MessageSlot;
+    fn duplicate(&mut self, slot: MessageSlot) -> MessageSlot;
     /// Drops a message that will not be handled.
-    fn discard(&mut self, letter: MessageSlot);
-    /// What a node's replica is and holds; of a node that is down, what it would be if it started now.
+    fn discard(&mut self, slot: MessageSlot);
+    /// Describes a node's replica. For a crashed node, it describes the replica that would boot from its
+    /// disk.
     fn view(&self, node: NodeId, parameters: &[u64], view: &mut ReplicaView);
     fn inspect(&self, node: NodeId, parameters: &[u64], inspection: &mut Inspection);
     fn lane(&self, node: NodeId, parameters: &[u64], key: Key) -> Lane;
-    /// Why none of the replicas leads a majority; `works` tells which nodes work, `meet` between which messages pass.
+    /// The reason why no replica leads a majority. `works` says whether a node is up, and `carries` says
+    /// whether messages get from one node to another.
     fn leaderless(
         &self,
         works: &dyn Fn(NodeId) -> bool,
         carries: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Option<Leaderless>;
-    /// Whether a running node has to keep a key.
+    /// Whether a node is running and is responsible for storing a key.
     fn keeps_key(&self, node: NodeId, key: Key) -> bool;
-    /// Removes the writes that a node's disk keeps.
-    fn take_out_kept(&self, node: NodeId, parameters: &[u64], writes: &mut Vec<Written>);
-    /// Whether a node is running and its disk keeps a write.
+    /// Removes the writes that a node's disk stores from the list.
+    fn remove_stored(&self, node: NodeId, parameters: &[u64], writes: &mut Vec<Written>);
+    /// Whether a node is running and its disk stores a write.
     fn keeps(&self, node: NodeId, written: &Written) -> bool;
-    /// Whether a running node may bring back a write from memory.
-    fn remember_write(&self, written: &Written) -> bool;
-    /// What becomes of something that a person asked of a node if it crashes now.
+    /// Whether any running node could restore a write from its memory.
+    fn has_in_memory(&self, written: &Written) -> bool;
+    /// Describes what would happen to a user's unfinished command if the node crashed now.
     fn unfinished(&self, node: NodeId) -> Option<&'static str>;
     /// Whether a node is running, and a step of its clock moves its timers.
     fn has_wall_clock_timers(&self, node: NodeId) -> bool;
@@ -91,26 +95,26 @@ pub(crate) trait Replicas: Any {
 
 impl Clone for Box<dyn Replicas> {
     fn clone(&self) -> Self {
-        self.copied()
+        self.boxed_clone()
     }
 }
 
 /// The replicas of a cluster that runs `P`.
 #[derive(Clone)]
 pub(crate) struct ReplicasOf<P: Protocol> {
-    /// By node; `None` while it is down.
+    /// The replicas, indexed by node. A crashed node has `None`.
     running: Vec<Option<P>>,
     disks: Vec<P::Stable>,
     before: Option<P>,
-    letters: Letters<P::Message>,
+    messages: MessageStore<P::Message>,
     timers: Vec<Option<P::Timer>>,
-    /// A handler's effects; empty between handlers.
+    /// A buffer for a handler's effects. It is empty between handlers.
     outbox: Outbox<P::Message, P::Timer>,
 }
 
-/// The content of messages. A place is used again once its message is taken out.
+/// The content of the messages in flight. A slot is reused once its message has been removed.
 #[derive(Clone)]
-struct Letters<M> {
+struct MessageStore<M> {
     kept: Vec<Option<M>>,
     free: Vec<u32>,
 }
@@ -118,7 +122,7 @@ struct Letters<M> {
 const KEPT: &str = "a message is kept until it is taken out";
 const RUNS: &str = "only a running replica handles anything";
 
-impl<M> Letters<M> {
+impl<M> MessageStore<M> {
     fn put(&mut self, message: M) -> MessageSlot {
         let Some(place) = self.free.pop() else {
             self.kept.push(Some(message));
@@ -128,20 +132,20 @@ impl<M> Letters<M> {
         MessageSlot(place)
     }
 
-    fn take(&mut self, letter: MessageSlot) -> M {
-        self.free.push(letter.0);
-        self.kept[letter.0 as usize].take().expect(KEPT)
+    fn take(&mut self, slot: MessageSlot) -> M {
+        self.free.push(slot.0);
+        self.kept[slot.0 as usize].take().expect(KEPT)
     }
 }
 
 impl<P: Protocol> ReplicasOf<P> {
-    /// All nodes are down, with these disks.
+    /// Creates a cluster's replicas with these disks. All nodes start out down.
     pub(crate) fn new(disks: Vec<P::Stable>) -> Self {
         Self {
             running: vec![None; disks.len()],
             disks,
             before: None,
-            letters: Letters { kept: Vec::new(), free: Vec::new() },
+            messages: MessageStore { kept: Vec::new(), free: Vec::new() },
             timers: Vec::new(),
             outbox: Outbox::default(),
         }
@@ -151,7 +155,7 @@ impl<P: Protocol> ReplicasOf<P> {
         self.running[node.index()].as_ref()
     }
 
-    fn look(&self, node: NodeId, parameters: &[u64], look: impl FnOnce(&P)) {
+    fn with_replica(&self, node: NodeId, parameters: &[u64], look: impl FnOnce(&P)) {
         match self.replica(node) {
             Some(running) => look(running),
             None => {
@@ -163,7 +167,7 @@ impl<P: Protocol> ReplicasOf<P> {
 }
 
 impl<P: Protocol> Replicas for ReplicasOf<P> {
-    fn copied(&self) -> Box<dyn Replicas> {
+    fn boxed_clone(&self) -> Box<dyn Replicas> {
         Box::new(self.clone())
     }
 
@@ -187,8 +191,8 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
             Task::Start => replica.on_start(&mut context),
             Task::Request(request) => replica.on_request(request, &mut context),
             Task::Ask(ask) => replica.on_ask(ask, &mut context),
-            Task::Message(from, letter) => {
-                replica.on_message(from, self.letters.take(letter), &mut context);
+            Task::Message(from, slot) => {
+                replica.on_message(from, self.messages.take(slot), &mut context);
             }
             Task::Timer(slot) => {
                 let timer = self.timers[slot as usize].expect("a timer that was set says something");
@@ -201,7 +205,7 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         let Context { environment: Environment { effects, .. }, outbox } = context;
         for (to, message) in outbox.sends.drain(..) {
             let label = P::label(&message);
-            effects.sends.push((to, self.letters.put(message), label));
+            effects.sends.push((to, self.messages.put(message), label));
         }
         for (after, timer, id) in outbox.timers.drain(..) {
             let slot = id.slot as usize;
@@ -223,7 +227,8 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         if loses_unsynced {
             disk.lose_unsynced();
         } else {
-            // A write that the disk was working on may be there, so it counts as written. Its messages never leave.
+            // A flush in progress may have reached the disk, so it counts as written. The handler's messages
+            // are never sent.
             disk.synced();
         }
     }
@@ -232,48 +237,48 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         self.disks[node.index()] = P::Stable::default();
     }
 
-    fn remember(&mut self, node: NodeId) {
+    fn save_state(&mut self, node: NodeId) {
         self.before.clone_from(&self.running[node.index()]);
     }
 
-    fn put_back(&mut self, node: NodeId) {
+    fn restore_state(&mut self, node: NodeId) {
         self.running[node.index()] = self.before.take();
     }
 
-    fn digest(&self, letter: MessageSlot, digest: &mut Digest) {
-        self.letters.kept[letter.0 as usize].as_ref().expect(KEPT).hash(digest);
+    fn digest(&self, slot: MessageSlot, digest: &mut Digest) {
+        self.messages.kept[slot.0 as usize].as_ref().expect(KEPT).hash(digest);
     }
 
-    fn forge(&mut self, letter: MessageSlot, value: Value) -> Label {
-        let message = self.letters.kept[letter.0 as usize].as_mut().expect(KEPT);
+    fn forge(&mut self, slot: MessageSlot, value: Value) -> Label {
+        let message = self.messages.kept[slot.0 as usize].as_mut().expect(KEPT);
         P::forge(message, value);
         P::label(message)
     }
 
-    fn caption(&self, letter: MessageSlot) -> Option<Caption> {
-        P::caption(self.letters.kept[letter.0 as usize].as_ref().expect(KEPT))
+    fn caption(&self, slot: MessageSlot) -> Option<Caption> {
+        P::caption(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT))
     }
 
-    fn duplicate(&mut self, letter: MessageSlot) -> MessageSlot {
-        let message = self.letters.kept[letter.0 as usize].clone().expect(KEPT);
-        self.letters.put(message)
+    fn duplicate(&mut self, slot: MessageSlot) -> MessageSlot {
+        let message = self.messages.kept[slot.0 as usize].clone().expect(KEPT);
+        self.messages.put(message)
     }
 
-    fn discard(&mut self, letter: MessageSlot) {
-        self.letters.take(letter);
+    fn discard(&mut self, slot: MessageSlot) {
+        self.messages.take(slot);
     }
 
     fn view(&self, node: NodeId, parameters: &[u64], view: &mut ReplicaView) {
-        self.look(node, parameters, |replica| replica.view(view));
+        self.with_replica(node, parameters, |replica| replica.view(view));
     }
 
     fn inspect(&self, node: NodeId, parameters: &[u64], inspection: &mut Inspection) {
-        self.look(node, parameters, |replica| replica.inspect(inspection));
+        self.with_replica(node, parameters, |replica| replica.inspect(inspection));
     }
 
     fn lane(&self, node: NodeId, parameters: &[u64], key: Key) -> Lane {
         let mut lane = Lane::default();
-        self.look(node, parameters, |replica| lane = replica.lane(key));
+        self.with_replica(node, parameters, |replica| lane = replica.lane(key));
         lane
     }
 
@@ -292,15 +297,15 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         self.replica(node).is_some_and(|replica| replica.keeps_key(key))
     }
 
-    fn take_out_kept(&self, node: NodeId, parameters: &[u64], writes: &mut Vec<Written>) {
-        self.look(node, parameters, |replica| writes.retain(|written| !replica.keeps(written)));
+    fn remove_stored(&self, node: NodeId, parameters: &[u64], writes: &mut Vec<Written>) {
+        self.with_replica(node, parameters, |replica| writes.retain(|written| !replica.keeps(written)));
     }
 
     fn keeps(&self, node: NodeId, written: &Written) -> bool {
         self.replica(node).is_some_and(|replica| replica.keeps(written))
     }
 
-    fn remember_write(&self, written: &Written) -> bool {
+    fn has_in_memory(&self, written: &Written) -> bool {
         self.running.iter().flatten().any(|replica| replica.remembers(written))
     }
 

@@ -1,15 +1,16 @@
-//! How the data of a cluster is split among its nodes, as plain data: the map that nodes route by, and what a node
-//! tells a viewer of the shards that it holds.
+//! Plain data that describes how a cluster is sharded: the shard map that nodes use for routing, and each
+//! node's view of its shards.
 //!
-//! A *shard* is some of the keys, with the nodes that hold copies of them. (The chapter calls it a partition; we keep
-//! that word for a cut in the network.)
+//! A *shard* is a set of keys, together with the nodes that replicate them. The literature also calls it a
+//! partition, but Netsplit reserves that word for network partitions.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::ids::{Key, NodeId};
 
-/// Never reused, so shards with the same keys and members at different times are different.
+/// Identifies a shard. Ids are never reused, so a new shard differs from an earlier one with the same keys
+/// and members.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ShardId(pub u32);
 
@@ -26,9 +27,10 @@ impl Hash for ShardLabel {
 pub struct Shard {
     pub id: ShardId,
     pub label: ShardLabel,
-    /// In ascending order; at least one.
+    /// The shard's keys, in ascending order. There is at least one.
     pub keys: Rc<[Key]>,
-    /// All different. The first is asked first. Inside the shard, members are known by their place here.
+    /// The distinct nodes that replicate the shard. Requests go to the first one first. Within the shard, a
+    /// member is identified by its index in this list.
     pub members: Vec<NodeId>,
 }
 
@@ -36,40 +38,42 @@ pub struct Shard {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Move {
     pub to: Shard,
-    /// The shards that hold its keys until then.
+    /// The shards that own its keys until the move completes.
     pub from: Vec<ShardId>,
-    /// Whether its keys are here as far as they can be while the old shards serve, and those are now being sealed.
+    /// Whether the keys have been copied as far as possible while the old shards were serving, and the old
+    /// shards are now being sealed.
     pub sealing: bool,
 }
 
-/// One version of the map: which shard holds which key.
+/// One version of the shard map, which assigns each key to a shard.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ShardMap {
     /// Higher versions are newer.
     pub version: u64,
-    /// In ascending order.
+    /// The cluster's nodes, in ascending order.
     pub nodes: Vec<NodeId>,
-    /// In display order. Only `owners` says which shard holds a key: one that is being replaced may still list it.
+    /// The shards, in display order. Only `owners` says which shard owns a key, because a shard that is being
+    /// replaced may still list it.
     pub shards: Vec<Shard>,
-    /// Shards that are being made.
+    /// The shards that are being created.
     pub moves: Vec<Move>,
-    /// By key: the place of its shard in `shards`.
+    /// For each key, the index of its shard in `shards`.
     pub owners: Rc<[u16]>,
-    /// Where keys and nodes lie on the ring, for schemes that hash.
+    /// The positions of keys and nodes on the ring, if the scheme uses hashing.
     pub picture: Picture,
 }
 
-/// Where keys and nodes lie in the space of a hash function, for schemes that have one.
+/// The positions of keys and nodes in the hash space, for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Picture {
-    /// By key. Empty if keys are not hashed.
+    /// The position of each key. It is empty if keys aren't hashed.
     pub places: Rc<[u64]>,
-    /// Where nodes lie, in order, with one point for each virtual node. Empty if nodes are not hashed.
+    /// The position of each virtual node, in ascending order. It is empty if nodes aren't hashed.
     pub points: Rc<[(u64, NodeId)]>,
 }
 
 impl ShardMap {
-    /// The shard that holds a key; `None` for a key that the store does not have.
+    /// The shard that owns a key, or `None` if the store has no such key.
     pub fn owner(&self, key: Key) -> Option<&Shard> {
         self.shards.get(usize::from(*self.owners.get(key.0 as usize)?))
     }
@@ -78,7 +82,7 @@ impl ShardMap {
         self.shards.iter().find(|shard| shard.id == id)
     }
 
-    /// The keys of a shard in use.
+    /// The keys that a shard currently owns.
     pub fn held(&self, id: ShardId) -> impl Iterator<Item = Key> {
         let place = self.shards.iter().position(|shard| shard.id == id);
         let owned = move |&(_, &owner): &(usize, &u16)| Some(usize::from(owner)) == place;
@@ -86,17 +90,18 @@ impl ShardMap {
     }
 }
 
-/// What a copy of a shard is doing.
+/// The state of one replica of a shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ShardState {
     Serving,
-    /// It serves no longer: its shard is being replaced, and this copy is kept until that is done.
+    /// The replica has stopped serving because its shard is being replaced. It is kept until the move
+    /// completes.
     Sealed,
-    /// Its keys are arriving.
+    /// The replica is receiving its keys.
     Arriving {
-        /// Keys that have arrived.
+        /// The number of keys that have arrived.
         have: u32,
-        /// Keys that it will have.
+        /// The total number of keys to receive.
         of: u32,
     },
 }
@@ -105,20 +110,20 @@ pub enum ShardState {
 pub struct ShardView {
     pub id: ShardId,
     pub state: ShardState,
-    /// As the protocol calls it.
+    /// The protocol's name for this replica's role.
     pub role: &'static str,
-    /// Whether it believes that it leads.
+    /// Whether this replica believes that it is the leader.
     pub leads: bool,
     /// Its term or epoch, if the protocol has them.
     pub term: Option<u64>,
-    /// Keys that have been written.
+    /// The number of keys that have been written.
     pub keys: u32,
     pub bytes: u64,
-    /// Operations of clients that this copy carried out or coordinated since its node started.
+    /// The number of client operations that this replica has executed or coordinated since its node started.
     pub served: u64,
 }
 
-/// What a node has moved since it started. What it has at hand itself does not count.
+/// A node's sharding traffic since it started. Transfers within the node don't count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Traffic {
     /// Keys received.
@@ -131,19 +136,18 @@ pub struct Traffic {
     pub bytes_out: u64,
     /// Requests that it forwarded or redirected.
     pub passed_on: u64,
-    /// Requests that came by an old map.
+    /// Requests that were routed with an outdated shard map.
     pub stale: u64,
 }
 
-/// What a node knows about the shards.
+/// A node's view of the shards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShardingView {
     pub map: Rc<ShardMap>,
-    /// Whether it keeps the map, and so has the newest version.
+    /// Whether this node manages the shard map, and so has the newest version.
     pub keeps_map: bool,
     /// Nodes believed to be running, in ascending order.
     pub up: Vec<NodeId>,
     pub copies: Vec<ShardView>,
-    /// Keys moved.
     pub traffic: Traffic,
 }

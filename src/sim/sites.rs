@@ -1,8 +1,8 @@
-//! Sites: cities or data centres, each with machines and clients that are near each other. What happens to a site happens to
-//! everybody there.
+//! A site is a city or a data centre whose nodes and clients are close to each other. An action on a site
+//! applies to the whole site.
 //!
-//! Within a site a cable is straight and short, and positions say how long it is. Between two sites it follows the great
-//! circle, from the middle of one to the middle of the other.
+//! Within a site, a link's length is the straight-line distance between the positions of its endpoints.
+//! Between two sites, it is the great-circle distance between their centres.
 
 use std::rc::Rc;
 
@@ -10,16 +10,21 @@ use crate::action::Action;
 use crate::ids::{Endpoint, EndpointKind, SiteId};
 use crate::setup::{ClientSetup, NodeSetup, Setup};
 
+// Earlier name, for code outside this repository.
+#[doc(hidden)]
+pub use SiteAction as Together;
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Site {
-    /// Such as `tokyo`.
+    /// The site's name, such as `tokyo`.
     pub name: String,
     pub place: Coordinates,
-    /// How many replicas of each key are here, where not every node has one. If no site says it, they can be anywhere.
+    /// The number of replicas of each key at this site, if not every node stores every key. If no site sets
+    /// it, replicas can be anywhere.
     pub replicas: u16,
 }
 
-/// The site where a node or client is; `None` without sites.
+/// The site of a node or a client, or `None` if the cluster has no sites.
 pub fn site_of(
     sites: &[Site],
     nodes: &[NodeSetup],
@@ -36,9 +41,9 @@ pub fn site_of(
 /// A place on the globe, in degrees.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Coordinates {
-    /// To the north; negative: to the south.
+    /// Positive values are north of the equator.
     pub latitude: f64,
-    /// To the east; negative: to the west.
+    /// Positive values are east of Greenwich.
     pub longitude: f64,
 }
 
@@ -46,7 +51,8 @@ pub struct Coordinates {
 const EARTH_KM: f64 = 6_371.008_8;
 
 impl Coordinates {
-    /// Along the great circle, by the haversine formula. The earth is not quite round: up to 0.6 % off.
+    /// The great-circle distance, by the haversine formula. It is up to 0.6% off, because the earth isn't a
+    /// perfect sphere.
     pub fn distance_km(self, other: Self) -> f64 {
         let half = |one: f64, other: f64| {
             let sine = libm::sin((one - other).to_radians() / 2.0);
@@ -58,22 +64,23 @@ impl Coordinates {
     }
 }
 
-/// What can happen to a site as a whole.
+/// An action on a whole site.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Together {
-    /// Cut every link between the site and the rest. Within it nothing changes.
+pub enum SiteAction {
+    /// Cuts every link between the site and the rest of the cluster. Links within the site aren't affected.
     CutOff,
-    /// Repair every link between the site and the rest.
+    /// Heals every link between the site and the rest of the cluster.
     Rejoin,
-    /// Crash all its machines. Its clients stay.
+    /// Crashes all its nodes. Its clients keep running.
     Lose,
-    /// Restart all its machines, with what is on their disks.
+    /// Restarts all its nodes from their disks.
     BringBack,
     Move(Coordinates),
 }
 
-impl Together {
-    /// The same as one action for each link or machine, given who is at the site and everybody else. A move is none.
+impl SiteAction {
+    /// Expands this action into one action for each link or node, given the endpoints at the site and all
+    /// others. A move expands to nothing.
     pub fn one_by_one(self, here: &[Endpoint], others: &[Endpoint]) -> Vec<Action> {
         let links = |what: fn(Endpoint, Endpoint) -> Action| {
             here.iter().flat_map(|&a| others.iter().map(move |&b| what(a, b))).collect()
@@ -89,17 +96,18 @@ impl Together {
     }
 }
 
-/// Where the sites are, and who is where. The distance of two sites is computed once, and again when one moves.
+/// The location of each site, and the site of each endpoint. The distances between sites are cached, and
+/// recomputed when a site moves.
 #[derive(Clone, Debug)]
-pub(crate) struct Map {
+pub(crate) struct SiteMap {
     places: Vec<Coordinates>,
-    /// By endpoint, nodes first: its site.
+    /// The site of each endpoint, with nodes before clients.
     sites: Rc<[SiteId]>,
-    /// By pair of sites.
+    /// The distance between each pair of sites, as a row-major matrix.
     km: Rc<[f64]>,
 }
 
-impl Map {
+impl SiteMap {
     pub(crate) fn of(setup: &Setup) -> Self {
         let regions = setup
             .nodes
@@ -118,7 +126,8 @@ impl Map {
         !self.places.is_empty() && self.sites[endpoint] == site
     }
 
-    /// The distance of two endpoints at different sites; `None` if their positions say it.
+    /// The distance between two endpoints at different sites. Otherwise it returns `None`, and their
+    /// positions determine the distance.
     pub(crate) fn km(&self, from: usize, to: usize) -> Option<f64> {
         let (from, to) = (self.sites[from], self.sites[to]);
         (from != to && !self.places.is_empty())
@@ -147,8 +156,8 @@ mod tests {
     const LONDON: Coordinates = at(51.5074, -0.1278);
 
     #[test]
-    fn great_circles_are_as_long_as_atlases_say() {
-        // To a hundredth: the published ones are along the ellipsoid.
+    fn great_circle_distances_match_published_ones() {
+        // The tolerance is 1%, because the published distances are measured on the ellipsoid.
         let new_york = at(40.7128, -74.006);
         for (from, to, km) in
             [(LONDON, TOKYO, 9_560.0), (LONDON, new_york, 5_570.0), (new_york, TOKYO, 10_850.0)]

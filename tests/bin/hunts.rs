@@ -7,7 +7,7 @@
 use std::sync::Mutex;
 use std::time::Instant;
 
-use netsplit_experiments::fault_search::{Hunt, Outcome, Quarry};
+use netsplit_experiments::fault_search::{FaultSearcher, Outcome, SearchOptions};
 use netsplit_protocols::ALL;
 use netsplit_scenario::format::text;
 use netsplit_tests::fault_search::catch;
@@ -66,13 +66,13 @@ fn main() {
     for (protocol, promise, means) in WEAK {
         let [aimed, even] = [true, false].map(|aims| {
             let scenario = text::parse(&format!("protocol = {{ {protocol} }}{CLUSTER}")).expect("a scenario");
-            let quarry = Quarry {
+            let quarry = SearchOptions {
                 promises: vec![promise.to_owned()],
                 means: means.split(',').map(str::to_owned).collect(),
                 aims,
-                ..Quarry::default()
+                ..SearchOptions::default()
             };
-            let hunt = Hunt::new(scenario, quarry).expect("a hunt");
+            let hunt = FaultSearcher::new(scenario, quarry).expect("a hunt");
             (0..1_000).filter(|number| hunt.run(*number) == Outcome::Broke).count()
         });
         println!("{aimed:>6}{even:>9}  {promise} by {means}: {protocol}");

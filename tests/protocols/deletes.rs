@@ -7,7 +7,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::{NodeId, Value};
-use netsplit_sim::observe::lost_writes::How;
+use netsplit_sim::observe::lost_writes::LossKind;
 use netsplit_sim::time::{Span, Time};
 
 const CLUSTER: &str = r#"
@@ -105,8 +105,8 @@ fn a_deleted_value_comes_back_only_if_the_tombstone_has_expired() {
             let session = stale_replica_returns(&parameters);
             assert_eq!(outcomes(&session)[2], if comes_back { OLD } else { EMPTY }, "{parameters}");
             assert_eq!(matches!(verdict(&session, RYW), Verdict::Broken(_)), comes_back, "{parameters}");
-            let losses: Vec<How> = session.cluster().losses().iter().map(|loss| loss.how).collect();
-            assert_eq!(losses, [How::Expired][..usize::from(comes_back)], "{parameters}");
+            let losses: Vec<LossKind> = session.cluster().losses().iter().map(|loss| loss.how).collect();
+            assert_eq!(losses, [LossKind::Expired][..usize::from(comes_back)], "{parameters}");
             if comes_back {
                 assert!(session.expectation(RYW).starts_with("This is expected: tombstones expire"));
                 assert!((0..5).all(|node| session.cluster().view(NodeId(node)).keys[0].value == Value(4)));

@@ -1,6 +1,6 @@
 //! Runs the fault search against a planted bug, on one cluster of the swarm's trials after another.
 
-use netsplit_experiments::fault_search::{Answer, Hunt, Quarry, Tally};
+use netsplit_experiments::fault_search::{FaultSearcher, SearchOptions, SearchResult, Tally};
 use netsplit_protocols::partitioning::{self, layout};
 use netsplit_protocols::{ALL, Entry};
 use netsplit_scenario::Scenario;
@@ -52,16 +52,16 @@ fn scenario(subject: &Subject, seed: u64) -> Scenario {
 }
 
 /// The first catch within the contract, in the clusters of these seeds.
-pub fn catch(subject: &Subject, mut seeds: impl Iterator<Item = u64>) -> Option<Answer> {
+pub fn catch(subject: &Subject, mut seeds: impl Iterator<Item = u64>) -> Option<SearchResult> {
     let protocols = protocols_with(subject);
     seeds.find_map(|seed| {
-        let quarry = Quarry { within_contract: true, seed, runs: RUNS, ..Quarry::default() };
+        let quarry = SearchOptions { within_contract: true, seed, runs: RUNS, ..SearchOptions::default() };
         // Some settings promise nothing.
         let (hunt, mut tally) =
-            (Hunt::among(protocols, scenario(subject, seed), quarry).ok()?, Tally::default());
-        while tally.catch().is_none() && tally.counted() < RUNS {
+            (FaultSearcher::among(protocols, scenario(subject, seed), quarry).ok()?, Tally::default());
+        while tally.first_violation().is_none() && tally.counted() < RUNS {
             tally.add(tally.counted(), hunt.run(tally.counted()));
         }
-        tally.catch().map(|_| hunt.answer(&tally))
+        tally.first_violation().map(|_| hunt.answer(&tally))
     })
 }

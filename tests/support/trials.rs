@@ -19,7 +19,7 @@ use netsplit_sim::ids::{ClientId, EventId, NodeId};
 use netsplit_sim::protocol::{About, Contract, Fault, Promise, Range, Survives};
 use netsplit_sim::random::{Purpose, Random, stream};
 use netsplit_sim::setup::{Home, Mix, Pace, Position, Setup};
-use netsplit_sim::sites::{Coordinates, Site, Together};
+use netsplit_sim::sites::{Coordinates, Site, SiteAction};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 
@@ -605,8 +605,8 @@ fn sights(machine: &Cluster, trial: &Trial) -> BTreeMap<String, u64> {
 fn fault_of(action: &Action) -> Option<Fault> {
     Some(match action {
         Action::Cut(..) | Action::Partition(_) | Action::Isolate(_) => Fault::Cut,
-        Action::Site(_, Together::CutOff) => Fault::Cut,
-        Action::Site(_, Together::Lose) => Fault::Crash,
+        Action::Site(_, SiteAction::CutOff) => Fault::Cut,
+        Action::Site(_, SiteAction::Lose) => Fault::Crash,
         Action::CutOneWay(..) => Fault::OneWayCut,
         Action::Reshape(_) => return None,
         Action::SetNetwork(quality) if quality.duplicate > 0.0 => Fault::Duplication,

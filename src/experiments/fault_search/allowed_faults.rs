@@ -1,22 +1,22 @@
-//! What a hunt may do to a cluster.
+//! The types of fault that a search may inject.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::{Fault, Survives};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
-use super::Quarry;
+use super::SearchOptions;
 use crate::texts::fault_search as texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Means {
+pub enum FaultType {
     Fault(Fault),
-    /// What an operator does: a protocol's commands, and changes of the shards.
+    /// An operator's actions: a protocol's commands, and resharding.
     ByHand,
 }
 
-impl Means {
+impl FaultType {
     pub fn all() -> impl Iterator<Item = Self> + Clone {
         Fault::ALL.into_iter().filter(|fault| *fault != Fault::Retry).map(Self::Fault).chain([Self::ByHand])
     }
@@ -37,14 +37,15 @@ impl Means {
         }
     }
 
-    /// One liar or one wiped disk breaks nearly everything, and teaches nothing.
+    /// Whether a search tries this type by default. A single Byzantine node or wiped disk breaks almost every
+    /// protocol, so finding that teaches nothing.
     pub fn is_everyday(self) -> bool {
         !matches!(self, Self::Fault(Fault::Lie | Fault::Wipe))
     }
 }
 
-/// Whether a step counts against a run: a fault, a repair or a command. Settings and requests don't.
-pub fn is_blow(step: &StepAction) -> bool {
+/// Whether a step is a fault, a repair or an operator's command, rather than a setting or a client's request.
+pub fn is_intervention(step: &StepAction) -> bool {
     match step {
         StepAction::Configure { .. } => false,
         StepAction::Command { .. } | StepAction::EditMessage { .. } | StepAction::SetTimeout { .. } => true,
@@ -54,7 +55,7 @@ pub fn is_blow(step: &StepAction) -> bool {
         StepAction::Do(action) => !matches!(
             action,
             Action::Move(..)
-                | Action::Site(_, Together::Move(_))
+                | Action::Site(_, SiteAction::Move(_))
                 | Action::Operate(..)
                 | Action::Ask(..)
                 | Action::SetPace(..)
@@ -62,22 +63,24 @@ pub fn is_blow(step: &StepAction) -> bool {
     }
 }
 
-/// Each with the most nodes that may suffer it.
-pub(super) fn allowed(session: &Session, quarry: &Quarry) -> Result<Vec<(Means, usize)>, String> {
-    if let Some(unknown) = quarry.means.iter().find(|id| Means::all().all(|means| means.id() != *id)) {
+/// The types of fault that the search may inject, each with the maximum number of nodes that it may affect.
+pub(super) fn allowed(session: &Session, options: &SearchOptions) -> Result<Vec<(FaultType, usize)>, String> {
+    if let Some(unknown) =
+        options.means.iter().find(|id| FaultType::all().all(|fault_type| fault_type.id() != *id))
+    {
         return Err(texts::no_such_fault(
             unknown,
-            Means::all().map(Means::id).collect::<Vec<_>>().join(", "),
+            FaultType::all().map(FaultType::id).collect::<Vec<_>>().join(", "),
         ));
     }
     let contract = session.contract();
-    let is_asked = |means: &Means| match &quarry.means[..] {
-        [] => quarry.within_contract || means.is_everyday(),
-        asked => asked.iter().any(|id| id == means.id()),
+    let is_asked = |fault_type: &FaultType| match &options.means[..] {
+        [] => options.within_contract || fault_type.is_everyday(),
+        asked => asked.iter().any(|id| id == fault_type.id()),
     };
-    let most = |means| match means {
-        Means::ByHand if session.about().commands.is_empty() && session.layout().is_none() => None,
-        Means::Fault(fault) if quarry.within_contract => {
+    let most = |fault_type| match fault_type {
+        FaultType::ByHand if session.about().commands.is_empty() && session.layout().is_none() => None,
+        FaultType::Fault(fault) if options.within_contract => {
             match contract.tolerances.iter().find(|one| one.fault == fault)?.survives {
                 Survives::Any => Some(usize::MAX),
                 Survives::Nodes(most) => (most > 0).then_some(usize::from(most)),
@@ -86,7 +89,9 @@ pub(super) fn allowed(session: &Session, quarry: &Quarry) -> Result<Vec<(Means, 
         }
         _ => Some(usize::MAX),
     };
-    let allowed: Vec<_> =
-        Means::all().filter(is_asked).filter_map(|means| Some((means, most(means)?))).collect();
+    let allowed: Vec<_> = FaultType::all()
+        .filter(is_asked)
+        .filter_map(|fault_type| Some((fault_type, most(fault_type)?)))
+        .collect();
     if allowed.is_empty() { Err(texts::NO_FAULTS.to_owned()) } else { Ok(allowed) }
 }

@@ -1,17 +1,19 @@
-//! The hunt for the smallest fault that breaks a promise.
+//! Searches for a minimal set of faults that violates a guarantee.
 //!
-//! A hunt is a row of numbered runs, each with a few faults that are drawn from its number ([`blows`]). Runs are
-//! independent, so any number of threads can play them. The first by number that breaks a promise is shrunk
-//! ([`shrinking`]), and so the same seed finds the same run, however the work was shared.
+//! A search is a sequence of numbered runs. Each run injects a few random faults, which are determined by its
+//! number ([`planned_faults`]). Runs are independent, so any number of threads can execute them. The
+//! lowest-numbered run that violates a guarantee is then minimised ([`shrinking`]), so the same seed gives
+//! the same result however the work was divided.
 
 mod allowed_faults;
-mod answer;
 mod planned_faults;
+mod result;
 mod shrinking;
 mod tally;
 
 use netsplit_checkers::{Verdict, Witness};
 use netsplit_protocols::Entry;
+use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
@@ -22,33 +24,41 @@ use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
 use crate::texts::fault_search as texts;
-pub use allowed_faults::{Means, is_blow};
-pub use answer::{Answer, Found};
-use netsplit_scenario::edit::parts::settled;
-use planned_faults::{Blow, Tempo};
+pub use allowed_faults::{FaultType, is_intervention};
+use planned_faults::{PlannedFault, Timescales};
+pub use result::{Counterexample, SearchResult};
 pub use tally::{Outcome, Tally};
 
-/// The most events of one run, so that a busy cluster holds up no hunt.
+// Earlier names, for code outside this repository.
+#[doc(hidden)]
+pub use {
+    Counterexample as Found, FaultSearcher as Hunt, FaultType as Means, SearchOptions as Quarry,
+    SearchResult as Answer, is_intervention as is_blow,
+};
+
+/// The maximum number of events in one run, so that a busy cluster can't stall the search.
 const EVENTS: u64 = 400_000;
 pub const MOST_RUNS: u32 = 10_000_000;
 
-/// What to hunt for, and how.
+/// The guarantees to test, the faults to try, and the number of runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Quarry {
-    /// Names of verdicts; none: all that the settings promise.
+pub struct SearchOptions {
+    /// The names of the checkers to run. If it is empty, every guarantee of the settings is tested.
     pub promises: Vec<String>,
-    /// None: those of every day, or within the contract all that it allows.
+    /// The ids of the [`FaultType`]s to try. If it is empty, the search tries the everyday ones, or with
+    /// `within_contract` all that the contract allows.
     pub means: Vec<String>,
-    /// Only faults that the protocol says it survives, so that whatever is found is a bug.
+    /// Whether to try only the faults that the protocol claims to tolerate, so that any violation is a bug.
     pub within_contract: bool,
     pub seed: u64,
-    /// After this many runs it has held.
+    /// The search gives up after this many runs without a violation.
     pub runs: u32,
-    /// Whether faults come where they hurt, or evenly. Evenly is for measuring what that brings.
+    /// Whether faults are aimed at critical moments and nodes. Otherwise they are uniformly random, which is
+    /// a baseline for measuring the benefit of aiming.
     pub aims: bool,
 }
 
-impl Default for Quarry {
+impl Default for SearchOptions {
     fn default() -> Self {
         Self {
             promises: Vec::new(),
@@ -61,29 +71,29 @@ impl Default for Quarry {
     }
 }
 
-pub struct Hunt {
-    quarry: Quarry,
-    /// The cluster without its own faults.
+pub struct FaultSearcher {
+    options: SearchOptions,
+    /// The scenario without the faults of its own script.
     start: Scenario,
     protocols: &'static [Entry],
     promises: Vec<&'static str>,
-    /// Each with the most nodes that may suffer it.
-    means: Vec<(Means, usize)>,
-    tempo: Tempo,
+    /// The allowed types of fault, each with the maximum number of nodes that it may affect.
+    fault_types: Vec<(FaultType, usize)>,
+    timescales: Timescales,
 }
 
-/// A run that breaks a promise.
+/// A run that violates a guarantee.
 #[derive(Clone)]
-struct Catch {
+struct Violation {
     promise: &'static str,
-    /// Without the hunt's steps.
+    /// The scenario without the injected steps.
     start: Scenario,
-    /// In the order of time, each with the blow that it came of.
-    steps: Vec<(Step, Blow)>,
+    /// The injected steps, sorted by time, each with the planned fault that produced it.
+    steps: Vec<(Step, PlannedFault)>,
     until: Time,
 }
 
-impl Catch {
+impl Violation {
     fn scenario(&self) -> Scenario {
         let mut scenario = self.start.clone();
         scenario.script.extend(self.steps.iter().map(|(step, _)| step.clone()));
@@ -92,15 +102,19 @@ impl Catch {
     }
 }
 
-impl Hunt {
-    pub fn new(scenario: Scenario, quarry: Quarry) -> Result<Self, String> {
-        Self::among(netsplit_protocols::ALL, scenario, quarry)
+impl FaultSearcher {
+    pub fn new(scenario: Scenario, options: SearchOptions) -> Result<Self, String> {
+        Self::among(netsplit_protocols::ALL, scenario, options)
     }
 
-    /// With other protocols than the registered ones, such as one with a planted bug.
-    pub fn among(protocols: &'static [Entry], scenario: Scenario, quarry: Quarry) -> Result<Self, String> {
-        if !(1..=MOST_RUNS).contains(&quarry.runs) {
-            return Err(texts::runs_between(MOST_RUNS, quarry.runs));
+    /// Like [`Self::new`], but with a custom list of protocols, such as one with a planted bug.
+    pub fn among(
+        protocols: &'static [Entry],
+        scenario: Scenario,
+        options: SearchOptions,
+    ) -> Result<Self, String> {
+        if !(1..=MOST_RUNS).contains(&options.runs) {
+            return Err(texts::runs_between(MOST_RUNS, options.runs));
         }
         let mut start = without_faults(scenario);
         let mut session = Session::with_protocols(protocols, start.clone())
@@ -108,7 +122,7 @@ impl Hunt {
         session.advance(Time::ZERO, u64::MAX);
         let survives_retries = (session.contract().tolerances.iter())
             .any(|one| one.fault == Fault::Retry && one.survives != Survives::None);
-        if quarry.within_contract && !survives_retries {
+        if options.within_contract && !survives_retries {
             start.clients.iter_mut().for_each(|client| (client.retries, client.hedge) = (0, Span::ZERO));
         }
         let asks = |step: &Step| matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..)));
@@ -117,26 +131,26 @@ impl Hunt {
         if is_silent && !start.script.iter().any(|step| asks(step) || wakes(step)) {
             return Err(texts::NO_REQUESTS.to_owned());
         }
-        let promises = promises(&session, &quarry)?;
-        let means = allowed_faults::allowed(&session, &quarry)?;
-        Ok(Self { tempo: Tempo::of(&session), quarry, start, protocols, promises, means })
+        let promises = promises(&session, &options)?;
+        let fault_types = allowed_faults::allowed(&session, &options)?;
+        Ok(Self { timescales: Timescales::of(&session), options, start, protocols, promises, fault_types })
     }
 
     pub fn runs(&self) -> u32 {
-        self.quarry.runs
+        self.options.runs
     }
 
-    /// Plays the run with this number.
+    /// Executes the run with this number.
     pub fn run(&self, number: u32) -> Outcome {
         self.attempt(number).map_or_else(|outcome| outcome, |_| Outcome::Broke)
     }
 
-    /// What the runs so far come to. Shrinking a catch takes some hundred more of them.
-    pub fn answer(&self, tally: &Tally) -> Answer {
-        let catch = tally.catch().and_then(|number| Some((number, self.attempt(number).ok()?)));
-        match catch {
-            Some((number, catch)) => self.found(number, &self.shrink(catch)),
-            None => self.held(tally),
+    /// The result of the runs so far. If there is a violation, shrinking it takes a few hundred more runs.
+    pub fn answer(&self, tally: &Tally) -> SearchResult {
+        let violation = tally.first_violation().and_then(|number| Some((number, self.attempt(number).ok()?)));
+        match violation {
+            Some((number, violation)) => self.report_violation(number, &self.shrink(violation)),
+            None => self.report_no_violation(tally),
         }
     }
 
@@ -144,30 +158,32 @@ impl Hunt {
         Session::with_protocols(self.protocols, scenario).ok()
     }
 
-    /// Plays a catch from its scenario alone, as its link will.
-    fn replay(&self, catch: &Catch) -> Option<(Session, Witness)> {
-        let mut session = self.begin(catch.scenario())?;
-        session.advance(catch.until, 2 * EVENTS);
-        match self.verdict(&mut session, catch.promise) {
+    /// Replays a violation from its scenario alone, as its link will. Returns `None` if the guarantee isn't
+    /// violated this time.
+    fn replay(&self, violation: &Violation) -> Option<(Session, Witness)> {
+        let mut session = self.begin(violation.scenario())?;
+        session.advance(violation.until, 2 * EVENTS);
+        match self.verdict(&mut session, violation.promise) {
             Some(Verdict::Broken(witness)) if !session.is_replaying() => Some((session, witness)),
             _ => None,
         }
     }
 
-    /// `None` where it says nothing about the protocol.
+    /// A checker's verdict, or `None` if the verdict would say nothing about the protocol in this run.
     fn verdict(&self, session: &mut Session, promise: &str) -> Option<Verdict> {
-        // A node that was told to leave keeps what it had.
+        // A node that was removed from the cluster keeps its old data, so the replicas need not converge.
         let names_a_node = |step: &Step| matches!(step.action, StepAction::Command { target: Some(_), .. });
         let may_differ =
             promise == Promise::Converges.checker() && session.scenario().script.iter().any(names_a_node);
-        if may_differ || self.quarry.within_contract && !session.guarantee_status()(promise).0 {
+        if may_differ || self.options.within_contract && !session.guarantee_status()(promise).0 {
             return None;
         }
         session.check_results().iter().find(|(name, _)| *name == promise).map(|(_, verdict)| verdict.clone())
     }
 }
 
-/// What was set during the run holds from its start. What clients are told to ask, and changes of the shards, keep their times.
+/// Removes the script's faults, and applies its changes of settings from the start. Client requests, changes
+/// of pace and resharding steps keep their times.
 fn without_faults(mut scenario: Scenario) -> Scenario {
     let is_timed = |step: &Step| {
         matches!(
@@ -177,26 +193,28 @@ fn without_faults(mut scenario: Scenario) -> Scenario {
     };
     let (timed, others): (Vec<Step>, _) = scenario.script.into_iter().partition(is_timed);
     scenario.script = others;
-    scenario.script.retain(|step| !is_blow(&step.action));
+    scenario.script.retain(|step| !is_intervention(&step.action));
     let mut scenario = settled(scenario, false);
     scenario.script.extend(timed);
     scenario
 }
 
-fn promises(session: &Session, quarry: &Quarry) -> Result<Vec<&'static str>, String> {
+fn promises(session: &Session, options: &SearchOptions) -> Result<Vec<&'static str>, String> {
     let checkers = session.checkers();
     let names = checkers.iter().map(|checker| checker.name);
     // A cluster whose clocks are wrong from the start is outside its contract, but still has guarantees to test.
     let (in_this_run, of_settings) = (session.guarantee_status(), session.guarantee_status_without_faults());
     let is_promised =
-        |name: &&str| if quarry.within_contract { in_this_run(name).0 } else { of_settings(name).0 };
+        |name: &&str| if options.within_contract { in_this_run(name).0 } else { of_settings(name).0 };
     let promised: Vec<&str> = names.clone().filter(is_promised).collect();
     let known = |asked: &String| match names.clone().find(|name| name == asked) {
         None => Err(texts::no_such_guarantee(asked, names.clone().collect::<Vec<_>>().join(", "))),
-        Some(name) if quarry.within_contract && !promised.contains(&name) => Err(texts::not_guaranteed(name)),
+        Some(name) if options.within_contract && !promised.contains(&name) => {
+            Err(texts::not_guaranteed(name))
+        }
         Some(name) => Ok(name),
     };
-    match &quarry.promises[..] {
+    match &options.promises[..] {
         [] if promised.is_empty() => Err(texts::NO_GUARANTEES.to_owned()),
         [] => Ok(promised),
         asked => asked.iter().map(known).collect(),

@@ -1,4 +1,5 @@
-//! How the runs of a hunt ended. They come in any order, and count in the order of their numbers.
+//! Counts the outcomes of a search's runs. Outcomes can arrive in any order, but are counted in the order of
+//! their run numbers.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +8,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
     Held,
-    /// A checker reached no verdict, or no client got an answer.
+    /// A checker was inconclusive, or no operation succeeded.
     Undecided,
     Broke,
 }
@@ -16,14 +17,15 @@ pub enum Outcome {
 pub struct Tally {
     pub held: u32,
     pub undecided: u32,
-    /// Runs that wait for one with a lower number, and the catch.
+    /// The outcomes that aren't counted yet: the first violation, and runs that finished before a
+    /// lower-numbered one.
     ahead: BTreeMap<u32, Outcome>,
 }
 
 impl Tally {
     pub fn add(&mut self, number: u32, outcome: Outcome) {
         self.ahead.insert(number, outcome);
-        while self.catch().is_none() {
+        while self.first_violation().is_none() {
             match self.ahead.remove(&self.counted()) {
                 Some(Outcome::Held) => self.held += 1,
                 Some(_) => self.undecided += 1,
@@ -32,13 +34,19 @@ impl Tally {
         }
     }
 
-    /// The runs without a catch, up to the first that is still playing.
+    /// The number of runs before the first one that is unfinished or has a violation.
     pub fn counted(&self) -> u32 {
         self.held + self.undecided
     }
 
-    /// The first run that broke a promise, once all before it have ended.
-    pub fn catch(&self) -> Option<u32> {
+    /// The number of the first run that violated a guarantee, once all earlier runs have finished.
+    pub fn first_violation(&self) -> Option<u32> {
         Some(self.counted()).filter(|next| self.ahead.get(next) == Some(&Outcome::Broke))
+    }
+
+    /// The earlier name of [`Self::first_violation`].
+    #[doc(hidden)]
+    pub fn catch(&self) -> Option<u32> {
+        self.first_violation()
     }
 }

@@ -1,4 +1,4 @@
-//! Hunts from end to end.
+//! End-to-end tests of the fault search.
 
 use netsplit_scenario::format::text;
 
@@ -10,19 +10,19 @@ const ASYNCHRONOUS: &str = r#"
     clients = [{ name = "c1", home = "n1" }]
 "#;
 
-fn hunt(scenario: &str, promise: &str, quarry: Quarry) -> Result<Hunt, String> {
-    Hunt::new(
+fn searcher(scenario: &str, promise: &str, options: SearchOptions) -> Result<FaultSearcher, String> {
+    FaultSearcher::new(
         text::parse(scenario).expect("a scenario"),
-        Quarry { promises: vec![promise.to_owned()], ..quarry },
+        SearchOptions { promises: vec![promise.to_owned()], ..options },
     )
 }
 
-fn answer(hunt: &Hunt) -> Answer {
+fn answer(searcher: &FaultSearcher) -> SearchResult {
     let mut tally = Tally::default();
-    while tally.catch().is_none() && tally.counted() < hunt.runs() {
-        tally.add(tally.counted(), hunt.run(tally.counted()));
+    while tally.first_violation().is_none() && tally.counted() < searcher.runs() {
+        tally.add(tally.counted(), searcher.run(tally.counted()));
     }
-    hunt.answer(&tally)
+    searcher.answer(&tally)
 }
 
 fn is_broken(scenario: Scenario, until: Time, promise: &str) -> bool {
@@ -35,14 +35,16 @@ fn is_broken(scenario: Scenario, until: Time, promise: &str) -> bool {
 }
 
 #[test]
-fn a_catch_is_a_link_to_a_run_from_which_no_step_can_be_taken() {
+fn a_counterexample_replays_from_its_link_and_needs_every_step() {
     for (promise, seed) in
         [("no-lost-writes", 1), ("no-lost-writes", 2), ("no-lost-writes", 3), ("linearizable", 1)]
     {
-        let found =
-            answer(&hunt(ASYNCHRONOUS, promise, Quarry { seed, ..Quarry::default() }).expect("a hunt"))
-                .found
-                .expect("a catch");
+        let found = answer(
+            &searcher(ASYNCHRONOUS, promise, SearchOptions { seed, ..SearchOptions::default() })
+                .expect("the search is valid"),
+        )
+        .found
+        .expect("a violation");
         let (mut session, until, hash) = Session::open(&found.link).expect("it opens");
         session.advance(until, u64::MAX);
         assert_eq!(Some(session.hash()), hash);
@@ -59,7 +61,7 @@ fn a_catch_is_a_link_to_a_run_from_which_no_step_can_be_taken() {
 }
 
 #[test]
-fn the_first_catch_by_number_counts_whichever_ends_first() {
+fn the_lowest_numbered_violation_counts_whichever_finishes_first() {
     let mut tally = Tally::default();
     for (number, outcome) in [
         (5, Outcome::Broke),
@@ -69,31 +71,38 @@ fn the_first_catch_by_number_counts_whichever_ends_first() {
         (4, Outcome::Held),
     ] {
         tally.add(number, outcome);
-        assert_eq!(tally.catch(), None);
+        assert_eq!(tally.first_violation(), None);
     }
     tally.add(2, Outcome::Held);
-    assert_eq!((tally.catch(), tally.held, tally.undecided), (Some(3), 2, 1));
+    assert_eq!((tally.first_violation(), tally.held, tally.undecided), (Some(3), 2, 1));
 }
 
 #[test]
-fn what_holds_is_told_with_its_bound_and_with_what_was_not_tried() {
-    let quarry = Quarry { means: vec!["cut".to_owned(), "crash".to_owned()], runs: 90, ..Quarry::default() };
+fn a_search_without_a_violation_reports_its_bound_and_the_untried_faults() {
+    let options = SearchOptions {
+        means: vec!["cut".to_owned(), "crash".to_owned()],
+        runs: 90,
+        ..SearchOptions::default()
+    };
     let answer = answer(
-        &hunt(&ASYNCHRONOUS.replace("acks = 0", "acks = 2"), "no-lost-writes", quarry).expect("a hunt"),
+        &searcher(&ASYNCHRONOUS.replace("acks = 0", "acks = 2"), "no-lost-writes", options)
+            .expect("the search is valid"),
     );
     let details = answer.details.join(" ");
     assert!(answer.found.is_none() && answer.runs > 60, "{answer:?}");
     assert!(details.contains(&format!("fewer than 1 in {} runs", answer.runs / 3)), "{details}");
     let [cut, crash, one_way] =
-        [Fault::Cut, Fault::Crash, Fault::OneWayCut].map(|one| Means::Fault(one).words());
+        [Fault::Cut, Fault::Crash, Fault::OneWayCut].map(|one| FaultType::Fault(one).words());
     assert!(details.contains(&format!("Tried: {cut}, {crash}. Not tried: {one_way},")), "{details}");
 }
 
 #[test]
-fn copies_that_stay_apart_are_found_at_rest() {
+fn diverged_replicas_are_found_once_the_clients_stop() {
     let scenario = ASYNCHRONOUS.replace(r#""primary-backup", acks = 0"#, r#""quorum", r = 1, w = 1"#);
     let found =
-        answer(&hunt(&scenario, "converges", Quarry::default()).expect("a hunt")).found.expect("a catch");
+        answer(&searcher(&scenario, "converges", SearchOptions::default()).expect("the search is valid"))
+            .found
+            .expect("a violation");
     let (session, until, _) = Session::open(&found.link).expect("it opens");
     assert!(is_broken(session.scenario().clone(), until, "converges") && found.steps.len() <= 2, "{found:?}");
 }
@@ -101,19 +110,31 @@ fn copies_that_stay_apart_are_found_at_rest() {
 #[test]
 fn the_faults_of_the_scenario_are_left_out_and_its_settings_stay() {
     let script = r#"script = [{ at = "1s", action = "wipe", node = "n1" }, { at = "2s", action = "configure", parameters = { acks = 2 } }]"#;
-    let hunt = hunt(&format!("{ASYNCHRONOUS}{script}"), "no-lost-writes", Quarry::default()).expect("a hunt");
-    assert_eq!(hunt.start, text::parse(&ASYNCHRONOUS.replace("acks = 0", "acks = 2")).expect("a scenario"));
+    let searcher = searcher(&format!("{ASYNCHRONOUS}{script}"), "no-lost-writes", SearchOptions::default())
+        .expect("the search is valid");
+    assert_eq!(
+        searcher.start,
+        text::parse(&ASYNCHRONOUS.replace("acks = 0", "acks = 2")).expect("a scenario")
+    );
 }
 
 #[test]
-fn what_can_not_be_hunted_is_refused_with_a_reason() {
-    let why = |scenario: &str, promise, quarry| hunt(scenario, promise, quarry).err().expect("it is refused");
-    assert!(why(ASYNCHRONOUS, "fast", Quarry::default()).contains("expected one of linearizable"));
-    assert!(why(ASYNCHRONOUS, "converges", Quarry { runs: 0, ..Quarry::default() }).contains("found 0"));
+fn an_invalid_search_is_refused_with_a_reason() {
+    let why =
+        |scenario: &str, promise, options| searcher(scenario, promise, options).err().expect("it is refused");
+    assert!(why(ASYNCHRONOUS, "fast", SearchOptions::default()).contains("expected one of linearizable"));
     assert!(
-        why(ASYNCHRONOUS, "converges", Quarry { means: vec!["fire".to_owned()], ..Quarry::default() })
-            .contains("“fire”")
+        why(ASYNCHRONOUS, "converges", SearchOptions { runs: 0, ..SearchOptions::default() })
+            .contains("found 0")
+    );
+    assert!(
+        why(
+            ASYNCHRONOUS,
+            "converges",
+            SearchOptions { means: vec!["fire".to_owned()], ..SearchOptions::default() }
+        )
+        .contains("“fire”")
     );
     let silent = ASYNCHRONOUS.replace(r#"home = "n1""#, r#"pace = { kind = "silent" }"#);
-    assert_eq!(why(&silent, "converges", Quarry::default()), texts::NO_REQUESTS);
+    assert_eq!(why(&silent, "converges", SearchOptions::default()), texts::NO_REQUESTS);
 }

@@ -1,4 +1,4 @@
-//! Nines, and k of n.
+//! Measures availability: the downtime for each number of nines, and systems that need k of n nodes.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
@@ -7,8 +7,8 @@ use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::ClientSetup;
 use netsplit_sim::time::{Span, Time};
 
-use super::pbs::luck;
-use super::running::{Running, setup};
+use super::driver::{Driver, setup};
+use super::pbs::sampling_error;
 use super::{Effort, Figure};
 use crate::texts;
 
@@ -17,19 +17,19 @@ const KEY: Key = Key(0);
 /// Hours in a year of 365.25 days.
 const YEAR_H: f64 = 365.25 * 24.0;
 
-/// How long a service with this availability is down in a year, in hours.
+/// The yearly downtime of a service with this availability, in hours.
 pub fn downtime_h(availability: f64) -> f64 {
     (1.0 - availability) * YEAR_H
 }
 
-/// The chance that at least `k` of `n` nodes are up, each with chance `p` and independent of the others.
+/// The probability that at least `k` of `n` nodes are up, if each is up independently with probability `p`.
 pub fn k_of_n(k: u32, n: u32, p: f64) -> f64 {
     let power = |base: f64, times: u32| (0..times).map(|_| base).product::<f64>();
     let choose = |i: u32| (0..i).map(|j| f64::from(n - j) / f64::from(j + 1)).product::<f64>();
     (k..=n).map(|i| choose(i) * power(p, i) * power(1.0 - p, n - i)).sum()
 }
 
-/// The table of nines, and a node that fails and is repaired.
+/// Reproduces the table of nines, and measures the downtime of a node that fails and is repaired.
 pub(super) fn nines(effort: Effort) -> Vec<Figure> {
     let table = [
         (0.9, 36.53 * 24.0, "days", 24.0, 0.005),
@@ -59,7 +59,7 @@ pub(super) fn nines(effort: Effort) -> Vec<Figure> {
                 texts::client_downtime(mtbf_s),
                 downtime_h(served) / 24.0,
                 downtime_h(availability) / 24.0,
-                downtime_h(1.0 - luck(availability, operations)) / 24.0,
+                downtime_h(1.0 - sampling_error(availability, operations)) / 24.0,
             )
             .with_note(texts::MTBF),
         );
@@ -72,38 +72,38 @@ fn percent(share: f64) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// The share of operations that a single node served, which is up for `mtbf_s` on average and down for a second. The
-/// operations come at random times, so far apart that each mostly finds another failure or none.
+/// The fraction of operations that succeed at a single node with an MTBF of `mtbf_s` and an MTTR of one
+/// second. The operations come at random times, far enough apart for their outcomes to be almost independent.
 fn share_served(mtbf_s: f64, operations: u64) -> f64 {
     let mut random = stream(1, Purpose::Trials, 0, mtbf_s as u16);
     let mut span = |mean_s: f64| Span::from_ms_f64(random.exponential(mean_s * 1_000.0));
     let (mut served, mut asked) = (0, 0);
     while asked < operations {
         let client = ClientSetup { timeout: Span::from_ms(1), ..ClientSetup::default() };
-        let mut cluster = Running::new("single", &setup(1, 1, &[0], &client), &[]);
+        let mut driver = Driver::new("single", &setup(1, 1, &[0], &client), &[]);
         let (mut fails, mut up) = (Time::ZERO + span(mtbf_s), true);
         let mut next = Time::ZERO;
-        while asked < operations && !cluster.is_worn() {
+        while asked < operations && !driver.needs_new_cluster() {
             // On average an operation comes after ten failures.
             next += span(10.0 * (mtbf_s + 1.0));
             while fails <= next {
-                cluster.until(fails);
+                driver.run_until(fails);
                 let node = NodeId(0);
-                cluster.act(&if up { Action::Crash(node) } else { Action::Restart(node) });
+                driver.act(&if up { Action::Crash(node) } else { Action::Restart(node) });
                 up = !up;
                 fails += span(if up { mtbf_s } else { 1.0 });
             }
-            cluster.until(next);
-            let op = cluster.operate(0, Call::Read { key: KEY });
-            served += u64::from(cluster.finish(op).outcome.is_success());
-            next = cluster.machine().now();
+            driver.run_until(next);
+            let op = driver.operate(0, Call::Read { key: KEY });
+            served += u64::from(driver.finish(op).outcome.is_success());
+            next = driver.cluster().now();
             asked += 1;
         }
     }
     served as f64 / operations as f64
 }
 
-/// k, n, the chance of each node to be up, the published share, and half of its last digit.
+/// Each row has k, n, the probability that a node is up, the published availability, and its rounding error.
 const CASES: &[(u16, u16, f64, f64, f64)] = &[
     (2, 3, 0.9, 0.972, 0.0),
     (3, 5, 0.9, 0.99144, 0.0),
@@ -127,7 +127,7 @@ pub(super) fn k_of_n_figures(effort: Effort) -> Vec<Figure> {
                 texts::served_by_k_of_n(k, n, p),
                 share_of_quorums(k, n, p, operations),
                 published,
-                luck(formula, operations) + rounding,
+                sampling_error(formula, operations) + rounding,
             )
             .with_note(match (k, n) {
                 (2, 2) => texts::BOTH_NEEDED,
@@ -139,8 +139,8 @@ pub(super) fn k_of_n_figures(effort: Effort) -> Vec<Figure> {
     figures
 }
 
-/// The share of operations that the leaderless store serves when each needs `k` replicas of `n`, and before each of them
-/// it was drawn anew which nodes are up. The client tries one node after the other.
+/// The fraction of operations that succeed in the leaderless store if each needs `k` of `n` replicas. Before
+/// each operation, every node is set to be up with probability `p`. The client tries one node after another.
 fn share_of_quorums(k: u16, n: u16, p: f64, operations: u64) -> f64 {
     let mut random = stream(1, Purpose::Trials, n, k << 8 | (p * 100.0) as u16);
     let (mut served, mut asked) = (0, 0);
@@ -155,21 +155,21 @@ fn share_of_quorums(k: u16, n: u16, p: f64, operations: u64) -> f64 {
             ("timeout", Span::from_ms(10).0),
             ("repair", 1),
         ];
-        let mut cluster = Running::new("quorum", &setup, &named);
+        let mut driver = Driver::new("quorum", &setup, &named);
         let mut up = vec![true; usize::from(n)];
-        while asked < operations && !cluster.is_worn() {
+        while asked < operations && !driver.needs_new_cluster() {
             for (node, up) in (0..n).map(NodeId).zip(&mut up) {
                 match (std::mem::replace(up, random.chance(p)), *up) {
-                    (true, false) => cluster.act(&Action::Crash(node)),
-                    (false, true) => cluster.act(&Action::Restart(node)),
+                    (true, false) => driver.act(&Action::Crash(node)),
+                    (false, true) => driver.act(&Action::Restart(node)),
                     _ => {}
                 }
             }
             let read = Call::Read { key: KEY };
             let write = Call::Write { key: KEY, value: Value::FRESH };
-            let op = cluster.operate(0, if asked.is_multiple_of(2) { read } else { write });
-            served += u64::from(cluster.finish(op).outcome.is_success());
-            cluster.come_to_rest();
+            let op = driver.operate(0, if asked.is_multiple_of(2) { read } else { write });
+            served += u64::from(driver.finish(op).outcome.is_success());
+            driver.run_until_idle();
             asked += 1;
         }
     }

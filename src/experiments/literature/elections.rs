@@ -1,6 +1,6 @@
-//! Elections of Raft by the formulas of Ongaro's thesis (*Consensus: Bridging Theory and Practice*, 2014, chapter 9), measured
-//! with clusters that have just started: every server waits the election timeout and a random part of the spread, and nobody
-//! leads yet.
+//! Compares Raft's elections with the formulas in Ongaro's thesis (*Consensus: Bridging Theory and Practice*,
+//! 2014, chapter 9). Each trial uses a cluster that has just started, so there is no leader yet, and every
+//! server waits for the election timeout plus a random fraction of the spread.
 
 use netsplit_protocols::raft::note;
 use netsplit_sim::action::Action;
@@ -10,8 +10,8 @@ use netsplit_sim::setup::{ClientSetup, LinkQuality};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 
-use super::pbs::luck;
-use super::running::{Running, setup};
+use super::driver::{Driver, setup};
+use super::pbs::sampling_error;
 use super::{Effort, Figure};
 use crate::texts;
 
@@ -26,7 +26,7 @@ pub(super) fn figures(effort: Effort) -> Vec<Figure> {
             seeds(servers, live, elections).map(|seed| first_candidacy(seed, servers, live)).sum();
         let s = f64::from(live);
         let published = 1.0 / (s + 1.0);
-        // The first of s uniform numbers has the distribution Beta(1, s).
+        // The minimum of s uniform numbers has the distribution Beta(1, s).
         let deviation = libm::sqrt(s / (s + 2.0)) / (s + 1.0);
         figures.push(Figure::new(
             texts::first_candidate(live),
@@ -43,20 +43,21 @@ pub(super) fn figures(effort: Effort) -> Vec<Figure> {
             texts::split_votes(live, servers, latency * 100.0),
             split as f64 / elections as f64,
             published,
-            luck(published, elections),
+            sampling_error(published, elections),
         ));
     }
     figures
 }
 
-/// Other seeds for each kind of cluster, so that they do not share their luck.
+/// Each kind of cluster gets different seeds, so that their sampling errors are independent.
 fn seeds(servers: u16, live: u16, count: u64) -> impl Iterator<Item = u64> {
     let first = u64::from(servers) << 48 | u64::from(live) << 32;
     first..first + count
 }
 
-/// The chance that nobody gets a majority, if `live` of `servers` servers stand up at random times within a range of which a
-/// message takes a part `latency`: too many stand before they hear of the first.
+/// The probability of a split vote if `live` of `servers` servers time out at uniformly random times.
+/// `latency` is the one-way delay as a fraction of the timeout range. The vote splits if too many servers
+/// become candidates before the first vote request reaches them.
 pub fn split_vote(servers: u32, live: u32, latency: f64) -> f64 {
     let candidates = (live + 1).saturating_sub(servers / 2);
     let power = |base: f64, times: u32| (0..times).map(|_| base).product::<f64>();
@@ -65,44 +66,44 @@ pub fn split_vote(servers: u32, live: u32, latency: f64) -> f64 {
     (candidates.saturating_sub(1)..=live).map(share).sum()
 }
 
-/// A cluster with `live` servers, none of which has heard from any other yet.
-fn cluster(seed: u64, servers: u16, live: u16, latency: Span) -> Running {
+/// Starts a cluster in which only `live` servers are up. No message has been delivered yet.
+fn start_cluster(seed: u64, servers: u16, live: u16, latency: Span) -> Driver {
     let mut setup = setup(seed, servers, &[], &ClientSetup::default());
     setup.network = LinkQuality { base: latency, ..setup.network };
     let named = [("timeout", TIMEOUT.0), ("spread", SPREAD.0), ("prevote", 0)];
-    let mut cluster = Running::new("raft", &setup, &named);
-    (live..servers).for_each(|node| cluster.act(&Action::Crash(NodeId(node))));
-    cluster
+    let mut driver = Driver::new("raft", &setup, &named);
+    (live..servers).for_each(|node| driver.act(&Action::Crash(NodeId(node))));
+    driver
 }
 
-/// The first moment of this kind.
-fn first(kind: u8, machine: &mut Cluster) -> Option<Time> {
+/// Runs until the first note of this kind, and returns its time.
+fn first(kind: u8, cluster: &mut Cluster) -> Option<Time> {
     let mut seen = 0;
     loop {
-        let mut new = machine.trace().since(seen).iter();
+        let mut new = cluster.trace().since(seen).iter();
         let found = new.find(|event| matches!(event.kind, EventKind::Noted { note, .. } if note == kind));
         if let Some(event) = found {
             return Some(event.at);
         }
-        seen = machine.trace().len();
-        if !machine.step() {
+        seen = cluster.trace().len();
+        if !cluster.step() {
             return None;
         }
     }
 }
 
-/// When the first server stands, as a part of the spread.
+/// The time at which the first server becomes a candidate, as a fraction of the spread.
 fn first_candidacy(seed: u64, servers: u16, live: u16) -> f64 {
-    let mut cluster = cluster(seed, servers, live, Span::from_us(1));
-    let stands = first(note::CANDIDATE, cluster.machine_mut());
-    stands.map_or(f64::NAN, |at| (at.since(Time::ZERO).as_ms() - TIMEOUT.as_ms()) / SPREAD.as_ms())
+    let mut driver = start_cluster(seed, servers, live, Span::from_us(1));
+    let candidacy = first(note::CANDIDATE, driver.cluster_mut());
+    candidacy.map_or(f64::NAN, |at| (at.since(Time::ZERO).as_ms() - TIMEOUT.as_ms()) / SPREAD.as_ms())
 }
 
-/// Whether the first election leads to nothing. If it leads to a leader that takes two messages; if not, nobody stands
-/// again before the election timeout, which is longer.
+/// Whether the first election fails to elect a leader. A successful election takes one round trip. After a
+/// failed one, the next starts only after the election timeout, which is longer.
 fn is_split(seed: u64, servers: u16, live: u16, latency: f64) -> bool {
-    let mut cluster = cluster(seed, servers, live, Span::from_ms_f64(SPREAD.as_ms() * latency));
-    let stands = first(note::CANDIDATE, cluster.machine_mut());
-    let leads = first(note::LEADER, cluster.machine_mut());
-    stands.zip(leads).is_some_and(|(stands, leads)| leads.since(stands) >= TIMEOUT)
+    let mut driver = start_cluster(seed, servers, live, Span::from_ms_f64(SPREAD.as_ms() * latency));
+    let candidacy = first(note::CANDIDATE, driver.cluster_mut());
+    let elected = first(note::LEADER, driver.cluster_mut());
+    candidacy.zip(elected).is_some_and(|(candidacy, elected)| elected.since(candidacy) >= TIMEOUT)
 }

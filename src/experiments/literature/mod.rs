@@ -1,20 +1,20 @@
-//! What the literature has a number for, measured, beside that number.
+//! Reproduces published results, and compares each measurement with the published number.
 //!
-//! The figures come in groups, one for each source or formula. A group is measured by code that does what the rest of
-//! Netsplit does: it runs the real protocols, or states plainly that it samples a model.
+//! The results are grouped by source or formula. Each group either runs the real protocols, or says that it
+//! samples a model.
 //!
-//! How far a figure may be from the published one is said with it. Where luck has a part in the measurement that is three
-//! standard errors of it, and more where the publication itself is off, with a note that says why. Seeds are fixed, so
-//! every measurement comes out the same each time.
+//! Each result has a tolerance. For a random measurement, it is three standard errors. It is wider if the
+//! published number is itself inaccurate, and then a note says why. Seeds are fixed, so every measurement is
+//! reproducible.
 
 mod availability;
+mod driver;
 mod elections;
+mod k_staleness;
 mod pbs;
 pub mod pbs_protocol;
 mod queueing;
-mod running;
-mod splitting;
-mod versions;
+mod sharding;
 
 pub use availability::{downtime_h, k_of_n};
 pub use elections::split_vote;
@@ -26,9 +26,9 @@ pub struct Figure {
     pub what: String,
     pub measured: f64,
     pub published: f64,
-    /// How far the one may be from the other; 0: not at all.
+    /// The largest acceptable difference between the two numbers. With 0, they must be equal.
     pub within: f64,
-    /// Why it may differ, where that is known; else empty.
+    /// The reason why the numbers may differ, or empty if none is known.
     pub note: String,
 }
 
@@ -41,12 +41,12 @@ impl Figure {
         Self { note: note.into(), ..self }
     }
 
-    /// By how much the measured figure is above the published one.
+    /// The measured value minus the published value.
     pub fn difference(&self) -> f64 {
         self.measured - self.published
     }
 
-    /// Whether it is as close to the published one as it has to be.
+    /// Whether the difference is within the tolerance.
     pub fn agrees(&self) -> bool {
         self.difference().abs() <= self.within
     }
@@ -54,9 +54,9 @@ impl Figure {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Effort {
-    /// About a second in a browser: tolerances are as wide as few trials need.
+    /// Takes about a second in a browser. It runs fewer trials, so the tolerances are wider.
     Quick,
-    /// As many trials as the tolerances of the tests need.
+    /// Runs many more trials, for narrow tolerances.
     Full,
 }
 
@@ -66,13 +66,13 @@ impl Effort {
     }
 }
 
-/// A group of figures from one source.
+/// A group of results from one source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Heading {
-    /// The stable name, such as `pbs-protocol`: part of addresses and of what other programs read.
+    /// The stable id, such as `pbs-protocol`. It appears in URLs and in machine-readable output.
     pub id: &'static str,
     pub title: &'static str,
-    /// How it is measured here, and what a reader learns from it, in two or three sentences.
+    /// Two or three sentences on how the group is measured, and what a reader can learn from it.
     pub about: &'static str,
     pub source: &'static str,
 }
@@ -86,8 +86,8 @@ const fn heading(
     Heading { id, title, about, source }
 }
 
-/// Every group, in the order of display. This is all that a page needs whose worker measures: the code that measures comes
-/// with [`measure`].
+/// Every group, in display order. This is separate from [`measure`], so that a page can list the groups
+/// without linking the code that its worker runs.
 pub const HEADINGS: [Heading; 11] = [
     heading("pbs-wars", texts::PBS_WARS, texts::PBS_WARS_ABOUT, texts::PBS_SOURCE),
     heading("pbs-protocol", texts::PBS_PROTOCOL, texts::PBS_PROTOCOL_ABOUT, texts::PBS_SOURCE),
@@ -102,17 +102,17 @@ pub const HEADINGS: [Heading; 11] = [
     heading("elections", texts::ELECTIONS, texts::ELECTIONS_ABOUT, texts::ELECTIONS_SOURCE),
 ];
 
-/// Measures a group; nothing if there is none of that name.
+/// Measures a group, or returns `None` if no group has that id.
 pub fn measure(group: &str, effort: Effort) -> Option<Vec<Figure>> {
     Some(match group {
         "pbs-wars" => pbs::wars(effort),
         "pbs-protocol" => pbs::protocol(effort),
-        "k-staleness" => versions::figures(effort),
+        "k-staleness" => k_staleness::figures(effort),
         "nines" => availability::nines(effort),
         "k-of-n" => availability::k_of_n_figures(effort),
-        "tail-at-scale" => splitting::tail_at_scale(effort),
-        "datacentre" => splitting::barroso(effort),
-        "partitioning" => splitting::partitioning(effort),
+        "tail-at-scale" => sharding::tail_at_scale(effort),
+        "datacentre" => sharding::barroso(effort),
+        "partitioning" => sharding::partitioning(effort),
         "queue" => queueing::one_queue(effort),
         "batching" => queueing::batching(effort),
         "elections" => elections::figures(effort),

@@ -1,5 +1,5 @@
-//! What the PBS paper prints (Bailis et al., VLDB 2012, sections 5.6 to 5.8 and table 4), against the model and against the
-//! protocol.
+//! Compares the results of the PBS paper (Bailis et al., VLDB 2012, sections 5.6 to 5.8 and table 4) with the
+//! model and with the protocol.
 
 use netsplit_sim::random::{Purpose, Random, stream};
 
@@ -11,7 +11,7 @@ const SEED: u64 = 2012;
 /// The paper's tables show this quantile.
 const HIGH: f64 = 0.999;
 
-/// A number of the paper, and the half of its last digit.
+/// A number from the paper, and its rounding error, which is half a unit of its last digit.
 type Printed = (f64, f64);
 
 struct Row {
@@ -19,7 +19,8 @@ struct Row {
     model: Model,
     r: u8,
     w: u8,
-    /// The share of current reads, by milliseconds after the acknowledgement.
+    /// Pairs of a time after the acknowledgement, in milliseconds, and the fraction of current reads at that
+    /// time.
     current: &'static [(f64, Printed)],
     /// The 99.9th percentile of the latency.
     read_ms: Printed,
@@ -39,20 +40,21 @@ const ROWS: &[Row] = &[
 
 const MODELS: [Model; 4] = [Model::LNKD_SSD, Model::LNKD_DISK, Model::YMMR, Model::WAN];
 
-/// How far a share may be from the printed one, before luck: 0.3 points.
+/// The tolerance for a fraction, in addition to the sampling error: 0.3 percentage points.
 const POINTS: f64 = 0.003;
-/// How far a latency may be from the printed one: 1 %.
+/// The relative tolerance for a latency: 1%.
 const PART: f64 = 0.01;
 
-/// Three standard errors of a share.
-pub(super) fn luck(share: f64, trials: u64) -> f64 {
+/// Three standard errors of a fraction that was estimated from this many trials.
+pub(super) fn sampling_error(share: f64, trials: u64) -> f64 {
     3.0 * libm::sqrt(share * (1.0 - share) / trials as f64)
 }
 
-/// Three standard errors of a quantile: as far as it would move if the share were off by as many.
-fn luck_of_quantile(bins: &Bins, share: f64) -> f64 {
-    let luck = luck(share, bins.count());
-    (bins.quantile(share + luck) - bins.quantile(share - luck)) / 2.0
+/// Three standard errors of a quantile: the distance that it moves if its rank is off by three standard
+/// errors.
+fn sampling_error_of_quantile(bins: &Bins, share: f64) -> f64 {
+    let error = sampling_error(share, bins.count());
+    (bins.quantile(share + error) - bins.quantile(share - error)) / 2.0
 }
 
 impl Row {
@@ -65,7 +67,7 @@ impl Row {
             texts::reads_current(self.name(), t_ms),
             measured,
             published,
-            POINTS + rounding + luck(measured, trials),
+            POINTS + rounding + sampling_error(measured, trials),
         )
         .with_note(if self.store == "YMMR" { texts::YMMR_SHAPE } else { "" })
     }
@@ -75,13 +77,13 @@ impl Row {
             texts::latency(self.name(), kind),
             measured.quantile(HIGH),
             published,
-            PART * published + rounding + luck_of_quantile(measured, HIGH),
+            PART * published + rounding + sampling_error_of_quantile(measured, HIGH),
         )
         .with_note(if published == 32.6 { texts::ONE_PERCENT_LOW } else { "" })
     }
 }
 
-/// The model against the paper.
+/// Compares the model with the paper.
 pub(super) fn wars(effort: Effort) -> Vec<Figure> {
     let trials = effort.choose(1_000_000, 32_000_000);
     let all = MODELS.map(|model| (model, Sampler::new(model, SEED).run(trials)));
@@ -111,15 +113,15 @@ pub(super) fn wars(effort: Effort) -> Vec<Figure> {
     figures
 }
 
-/// Trials in which a read that had to meet the write did not, for any t.
+/// The number of stale reads with R + W > N, which must be zero.
 fn stale_where_quorums_meet(counts: &Counts) -> u64 {
     let pairs = (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))).filter(|(r, w)| r + w > 3);
     pairs.map(|(r, w)| counts.trials() - counts.thresholds(r, w).at_once()).sum()
 }
 
-/// The trap in the column of t-visibility. What the paper calls the t for 99.9 % is not the quantile: it is the first t of
-/// a sweep at which 50,000 fresh trials came out at 99.9 % or more. As the share rises slowly there, one of the many steps
-/// before the quantile is lucky. Both are shown: the quantile, and what such sweeps find.
+/// The paper's t-visibility for 99.9% isn't the true quantile. It is the first t in a sweep at which 50,000
+/// new trials gave at least 99.9%. The fraction rises slowly in that range, so one of the many steps before
+/// the quantile passes by chance. This returns both the true quantile and the mean result of such sweeps.
 fn first_crossings(counts: &Counts, store: &str, published: f64, step_ms: f64, from_ms: f64) -> [Figure; 2] {
     let thresholds = counts.thresholds(1, 1);
     let quantile = thresholds.quantile(HIGH);
@@ -132,7 +134,7 @@ fn first_crossings(counts: &Counts, store: &str, published: f64, step_ms: f64, f
             texts::quantile(store),
             quantile,
             published,
-            0.15 * published + luck_of_quantile(thresholds, HIGH),
+            0.15 * published + sampling_error_of_quantile(thresholds, HIGH),
         )
         .with_note(texts::FIRST_CROSSING),
         Figure::new(texts::first_found(store), mean, published, 3.0 * libm::sqrt(variance))
@@ -140,12 +142,12 @@ fn first_crossings(counts: &Counts, store: &str, published: f64, step_ms: f64, f
     ]
 }
 
-/// One sweep: where it first finds no more than one stale read in a thousand.
+/// Simulates one sweep, and returns the first t at which at most 0.1% of the reads are stale.
 fn sweep(thresholds: &Bins, step_ms: f64, from_ms: f64, random: &mut Random) -> f64 {
     const TRIALS: f64 = 50_000.0;
     for step in 0_u32.. {
         let t = from_ms + step_ms * f64::from(step);
-        // So rare are they that their number is Poisson's.
+        // Stale reads are rare enough for their count to be Poisson-distributed.
         let stale = poisson(TRIALS * (1.0 - thresholds.share_up_to(t)), random);
         if f64::from(stale) <= TRIALS * (1.0 - HIGH) {
             return t;
@@ -154,7 +156,7 @@ fn sweep(thresholds: &Bins, step_ms: f64, from_ms: f64, random: &mut Random) -> 
     f64::NAN
 }
 
-/// A number with Poisson's distribution: how many exponential gaps fit.
+/// Samples a Poisson distribution, by counting how many exponential intervals fit into `mean`.
 fn poisson(mean: f64, random: &mut Random) -> u32 {
     let mut gone = random.exponential(1.0);
     let mut count = 0;
@@ -165,7 +167,7 @@ fn poisson(mean: f64, random: &mut Random) -> u32 {
     count
 }
 
-/// The protocol against the paper, and where the paper has nothing against the model.
+/// Compares the protocol with the paper, or with the model where the paper gives no number.
 pub(super) fn protocol(effort: Effort) -> Vec<Figure> {
     let (trials, of_model) = effort.choose((30_000, 1_000_000), (1_000_000, 16_000_000));
     let mut figures = Vec::new();
@@ -184,7 +186,7 @@ pub(super) fn protocol(effort: Effort) -> Vec<Figure> {
                     texts::reads_current(row.name(), 0),
                     share,
                     model,
-                    luck(share, trials) + luck(model, of_model),
+                    sampling_error(share, trials) + sampling_error(model, of_model),
                 )
                 .with_note(texts::BY_THE_MODEL),
             );

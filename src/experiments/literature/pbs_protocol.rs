@@ -1,12 +1,14 @@
-//! The paper's experiment with the protocol itself: the leaderless store of [`netsplit_protocols::quorum`], N = 3, asked by a
-//! write and by a read that begins some time after the write was acknowledged. Nothing is modelled here but the delays of
-//! the links.
+//! Runs the PBS paper's experiment on the real leaderless store ([`netsplit_protocols::quorum`]). Each trial
+//! is one write, and one read that starts some time after the write is acknowledged. Only the delays of the
+//! links come from the model.
 //!
-//! The coordinators hold no copy, so that every replica is remote for them as in the model; the write and the read
-//! have a coordinator each, as the four messages of the model differ in their delays by the link that they take. Where the
-//! replicas are apart there are three of both, one beside each replica, and each operation is given to one of the three
-//! at random. All writes are to one key: before the next one everything has arrived, so that a read finds either the value of its
-//! write or the one before.
+//! As in the model, the coordinators aren't replicas, so they reach every replica over the network. Writes
+//! and reads have separate coordinators, because each of the model's four messages needs a link with its own
+//! delay. If the replicas are in different data centres, each has its own pair of coordinators, and each
+//! operation goes to a random data centre.
+//!
+//! All writes go to one key. Every message is delivered before the next trial starts, so a read returns
+//! either its own trial's value or the previous one.
 
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{Key, NodeId, Value};
@@ -15,19 +17,19 @@ use netsplit_sim::setup::{ClientSetup, LinkQuality, LinkSetup, Setup};
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
 
-use super::running::{Running, setup, took};
+use super::driver::{Driver, latency, setup};
 use crate::wars::{Bins, Delay, Model};
 
 const KEY: Key = Key(0);
-/// Long enough that nobody gives up.
-const PATIENCE: Span = Span::from_s(60);
+/// A timeout that is long enough never to expire.
+const LONG_TIMEOUT: Span = Span::from_s(60);
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Outcomes {
     pub trials: u64,
-    /// Trials in which the read returned what was written.
+    /// The number of trials in which the read returned the new value.
     pub current: u64,
-    /// In milliseconds.
+    /// The latencies of the reads, in milliseconds.
     pub reads: Bins,
     pub writes: Bins,
 }
@@ -38,7 +40,7 @@ impl Outcomes {
     }
 }
 
-/// The nodes of the experiment and what they are there for.
+/// The role of each node in the experiment.
 struct Roles {
     nodes: u16,
     replicas: Vec<NodeId>,
@@ -47,23 +49,23 @@ struct Roles {
 }
 
 impl Roles {
-    /// The key's place on the ring is the protocol's own affair, so it is asked: who holds what is written?
+    /// The protocol decides where the key is placed, so this finds the replicas by making a test write.
     fn new(model: &Model) -> Self {
         let n = u16::from(model.replicas);
         let coordinators = if model.apart_ms.is_some() { n } else { 1 };
         let nodes = n + 2 * coordinators;
         let setup = setup(1, nodes, &[0], &ClientSetup::default());
-        let mut asked = Running::new("quorum", &setup, &[("n", n.into()), ("w", n.into())]);
-        let replicas = holders(&mut asked, KEY);
+        let mut probe = Driver::new("quorum", &setup, &[("n", n.into()), ("w", n.into())]);
+        let replicas = replicas_of_key(&mut probe, KEY);
         let mut others = (0..nodes).map(NodeId).filter(|node| !replicas.contains(node));
         let writing = others.by_ref().take(coordinators.into()).collect();
         Self { nodes, writing, reading: others.collect(), replicas }
     }
 
-    /// The cluster, with a client for each coordinator, those that write first.
+    /// The cluster's setup, with one client for each coordinator. The writing clients come first.
     fn setup(&self, model: &Model, seed: u64) -> Setup {
         let homes: Vec<u16> = self.writing.iter().chain(&self.reading).map(|node| node.0).collect();
-        let client = ClientSetup { timeout: PATIENCE, ..ClientSetup::default() };
+        let client = ClientSetup { timeout: LONG_TIMEOUT, ..ClientSetup::default() };
         let mut setup = setup(seed, self.nodes, &homes, &client);
         for (coordinators, there, back) in
             [(&self.writing, model.w, model.a), (&self.reading, model.r, model.s)]
@@ -80,18 +82,18 @@ impl Roles {
     }
 }
 
-/// Which nodes hold a key, in a cluster where a write is acknowledged when all of them have it.
-pub(super) fn holders(asked: &mut Running, key: Key) -> Vec<NodeId> {
-    let op = asked.operate(0, Call::Write { key, value: Value::FRESH });
-    asked.finish(op);
+/// Finds the replicas of a key by writing it. The cluster must be configured with W = N.
+pub(super) fn replicas_of_key(probe: &mut Driver, key: Key) -> Vec<NodeId> {
+    let op = probe.operate(0, Call::Write { key, value: Value::FRESH });
+    probe.finish(op);
     let holder = |kind: EventKind| match kind {
         EventKind::Visible { node, .. } => Some(node),
         _ => None,
     };
-    let mut holders: Vec<NodeId> =
-        asked.machine().trace().kept().iter().filter_map(|event| holder(event.kind)).collect();
-    holders.sort_unstable();
-    holders
+    let mut replicas: Vec<NodeId> =
+        probe.cluster().trace().kept().iter().filter_map(|event| holder(event.kind)).collect();
+    replicas.sort_unstable();
+    replicas
 }
 
 fn one_way(from: NodeId, to: NodeId, delay: &Delay, further_ms: f64) -> LinkSetup {
@@ -100,42 +102,43 @@ fn one_way(from: NodeId, to: NodeId, delay: &Delay, further_ms: f64) -> LinkSetu
     LinkSetup { a: from.into(), b: to.into(), quality, one_way: true }
 }
 
-/// Trials with the real protocol: a write, and a read `after_ms` after it was acknowledged.
+/// Runs trials with the real protocol. Each is a write, and a read that starts `after_ms` after the write is
+/// acknowledged.
 pub fn run(model: &Model, r: u8, w: u8, after_ms: f64, trials: u64, seed: u64) -> Outcomes {
     let roles = Roles::new(model);
     let parameters = [
         ("r", r.into()),
         ("w", w.into()),
         ("n", model.replicas.into()),
-        ("timeout", PATIENCE.0),
+        ("timeout", LONG_TIMEOUT.0),
         // No read repair.
         ("repair", 1),
     ];
     let mut random = stream(seed, Purpose::Trials, 0, 0);
     let mut outcomes = Outcomes::default();
     while outcomes.trials < trials {
-        let mut cluster = Running::new("quorum", &roles.setup(model, random.bits()), &parameters);
-        while outcomes.trials < trials && !cluster.is_worn() {
-            trial(&mut cluster, &roles, after_ms, &mut random, &mut outcomes);
+        let mut driver = Driver::new("quorum", &roles.setup(model, random.bits()), &parameters);
+        while outcomes.trials < trials && !driver.needs_new_cluster() {
+            trial(&mut driver, &roles, after_ms, &mut random, &mut outcomes);
         }
     }
     outcomes
 }
 
-fn trial(cluster: &mut Running, roles: &Roles, after_ms: f64, random: &mut Random, outcomes: &mut Outcomes) {
+fn trial(driver: &mut Driver, roles: &Roles, after_ms: f64, random: &mut Random, outcomes: &mut Outcomes) {
     let writers = roles.writing.len() as u64;
     let (writer, reader) = (random.below(writers), writers + random.below(roles.reading.len() as u64));
-    let write = cluster.operate(writer as u16, Call::Write { key: KEY, value: Value::FRESH });
-    let write = cluster.finish(write);
-    cluster.pass(Span::from_ms_f64(after_ms));
-    let read = cluster.operate(reader as u16, Call::Read { key: KEY });
-    let read = cluster.finish(read);
-    cluster.come_to_rest();
+    let write = driver.operate(writer as u16, Call::Write { key: KEY, value: Value::FRESH });
+    let write = driver.finish(write);
+    driver.run_for(Span::from_ms_f64(after_ms));
+    let read = driver.operate(reader as u16, Call::Read { key: KEY });
+    let read = driver.finish(read);
+    driver.run_until_idle();
     outcomes.trials += 1;
     outcomes.current += u64::from(read.outcome == Outcome::Read(write.call.writes()));
     for (operation, bins) in [(read, &mut outcomes.reads), (write, &mut outcomes.writes)] {
-        if let Some(took) = took(&operation).filter(|_| operation.outcome.is_success()) {
-            bins.add(took.as_ms());
+        if let Some(latency) = latency(&operation).filter(|_| operation.outcome.is_success()) {
+            bins.add(latency.as_ms());
         }
     }
 }

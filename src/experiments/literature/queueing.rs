@@ -1,20 +1,21 @@
-//! One queue, and what batching does to it: a node that works on one message at a time, and clients that do not wait for it.
+//! Measures queueing and batching, with open-loop clients and a node that processes one message at a time.
 
 use netsplit_sim::setup::{ClientSetup, LinkQuality, Mix, NodeSetup, Pace, Setup};
 use netsplit_sim::time::{Span, Time};
 
-use super::running::{Running, setup, took};
+use super::driver::{Driver, latency, setup};
 use super::{Effort, Figure};
 use crate::texts;
 
-/// M/M/1: Poisson arrivals, exponential work.
+/// Measures an M/M/1 queue, which has Poisson arrivals and exponential service times.
 pub(super) fn one_queue(effort: Effort) -> Vec<Figure> {
     let (clusters, most) = effort.choose((1, 3), (20, 4));
     let loads = [0.5, 0.8, 0.9, 0.95];
     let figure = |&load: &f64| {
         let response: Vec<f64> =
             (0..clusters).flat_map(|seed| responses((load * 100.0) as u64 * 1_000 + seed, load)).collect();
-        // How much the mean response of neighbours in a queue varies (Whitt, Planning Queueing Simulations, 1989).
+        // The variance of the sample mean, given that consecutive response times are correlated (Whitt,
+        // Planning Queueing Simulations, 1989).
         let polynomial = load * (2.0 + load * (5.0 - load * (4.0 - load)));
         let idle = 1.0 - load;
         let variance = polynomial / (idle * idle * idle * idle) / response.len() as f64;
@@ -29,11 +30,12 @@ pub(super) fn one_queue(effort: Effort) -> Vec<Figure> {
     loads.iter().take(most).map(figure).collect()
 }
 
-/// Operations of one cluster, and those at its start that find the queue emptier than it will be.
+/// The number of operations in one run. The first [`WARM_UP`] are ignored, because the queue starts out
+/// empty.
 const OPERATIONS: u32 = 100_000;
 const WARM_UP: usize = 5_000;
 
-/// What operations took in terms of the mean work, which is a millisecond.
+/// The response times of one run, as multiples of the mean service time of 1 ms.
 fn responses(seed: u64, load: f64) -> Vec<f64> {
     let client = ClientSetup {
         pace: Pace::Open { per_second: load * 1_000.0 },
@@ -44,13 +46,14 @@ fn responses(seed: u64, load: f64) -> Vec<f64> {
     };
     let mut setup = setup(seed, 1, &[0], &client);
     setup.nodes[0] = NodeSetup { service: Span::from_ms(1), service_varies: true, ..NodeSetup::default() };
-    let mut cluster = Running::new("single", &setup, &[]);
-    cluster.come_to_rest();
-    let operations = &cluster.machine().history().operations;
-    operations.iter().skip(WARM_UP).filter_map(|operation| Some(took(operation)?.as_ms())).collect()
+    let mut driver = Driver::new("single", &setup, &[]);
+    driver.run_until_idle();
+    let operations = &driver.cluster().history().operations;
+    operations.iter().skip(WARM_UP).filter_map(|operation| Some(latency(operation)?.as_ms())).collect()
 }
 
-/// Operations for each batch, what a node can do with them in a millisecond, and how long an operation waits for its batch.
+/// Each row has a batch size, the maximum throughput per millisecond, an operation's mean wait for its batch
+/// in milliseconds, and a rounding error.
 const BATCHES: &[(u16, f64, f64, f64)] = &[
     (1, 0.98, 0.0, 0.005),
     (10, 8.33, 0.23, 0.005),
@@ -62,7 +65,7 @@ const BATCHES: &[(u16, f64, f64, f64)] = &[
 
 const ARRIVALS: f64 = 20.0;
 
-/// One millisecond for a batch and 0.02 ms for each operation in it.
+/// Measures batching at a node that takes 1 ms for a batch, plus 0.02 ms for each operation in it.
 pub(super) fn batching(effort: Effort) -> Vec<Figure> {
     let operations = effort.choose(20_000, 200_000);
     let mut figures = Vec::new();
@@ -76,7 +79,7 @@ pub(super) fn batching(effort: Effort) -> Vec<Figure> {
             rounding + 0.002 * capacity,
         ));
         let exact = (b - 1.0) / 2.0 / ARRIVALS;
-        // A batch's wait is a sum of gaps, (b - 1) b (2 b - 1) / 6 of them squared, over b.
+        // The tolerance is the table's rounding error plus three standard errors.
         let within =
             (exact - wait).abs() + 3.0 * deviation_of_wait(b) / libm::sqrt(f64::from(operations) / b);
         figures.push(Figure::new(texts::batch_wait(batch), added_wait(batch, operations), wait, within));
@@ -84,7 +87,8 @@ pub(super) fn batching(effort: Effort) -> Vec<Figure> {
     figures
 }
 
-/// The standard deviation of the mean wait in one batch: its k-th gap is waited for by k operations.
+/// The standard deviation of the mean wait in one batch. The first k operations all wait through the k-th
+/// interval between arrivals.
 fn deviation_of_wait(b: f64) -> f64 {
     libm::sqrt((b - 1.0) * b * (2.0 * b - 1.0) / 6.0) / b / ARRIVALS
 }
@@ -104,7 +108,7 @@ fn open(seed: u64, batch: u16, per_ms: f64, operations: u32) -> Setup {
     setup
 }
 
-/// Operations done in a millisecond by a node that is asked for more than it can do.
+/// The throughput of an overloaded node, in operations per millisecond.
 fn throughput(batch: u16, arrivals_per_ms: f64) -> f64 {
     let mut setup = open(1, batch, arrivals_per_ms, 24_000);
     setup.nodes[0] = NodeSetup {
@@ -112,11 +116,12 @@ fn throughput(batch: u16, arrivals_per_ms: f64) -> f64 {
         service_per_operation: Span::from_us(20),
         ..NodeSetup::default()
     };
-    let mut cluster = Running::new("single", &setup, &[]);
-    cluster.come_to_rest();
-    // From one batch's end to another's, when there was always one waiting.
+    let mut driver = Driver::new("single", &setup, &[]);
+    driver.run_until_idle();
+    // Measure from the end of one batch to the end of another, in the middle of the run, where the queue is
+    // never empty.
     let mut ends: Vec<Time> =
-        cluster.machine().history().operations.iter().filter_map(|operation| operation.returned).collect();
+        driver.cluster().history().operations.iter().filter_map(|operation| operation.returned).collect();
     ends.sort_unstable();
     let (from, to) = (ends.len() / 4, ends.len() * 3 / 4);
     let first = ends.partition_point(|end| *end <= ends[from]);
@@ -124,14 +129,14 @@ fn throughput(batch: u16, arrivals_per_ms: f64) -> f64 {
     (last - first) as f64 / ends[last - 1].since(ends[first - 1]).as_ms()
 }
 
-/// How long operations wait on average until their batch is full, at a node that takes no time.
+/// The mean time that an operation waits for its batch to fill, at a node that takes no processing time.
 fn added_wait(batch: u16, operations: u32) -> f64 {
-    let mut cluster = Running::new("single", &open(2, batch, ARRIVALS, operations), &[]);
-    cluster.come_to_rest();
+    let mut driver = Driver::new("single", &open(2, batch, ARRIVALS, operations), &[]);
+    driver.run_until_idle();
     let whole = operations - operations % u32::from(batch);
-    let waits: Vec<f64> = (cluster.machine().history().operations.iter())
+    let waits: Vec<f64> = (driver.cluster().history().operations.iter())
         .take(whole as usize)
-        .filter_map(|operation| Some(took(operation)?.as_ms()))
+        .filter_map(|operation| Some(latency(operation)?.as_ms()))
         .collect();
     waits.iter().sum::<f64>() / waits.len() as f64
 }

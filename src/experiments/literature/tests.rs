@@ -1,10 +1,10 @@
-//! Every figure agrees with what was published, and the protocol with the model.
+//! Checks that every result agrees with the published one, and that the protocol agrees with the model.
 
 use super::{Effort, HEADINGS, downtime_h, k_of_n, measure, pbs_protocol, split_vote};
 use crate::wars::{Delay, Model, Sampler};
 
 #[test]
-fn every_figure_is_as_close_as_it_says() {
+fn every_result_is_within_its_tolerance() {
     for group in HEADINGS {
         let figures = measure(group.id, Effort::Quick).expect("every group is measured");
         assert!(!figures.is_empty(), "{}", group.id);
@@ -19,7 +19,7 @@ fn every_figure_is_as_close_as_it_says() {
 }
 
 #[test]
-fn groups_have_names_of_their_own() {
+fn groups_have_unique_ids() {
     for (place, group) in HEADINGS.iter().enumerate() {
         assert!(HEADINGS[..place].iter().all(|other| other.id != group.id));
         assert!(group.about.len() > 80 && !group.about.contains("  "), "{}", group.id);
@@ -27,7 +27,7 @@ fn groups_have_names_of_their_own() {
     assert!(measure("luck", Effort::Quick).is_none());
 }
 
-/// The protocol runs, the model only draws: that they agree says that each is right.
+/// The protocol and the model are implemented independently, so their agreement validates both.
 #[test]
 fn the_protocol_does_what_the_model_says() {
     let slow = Delay::Exponential { least_ms: 2.0, mean_ms: 10.0 };
@@ -73,17 +73,17 @@ fn the_protocol_does_what_the_model_says() {
 }
 
 #[test]
-fn the_same_trials_come_out_the_same() {
+fn the_same_seed_gives_the_same_trials() {
     let run = |seed| pbs_protocol::run(&Model::WAN, 1, 1, 0.0, 500, seed);
     assert_eq!(run(1), run(1));
     assert_ne!(run(1), run(2));
 }
 
 #[test]
-fn the_formulas_are_those_of_the_books() {
+fn the_formulas_give_the_textbook_values() {
     assert!((k_of_n(2, 3, 0.9) - 0.972).abs() < 1e-12 && (k_of_n(3, 5, 0.99) - 0.999_990_149).abs() < 1e-9);
     assert!((k_of_n(0, 4, 0.3) - 1.0).abs() < 1e-12);
     assert!((downtime_h(0.999) - 8.766).abs() < 1e-9);
-    // Two servers of two: both stand unless one hears of the other in time.
+    // With two servers, both become candidates unless one gets the other's vote request in time.
     assert!((split_vote(2, 2, 0.1) - 0.19).abs() < 1e-12);
 }

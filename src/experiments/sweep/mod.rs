@@ -1,9 +1,10 @@
-//! A sweep: the same scenario with one or two knobs at several values, each with several seeds.
+//! A parameter sweep runs a scenario with several values of one or two parameters, and with several seeds for
+//! each value.
 //!
-//! Every combination of values is a **cell**; a cell with one seed is a **job**, and jobs are independent. They are
-//! numbered seed by seed, so that after the first round every cell has something to show and every further one only
-//! makes the intervals narrower. All cells of one round have the same seed: they meet the same network and the same
-//! faults, so that what differs between them is the knob.
+//! Each combination of values is a **cell**, and one run of a cell with one seed is a **job**. Jobs are
+//! independent. They are numbered in rounds, one round for each seed, so every cell has a result after the
+//! first round, and later rounds narrow the confidence intervals. All cells in a round use the same seed, so
+//! they get the same random streams and differ only in the parameters.
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::model::Scenario;
@@ -15,16 +16,16 @@ use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
 use crate::statistics::Summary;
-use crate::sweep_parameter::{self, Knob};
+use crate::sweep_parameter::{self, SweepParameter};
 use crate::{texts, theory};
 
-/// The most values of one knob.
+/// The maximum number of values of one parameter.
 pub const VALUES: usize = 64;
-/// The most seeds of a cell.
+/// The maximum number of seeds for each cell.
 pub const SEEDS: u16 = 1_000;
-/// The most jobs of a sweep.
+/// The maximum number of jobs in a sweep.
 pub const JOBS: usize = 20_000;
-/// The most measures.
+/// The maximum number of metrics in a sweep.
 pub const MEASURES: usize = 12;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -36,11 +37,12 @@ pub struct Axis {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
     pub axes: Vec<Axis>,
-    /// For each cell.
+    /// The number of seeds for each cell.
     pub seeds: u16,
-    /// How long each run is, in nanoseconds of its own time.
+    /// The length of each run, in nanoseconds of simulated time.
     pub until_ns: u64,
-    /// What is measured: names of metrics, or `broken.` and the name of a checker.
+    /// The names of the metrics to collect. `broken.` followed by a checker's name gives that checker's
+    /// violation rate.
     pub measures: Vec<String>,
 }
 
@@ -49,14 +51,15 @@ pub struct Plan {
 pub struct Sweep {
     scenario: Scenario,
     plan: Plan,
-    knobs: Vec<Knob>,
+    parameters: Vec<SweepParameter>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// By measure.
+    /// The value of each of the plan's metrics.
     pub values: Vec<Option<f64>>,
-    /// The name of the checker that found acknowledged writes lost, or else a promise broken that the settings make.
+    /// The name of a checker that failed. Lost writes are always reported, and take priority. Other
+    /// violations are reported only if the settings guarantee the property.
     pub broke: Option<String>,
     /// Whether the run skipped a step of its script, for example because there was no leader to crash.
     pub skipped: bool,
@@ -69,20 +72,20 @@ pub struct Run {
 
 impl Sweep {
     pub fn new(scenario: Scenario, plan: Plan) -> Result<Self, String> {
-        let all = sweep_parameter::knobs(&scenario);
+        let all = sweep_parameter::parameters_of(&scenario);
         if !(1..=2).contains(&plan.axes.len()) {
             return Err(texts::ONE_OR_TWO_PARAMETERS.to_owned());
         }
-        let mut knobs = Vec::new();
+        let mut parameters = Vec::new();
         for axis in &plan.axes {
-            let knob = sweep_parameter::find(&all, &axis.knob)?;
+            let parameter = sweep_parameter::find(&all, &axis.knob)?;
             if axis.values.is_empty() || axis.values.len() > VALUES {
                 return Err(texts::count_of_values(&axis.knob, VALUES, axis.values.len()));
             }
             for value in &axis.values {
-                knob.read(&value.to_string())?;
+                parameter.read(&value.to_string())?;
             }
-            knobs.push(knob.clone());
+            parameters.push(parameter.clone());
         }
         if let [first, second] = plan.axes.as_slice()
             && first.knob == second.knob
@@ -98,7 +101,7 @@ impl Sweep {
         if plan.until_ns == 0 || plan.until_ns > netsplit_scenario::model::limits::TIME.0 {
             return Err(texts::LENGTH_OF_RUN.to_owned());
         }
-        let sweep = Self { scenario, plan, knobs };
+        let sweep = Self { scenario, plan, parameters };
         if sweep.jobs() > JOBS {
             return Err(texts::too_many_runs(sweep.jobs(), JOBS));
         }
@@ -136,8 +139,14 @@ impl Sweep {
         &self.plan
     }
 
-    pub fn knobs(&self) -> &[Knob] {
-        &self.knobs
+    pub fn parameters(&self) -> &[SweepParameter] {
+        &self.parameters
+    }
+
+    /// The earlier name of [`Self::parameters`].
+    #[doc(hidden)]
+    pub fn knobs(&self) -> &[SweepParameter] {
+        self.parameters()
     }
 
     pub fn cells(&self) -> usize {
@@ -152,7 +161,7 @@ impl Sweep {
         job % self.cells()
     }
 
-    /// The values of the knobs in a cell; the last axis changes fastest.
+    /// The values of the parameters in a cell. The last axis changes fastest.
     pub fn values(&self, cell: usize) -> Vec<f64> {
         let mut rest = cell;
         let mut values: Vec<f64> = Vec::new();
@@ -166,22 +175,25 @@ impl Sweep {
     /// A cell in words, such as `acks 2, base_ms 10`.
     pub fn words(&self, cell: usize) -> String {
         let values = self.values(cell);
-        let one = |(knob, value): (&Knob, &f64)| format!("{} {}", knob.id, knob.value_text(*value));
-        let words: Vec<String> = self.knobs.iter().zip(&values).map(one).collect();
+        let one = |(parameter, value): (&SweepParameter, &f64)| {
+            format!("{} {}", parameter.id, parameter.value_text(*value))
+        };
+        let words: Vec<String> = self.parameters.iter().zip(&values).map(one).collect();
         words.join(", ")
     }
 
-    /// The scenario of a cell, with the seed of the base.
+    /// The scenario of a cell, with the original scenario's seed.
     pub fn scenario_of(&self, cell: usize) -> Scenario {
         let mut scenario = self.scenario.clone();
         for (axis, value) in self.plan.axes.iter().zip(self.values(cell)) {
-            // The knob is there: `new` has looked. Turning another one first may take it away, and then there is nothing to turn.
-            let _ = sweep_parameter::turn(&mut scenario, &axis.knob, value);
+            // `new` checked that the parameter exists. Setting the other parameter first may remove it, and
+            // then there is nothing to set.
+            let _ = sweep_parameter::set_value(&mut scenario, &axis.knob, value);
         }
         scenario
     }
 
-    /// The scenario of a job: the cell's, with the base's seed plus the number of the round.
+    /// The scenario of a job. Its seed is the original seed plus the number of the round.
     pub fn scenario_of_job(&self, job: usize) -> Scenario {
         let mut scenario = self.scenario_of(self.cell_of(job));
         let round = (job / self.cells()) as u64;
@@ -194,14 +206,14 @@ impl Sweep {
         Some(Run { session, until: Time(self.plan.until_ns) })
     }
 
-    /// What the formula says for a measure in a cell, where there is one.
+    /// The theoretical prediction for a metric in a cell, if a formula applies.
     pub fn theory(&self, cell: usize, measure: usize) -> Option<theory::Prediction> {
         theory::predict(&self.scenario_of(cell), &self.plan.measures[measure])
     }
 }
 
 impl Run {
-    /// Plays on for at most `budget` events. Returns the outcome once the run is over.
+    /// Advances the run by at most `budget` events. Returns the outcome once the run is over.
     pub fn advance(&mut self, plan: &Plan, budget: u64) -> Option<Outcome> {
         if self.session.advance(self.until, budget) == Progress::OutOfBudget {
             return None;
@@ -235,7 +247,7 @@ impl Run {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Results {
-    /// By job.
+    /// The outcome of each job that has finished.
     outcomes: Vec<Option<Outcome>>,
     cells: usize,
     done: usize,
@@ -246,7 +258,7 @@ impl Results {
         Self { outcomes: vec![None; sweep.jobs()], cells: sweep.cells(), done: 0 }
     }
 
-    /// Takes in what came of a job. Jobs may come in any order; one that comes twice counts once.
+    /// Records a job's outcome. Jobs may finish in any order, and a duplicate is ignored.
     pub fn add(&mut self, job: usize, outcome: Outcome) {
         if let Some(place @ None) = self.outcomes.get_mut(job) {
             *place = Some(outcome);
@@ -258,12 +270,14 @@ impl Results {
         self.done
     }
 
-    /// What the seeds of a cell measured so far; the same whatever order the jobs came in.
+    /// Summarises a metric over a cell's finished jobs. The result doesn't depend on the order in which they
+    /// finished.
     pub fn summary(&self, cell: usize, measure: usize) -> Option<Summary> {
         Summary::of(&self.of_cell(cell, measure))
     }
 
-    /// The first job of a cell that lost a write or broke a promise, and the name of the checker that says so.
+    /// The first job of a cell that lost a write or violated a guarantee, and the name of the checker that
+    /// failed.
     pub fn broke(&self, cell: usize) -> Option<(usize, &str)> {
         let jobs = self.outcomes.iter().enumerate().skip(cell).step_by(self.cells.max(1));
         jobs.filter_map(|(job, outcome)| Some((job, outcome.as_ref()?.broke.as_deref()?))).next()
@@ -280,17 +294,19 @@ impl Results {
         jobs.filter_map(|outcome| outcome.values.get(measure).copied().flatten()).collect()
     }
 
-    /// The table as text with commas: a row for each cell and measure, with the interval and the formula's value.
+    /// The results as CSV. There is a row for each cell and metric, with the confidence interval and the
+    /// theoretical prediction.
     pub fn csv(&self, sweep: &Sweep) -> String {
-        let mut text: String = sweep.knobs.iter().map(|knob| format!("{},", knob.id)).collect();
+        let mut text: String =
+            sweep.parameters.iter().map(|parameter| format!("{},", parameter.id)).collect();
         text.push_str("measure,seeds,mean,low_95,high_95,least,most,formula\n");
         for cell in 0..self.cells {
             let values: Vec<f64> = sweep.values(cell);
-            let knobs: String = sweep
-                .knobs
+            let parameters: String = sweep
+                .parameters
                 .iter()
                 .zip(&values)
-                .map(|(knob, value)| format!("{},", knob.value_text(*value)))
+                .map(|(parameter, value)| format!("{},", parameter.value_text(*value)))
                 .collect();
             for (index, measure) in sweep.plan.measures.iter().enumerate() {
                 let theory = sweep.theory(cell, index).map(|prediction| prediction.value.to_string());
@@ -308,7 +324,7 @@ impl Results {
                         )
                     }
                 };
-                text.push_str(&format!("{knobs}{measure},{row},{theory}\n"));
+                text.push_str(&format!("{parameters}{measure},{row},{theory}\n"));
             }
         }
         text

@@ -1,4 +1,5 @@
-//! Sweeps against single runs, in any order and in pieces.
+//! Compares sweeps with single runs and with formulas, and checks that the order and slicing of jobs don't
+//! matter.
 
 use netsplit_scenario::model::{Client, Node, ProtocolChoice, Step, StepAction};
 use netsplit_sim::action::Action;
@@ -40,7 +41,7 @@ fn a_cell_is_the_run_that_its_scenario_makes() {
     let expected = alone.metrics().value("write.p50_ms").expect("there are writes");
     let of_cell = results.of_cell(4, 0);
     assert_eq!(of_cell[1], expected, "the second round has the next seed");
-    // Waiting for two copies takes longer than waiting for none, and so does a longer way.
+    // Waiting for two backups takes longer than waiting for none, and a slower link adds to that.
     let mean = |cell| results.summary(cell, 0).expect("measured").mean;
     assert!(mean(3) > mean(0) && mean(5) > mean(3));
 }
@@ -87,7 +88,7 @@ fn a_plan_that_can_t_be_run_says_why() {
     assert!(refused(plan(&[], 1, measures)).contains("one or two parameters"));
 }
 
-/// One node that everybody asks at random times.
+/// A single node with Poisson arrivals.
 fn queue(varies: bool, workers: u16) -> Scenario {
     let node = Node {
         service: Span::from_ms(workers.into()),
@@ -119,7 +120,8 @@ fn queues_are_as_long_as_the_formulas_say() {
                 let summary = results.summary(cell, measure).expect("measured");
                 let theory = sweep.theory(cell, measure).expect("there is a formula").value;
                 let (low, high) = summary.interval();
-                // Twice the interval: one cell in a few thousand would be outside of it by chance.
+                // Widen the interval, so that only one cell in a few thousand would fall outside it by
+                // chance.
                 let slack = high - low;
                 assert!(
                     (low - slack..=high + slack).contains(&theory),
@@ -131,7 +133,7 @@ fn queues_are_as_long_as_the_formulas_say() {
     }
 }
 
-/// Several tills that share one line: the wait is that of Erlang's C formula, and a knob like any other sets how many.
+/// Several workers share one queue, so the waiting time follows Erlang's C formula.
 #[test]
 fn the_wait_for_several_workers_is_erlangs() {
     let mut plan = plan(&[("workers", &[1.0, 2.0, 4.0])], 8, &["waiting.n1.mean_ms"]);
@@ -140,7 +142,8 @@ fn the_wait_for_several_workers_is_erlangs() {
     scenario.clients[0].pace = Pace::Open { per_second: 800.0 };
     let sweep = Sweep::new(scenario, plan).expect("the plan is sound");
     let results = all(&sweep);
-    // 0.8 messages come in a millisecond, and a worker takes one for each. The chances to wait are 0.8, 0.2286 and 0.0096.
+    // 0.8 messages arrive per millisecond, and each takes 1 ms on average. The probabilities of waiting are
+    // 0.8, 0.2286 and 0.0096.
     for (cell, expected) in [4.0, 0.190_476, 0.002_994].into_iter().enumerate() {
         let summary = results.summary(cell, 0).expect("measured");
         let (low, high) = summary.interval();
@@ -151,7 +154,7 @@ fn the_wait_for_several_workers_is_erlangs() {
 }
 
 #[test]
-fn a_sweep_tells_what_operations_cost() {
+fn a_sweep_reports_the_cost_of_operations() {
     let plan = plan(&[("price", &[0.0, 1.0, 2.0])], 1, &["price_per_million_operations"]);
     let sweep = Sweep::new(queue(true, 1), plan).expect("the plan is sound");
     let results = all(&sweep);
@@ -161,7 +164,7 @@ fn a_sweep_tells_what_operations_cost() {
 }
 
 #[test]
-fn no_answer_comes_sooner_than_light() {
+fn no_response_is_faster_than_light() {
     let plan = plan(&[("distances", &[0.5, 1.0, 3.0])], 2, &["read.p50_ms", "write.p50_ms"]);
     let sweep = Sweep::new(Scenario::default(), plan).expect("the plan is sound");
     let results = all(&sweep);
@@ -173,9 +176,9 @@ fn no_answer_comes_sooner_than_light() {
     }
 }
 
-/// Three ways of copying, the same two faults: at first the primary is alone on its side, then it has one backup there.
+/// Runs three replication modes through the same two partitions, each with a forced promotion.
 #[test]
-fn ways_of_copying_are_ranked_by_what_they_lose() {
+fn replication_modes_are_ranked_by_their_lost_writes() {
     let endpoint = |node| Endpoint::from(NodeId(node));
     let client = |client| Endpoint::from(ClientId(client));
     let cut = |alone: [u16; 1], others: [u16; 2]| {
@@ -215,9 +218,10 @@ fn ways_of_copying_are_ranked_by_what_they_lose() {
     assert_eq!((none[1], both), (1.0, [0.0, 0.0]));
 }
 
-/// A primary made by force throws away what it has not got. Without acknowledgements clients were told that it was written.
+/// A forced promotion discards the writes that the new primary lacks. With `acks = 0`, those writes were
+/// already acknowledged.
 #[test]
-fn a_cell_names_the_first_run_that_broke_something() {
+fn a_cell_names_its_first_run_with_a_violation() {
     let (n1, n3) = (NodeId(0), NodeId(2));
     let force = StepAction::Command { node: n3, command: "force".to_owned(), target: None };
     let steps = [

@@ -83,7 +83,7 @@ texts! {
     job_on_one_node(communication) = "a job with {communication} communication, 1 node, in µs";
     job(communication, count) = "a job with {communication} communication, {count} nodes, in µs";
 
-    // What a formula says, for the legend of a chart.
+    // The formulas, for the legend of a chart.
     LIGHT_FLOOR = "the fastest round trip between a client and a node";
     UTILISATION = "operations/s × service time";
     LOSS = "(1 − loss)²";

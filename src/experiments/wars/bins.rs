@@ -1,20 +1,21 @@
-//! Counts of times in bins whose width is a part of the time, so that a count costs no more than a shift and quantiles
-//! are as exact for a microsecond as for an hour.
+//! A histogram of durations with logarithmic bins. Finding a bin takes only a bit shift, and quantiles have
+//! the same relative precision at every scale.
 
-/// Bins in each doubling of the time: a bin is at most 0.2 % wide.
+/// Each doubling of the time has 2^9 bins, so a bin is at most 0.2% wide.
 const FINE_BITS: u32 = 9;
 /// The shortest time with a bin of its own is 2^-11 ms.
 const LEAST_EXPONENT: i64 = -11;
-/// So the longest is 2^21 ms, half an hour.
+/// With this many bins, the longest time is 2^21 ms, or about half an hour.
 const BINS: usize = 1 << 14;
-/// The place of a time's bin, if the bits of its number were shifted only.
+/// The shifted bit pattern of the shortest time, which is subtracted to get a bin's index.
 const FIRST: i64 = (1_023 + LEAST_EXPONENT) << FINE_BITS;
 const SHIFT: u32 = 52 - FINE_BITS;
 
-/// How many times fell into each bin.
+/// The number of samples in each bin.
 #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Bins {
-    /// The first is for what took no time, or less; the second for all that is shorter than the third.
+    /// Bin 0 counts times of zero or less. Bin 1 also counts all positive times that are too short for a bin
+    /// of their own.
     bins: Vec<u64>,
 }
 
@@ -25,7 +26,7 @@ impl Default for Bins {
 }
 
 impl Bins {
-    /// Counts a time in milliseconds. One below zero counts as zero.
+    /// Adds a time in milliseconds. A negative time counts as zero.
     #[inline]
     pub fn add(&mut self, ms: f64) {
         self.bins[bin_of(ms)] += 1;
@@ -43,8 +44,8 @@ impl Bins {
         self.bins[0]
     }
 
-    /// The share that took at most `ms`; of the bin of that time itself, as much as lies before it.
-    /// Not a number if there is none.
+    /// The fraction of samples that are at most `ms`, interpolated within a bin. It is NaN if there are no
+    /// samples.
     pub fn share_up_to(&self, ms: f64) -> f64 {
         let last = bin_of(ms);
         let before: u64 = self.bins[..last].iter().sum();
@@ -53,7 +54,8 @@ impl Bins {
         (before as f64 + self.bins[last] as f64 * of_last.clamp(0.0, 1.0)) / self.count() as f64
     }
 
-    /// The time that a share of them does not exceed, in milliseconds; not a number if there is none.
+    /// The time in milliseconds that this fraction of the samples doesn't exceed. It is NaN if there are no
+    /// samples.
     pub fn quantile(&self, share: f64) -> f64 {
         let rank = share.clamp(0.0, 1.0) * self.count() as f64;
         let mut before = 0.0;
@@ -74,11 +76,12 @@ pub(super) fn edge(ms: f64) -> f64 {
     start_of(bin_of(ms))
 }
 
-/// The bin of a time. Positive numbers are ordered as their bits are, and the upper bits of those are a logarithm.
+/// The index of a time's bin. Positive floats have the same order as their bit patterns, whose upper bits
+/// approximate a logarithm.
 #[inline]
 fn bin_of(ms: f64) -> usize {
     let bits = ms.to_bits() as i64;
-    // No bits for zero, and the sign for what is below.
+    // As an integer, the bit pattern of zero is 0, and that of a negative float is negative.
     let is_positive = (bits > 0) as i64;
     let bin = ((bits >> SHIFT) - FIRST + 1).clamp(1, BINS as i64 - 1);
     (bin * is_positive) as usize

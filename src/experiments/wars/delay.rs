@@ -1,4 +1,4 @@
-//! How long a message takes: the distributions that have been fitted to real stores, by their formulas.
+//! Distributions of message delays, including those that the paper fitted to real stores.
 
 use netsplit_sim::random::Jitter;
 
@@ -7,15 +7,15 @@ pub enum Delay {
     Constant {
         ms: f64,
     },
-    /// A least delay, and an exponential time on top.
+    /// A minimum delay plus an exponentially distributed time.
     Exponential {
         least_ms: f64,
-        /// The mean of what comes on top.
+        /// The mean of the exponential part.
         mean_ms: f64,
     },
-    /// A Pareto body with an exponential tail, as the paper fitted it to measurements (its table 3).
+    /// A mixture of a Pareto body and an exponential tail, which the paper fitted to measurements (table 3).
     ParetoExponential {
-        /// The share of the Pareto part, 0 to 1.
+        /// The weight of the Pareto part, from 0 to 1.
         share: f64,
         minimum_ms: f64,
         /// The tail index of the Pareto part, alpha.
@@ -26,23 +26,24 @@ pub enum Delay {
 }
 
 impl Delay {
-    /// LinkedIn's store on solid-state disks: every message.
+    /// The delay of every message in LinkedIn's store on solid-state disks.
     pub const LNKD_SSD: Self =
         Self::ParetoExponential { share: 0.9122, minimum_ms: 0.235, shape: 10.0, mean_ms: 1.0 / 1.66 };
-    /// LinkedIn's store on spinning disks: the write.
+    /// The delay of a write in LinkedIn's store on spinning disks.
     pub const LNKD_DISK_WRITE: Self =
         Self::ParetoExponential { share: 0.38, minimum_ms: 1.05, shape: 1.51, mean_ms: 1.0 / 0.183 };
-    /// Yammer's store: the write. The paper prints 3.35 as the shape, but the simulator that made its tables had 3.5, and
-    /// only with that a read at once is current in 89.3 % of the trials, as the paper says.
+    /// The delay of a write in Yammer's store. The paper gives the shape as 3.35, but the simulator that
+    /// produced its tables used 3.5. Only 3.5 reproduces the paper's result that 89.3% of immediate reads are
+    /// current.
     pub const YMMR_WRITE: Self =
         Self::ParetoExponential { share: 0.939, minimum_ms: 3.0, shape: 3.5, mean_ms: 1.0 / 0.0028 };
     pub const YMMR_WRITE_AS_PRINTED: Self =
         Self::ParetoExponential { share: 0.939, minimum_ms: 3.0, shape: 3.35, mean_ms: 1.0 / 0.0028 };
-    /// Yammer's store: every other message.
+    /// The delay of every other message in Yammer's store.
     pub const YMMR: Self =
         Self::ParetoExponential { share: 0.982, minimum_ms: 1.5, shape: 3.8, mean_ms: 1.0 / 0.0217 };
 
-    /// An exponential delay by its rate, lambda, in messages per millisecond.
+    /// An exponential delay with the rate lambda, per millisecond.
     pub fn rate(per_ms: f64) -> Self {
         Self::Exponential { least_ms: 0.0, mean_ms: 1.0 / per_ms }
     }
@@ -50,7 +51,7 @@ impl Delay {
     pub fn jitter(&self) -> Jitter {
         match *self {
             Self::Constant { ms } => Jitter::Constant { ms },
-            // With a share of nothing the mixture is its exponential part; the least is the link's to add.
+            // The link adds the minimum as its base delay: see `least_ms`.
             Self::Exponential { mean_ms, .. } => Jitter::Exponential { mean_ms },
             Self::ParetoExponential { share, minimum_ms, shape, mean_ms } => {
                 Jitter::ParetoExponential { share, minimum_ms, shape, mean_ms }
@@ -58,7 +59,7 @@ impl Delay {
         }
     }
 
-    /// What of it never varies, which a link has apart from its jitter.
+    /// The constant part of the delay that [`Self::jitter`] leaves out. A link adds it as its base delay.
     pub fn least_ms(&self) -> f64 {
         match *self {
             Self::Exponential { least_ms, .. } => least_ms,
@@ -66,7 +67,7 @@ impl Delay {
         }
     }
 
-    /// The share of its first part; the rest is of the second.
+    /// The weight of the first part of a mixture, or 1 if this isn't a mixture.
     pub(super) fn first_share(&self) -> f64 {
         match *self {
             Self::Constant { .. } | Self::Exponential { .. } => 1.0,
@@ -74,8 +75,9 @@ impl Delay {
         }
     }
 
-    /// For a number drawn alike from 0 to 1, the delay: the part that the number falls into by the parts' shares, and the
-    /// quantile of that part. A mixture drawn so has its distribution, though this is not its own quantile function.
+    /// Maps a uniform number from 0 to 1 to a delay. The number selects a part of the mixture by weight, and
+    /// then a quantile within that part. This samples the mixture correctly, although it isn't the mixture's
+    /// quantile function.
     pub(super) fn at(&self, u: f64) -> f64 {
         let share = self.first_share();
         let (body, from, to) =
@@ -83,7 +85,7 @@ impl Delay {
         self.part(body, (to - u) / (to - from))
     }
 
-    /// What a part exceeds with probability `beyond`, which is over 0.
+    /// The delay that one part of the mixture exceeds with probability `beyond`.
     fn part(&self, body: bool, beyond: f64) -> f64 {
         match *self {
             Self::Constant { ms } => ms,
@@ -95,7 +97,7 @@ impl Delay {
         }
     }
 
-    /// The share of delays up to a number of milliseconds.
+    /// The cumulative distribution function: the fraction of delays that are at most `ms`.
     pub fn up_to(&self, ms: f64) -> f64 {
         let exponential = |mean_ms: f64, ms: f64| -libm::expm1(-ms.max(0.0) / mean_ms);
         match *self {

@@ -1,64 +1,67 @@
-//! The model of quorums of Bailis, Venkataraman, Franklin, Hellerstein and Stoica (*Probabilistically Bounded Staleness for
-//! Practical Partial Quorums*, VLDB 2012, section 5.1), without a cluster.
+//! A Monte Carlo simulation of the WARS model of quorums, which needs no cluster (Bailis, Venkataraman,
+//! Franklin, Hellerstein and Stoica, *Probabilistically Bounded Staleness for Practical Partial Quorums*,
+//! VLDB 2012, section 5.1).
 //!
-//! A write goes to all N replicas and is acknowledged by the first W of them; a read that begins a time t later goes to all
-//! N and takes what the first R of them answer. There are four messages for each replica, which give the model its name: the
-//! **w**rite, its **a**cknowledgement, the **r**ead and its re**s**ponse. So one trial is 4 N delays. The write is
-//! acknowledged at w, the W-th smallest of W\[i\] + A\[i\]; the read takes the R replicas with the smallest R\[i\] + S\[i\]; it is
-//! *current* if its request reached any of those after the write had: w + t + R\[i\] >= W\[i\]. Nothing fails, nothing is
-//! repaired, and nobody else writes.
+//! A write goes to all N replicas, and completes when W of them have acknowledged it. A read starts a time t
+//! later, goes to all N replicas, and uses the first R responses. The model is named after the four messages
+//! for each replica: the **w**rite, its **a**cknowledgement, the **r**ead and its re**s**ponse. So one trial
+//! consists of 4N delays.
 //!
-//! For each R and W a trial has a **threshold**: the least t at which the read is current. With the thresholds of many
-//! trials the probability is known for every t at once, and as the same delays serve every R and W, one pass gives
-//! everything that the paper tabulates.
+//! The write completes at time w, the W-th smallest of `W[i] + A[i]`. The read uses the R replicas with the
+//! smallest `R[i] + S[i]`. It is *current* (not stale) if it reached any of them after the write did:
+//! `w + t + R[i] >= W[i]`. The model has no failures, no read repair and no concurrent writes.
 //!
-//! Trials come in batches, each with a random stream of its own. What batches count is added up, in any order: so the
-//! work can be sliced, spread over workers and stopped at any time. [`crate::literature`] holds the model against the paper, and
-//! against the real protocol.
+//! For each R and W, a trial has a **threshold**: the smallest t at which the read is current. The
+//! distribution of the thresholds gives the probability of a current read for every t. The same delays serve
+//! for every R and W, so one pass produces everything that the paper tabulates.
+//!
+//! Trials run in batches, each with its own random stream. The counts of batches can be merged in any order,
+//! so the work can be sliced, spread over workers and stopped at any time. [`crate::literature`] compares the
+//! model with the paper, and with the real protocol.
 
 mod bins;
 mod delay;
-mod draw;
+mod delay_table;
 
 use netsplit_sim::random::{Purpose, Random, stream};
 
 pub use bins::Bins;
 pub use delay::Delay;
-use draw::{Draw, Draws};
+use delay_table::{DelayTable, DelayTables};
 
-/// Trials of a full batch: some milliseconds of work.
+/// The number of trials in a full batch, which takes a few milliseconds.
 pub const BATCH: u32 = 1 << 16;
 
 pub const MOST_REPLICAS: u8 = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Model {
-    /// N: replicas of the key, 1 to [`MOST_REPLICAS`].
+    /// N, the number of replicas, from 1 to [`MOST_REPLICAS`].
     pub replicas: u8,
-    /// From the writing coordinator to a replica.
+    /// The delay of a write, from its coordinator to a replica.
     pub w: Delay,
-    /// Back again.
+    /// The delay of the replica's reply.
     pub a: Delay,
-    /// From the reading coordinator to a replica.
+    /// The delay of a read, from its coordinator to a replica.
     pub r: Delay,
-    /// Back again.
+    /// The delay of the replica's reply.
     pub s: Delay,
-    /// Where the replicas are apart: how much longer each message to and from a remote one takes. Each write and each read has
-    /// one replica at hand, drawn at random, and the others are remote.
+    /// If the replicas are in different data centres, the extra delay of each message to or from a remote
+    /// one. Each write and each read has one random local replica, and the others are remote.
     pub apart_ms: Option<f64>,
 }
 
 impl Model {
-    /// Three replicas whose messages take what was fitted to LinkedIn's store on solid-state disks (the paper's table 3).
+    /// Three replicas, with delays fitted to LinkedIn's store on solid-state disks (table 3 of the paper).
     pub const LNKD_SSD: Self = Self::new(3, Delay::LNKD_SSD, Delay::LNKD_SSD);
-    /// Like [`Model::LNKD_SSD`], but on spinning disks: a write takes the disk's time too.
+    /// Like [`Model::LNKD_SSD`], but on spinning disks, which make writes slower.
     pub const LNKD_DISK: Self = Self::new(3, Delay::LNKD_DISK_WRITE, Delay::LNKD_SSD);
-    /// Three replicas whose messages take what was fitted to Yammer's store.
+    /// Three replicas, with delays fitted to Yammer's store.
     pub const YMMR: Self = Self::new(3, Delay::YMMR_WRITE, Delay::YMMR);
-    /// [`Model::LNKD_DISK`] with each replica in another data centre, 75 ms from the others.
+    /// [`Model::LNKD_DISK`] with each replica in its own data centre, 75 ms from the others.
     pub const WAN: Self = Self { apart_ms: Some(75.0), ..Self::LNKD_DISK };
 
-    /// `write` is what a write takes to reach a replica, `other` what every other message takes.
+    /// `write` is the delay of a write to a replica, and `other` is the delay of every other message.
     pub const fn new(replicas: u8, write: Delay, other: Delay) -> Self {
         Self { replicas, w: write, a: other, r: other, s: other, apart_ms: None }
     }
@@ -68,12 +71,12 @@ impl Model {
     }
 }
 
-/// What trials came to. Counts of the same model can be added up.
+/// The histograms that result from a number of trials. Counts for the same model can be merged.
 #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Counts {
     replicas: u8,
     trials: u64,
-    /// Of the thresholds of R and W, those of R = 1 first.
+    /// The thresholds for each R and W, as a matrix with one row for each R.
     thresholds: Vec<Bins>,
     reads: Vec<Bins>,
     writes: Vec<Bins>,
@@ -108,23 +111,24 @@ impl Counts {
         }
     }
 
-    /// The thresholds: at which t after the acknowledgement a read became current, 0 where it was at once.
+    /// The distribution of the time after a write's acknowledgement at which a read becomes current. It is 0
+    /// for an immediately current read.
     pub fn thresholds(&self, r: u8, w: u8) -> &Bins {
         let place = |k: u8| usize::from(k.clamp(1, self.replicas)) - 1;
         &self.thresholds[place(r) * usize::from(self.replicas) + place(w)]
     }
 
-    /// How long a read takes that waits for `r` replicas, in milliseconds.
+    /// The latencies of reads that wait for `r` replicas, in milliseconds.
     pub fn reads(&self, r: u8) -> &Bins {
         &self.reads[usize::from(r.clamp(1, self.replicas)) - 1]
     }
 
-    /// How long a write takes that waits for `w` replicas, in milliseconds.
+    /// The latencies of writes that wait for `w` replicas, in milliseconds.
     pub fn writes(&self, w: u8) -> &Bins {
         &self.writes[usize::from(w.clamp(1, self.replicas)) - 1]
     }
 
-    /// The share of reads that are current when they begin `t_ms` after the acknowledgement of the write.
+    /// The fraction of reads that are current if they start `t_ms` after the write is acknowledged.
     pub fn current(&self, r: u8, w: u8, t_ms: f64) -> f64 {
         self.thresholds(r, w).share_up_to(t_ms)
     }
@@ -134,16 +138,16 @@ impl Counts {
 pub struct Sampler {
     model: Model,
     seed: u64,
-    draws: Draws,
+    tables: DelayTables,
 }
 
 impl Sampler {
     /// The same seed gives the same trials.
     pub fn new(model: Model, seed: u64) -> Self {
-        Self { model, seed, draws: Draws::new([model.w, model.a, model.r, model.s]) }
+        Self { model, seed, tables: DelayTables::new([model.w, model.a, model.r, model.s]) }
     }
 
-    /// Does the first `trials` trials of a batch, at most [`BATCH`], and adds what they come to.
+    /// Runs the first `trials` trials of a batch, at most [`BATCH`], and adds their results to `counts`.
     pub fn batch(&self, batch: u32, trials: u32, counts: &mut Counts) {
         let random = stream(self.seed, Purpose::Trials, (batch >> 16) as u16, batch as u16);
         let trials = trials.min(BATCH);
@@ -161,7 +165,7 @@ impl Sampler {
         }
     }
 
-    /// Does `trials` trials from the first batch on, all at once.
+    /// Runs `trials` trials in one call, starting with the first batch.
     pub fn run(&self, trials: u64) -> Counts {
         let mut counts = Counts::new(&self.model);
         for batch in 0..trials.div_ceil(BATCH.into()) {
@@ -177,7 +181,7 @@ impl Sampler {
         trials: u32,
         counts: &mut Counts,
     ) {
-        let [w, a, r, s] = self.draws.all();
+        let [w, a, r, s] = self.tables.all();
         let apart = self.model.apart_ms.unwrap_or_default();
         let Counts { thresholds, reads, writes, .. } = counts;
         for _ in 0..trials {
@@ -188,7 +192,8 @@ impl Sampler {
             }
             let mut ahead = f64::INFINITY;
             for (i, key) in trial.read.iter().enumerate() {
-                // The write is ahead of the read at this replica by this much less than w + t.
+                // The read is current if w + t is at least the smallest W - R among the replicas that have
+                // responded.
                 ahead = ahead.min(trial.ahead[(key & INDEX) as usize]);
                 for (j, written) in trial.written.iter().enumerate() {
                     thresholds[i * N + j].add(ahead - f64::from_bits(*written));
@@ -199,8 +204,9 @@ impl Sampler {
     }
 }
 
-/// The chance that a read is at most `k - 1` versions behind the newest, when each write reached `w` replicas of `n` and each
-/// read asked `r`, drawn at random: 1 - p^k, with p the chance that a read misses a write (section 3.1, equations 1 and 2).
+/// The probability that a read is at most `k - 1` versions behind, if each write reaches `w` random replicas
+/// out of `n` and each read contacts `r`. It is 1 - p^k, where p is the probability that a read misses one
+/// write (section 3.1, equations 1 and 2).
 pub fn within_versions(n: u32, r: u32, w: u32, k: u32) -> f64 {
     if r + w > n {
         return 1.0;
@@ -210,30 +216,31 @@ pub fn within_versions(n: u32, r: u32, w: u32, k: u32) -> f64 {
     1.0 - (0..k).map(|_| misses).product::<f64>()
 }
 
-/// The delays of one trial, in order. As all of them are positive, their bits are ordered as they are; and whole numbers are
-/// sorted without a branch that a processor could only guess at.
+/// The sorted delays of one trial. Positive floats have the same order as their bit patterns, so they are
+/// stored as integers, which can be sorted without unpredictable branches.
 struct Trial<const N: usize> {
-    /// When the k-th acknowledgement arrives, as bits.
+    /// The arrival time of the k-th acknowledgement, as a bit pattern.
     written: [u64; N],
-    /// When the k-th response arrives, as bits, the last of which name the replica.
+    /// The arrival time of the k-th response, as a bit pattern whose lowest bits hold the replica's index.
     read: [u64; N],
-    /// By how much the write's message to a replica takes longer than the read's.
+    /// For each replica, the write's delay minus the read's delay.
     ahead: [f64; INDEX as usize + 1],
 }
 
-/// The bits of a response's time that name the replica instead: they make it longer by less than 2^-49 of itself.
+/// The bits of a response's time that hold the replica's index. They change the time by a relative error
+/// below 2^-49.
 const INDEX: u64 = 7;
 
 impl<const N: usize> Trial<N> {
     #[inline]
-    fn draw<const APART: bool>([w, a, r, s]: [&Draw; 4], apart_ms: f64, random: &mut Random) -> Self {
+    fn draw<const APART: bool>([w, a, r, s]: [&DelayTable; 4], apart_ms: f64, random: &mut Random) -> Self {
         let mut trial = Self { written: [0; N], read: [0; N], ahead: [0.0; INDEX as usize + 1] };
-        let at_hand = if APART { [random.below(N as u64), random.below(N as u64)] } else { [0; 2] };
+        let local = if APART { [random.below(N as u64), random.below(N as u64)] } else { [0; 2] };
         for i in 0..N {
-            let (mut w, mut a) = draw::two(w, a, random);
-            let (mut r, mut s) = draw::two(r, s, random);
+            let (mut w, mut a) = delay_table::sample_two(w, a, random);
+            let (mut r, mut s) = delay_table::sample_two(r, s, random);
             if APART {
-                let further = at_hand.map(|replica| apart_ms * f64::from(u8::from(replica != i as u64)));
+                let further = local.map(|replica| apart_ms * f64::from(u8::from(replica != i as u64)));
                 (w, a) = (w + further[0], a + further[0]);
                 (r, s) = (r + further[1], s + further[1]);
             }
@@ -247,7 +254,7 @@ impl<const N: usize> Trial<N> {
     }
 }
 
-/// Sorts by comparing and swapping neighbours, always the same ones.
+/// A sorting network: bubble sort with a fixed sequence of comparisons.
 #[inline]
 fn sort<const N: usize>(keys: &mut [u64; N]) {
     for end in (1..N).rev() {

@@ -1,4 +1,4 @@
-//! The model against its own definition, against what is published, and against what it must never do.
+//! Checks the model against its definition, against the published results, and against its invariants.
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::random::{Purpose, Random, stream};
@@ -7,7 +7,7 @@ use std::hash::Hasher;
 use super::bins::edge;
 use super::{BATCH, Counts, Delay, MOST_REPLICAS, Model, Sampler, within_versions};
 
-/// W1 of the benchmark: exponential delays.
+/// A model with exponential delays.
 const EXPONENTIAL: Model = Model::new(
     3,
     Delay::Exponential { least_ms: 0.0, mean_ms: 10.0 },
@@ -16,7 +16,7 @@ const EXPONENTIAL: Model = Model::new(
 
 const MODELS: [Model; 5] = [EXPONENTIAL, Model::LNKD_SSD, Model::LNKD_DISK, Model::YMMR, Model::WAN];
 
-/// Four delays that differ, so that none can stand in for another.
+/// The four delays all differ, so a test fails if the code mixes them up.
 const UNEVEN: Model = Model {
     r: Delay::Exponential { least_ms: 0.3, mean_ms: 4.0 },
     s: Delay::Constant { ms: 2.5 },
@@ -24,14 +24,14 @@ const UNEVEN: Model = Model {
     ..EXPONENTIAL
 };
 
-/// Whether a read is current, by the letter of section 5.1: a trial by the formulas, without tables, sorting networks or
-/// thresholds. Also how long both took.
-fn by_the_letter(model: &Model, r: u8, w: u8, t_ms: f64, random: &mut Random) -> (bool, f64, f64) {
+/// Runs one trial exactly as section 5.1 defines it, without tables, sorting networks or thresholds. Returns
+/// whether the read is current, the read's latency and the write's latency.
+fn by_definition(model: &Model, r: u8, w: u8, t_ms: f64, random: &mut Random) -> (bool, f64, f64) {
     let n = usize::from(model.replicas);
     let apart = model.apart_ms.unwrap_or_default();
-    let at_hand = [random.below(n as u64) as usize, random.below(n as u64) as usize];
+    let local = [random.below(n as u64) as usize, random.below(n as u64) as usize];
     let mut draw = |delay: Delay, replica: usize, side: usize| {
-        delay.at(random.unit()) + if replica == at_hand[side] { 0.0 } else { apart }
+        delay.at(random.unit()) + if replica == local[side] { 0.0 } else { apart }
     };
     let trial: Vec<[f64; 4]> = (0..n)
         .map(|i| [draw(model.w, i, 0), draw(model.a, i, 0), draw(model.r, i, 1), draw(model.s, i, 1)])
@@ -62,12 +62,12 @@ fn trials_are_what_the_definition_says() {
                 }
                 let mut random =
                     stream(2, Purpose::Trials, place, u16::from(replicas) * 100 + u16::from(r * 10 + w));
-                // The latencies are compared at their medians, by how many trials lie below.
+                // Latencies are compared by the fraction of trials that fall below the model's median.
                 let (read_ms, write_ms) =
                     (edge(counts.reads(r).quantile(0.5)), edge(counts.writes(w).quantile(0.5)));
                 let (mut current, mut reads, mut writes) = (0, 0, 0);
                 for _ in 0..trials {
-                    let (is_current, read, write) = by_the_letter(&model, r, w, t_ms, &mut random);
+                    let (is_current, read, write) = by_definition(&model, r, w, t_ms, &mut random);
                     current += u32::from(is_current);
                     reads += u32::from(read <= read_ms);
                     writes += u32::from(write <= write_ms);
@@ -88,7 +88,7 @@ fn trials_are_what_the_definition_says() {
 }
 
 #[test]
-fn no_read_is_stale_where_quorums_meet() {
+fn no_read_is_stale_if_quorums_overlap() {
     for model in MODELS {
         for replicas in 1..=MOST_REPLICAS {
             let counts = Sampler::new(Model { replicas, ..model }, 3).run(50_000);
@@ -113,7 +113,7 @@ fn batches_in_any_order_are_one_run() {
     let sampler = Sampler::new(Model::LNKD_DISK, 5);
     let whole = sampler.run(trials);
     assert_eq!(whole.trials(), trials);
-    // Two workers, the last batch first; what the one counted travels as bytes.
+    // Two workers share the batches out of order, and one of them sends its counts as bytes.
     let (mut one, mut other) = (Counts::new(&Model::LNKD_DISK), Counts::new(&Model::LNKD_DISK));
     sampler.batch(3, 1_234, &mut one);
     sampler.batch(1, BATCH, &mut one);
@@ -126,9 +126,9 @@ fn batches_in_any_order_are_one_run() {
     assert_ne!(Sampler::new(Model::LNKD_DISK, 6).run(trials), whole, "another seed, other trials");
 }
 
-/// The tests of the browser know the same number: what WebAssembly counts is the same to the last trial.
+/// Pins the exact results, which must be the same natively and in WebAssembly.
 #[test]
-fn trials_are_the_same_for_ever() {
+fn the_results_of_a_seed_never_change() {
     let mut digest = Digest::default();
     for model in MODELS {
         let counts = Sampler::new(model, 1).run(100_000);
@@ -142,8 +142,9 @@ fn trials_are_the_same_for_ever() {
     assert_eq!(digest.finish(), 11_791_918_647_089_315_151);
 }
 
-/// What is held against the paper: 0.3 points with a million trials and 1 %, besides the rounding of what is printed. The
-/// quantiles are of many more trials, because a million still moves them by 1 %, and by 3 % where stores are slow.
+/// The tolerances are 0.3 percentage points for fractions and 1% for latencies, plus the paper's rounding.
+/// The latencies use more than a million trials, because with a million they still vary by 1%, or by 3% for
+/// slow stores.
 #[test]
 fn the_papers_figures_come_out() {
     let shares = [
@@ -173,7 +174,8 @@ fn the_papers_figures_come_out() {
     near(disk.writes(2).quantile(0.999), 20.97, 0.005, "DISK, W = 2");
     let ymmr = many(Model::YMMR);
     near(ymmr.reads(1).quantile(0.999), 5.58, 0.005, "YMMR, R = 1");
-    // This one quantile is 32.94 for 200 million trials, 1.03 % above what the paper's fewer trials came to.
+    // With 200 million trials this quantile is 32.94, which is 1.03% above the paper's result from fewer
+    // trials.
     near(ymmr.reads(2).quantile(0.999), 32.6, 0.25, "YMMR, R = 2");
     near(ymmr.writes(1).quantile(0.999), 10.83, 0.005, "YMMR, W = 1");
     near(ymmr.writes(1).quantile(0.999), 10.73, 0.005, "YMMR, W = 1 again");

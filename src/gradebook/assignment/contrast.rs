@@ -1,27 +1,28 @@
-//! Solutions side by side for the next lecture: where their machines stand, and what runs tell them apart by.
+//! Compares students' solutions for a lecture: where their nodes are, how fast their writes are, and which
+//! failures they survive.
 
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::ids::NodeId;
 
-use super::judge::{MEASURED, accidents, with_accident};
-use super::marks::idea;
+use super::judge::{MEASURED, failure_cases, with_failure};
+use super::marks::protocol_summary;
 use super::{Trial, open};
 
-/// For each run. The page waits for them, so a very busy cluster goes without its figures.
+/// The event budget for each run. The runs block the page, so a very busy cluster is shown without metrics.
 const EVENTS: u64 = 200_000;
-/// As many as fit on a wall.
+/// The number of sites and clients is limited to what fits in the projector view.
 const SITES: usize = 5;
 const CLIENTS: usize = 3;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Solution {
-    /// The protocol, then its choices.
+    /// The protocol's name, followed by its settings.
     pub idea: Vec<String>,
-    /// Each client, and its median write in milliseconds when nothing fails.
+    /// Each client's name, and its median write latency in milliseconds when nothing fails.
     pub writes: Vec<(String, Option<f64>)>,
-    /// Without sites, each machine is one.
+    /// The sites that have nodes. If the cluster has no sites, each node counts as one.
     pub sites: Vec<Site>,
 }
 
@@ -29,14 +30,14 @@ pub struct Solution {
 pub struct Site {
     pub name: String,
     pub machines: usize,
-    /// Whether anybody can write once the site is lost.
+    /// Whether any client can still write after this site fails.
     pub writes_without: Option<bool>,
 }
 
-/// `None` if the link can't be read.
+/// Measures the solution in a link, or returns `None` if the link can't be decoded.
 pub fn solution(link: &str) -> Option<Solution> {
     let cluster = open(link).ok()?;
-    let mut calm = tried(&cluster, &[]);
+    let mut calm = run_trial(&cluster, &[]);
     let writes = cluster.clients.iter().take(CLIENTS).map(|client| {
         let median = calm.as_mut().and_then(|calm| measured(calm, &format!("write.{}.p50_ms", client.name)));
         (client.name.clone(), median)
@@ -44,20 +45,21 @@ pub fn solution(link: &str) -> Option<Solution> {
     let site = |(name, lost): (&str, Vec<NodeId>)| Site {
         name: name.to_owned(),
         machines: lost.len(),
-        writes_without: tried(&cluster, &lost)
+        writes_without: run_trial(&cluster, &lost)
             .map(|mut run| measured(&mut run, "write.success_share") > Some(0.0)),
     };
-    let sites = accidents(Trial::AnySite, &cluster).into_iter().filter(|(_, machines)| !machines.is_empty());
+    let sites =
+        failure_cases(Trial::AnySite, &cluster).into_iter().filter(|(_, machines)| !machines.is_empty());
     Some(Solution {
-        idea: idea(&cluster),
+        idea: protocol_summary(&cluster),
         writes: writes.collect(),
         sites: sites.take(SITES).map(site).collect(),
     })
 }
 
-/// As in the trials of a task. `None` if the run didn't get to its end.
-fn tried(cluster: &Scenario, lost: &[NodeId]) -> Option<Session> {
-    let mut session = Session::new(with_accident(cluster, lost)).ok()?;
+/// Runs a cluster as in an assignment's trial. Returns `None` if the run didn't reach its end.
+fn run_trial(cluster: &Scenario, lost: &[NodeId]) -> Option<Session> {
+    let mut session = Session::new(with_failure(cluster, lost)).ok()?;
     (session.advance(MEASURED[1], EVENTS) == Progress::Reached).then_some(session)
 }
 

@@ -1,5 +1,6 @@
-//! What a student would try who has understood nothing: a few changes at random, of protocol and machines as far as they are free.
-//! And, if no guess solves a task, a search that goes on from the best cluster so far.
+//! Estimates whether an assignment can be solved by guessing. A guess makes a few random changes to the
+//! protocol and the nodes, as far as the assignment allows. If no guess solves it, a hill-climbing search
+//! continues from the best cluster so far.
 
 use netsplit_protocols::{Entry, profile};
 use netsplit_scenario::Scenario;
@@ -11,10 +12,11 @@ use netsplit_sim::random::{Purpose, stream};
 use super::{Part, Terms};
 
 pub const GUESSES: u16 = 100;
-/// Guesses and search together.
+/// The maximum number of attempts, counting both the guesses and the steps of the search.
 pub const TRIES: u16 = 400;
 
-/// A guess changes the task's cluster up to four times. A step of the search changes the best one once or twice.
+/// Generates the cluster for an attempt. A guess makes up to four changes to the starting cluster. A step of
+/// the search makes one or two changes to the best cluster so far.
 pub(crate) fn guess(terms: &Terms, start: &Scenario, best: &Scenario, number: u16) -> Scenario {
     let mut random = stream(start.seed, Purpose::Trials, number, 0);
     let mut below = |bound: usize| random.below(bound.max(1) as u64) as usize;

@@ -1,4 +1,5 @@
-//! Holds a student's cluster to an assignment: whether only what is free was changed, and how it does in the trials.
+//! Checks a student's cluster against an assignment: whether only the permitted parts were changed, and
+//! whether it meets the goals in the trials.
 
 use netsplit_scenario::claims::condition::Condition;
 use netsplit_scenario::claims::measure::Window;
@@ -15,14 +16,14 @@ use serde::{Deserialize, Serialize};
 use super::texts;
 use super::{Goal, Part, Terms, Trial, goals};
 
-/// The moments of every trial. Marks that were given depend on them, so they belong to form 1.
+/// The schedule of every trial. Existing grades depend on these times, so they must not change.
 const CUT_OFF: Time = Time(3_000_000_000);
 const DESTROYED: Time = Time(5_000_000_000);
 pub const MEASURED: [Time; 2] = [Time(8_000_000_000), Time(14_000_000_000)];
-/// For all trials of one cluster, so that no answer holds up the marking for long.
+/// The event budget for all trials of one cluster, so that no submission can stall the grading.
 const EVENTS: u64 = 5_000_000;
 
-/// How a cluster did at a goal.
+/// A cluster's result for one goal.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Reached {
     pub holds: bool,
@@ -40,7 +41,7 @@ fn is_same(part: Part, both: [&Scenario; 2]) -> bool {
         }
         None => None,
     };
-    // Sites have other numbers when one of them goes.
+    // Compare sites by location, because removing one renumbers the others.
     let nodes = |of: &Scenario| {
         of.nodes.iter().cloned().map(|mut one| (place(of, &mut one.region), one)).collect::<Vec<_>>()
     };
@@ -66,7 +67,7 @@ fn is_same(part: Part, both: [&Scenario; 2]) -> bool {
         }
 }
 
-/// The cluster that is judged for a student's run, or why that run doesn't count.
+/// Returns the cluster to grade for a student's run, or the reason why the run isn't allowed.
 pub fn admitted(terms: &Terms, start: &Scenario, run: Scenario) -> Result<Scenario, String> {
     let own = Scenario {
         revision: start.revision,
@@ -84,8 +85,8 @@ pub fn admitted(terms: &Terms, start: &Scenario, run: Scenario) -> Result<Scenar
     }
 }
 
-/// What is lost in each run of a trial: its name, and its machines.
-pub(super) fn accidents(trial: Trial, scenario: &Scenario) -> Vec<(&str, Vec<NodeId>)> {
+/// For each run of a trial, the name of the node or site that fails, and the nodes that fail with it.
+pub(super) fn failure_cases(trial: Trial, scenario: &Scenario) -> Vec<(&str, Vec<NodeId>)> {
     match trial {
         Trial::Calm => vec![("", Vec::new())],
         Trial::AnySite if !scenario.sites.is_empty() => scenario
@@ -99,7 +100,7 @@ pub(super) fn accidents(trial: Trial, scenario: &Scenario) -> Vec<(&str, Vec<Nod
     }
 }
 
-pub(super) fn with_accident(scenario: &Scenario, lost: &[NodeId]) -> Scenario {
+pub(super) fn with_failure(scenario: &Scenario, lost: &[NodeId]) -> Scenario {
     let mut scenario = scenario.clone();
     let all = (0..scenario.nodes.len() as u16).map(NodeId);
     let sides = [true, false].map(|is_lost| {
@@ -113,7 +114,7 @@ pub(super) fn with_accident(scenario: &Scenario, lost: &[NodeId]) -> Scenario {
 }
 
 fn measure(condition: &Condition, session: &mut Session) -> Reached {
-    // A cluster that does nothing loses nothing.
+    // If no operation succeeded, a goal such as “no lost writes” would hold vacuously.
     if !session.cluster().history().operations.iter().any(|one| one.outcome.is_success()) {
         return Reached { measured: texts::NO_RESPONSES.to_owned(), ..Reached::default() };
     }
@@ -132,7 +133,7 @@ pub(super) fn parse(goal: &Goal, number: usize) -> Result<Condition, String> {
     Condition::parse(&goal.condition).map_err(|why| texts::bad_goal(number, why))
 }
 
-/// For each goal, in their order.
+/// Runs the trials, and returns the result for each goal, in order.
 pub fn judge(terms: &Terms, cluster: &Scenario) -> Result<Vec<Reached>, String> {
     let mut goals = Vec::new();
     for (number, goal) in (1..).zip(&terms.goals) {
@@ -140,13 +141,13 @@ pub fn judge(terms: &Terms, cluster: &Scenario) -> Result<Vec<Reached>, String> 
     }
     let mut budget = EVENTS;
     for trial in Trial::ALL {
-        for (name, lost) in accidents(trial, cluster) {
+        for (name, lost) in failure_cases(trial, cluster) {
             let mut open =
                 goals.iter_mut().filter(|(goal, _, so_far)| goal.trial == trial && so_far.holds).peekable();
             if open.peek().is_none() {
                 break;
             }
-            let mut session = Session::new(with_accident(cluster, &lost)).map_err(|_| texts::CANT_START)?;
+            let mut session = Session::new(with_failure(cluster, &lost)).map_err(|_| texts::CANT_START)?;
             if session.advance(MEASURED[1], budget) != Progress::Reached {
                 return Err(texts::TOO_BUSY.to_owned());
             }

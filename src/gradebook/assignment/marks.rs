@@ -1,4 +1,4 @@
-//! Marks for a class: who solved the task and how, grouped by their ways, and as a table for the gradebook.
+//! Grades a class's submissions, groups them by their approach, and writes them as CSV.
 
 use std::cmp::Reverse;
 
@@ -19,21 +19,21 @@ use super::{Assignment, Terms, open, puzzles};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Mark {
     pub name: String,
-    /// Of the run that was handed in; empty if it can't be read.
+    /// The link of the submitted run, or empty if it can't be decoded.
     pub link: String,
-    /// Such as `Raft` and `2 in London`.
+    /// The submission's approach, such as `Raft` and `2 in London`.
     pub way: Vec<String>,
     pub judged: Result<Vec<Reached>, String>,
 }
 
-/// Judges each cluster once, however many hand it in.
+/// Grades submissions. Each distinct cluster is run only once, however many students submit it.
 pub struct Marker {
     terms: Terms,
     start: Scenario,
     puzzle: Option<Puzzle>,
     wants_check: bool,
     known: Vec<(Scenario, Result<Vec<Reached>, String>)>,
-    /// The latest guess that reached the most goals, and how many.
+    /// The latest guess that met the most goals, and the number of goals that it met.
     best: (Scenario, usize),
 }
 
@@ -61,8 +61,8 @@ impl Marker {
         }
     }
 
-    /// To be called with one number after the other. `None` once the guesses are through and the task is solved, or
-    /// the search has given up.
+    /// Generates and grades a random guess. Call it with consecutive numbers, starting at 0. Returns `None`
+    /// once the first [`GUESSES`] are done and a solution has been found, or after [`TRIES`] attempts.
     pub fn mark_guess(&mut self, number: u16) -> Option<Mark> {
         if number >= if self.best.1 == self.terms.goals.len().max(1) { GUESSES } else { TRIES } {
             return None;
@@ -78,7 +78,8 @@ impl Marker {
     fn mark_run(&mut self, name: String, run: Scenario) -> Mark {
         let link = link_of(run.clone());
         if let Some(puzzle) = &self.puzzle {
-            let (way, judged) = (puzzles::way(&self.start, &run), puzzles::judge(&self.terms, puzzle, &run));
+            let (way, judged) =
+                (puzzles::approach(&self.start, &run), puzzles::judge(&self.terms, puzzle, &run));
             return Mark { name, link, way, judged };
         }
         let own = match admitted(&self.terms, &self.start, run) {
@@ -89,7 +90,7 @@ impl Marker {
             self.known.push((own.clone(), judge(&self.terms, &own)));
             self.known.len() - 1
         });
-        Mark { name, link, way: way(&own), judged: self.known[place].1.clone() }
+        Mark { name, link, way: approach(&own), judged: self.known[place].1.clone() }
     }
 }
 
@@ -97,8 +98,8 @@ fn link_of(scenario: Scenario) -> String {
     link::encode(&link::SharedRun { scenario, until: Time::ZERO, hash: None }).unwrap_or_default()
 }
 
-/// The protocol of a solution, and its choices. Times are tuning.
-pub(super) fn idea(own: &Scenario) -> Vec<String> {
+/// A solution's protocol and its settings. Durations are left out, because they are only tuning.
+pub(super) fn protocol_summary(own: &Scenario) -> Vec<String> {
     let mut idea: Vec<String> = netsplit_protocols::find(&own.protocol.name)
         .map(|entry| (entry.about)().title.to_owned())
         .into_iter()
@@ -111,9 +112,9 @@ pub(super) fn idea(own: &Scenario) -> Vec<String> {
     idea
 }
 
-/// Its idea and its placement.
-fn way(own: &Scenario) -> Vec<String> {
-    let mut way = idea(own);
+/// A solution's protocol, its settings, and the placement of its nodes.
+fn approach(own: &Scenario) -> Vec<String> {
+    let mut way = protocol_summary(own);
     let sites = own.site_ids().map(|site| (own.nodes_at(site).count(), &own.sites[site.index()].name));
     way.extend(sites.filter(|(count, _)| *count > 0).map(|(count, name)| texts::nodes_in(count, name)));
     way.extend(
@@ -129,33 +130,34 @@ impl Mark {
         solves(&self.judged)
     }
 
-    /// Whether the token was cut or edited, so that the student's work is unknown.
+    /// Whether the token was truncated or edited, so that the student's work is unknown.
     pub fn is_damaged(&self) -> bool {
         self.link.is_empty() || self.judged.as_ref().is_err_and(|why| why == texts::EDITED)
     }
 
-    /// How many goals.
+    /// The number of goals that the submission met.
     pub fn reached(&self) -> usize {
         self.judged.iter().flatten().filter(|goal| goal.holds).count()
     }
 
-    /// The numbers of the goals that it didn't reach, from 1.
+    /// The numbers of the goals that the submission missed, counted from 1.
     pub fn missed(&self) -> impl Iterator<Item = usize> {
         (1..).zip(self.judged.iter().flatten()).filter(|(_, goal)| !goal.holds).map(|(number, _)| number)
     }
 
-    /// The link of its cluster alone, without a title or a note in which a student may have signed it.
+    /// A link to the submitted cluster without its title and note, which might identify the student.
     pub fn nameless(&self) -> Option<String> {
         Some(link_of(Scenario { title: String::new(), ..settled(open(&self.link).ok()?, false) }))
     }
 
-    /// How it was solved or tried, or why it doesn't count.
+    /// Describes the submission's approach, or the reason why it couldn't be graded.
     pub fn how(&self) -> String {
         self.judged.as_ref().map_or_else(Clone::clone, |_| self.way.join(", "))
     }
 }
 
-/// Solutions first, and the most common first.
+/// Groups submissions by their approach and their missed goals. Solutions come before failed attempts, and
+/// larger groups before smaller ones.
 pub fn by_way(marks: &[Mark]) -> Vec<Vec<&Mark>> {
     let mut ways: Vec<Vec<&Mark>> = Vec::new();
     for mark in marks {
@@ -168,7 +170,8 @@ pub fn by_way(marks: &[Mark]) -> Vec<Vec<&Mark>> {
     ways
 }
 
-/// The most common solution, and twice the one that is least like those chosen before.
+/// Picks up to three solutions: first the most common one, and then each time the one that differs most from
+/// those already picked.
 pub fn most_different(marks: &[Mark]) -> Vec<&Mark> {
     let mut left: Vec<&Mark> =
         by_way(marks).into_iter().map(|way| way[0]).filter(|mark| mark.is_solved()).collect();
@@ -185,7 +188,7 @@ pub fn most_different(marks: &[Mark]) -> Vec<&Mark> {
 }
 
 pub fn csv(marks: &[Mark]) -> String {
-    // Names come from strangers, and a spreadsheet would run a formula.
+    // Names are untrusted input, so keep a spreadsheet from running them as formulas.
     let cell = |text: &str| {
         let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
         format!("\"{guard}{}\"", text.replace('"', "\"\""))

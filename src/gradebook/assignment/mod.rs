@@ -1,7 +1,9 @@
-//! A task for a class: a cluster to begin with, what may be changed, and goals that runs judge.
+//! An assignment consists of a starting cluster, the parts of it that students may change, and goals that are
+//! checked by running it.
 //!
-//! A student hands in a token: a name and a link. It holds no verdict. Its cluster is put through the lecturer's trials, with the
-//! lecturer's seed, so it can't be made up without solving the task.
+//! A student submits a token, which contains a name and a link but no result. The grader runs the submitted
+//! cluster through the assignment's trials with the assignment's seed, so a student can't forge a passing
+//! token.
 
 pub mod contrast;
 pub mod goals;
@@ -18,10 +20,10 @@ use netsplit_scenario::link::packing;
 use netsplit_scenario::link::{self, percent_decoded};
 use serde::{Deserialize, Serialize};
 
-/// The most goals, and the most characters of the task's words and of any other text: all of it fits a link.
+/// The maximum number of goals. This limit and [`WORDS`] keep an assignment small enough for a link.
 pub const GOALS: usize = 6;
 pub const WORDS: (usize, usize) = (1_500, 200);
-/// In place of a link's version, it marks an assignment that is a puzzle.
+/// This prefix replaces a link's version number to mark an assignment as a puzzle.
 pub const PUZZLE: &str = "puzzle.";
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -29,11 +31,12 @@ pub struct Assignment {
     pub terms: Terms,
     /// The link of the cluster that every student begins with, or [`PUZZLE`] and a puzzle's name.
     pub start: String,
-    /// Form 2: it was set when tokens had check letters, so one without them was edited. Otherwise it is like form 1.
+    /// Whether tokens must have a checksum, so that a token without one counts as edited. This is the only
+    /// difference between versions 1 and 2 of the link format.
     pub wants_check: bool,
 }
 
-/// In links, form 1 is these fields and variants in this order.
+/// Links store these fields and their variants by position, so their order must not change.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Terms {
     pub words: String,
@@ -45,11 +48,12 @@ pub struct Terms {
 pub struct Goal {
     pub says: String,
     pub trial: Trial,
-    /// In the language of [`netsplit_scenario::claims::condition`].
+    /// The condition to meet, in the language of [`netsplit_scenario::claims::condition`].
     pub condition: String,
 }
 
-/// The accidents that the judge causes: one run for each machine or site, which is first cut off and then destroyed.
+/// The failures under which a goal is tested. Except with `Calm`, there is one run for each node or site,
+/// which is first partitioned away and then wiped.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trial {
     #[default]
@@ -72,7 +76,7 @@ impl Trial {
 }
 
 impl Assignment {
-    /// With goals that pull against each other, to be changed.
+    /// Creates an assignment with default goals that involve a trade-off, for the lecturer to edit.
     pub fn new(start: String) -> Self {
         let goals = goals::DEFAULTS.map(goals::Kind::default_goal).into();
         let terms =
@@ -100,12 +104,12 @@ impl Assignment {
         }
     }
 
-    /// As in an address, behind `#/task/`.
+    /// Encodes the assignment as the part of a URL after `#/task/`.
     pub fn code(&self) -> String {
         format!("{}.{}!{}", 1 + u8::from(self.wants_check), packing::write(&self.terms), self.start)
     }
 
-    /// From its code, or a whole address.
+    /// Decodes an assignment from its code, or from a whole URL.
     pub fn read(address: &str) -> Result<Self, String> {
         let address = percent_decoded(address.trim());
         let code = address.rsplit("#/task/").next().and_then(|rest| rest.split('/').next());

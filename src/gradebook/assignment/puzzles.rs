@@ -86,7 +86,7 @@ pub(super) fn judge(terms: &Terms, puzzle: &Puzzle, run: &Scenario) -> Result<Ve
 }
 
 /// Submissions are grouped by their number of edits.
-pub(super) fn way(start: &Scenario, run: &Scenario) -> Vec<String> {
+pub(super) fn approach(start: &Scenario, run: &Scenario) -> Vec<String> {
     let edits = run.script.iter().filter(|step| !start.script.contains(step)).count();
     vec![units::count(edits as u64, texts::EDIT)]
 }

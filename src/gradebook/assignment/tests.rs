@@ -1,4 +1,4 @@
-//! A task is solved in several ways, and by no trick.
+//! Checks that an assignment accepts different solutions, and rejects attempts to cheat.
 
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::link::{SharedRun, encode};
@@ -6,7 +6,7 @@ use netsplit_scenario::model::{ParameterValue, Revision, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::marks::{Mark, Marker, by_way, csv, most_different};
@@ -31,13 +31,13 @@ fn cluster(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
     scenario
 }
 
-/// Two of the three machines.
+/// Moves a node to London, which then has two of the three nodes.
 fn in_london(mut scenario: Scenario) -> Scenario {
     scenario.relocate(NodeId(0).into(), SiteId(1));
     scenario
 }
 
-/// Easier than a new one: the last writer may win.
+/// An assignment that is easier than the default, because it allows last-write-wins overwrites.
 fn task() -> Assignment {
     let mut task = Assignment::new(code(cluster("primary-backup", &[("acks", 2)])));
     task.terms.goals[0].condition = "thrown_away_writes = 0".to_owned();
@@ -64,7 +64,7 @@ fn each_goal_fails_for_its_own_reason() {
 }
 
 #[test]
-fn what_is_not_free_does_not_count_and_own_faults_are_left_out() {
+fn forbidden_changes_are_rejected_and_the_students_faults_are_ignored() {
     let raft = cluster("raft", &[]);
     let with = |action| Scenario {
         script: vec![Step { at: Time(1_000), action: StepAction::Do(action) }],
@@ -74,7 +74,7 @@ fn what_is_not_free_does_not_count_and_own_faults_are_left_out() {
     quicker.network.base.0 /= 2;
     for (run, part) in [
         (with(Action::SetPace(ClientId(2), Pace::Silent)), Part::Clients),
-        (with(Action::Site(SiteId(2), Together::Move(raft.sites[1].place))), Part::Clients),
+        (with(Action::Site(SiteId(2), SiteAction::Move(raft.sites[1].place))), Part::Clients),
         (quicker, Part::Network),
     ] {
         assert_eq!(mark(task(), run).judged, Err(texts::not_allowed(part_name(part))));
@@ -148,7 +148,7 @@ fn an_edited_token_does_not_count_and_an_old_task_takes_old_tokens() {
 }
 
 #[test]
-fn check_letters_stay_the_same_for_ever() {
+fn the_checksum_never_changes() {
     assert_eq!(
         Token::new("Ana Kovač", "2.any-link").to_string(),
         "netsplit:2:Ana%20Kova%C4%8D:2.any-link:9fc23af3:"
@@ -283,7 +283,7 @@ fn a_goal_that_is_met_shows_its_worst_run() {
     };
     let median = |lost: u16| {
         let mut session =
-            netsplit_scenario::Session::new(judge::with_accident(&start, &[NodeId(lost)])).expect("valid");
+            netsplit_scenario::Session::new(judge::with_failure(&start, &[NodeId(lost)])).expect("valid");
         session.advance(judge::MEASURED[1], u64::MAX);
         let mut window = netsplit_scenario::claims::measure::Window::since(&mut session, judge::MEASURED[0]);
         window.value("write.p50_ms").and_then(|value| value.number()).expect("writes succeed")

@@ -1,7 +1,9 @@
-//! What a student hands in. Form 1 is `netsplit:1:NAME:LINK:`, and form 2 goes on with check letters and a colon.
-//! An explanation may follow, as `why.TEXT:`. The letters don't cover it, so a cut explanation doesn't cost the grade.
+//! The token that a student submits. Version 1 is `netsplit:1:NAME:LINK:`, and version 2 adds a checksum and
+//! a colon. An explanation may follow, as `why.TEXT:`. The checksum doesn't cover it, so a truncated
+//! explanation doesn't affect the grade.
 //!
-//! The letters bind the name to the run, so they show an edit. They are no secret: any page makes them for any name.
+//! The checksum covers the name and the link, so it reveals a casual edit. It isn't a signature: anyone can
+//! compute it for any name.
 
 use std::fmt;
 use std::hash::Hasher;
@@ -14,17 +16,17 @@ use super::WORDS;
 use super::texts;
 
 pub const BEGINS: &str = "netsplit:";
-/// Begins the part that holds the explanation.
+/// The prefix of the part that holds the explanation.
 pub const WHY: &str = "why.";
-/// The most characters of an explanation.
+/// The maximum length of an explanation, in characters.
 pub const EXPLANATION: usize = 500;
-const LETTERS: usize = 8;
+const CHECKSUM_LENGTH: usize = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Token {
     pub name: String,
     pub link: String,
-    /// As they came; `None` in form 1.
+    /// The checksum as it was submitted, or `None` in version 1.
     check: Option<String>,
     pub explanation: String,
 }
@@ -32,7 +34,7 @@ pub struct Token {
 impl Token {
     pub fn new(name: &str, link: &str) -> Self {
         let token = Self { name: tidy(name.trim()), link: link.to_owned(), ..Self::default() };
-        Self { check: Some(token.letters()), ..token }
+        Self { check: Some(token.checksum()), ..token }
     }
 
     #[must_use]
@@ -40,7 +42,8 @@ impl Token {
         Self { explanation: one_line(explanation), ..self }
     }
 
-    /// Every token in a text: a paste, mails, or the export of a course's site. Lines may be wrapped.
+    /// Finds every token in a text, such as pasted emails or an export from a course site. A token may be
+    /// wrapped over several lines.
     pub fn all_in(text: &str) -> Result<Vec<Self>, String> {
         let one = |rest: &str| {
             let mut parts = rest.split(':');
@@ -48,7 +51,7 @@ impl Token {
             let name: String = parts.next().unwrap_or_default().split_whitespace().collect();
             let link = parts.next().unwrap_or_default().to_owned();
             let check = parts.next().unwrap_or_default().chars().filter(char::is_ascii_alphanumeric);
-            let check = (form == "2").then(|| check.take(LETTERS).collect());
+            let check = (form == "2").then(|| check.take(CHECKSUM_LENGTH).collect());
             let why = parts.next().filter(|_| form == "2").and_then(|part| part.strip_prefix(WHY));
             let is_kept = |letter: &char| letter.is_ascii_alphanumeric() || "-_.%+".contains(*letter);
             let why: String = why.unwrap_or_default().chars().filter(is_kept).collect();
@@ -60,16 +63,17 @@ impl Token {
     }
 
     pub(super) fn is_edited(&self, wants_check: bool) -> bool {
-        self.check.as_ref().map_or(wants_check, |check| *check != self.letters())
+        self.check.as_ref().map_or(wants_check, |check| *check != self.checksum())
     }
 
-    /// Tokens that were handed in depend on this, so it belongs to form 2.
-    fn letters(&self) -> String {
-        // Not what a mail program adds when it wraps and quotes lines.
+    /// Computes the checksum. Submitted tokens depend on this algorithm, so it must not change within version
+    /// 2.
+    fn checksum(&self) -> String {
+        // Ignore the characters that a mail program adds when it wraps and quotes lines.
         let link = self.link.bytes().filter(u8::is_ascii_alphanumeric);
         let mut digest = Digest::default();
         self.name.bytes().chain([0]).chain(link).for_each(|byte| digest.word(byte.into()));
-        format!("{:0LETTERS$x}", digest.finish() as u32)
+        format!("{:0CHECKSUM_LENGTH$x}", digest.finish() as u32)
     }
 }
 

@@ -2,7 +2,7 @@
 
 pub(crate) mod texts;
 
-use netsplit_experiments::fault_search::{Answer, Quarry};
+use netsplit_experiments::fault_search::{SearchOptions, SearchResult};
 use netsplit_lab::fault_search::{Search, fault_sets};
 use netsplit_sim::protocol::Promise;
 
@@ -65,7 +65,7 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
                 if let Some(search) = search {
                     { answer.map_or_else(|| progress(search), |answer| result(&lab, search, answer, handle)) }
                 } else if fault_search.problem().is_empty() {
-                    <p>{ texts::intro(units::grouped(Quarry::default().runs.into())) }</p>
+                    <p>{ texts::intro(units::grouped(SearchOptions::default().runs.into())) }</p>
                 } else {
                     <p class="problem" role="alert">{ capitalized(fault_search.problem()) }</p>
                 }
@@ -87,7 +87,7 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn progress(search: &Search) -> Html {
-    let done = search.tally.catch().is_none().then(|| search.tally.counted().to_string());
+    let done = search.tally.first_violation().is_none().then(|| search.tally.counted().to_string());
     html! {
         <>
             <progress max={search.quarry.runs.to_string()} value={done} aria-label={texts::RUNS_DONE}></progress>
@@ -96,7 +96,7 @@ fn progress(search: &Search) -> Html {
     }
 }
 
-fn result(lab: &Lab, search: &Search, answer: &Answer, handle: &Handle) -> Html {
+fn result(lab: &Lab, search: &Search, answer: &SearchResult, handle: &Handle) -> Html {
     let step = |(at, words): &(u64, String)| html! { <li><span class="mono">{ units::playhead(Time(*at)) }</span>{ " " }{ capitalized(words) }</li> };
     let primary = |control: &'static str, label: &'static str, onclick: Press| html! { <button type="button" class="primary" data-control={control} {onclick}>{ label }</button> };
     let harder = lab.fault_search.harder_faults().map(|(faults, label)| {

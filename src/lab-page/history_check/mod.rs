@@ -4,8 +4,8 @@ pub(crate) mod texts;
 
 use netsplit_checkers::VerdictKind;
 use netsplit_checkers::formats::Format;
-use netsplit_experiments::history_check::Judgement;
-use netsplit_experiments::history_check::{Drawn, Opened, Sought, Unclear};
+use netsplit_experiments::history_check::CheckerResult;
+use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory, ColumnChoice, DrawnOperation};
 use netsplit_lab::history_check::{FILE_BYTES, History};
 use netsplit_sim::collections::sorting::InOrder;
 use web_sys::{DragEvent, File};
@@ -78,8 +78,8 @@ fn read_file(handle: &Handle, file: &File) {
 }
 
 /// Asks what each column of a table means. Recognised columns are preselected.
-fn columns(unclear: &Unclear, handle: &Handle) -> Html {
-    let field = |(at, sought): (usize, &Sought)| {
+fn columns(unclear: &AmbiguousTable, handle: &Handle) -> Html {
+    let field = |(at, sought): (usize, &ColumnChoice)| {
         let choose = handle.enter(move |lab, _, place| lab.history.choose_column(at, place.parse().ok()));
         let nothing = if sought.is_needed { texts::CHOOSE_A_COLUMN } else { texts::NO_COLUMN };
         let names = unclear.offered.iter().enumerate().map(|(place, name)| (place.to_string(), name.clone()));
@@ -99,7 +99,7 @@ fn columns(unclear: &Unclear, handle: &Handle) -> Html {
     }
 }
 
-fn report(opened: &Opened, history: &History, handle: &Handle) -> Html {
+fn report(opened: &CheckedHistory, history: &History, handle: &Handle) -> Html {
     let choose = handle.enter(|lab, _, key| lab.history.choose_key(key));
     let mut keys: Vec<&String> = opened.drawn.iter().map(|drawn| &drawn.key).collect();
     keys.put_in_order();
@@ -131,7 +131,7 @@ fn report(opened: &Opened, history: &History, handle: &Handle) -> Html {
 
 fn results(
     heading: &'static str,
-    opened: &Opened,
+    opened: &CheckedHistory,
     history: &History,
     handle: &Handle,
     kind: VerdictKind,
@@ -148,7 +148,7 @@ fn results(
     }
 }
 
-fn verdict(verdict: &Judgement, history: &History, handle: &Handle) -> Html {
+fn verdict(verdict: &CheckerResult, history: &History, handle: &Handle) -> Html {
     let (name, state) = (verdict.name.clone(), verdict.kind.name());
     let chosen = name == history.model();
     let toggle = handle.press(move |lab, _| {
@@ -166,11 +166,11 @@ fn verdict(verdict: &Judgement, history: &History, handle: &Handle) -> Html {
 }
 
 /// Draws the operations. For a long history, draws only those around the witness.
-fn operations_of(opened: &Opened, history: &History) -> Html {
+fn operations_of(opened: &CheckedHistory, history: &History) -> Html {
     let verdict = opened.verdicts.iter().find(|verdict| verdict.name == history.model());
     let lit = verdict.map_or(&[][..], |verdict| &verdict.operations);
-    let is_shown = |drawn: &Drawn| history.key().is_empty() || drawn.key == history.key();
-    let mut shown: Vec<(u32, &Drawn)> =
+    let is_shown = |drawn: &DrawnOperation| history.key().is_empty() || drawn.key == history.key();
+    let mut shown: Vec<(u32, &DrawnOperation)> =
         (0..).zip(&opened.drawn).filter(|(_, drawn)| is_shown(drawn)).collect();
     let all = shown.len();
     let mut note = String::new();
@@ -183,7 +183,7 @@ fn operations_of(opened: &Opened, history: &History) -> Html {
     } else if opened.drawn.len() < opened.operations as usize {
         note = texts::first_drawn(opened.drawn.len());
     }
-    let drawn: Vec<&Drawn> = shown.iter().map(|(_, drawn)| *drawn).collect();
+    let drawn: Vec<&DrawnOperation> = shown.iter().map(|(_, drawn)| *drawn).collect();
     let timeline = Timeline::of(&SCALE, &opened.sessions, &drawn);
     let bars = shown.iter().map(|(number, drawn)| bar(&timeline, drawn, lit.contains(number))).collect();
     html! {
@@ -194,7 +194,7 @@ fn operations_of(opened: &Opened, history: &History) -> Html {
     }
 }
 
-fn bar(timeline: &Timeline<'_>, drawn: &Drawn, lit: bool) -> Html {
+fn bar(timeline: &Timeline<'_>, drawn: &DrawnOperation, lit: bool) -> Html {
     let [from, to, y] = timeline.bar(drawn);
     let when = match drawn.end {
         Some(end) => texts::events_to(drawn.call, end),

@@ -194,7 +194,7 @@ fn saves(handle: &Handle) -> Html {
             </p>
             <p class="small">{ texts::HISTORY_SAYS }</p>
             <p class="exports">
-                { for history_check::forms().into_iter().map(|(name, title)| press(format!("export-{name}"), title, export(name))) }
+                { for history_check::export_formats().into_iter().map(|(name, title)| press(format!("export-{name}"), title, export(name))) }
             </p>
         </>
     }

@@ -1,6 +1,6 @@
 //! Draws operations as bars, with a lane per session. Only their order matters, so every call and return gets its own column.
 
-use netsplit_experiments::history_check::Drawn;
+use netsplit_experiments::history_check::DrawnOperation;
 use netsplit_sim::collections::sorting::InOrder;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ pub(crate) struct Timeline<'a> {
 }
 
 impl<'a> Timeline<'a> {
-    pub(crate) fn of(scale: &'a Scale, names: &'a [String], shown: &[&Drawn]) -> Self {
+    pub(crate) fn of(scale: &'a Scale, names: &'a [String], shown: &[&DrawnOperation]) -> Self {
         let mut events: Vec<u64> =
             shown.iter().flat_map(|drawn| [Some(drawn.call), drawn.end]).flatten().collect();
         events.put_in_order();
@@ -41,7 +41,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// The left end of a bar, its right end, and the middle of its lane.
-    pub(crate) fn bar(&self, drawn: &Drawn) -> [f64; 3] {
+    pub(crate) fn bar(&self, drawn: &DrawnOperation) -> [f64; 3] {
         let open = self.width() - self.scale.column * self.scale.rest / 4.0;
         let lane = self.lanes.iter().position(|session| *session == drawn.session).unwrap_or(0);
         [self.place(drawn.call), drawn.end.map_or(open, |end| self.place(end)), self.middle(lane)]

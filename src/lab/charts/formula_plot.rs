@@ -99,7 +99,7 @@ pub fn of_sweep(
     unit: &str,
     scenario: &str,
 ) -> Plot {
-    let knob = &sweep.knobs()[0];
+    let knob = &sweep.parameters()[0];
     let values = &sweep.plan().axes[0].values;
     let is_choice = !knob.choices.is_empty();
     // Choices are side by side, in the order in which they were asked for.
@@ -131,7 +131,7 @@ pub fn of_sweep(
             }
         };
         let points: Vec<Point> = (0..values.len()).map(&mut point).collect();
-        let name = sweep.knobs().get(1).map_or_else(String::new, |knob| {
+        let name = sweep.parameters().get(1).map_or_else(String::new, |knob| {
             let text = knob.value_text(*value);
             if knob.choices.is_empty() { format!("{} {text}", knob.id) } else { text }
         });

@@ -1,6 +1,6 @@
 //! Opens the failure that the search found in place of the user's run, and goes back to that run.
 
-use netsplit_experiments::fault_search::Found;
+use netsplit_experiments::fault_search::Counterexample;
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::time::Time;
 
@@ -20,7 +20,7 @@ pub(super) struct Shown {
 }
 
 impl FaultSearch {
-    fn found(&self) -> Option<&Found> {
+    fn found(&self) -> Option<&Counterexample> {
         self.search.as_ref()?.answer()?.found.as_ref()
     }
 

@@ -6,7 +6,7 @@ mod search;
 mod tests;
 pub(crate) mod texts;
 
-use netsplit_experiments::fault_search::{Answer, Means, Quarry, Tally};
+use netsplit_experiments::fault_search::{FaultType, SearchOptions, SearchResult, Tally};
 use netsplit_scenario::model::ProtocolChoice;
 use netsplit_sim::protocol::Fault;
 
@@ -87,25 +87,27 @@ impl FaultSearch {
         }
     }
 
-    fn quarry(&self, run: &Run) -> Quarry {
+    fn quarry(&self, run: &Run) -> SearchOptions {
         let listed =
             FAULT_SETS.iter().find(|(id, ..)| *id == self.means).map_or(&[][..], |(.., faults)| faults);
-        let is_chosen = |means: &Means| match means {
-            Means::Fault(fault) => listed.contains(fault) || self.means == "faults" && means.is_everyday(),
-            Means::ByHand => false,
+        let is_chosen = |means: &FaultType| match means {
+            FaultType::Fault(fault) => {
+                listed.contains(fault) || self.means == "faults" && means.is_everyday()
+            }
+            FaultType::ByHand => false,
         };
-        Quarry {
+        SearchOptions {
             promises: vec![self.guarantee(run).to_owned()],
-            means: Means::all().filter(is_chosen).map(|means| means.id().to_owned()).collect(),
+            means: FaultType::all().filter(is_chosen).map(|means| means.id().to_owned()).collect(),
             within_contract: self.means == "contract",
-            ..Quarry::default()
+            ..SearchOptions::default()
         }
     }
 }
 
 pub struct Search {
     pub(crate) link: String,
-    pub quarry: Quarry,
+    pub quarry: SearchOptions,
     pub tally: Tally,
     /// The title, the protocol and the number of nodes of the run that was searched. The map may show another run by now.
     title: String,
@@ -120,11 +122,11 @@ pub struct Search {
 pub enum Phase {
     Searching,
     Answering,
-    Done(Box<Answer>),
+    Done(Box<SearchResult>),
 }
 
 impl Search {
-    pub fn answer(&self) -> Option<&Answer> {
+    pub fn answer(&self) -> Option<&SearchResult> {
         if let Phase::Done(answer) = &self.phase { Some(answer) } else { None }
     }
 
@@ -150,7 +152,7 @@ impl Search {
     }
 
     pub fn progress(&self) -> String {
-        match self.tally.catch() {
+        match self.tally.first_violation() {
             Some(_) => texts::SHRINKING.to_owned(),
             None => texts::runs_so_far(self.tally.counted(), units::grouped(self.quarry.runs.into())),
         }

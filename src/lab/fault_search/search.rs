@@ -2,7 +2,7 @@
 
 use crate::worker::{Report, Task};
 use netsplit_checkers::Verdict;
-use netsplit_experiments::fault_search::{Tally, is_blow};
+use netsplit_experiments::fault_search::{Tally, is_intervention};
 use netsplit_scenario::Session;
 use netsplit_scenario::model::Lock;
 
@@ -37,7 +37,7 @@ impl FaultSearch {
             .scenario()
             .script
             .iter()
-            .filter(|step| step.at <= session.now() && is_blow(&step.action))
+            .filter(|step| step.at <= session.now() && is_intervention(&step.action))
             .count();
         let is_violation =
             |(name, verdict): &(&str, Verdict)| *name == guarantee && matches!(verdict, Verdict::Broken(_));
@@ -135,7 +135,7 @@ impl FaultSearch {
         match (report, &search.phase) {
             (Report::Hunted { run, outcome }, Phase::Searching) => {
                 search.tally.add(run, outcome);
-                if search.tally.catch().is_some() || search.tally.counted() == search.quarry.runs {
+                if search.tally.first_violation().is_some() || search.tally.counted() == search.quarry.runs {
                     self.request_answer(out);
                 }
             }

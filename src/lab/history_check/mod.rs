@@ -4,7 +4,7 @@ pub(crate) mod texts;
 
 use crate::worker::{Report, Task};
 use netsplit_checkers::VerdictKind;
-use netsplit_experiments::history_check::{Opened, Unclear};
+use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory};
 
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
@@ -14,11 +14,11 @@ pub const FILE_BYTES: usize = 64 << 20;
 
 #[derive(Default)]
 pub struct History {
-    opened: Option<Box<Opened>>,
+    opened: Option<Box<CheckedHistory>>,
     reading: String,
     problem: String,
     /// A table whose columns the user has to identify.
-    unclear: Option<Box<Unclear>>,
+    unclear: Option<Box<AmbiguousTable>>,
     /// The initial value of registers in the next file; empty for none.
     initial: String,
     key: String,
@@ -43,11 +43,11 @@ impl History {
         &self.reading
     }
 
-    pub fn unclear(&self) -> Option<&Unclear> {
+    pub fn unclear(&self) -> Option<&AmbiguousTable> {
         self.unclear.as_deref()
     }
 
-    pub fn opened(&self) -> Option<&Opened> {
+    pub fn opened(&self) -> Option<&CheckedHistory> {
         self.opened.as_deref()
     }
 

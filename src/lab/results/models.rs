@@ -1,7 +1,7 @@
 //! Finds out which consistency models the run satisfies. A worker replays its link up to the playhead and checks it.
 
 use crate::worker::{Report, Task};
-use netsplit_experiments::history_check::Judgement;
+use netsplit_experiments::history_check::CheckerResult;
 use netsplit_scenario::Session;
 use netsplit_sim::time::Time;
 
@@ -10,9 +10,9 @@ pub struct Models {
     chosen: Option<&'static str>,
     /// The hash and the time of the run that was checked.
     checked: Option<(u64, Time)>,
-    found: Vec<Judgement>,
+    found: Vec<CheckerResult>,
     /// The violations in each model's small example history.
-    small: Vec<Judgement>,
+    small: Vec<CheckerResult>,
     asked: Option<(u64, Time)>,
     /// Why it could not be checked; empty if it could.
     problem: String,
@@ -41,11 +41,11 @@ impl Models {
         self.waits
     }
 
-    pub fn found(&self) -> &[Judgement] {
+    pub fn found(&self) -> &[CheckerResult] {
         &self.found
     }
 
-    pub fn small(&self) -> &[Judgement] {
+    pub fn small(&self) -> &[CheckerResult] {
         &self.small
     }
 

@@ -3,7 +3,7 @@
 
 use netsplit_scenario::model::limits;
 use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
-use netsplit_sim::faults::random_failures::{Breakdowns, Wear};
+use netsplit_sim::faults::random_failures::{RandomFailures, Reliability};
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
 
@@ -22,8 +22,8 @@ pub struct FaultForm {
     length: Span,
     seed: u64,
     /// The failure and repair times of each node, and of each region.
-    machines: Breakdowns,
-    regions: Breakdowns,
+    machines: Reliability,
+    regions: Reliability,
 }
 
 impl Default for FaultForm {
@@ -35,8 +35,8 @@ impl Default for FaultForm {
             from: None,
             length: Span::from_s(2),
             seed: 1,
-            machines: Breakdowns { mtbf: Span::from_ms(900), mttr: Span::from_ms(100) },
-            regions: Breakdowns { mtbf: Span::ZERO, mttr: Span::from_ms(100) },
+            machines: Reliability { mtbf: Span::from_ms(900), mttr: Span::from_ms(100) },
+            regions: Reliability { mtbf: Span::ZERO, mttr: Span::from_ms(100) },
         }
     }
 }
@@ -96,11 +96,11 @@ impl FaultForm {
         FaultPlan { seed: self.seed, faults, lasting: self.lasting, from, until: from + self.length }
     }
 
-    pub fn wear_plan(&self, now: Time) -> Wear {
+    pub fn wear_plan(&self, now: Time) -> RandomFailures {
         let from = self.from.unwrap_or(now);
         let until = from + self.length;
         let Self { machines, regions, seed, .. } = *self;
-        Wear { machines, regions, nodes: None, seed, from, until }
+        RandomFailures { machines, regions, nodes: None, seed, from, until }
     }
 
     /// Advances the seed, so that the next click adds different faults.

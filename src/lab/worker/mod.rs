@@ -16,8 +16,10 @@ use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-use netsplit_experiments::fault_search::{self, Answer, Hunt, Quarry, Tally};
-use netsplit_experiments::history_check::{self, Judgement, Opened, Unclear, Written};
+use netsplit_experiments::fault_search::{self, FaultSearcher, SearchOptions, SearchResult, Tally};
+use netsplit_experiments::history_check::{
+    self, AmbiguousTable, CheckedHistory, CheckerResult, ExportedFile,
+};
 use netsplit_experiments::literature::{self, Effort, Figure};
 use netsplit_experiments::sweep::{Outcome, Plan, Run, Sweep};
 use netsplit_gradebook::assignment::marks::{Mark, Marker};
@@ -26,7 +28,7 @@ use netsplit_gradebook::assignment::{Assignment, open};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Task {
-    /// Do every `of`-th job of a sweep, from `first` on.
+    /// Runs every `of`-th job of a sweep, starting with `first`.
     Sweep {
         link: String,
         plan: Plan,
@@ -37,12 +39,12 @@ pub enum Task {
         group: String,
         effort: Effort,
     },
-    /// Judge a run by every model, up to an instant.
+    /// Checks a run against every consistency model, up to an instant.
     Judge {
         link: String,
         until_ns: u64,
     },
-    /// Write a run's history, or its log, in the form of another tool.
+    /// Exports a run's history or log in another tool's format.
     Export {
         link: String,
         until_ns: u64,
@@ -51,32 +53,32 @@ pub enum Task {
     Open {
         name: String,
         text: String,
-        /// The value that its registers begin with; empty for nothing.
+        /// The initial value of the history's registers, or empty if they have none.
         initial: String,
-        /// Which columns of a table are which; empty where their names say it.
+        /// Identifies the columns of a table. It is empty if their names are recognised.
         columns: String,
     },
     ReadScenario {
         name: String,
         text: String,
     },
-    /// Mark answers; without any, guesses. `round` comes back with each mark.
+    /// Grades submissions, or random guesses if `answers` is empty. Each report includes `round`.
     Mark {
         round: u32,
         assignment: Assignment,
         answers: Vec<Token>,
     },
-    /// Play every `of`-th run of a hunt, from `first` on, until one breaks a promise.
+    /// Executes every `of`-th run of a fault search, starting with `first`, until one violates a guarantee.
     Hunt {
         link: String,
-        quarry: Quarry,
+        quarry: SearchOptions,
         first: u32,
         of: u32,
     },
-    /// Say what the runs of a hunt came to.
+    /// Produces the result of a fault search, which includes shrinking its violation.
     Answer {
         link: String,
-        quarry: Quarry,
+        quarry: SearchOptions,
         tally: Tally,
     },
 }
@@ -90,23 +92,23 @@ pub enum Report {
     Figures(Vec<Figure>),
     Judged {
         until_ns: u64,
-        models: Vec<Judgement>,
-        /// What is wrong with the small history of each model.
-        small: Vec<Judgement>,
+        models: Vec<CheckerResult>,
+        /// The result for each model's example history, which violates that model.
+        small: Vec<CheckerResult>,
     },
-    Opened(Box<Opened>),
-    /// A file is a table, and somebody has to say which of its columns are which.
-    Unclear(Box<Unclear>),
-    Written(Written),
-    /// A scenario was read: the link that opens it at its start.
+    Opened(Box<CheckedHistory>),
+    /// The file is a table whose columns the user has to identify.
+    Unclear(Box<AmbiguousTable>),
+    Written(ExportedFile),
+    /// A scenario file was parsed. The link opens it at its start.
     Scenario {
         name: String,
         link: String,
     },
-    /// A scenario can't be read: everything that is wrong with it, each with its line.
+    /// A scenario file is invalid.
     Problems {
         name: String,
-        /// What is wrong, one sentence each, without full stops.
+        /// Each problem with its line number, as one sentence without a full stop.
         lines: Vec<String>,
     },
     Marked {
@@ -117,25 +119,26 @@ pub enum Report {
         run: u32,
         outcome: fault_search::Outcome,
     },
-    Answered(Box<Answer>),
+    Answered(Box<SearchResult>),
     Failed(String),
     Done,
 }
 
-/// The events that a run plays in a slice: a few milliseconds.
+/// The number of events in one slice of work, which takes a few milliseconds.
 const SLICE: u64 = 20_000;
-/// The steps that one model may take for its verdict on a run of the page.
+/// The budget of search steps for checking a run against one model.
 const STEPS: u64 = 3_000_000;
 
-/// Does tasks in slices.
+/// Executes one task at a time, in slices.
 #[derive(Default)]
 pub struct Worker {
-    task: Option<Doing>,
-    /// The run that was judged last: the next task usually is the same run a little later.
+    task: Option<ActiveTask>,
+    /// The run that was checked last, with its link. It is kept because the next task is usually the same run
+    /// a little later.
     judged: Option<(String, Session)>,
 }
 
-enum Doing {
+enum ActiveTask {
     Sweep { sweep: Box<Sweep>, jobs: VecDeque<u32>, run: Option<(u32, Box<Run>)> },
     Measure(String, Effort),
     Judge { link: String, until: Time },
@@ -143,49 +146,53 @@ enum Doing {
     Open { name: String, text: String, initial: String, columns: String },
     ReadScenario { name: String, text: String },
     Mark { round: u32, marker: Box<Marker>, answers: Vec<Token>, next: usize },
-    Hunt { hunt: Box<Hunt>, next: u32, of: u32 },
-    Answer(Box<Hunt>, Tally),
+    Search { searcher: Box<FaultSearcher>, next: u32, of: u32 },
+    Conclude(Box<FaultSearcher>, Tally),
     Fail(String),
 }
 
 impl Worker {
-    /// Takes a task in place of the one under way, which is dropped.
+    /// Starts a task, and drops the one in progress.
     pub fn begin(&mut self, task: Task) {
         self.task = Some(match task {
             Task::Sweep { link, plan, first, of } => {
                 match open(&link).and_then(|scenario| Sweep::new(scenario, plan)) {
-                    Err(problem) => Doing::Fail(problem),
+                    Err(problem) => ActiveTask::Fail(problem),
                     Ok(sweep) => {
                         let jobs = (first..sweep.jobs() as u32).step_by(of.max(1) as usize).collect();
-                        Doing::Sweep { sweep: Box::new(sweep), jobs, run: None }
+                        ActiveTask::Sweep { sweep: Box::new(sweep), jobs, run: None }
                     }
                 }
             }
             Task::Mark { round, assignment, answers } => {
-                Marker::new(assignment).map_or_else(Doing::Fail, |marker| Doing::Mark {
+                Marker::new(assignment).map_or_else(ActiveTask::Fail, |marker| ActiveTask::Mark {
                     round,
                     marker: marker.into(),
                     answers,
                     next: 0,
                 })
             }
-            Task::Hunt { link, quarry, first, of } => hunt_of(&link, quarry)
-                .map_or_else(Doing::Fail, |hunt| Doing::Hunt { hunt, next: first, of: of.max(1) }),
-            Task::Answer { link, quarry, tally } => {
-                hunt_of(&link, quarry).map_or_else(Doing::Fail, |hunt| Doing::Answer(hunt, tally))
+            Task::Hunt { link, quarry, first, of } => {
+                open_searcher(&link, quarry).map_or_else(ActiveTask::Fail, |searcher| ActiveTask::Search {
+                    searcher,
+                    next: first,
+                    of: of.max(1),
+                })
             }
-            Task::Measure { group, effort } => Doing::Measure(group, effort),
-            Task::Judge { link, until_ns } => Doing::Judge { link, until: Time(until_ns) },
+            Task::Answer { link, quarry, tally } => open_searcher(&link, quarry)
+                .map_or_else(ActiveTask::Fail, |searcher| ActiveTask::Conclude(searcher, tally)),
+            Task::Measure { group, effort } => ActiveTask::Measure(group, effort),
+            Task::Judge { link, until_ns } => ActiveTask::Judge { link, until: Time(until_ns) },
             Task::Export { link, until_ns, format } => match begin(&link) {
-                Ok(session) => Doing::Export {
+                Ok(session) => ActiveTask::Export {
                     session: history_check::session_for(&format, session).into(),
                     until: Time(until_ns),
                     format,
                 },
-                Err(problem) => Doing::Fail(problem),
+                Err(problem) => ActiveTask::Fail(problem),
             },
-            Task::Open { name, text, initial, columns } => Doing::Open { name, text, initial, columns },
-            Task::ReadScenario { name, text } => Doing::ReadScenario { name, text },
+            Task::Open { name, text, initial, columns } => ActiveTask::Open { name, text, initial, columns },
+            Task::ReadScenario { name, text } => ActiveTask::ReadScenario { name, text },
         });
     }
 
@@ -197,17 +204,17 @@ impl Worker {
         self.task.is_some()
     }
 
-    /// Works for a slice. The last report of a task is [`Report::Done`] or [`Report::Failed`].
+    /// Does one slice of work. The last report of a task is [`Report::Done`] or [`Report::Failed`].
     pub fn work(&mut self) -> Vec<Report> {
-        let Some(doing) = self.task.take() else { return Vec::new() };
-        match doing {
-            Doing::Fail(problem) => vec![Report::Failed(problem)],
-            Doing::Measure(group, effort) => match literature::measure(&group, effort) {
+        let Some(task) = self.task.take() else { return Vec::new() };
+        match task {
+            ActiveTask::Fail(problem) => vec![Report::Failed(problem)],
+            ActiveTask::Measure(group, effort) => match literature::measure(&group, effort) {
                 Some(figures) => vec![Report::Figures(figures), Report::Done],
                 None => vec![Report::Failed(texts::no_such_figures(group))],
             },
-            Doing::Open { name, text, initial, columns } => {
-                if let Some(unclear) = Unclear::of(&name, &text, &columns) {
+            ActiveTask::Open { name, text, initial, columns } => {
+                if let Some(unclear) = AmbiguousTable::of(&name, &text, &columns) {
                     return vec![Report::Unclear(Box::new(unclear)), Report::Done];
                 }
                 match history_check::open(&name, &text, &initial, &columns) {
@@ -215,28 +222,30 @@ impl Worker {
                     Err(problem) => vec![Report::Failed(problem)],
                 }
             }
-            Doing::ReadScenario { name, text } => vec![read_scenario(name, &text), Report::Done],
-            Doing::Mark { round, mut marker, answers, next } => {
+            ActiveTask::ReadScenario { name, text } => vec![read_scenario(name, &text), Report::Done],
+            ActiveTask::Mark { round, mut marker, answers, next } => {
                 let mark = match answers.get(next) {
                     None if answers.is_empty() => marker.mark_guess(next as u16),
                     token => token.map(|token| marker.mark(token)),
                 };
                 let Some(mark) = mark else { return vec![Report::Done] };
-                self.task = Some(Doing::Mark { round, marker, answers, next: next + 1 });
+                self.task = Some(ActiveTask::Mark { round, marker, answers, next: next + 1 });
                 vec![Report::Marked { round, mark }]
             }
-            Doing::Hunt { hunt, next, .. } if next >= hunt.runs() => vec![Report::Done],
-            Doing::Hunt { hunt, next: run, of } => {
-                let outcome = hunt.run(run);
-                let next = if outcome == fault_search::Outcome::Broke { hunt.runs() } else { run + of };
-                self.task = Some(Doing::Hunt { hunt, next, of });
+            ActiveTask::Search { searcher, next, .. } if next >= searcher.runs() => vec![Report::Done],
+            ActiveTask::Search { searcher, next: run, of } => {
+                let outcome = searcher.run(run);
+                let next = if outcome == fault_search::Outcome::Broke { searcher.runs() } else { run + of };
+                self.task = Some(ActiveTask::Search { searcher, next, of });
                 vec![Report::Hunted { run, outcome }]
             }
-            Doing::Answer(hunt, tally) => vec![Report::Answered(Box::new(hunt.answer(&tally))), Report::Done],
-            Doing::Judge { link, until } => self.judge(link, until),
-            Doing::Export { mut session, until, format } => {
+            ActiveTask::Conclude(searcher, tally) => {
+                vec![Report::Answered(Box::new(searcher.answer(&tally))), Report::Done]
+            }
+            ActiveTask::Judge { link, until } => self.judge(link, until),
+            ActiveTask::Export { mut session, until, format } => {
                 if session.advance(until, SLICE) == Progress::OutOfBudget {
-                    self.task = Some(Doing::Export { session, until, format });
+                    self.task = Some(ActiveTask::Export { session, until, format });
                     return Vec::new();
                 }
                 match history_check::write(&mut session, &format) {
@@ -244,7 +253,7 @@ impl Worker {
                     Err(problem) => vec![Report::Failed(problem)],
                 }
             }
-            Doing::Sweep { sweep, mut jobs, run } => {
+            ActiveTask::Sweep { sweep, mut jobs, run } => {
                 let next = run.or_else(|| {
                     let job = jobs.pop_front()?;
                     Some((job, Box::new(sweep.begin(job as usize)?)))
@@ -258,7 +267,7 @@ impl Worker {
                 };
                 let outcome = run.advance(sweep.plan(), SLICE);
                 let run = if outcome.is_none() { Some((job, run)) } else { None };
-                self.task = Some(Doing::Sweep { sweep, jobs, run });
+                self.task = Some(ActiveTask::Sweep { sweep, jobs, run });
                 outcome.map(|outcome| Report::Job { job, outcome }).into_iter().collect()
             }
         }
@@ -275,16 +284,16 @@ impl Worker {
         };
         if session.advance(until, SLICE) == Progress::OutOfBudget {
             self.judged = Some((link.clone(), session));
-            self.task = Some(Doing::Judge { link, until });
+            self.task = Some(ActiveTask::Judge { link, until });
             return Vec::new();
         }
         let seen = netsplit_checkers::Observations::from_history(session.cluster().history());
         let models = models::judge(&Input::of(&seen), STEPS);
-        let models = models.iter().map(|(name, verdict)| Judgement::of(name, verdict)).collect();
-        // So that the page needs none of the slow checkers for itself.
+        let models = models.iter().map(|(name, verdict)| CheckerResult::of(name, verdict)).collect();
+        // Check the example histories here too, so that the page doesn't need the slow checkers.
         let small = MODELS.iter().filter_map(|model| {
             let verdict = (find(model.checker)?.check)(&Input::of(&model.observations()), STEPS);
-            Some(Judgement::of(model.checker, &verdict))
+            Some(CheckerResult::of(model.checker, &verdict))
         });
         let small = small.collect();
         self.judged = Some((link, session));
@@ -305,15 +314,15 @@ fn read_scenario(name: String, text: &str) -> Report {
     }
 }
 
-fn hunt_of(link: &str, quarry: Quarry) -> Result<Box<Hunt>, String> {
-    Hunt::new(open(link)?, quarry).map(Box::new)
+fn open_searcher(link: &str, quarry: SearchOptions) -> Result<Box<FaultSearcher>, String> {
+    FaultSearcher::new(open(link)?, quarry).map(Box::new)
 }
 
 fn begin(link: &str) -> Result<Session, String> {
-    Session::new(open(link)?).map_err(|problems| list(&problems))
+    Session::new(open(link)?).map_err(|problems| first_problem(&problems))
 }
 
-fn list(problems: &[netsplit_scenario::Problem]) -> String {
+fn first_problem(problems: &[netsplit_scenario::Problem]) -> String {
     problems.first().map(ToString::to_string).unwrap_or_default()
 }
 
@@ -321,7 +330,7 @@ pub fn task_bytes(task: &Task) -> Vec<u8> {
     postcard::to_allocvec(task).unwrap_or_default()
 }
 
-/// A task from bytes; nothing if another version of this program wrote them.
+/// Decodes a task. Returns `None` if the bytes are invalid, for example because another version wrote them.
 pub fn task_of(bytes: &[u8]) -> Option<Task> {
     postcard::from_bytes(bytes).ok()
 }

@@ -3,7 +3,7 @@
 
 use netsplit_scenario::Scenario;
 use netsplit_sim::action::Action;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
 use super::{Workspace, texts};
 use crate::page::outbox::Tone;
@@ -25,7 +25,7 @@ pub fn title(lock: Lock) -> &'static str {
 
 pub(crate) fn lock_of(action: &Action) -> Lock {
     match action {
-        Action::Move(..) | Action::Site(_, Together::Move(_)) => Lock::Move,
+        Action::Move(..) | Action::Site(_, SiteAction::Move(_)) => Lock::Move,
         Action::Operate(..) | Action::Ask(..) | Action::SetPace(..) => Lock::Workload,
         Action::Command(..)
         | Action::SetLink(..)

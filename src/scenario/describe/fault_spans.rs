@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Endpoint;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::texts;
@@ -112,8 +112,8 @@ fn is_one_gesture(before: &StepAction, after: &StepAction) -> bool {
     match (before, after) {
         (StepAction::Do(Action::Move(a, _)), StepAction::Do(Action::Move(b, _))) => a == b,
         (
-            StepAction::Do(Action::Site(a, Together::Move(_))),
-            StepAction::Do(Action::Site(b, Together::Move(_))),
+            StepAction::Do(Action::Site(a, SiteAction::Move(_))),
+            StepAction::Do(Action::Site(b, SiteAction::Move(_))),
         ) => a == b,
         (StepAction::Do(Action::SetPace(a, _)), StepAction::Do(Action::SetPace(b, _))) => a == b,
         // A role may stand for another node each time.

@@ -2,7 +2,7 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
@@ -45,7 +45,7 @@ pub fn part_of(step: &StepAction) -> Part {
 pub fn settled(mut scenario: Scenario, keeps_faults: bool) -> Scenario {
     for mut step in std::mem::take(&mut scenario.script) {
         match &step.action {
-            StepAction::Do(Action::Site(site, Together::Move(to))) => {
+            StepAction::Do(Action::Site(site, SiteAction::Move(to))) => {
                 scenario.sites[site.index()].place = *to;
             }
             StepAction::Configure { node: None, parameters, partitioning } if partitioning.is_empty() => {

@@ -3,7 +3,7 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::faults::plan::FaultPlan;
-use netsplit_sim::faults::random_failures::Wear;
+use netsplit_sim::faults::random_failures::RandomFailures;
 use netsplit_sim::time::{Span, Time};
 
 use crate::build::script::ScriptState;
@@ -21,7 +21,7 @@ impl Scenario {
     }
 
     /// The scenario with crashes and repairs by wear in its script.
-    pub fn with_wear(&self, wear: &Wear) -> Result<Self, Problem> {
+    pub fn with_wear(&self, wear: &RandomFailures) -> Result<Self, Problem> {
         Ok(self.with_steps(wear_steps(self, wear)?))
     }
 
@@ -41,9 +41,9 @@ pub(crate) fn steps(scenario: &Scenario, plan: &FaultPlan) -> Result<Vec<(usize,
 }
 
 /// The crashes and repairs by wear, as in [`steps`].
-pub(crate) fn wear_steps(scenario: &Scenario, wear: &Wear) -> Result<Vec<(usize, Step)>, Problem> {
+pub(crate) fn wear_steps(scenario: &Scenario, wear: &RandomFailures) -> Result<Vec<(usize, Step)>, Problem> {
     check_times(wear.from, wear.until)?;
-    let Wear { machines, regions, .. } = wear;
+    let RandomFailures { machines, regions, .. } = wear;
     // Nodes or regions that never fail need no times, but at least one of the two has to fail.
     if machines.mtbf > Span::ZERO || regions.mtbf == Span::ZERO {
         check_span("mtbf", machines.mtbf)?;

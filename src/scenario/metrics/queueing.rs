@@ -11,7 +11,7 @@
 use std::collections::VecDeque;
 
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::observe::activity::{Activity, What};
+use netsplit_sim::observe::activity::{Activity, ActivityKind};
 use netsplit_sim::time::Time;
 
 /// A count, and the time from which it applies.
@@ -218,11 +218,11 @@ impl NodeWork {
         }
     }
 
-    fn step(&mut self, at: Time, what: What) {
+    fn step(&mut self, at: Time, what: ActivityKind) {
         match what {
-            What::Came => self.queue.push_back(at),
-            What::Began => self.began.push(at),
-            What::Served { place, operations } => {
+            ActivityKind::Came => self.queue.push_back(at),
+            ActivityKind::Began => self.began.push(at),
+            ActivityKind::Served { place, operations } => {
                 let place = usize::from(place);
                 let (came, began) = (self.queue.remove(place), self.began.get(place).copied());
                 let (Some(came), Some(began)) = (came, began) else { return };
@@ -236,12 +236,12 @@ impl NodeWork {
                 };
                 self.served.push((at, sums));
             }
-            What::Flushing => self.is_flushing = true,
-            What::Flushed => self.is_flushing = false,
-            What::Stopped | What::Crashed => {
+            ActivityKind::Flushing => self.is_flushing = true,
+            ActivityKind::Flushed => self.is_flushing = false,
+            ActivityKind::Stopped | ActivityKind::Crashed => {
                 self.began.clear();
                 self.is_flushing = false;
-                if what == What::Crashed {
+                if what == ActivityKind::Crashed {
                     self.queue.clear();
                 }
             }
@@ -295,7 +295,7 @@ mod tests {
     use super::*;
     use netsplit_sim::collections::tail::Tail;
     use netsplit_sim::ids::ClientId;
-    use netsplit_sim::observe::activity::{Gathered, Step};
+    use netsplit_sim::observe::activity::{SentBatch, Step};
     use netsplit_sim::time::Span;
 
     const NODE: NodeId = NodeId(0);
@@ -304,30 +304,30 @@ mod tests {
         Time(ms * 1_000_000)
     }
 
-    fn queueing(steps: &[(u64, What)]) -> Queueing {
+    fn queueing(steps: &[(u64, ActivityKind)]) -> Queueing {
         with_workers(1, steps)
     }
 
-    fn with_workers(workers: u16, steps: &[(u64, What)]) -> Queueing {
+    fn with_workers(workers: u16, steps: &[(u64, ActivityKind)]) -> Queueing {
         let mut queueing = Queueing::new([workers].into_iter());
         let nodes = steps.iter().map(|&(at, what)| Step { at: ms(at), node: NODE, what }).collect();
         queueing.observe(&Activity { nodes: Tail::new(0, nodes), ..Activity::default() }, steps.len());
         queueing
     }
 
-    const SERVED: What = What::Served { place: 0, operations: 2 };
+    const SERVED: ActivityKind = ActivityKind::Served { place: 0, operations: 2 };
 
     /// Two messages come at 10 and 12; each takes 10 ms; then the disk takes 5.
     fn two() -> Queueing {
         queueing(&[
-            (10, What::Came),
-            (10, What::Began),
-            (12, What::Came),
+            (10, ActivityKind::Came),
+            (10, ActivityKind::Began),
+            (12, ActivityKind::Came),
             (20, SERVED),
-            (20, What::Began),
+            (20, ActivityKind::Began),
             (30, SERVED),
-            (30, What::Flushing),
-            (35, What::Flushed),
+            (30, ActivityKind::Flushing),
+            (35, ActivityKind::Flushed),
         ])
     }
 
@@ -357,7 +357,7 @@ mod tests {
 
     #[test]
     fn what_is_under_way_counts_as_work() {
-        let begun = queueing(&[(10, What::Came), (10, What::Began)]);
+        let begun = queueing(&[(10, ActivityKind::Came), (10, ActivityKind::Began)]);
         let work = begun.node(NODE).expect("it works").between(ms(0), ms(20), ms(20));
         assert_eq!((work.utilisation, work.waited_ms), (Some(0.5), None));
     }
@@ -365,15 +365,15 @@ mod tests {
     #[test]
     fn a_pause_puts_the_message_back_and_a_crash_loses_the_line() {
         let paused = queueing(&[
-            (0, What::Came),
-            (0, What::Began),
-            (4, What::Stopped),
-            (8, What::Began),
+            (0, ActivityKind::Came),
+            (0, ActivityKind::Began),
+            (4, ActivityKind::Stopped),
+            (8, ActivityKind::Began),
             (18, SERVED),
-            (20, What::Came),
-            (20, What::Began),
-            (21, What::Came),
-            (24, What::Crashed),
+            (20, ActivityKind::Came),
+            (20, ActivityKind::Began),
+            (21, ActivityKind::Came),
+            (24, ActivityKind::Crashed),
         ]);
         let node = paused.node(NODE).expect("it worked");
         assert_eq!(node.between(ms(0), ms(18), ms(30)).utilisation, Some(14.0 / 18.0));
@@ -391,16 +391,16 @@ mod tests {
         let work = with_workers(
             2,
             &[
-                (0, What::Came),
-                (0, What::Began),
-                (0, What::Came),
-                (0, What::Began),
-                (1, What::Came),
+                (0, ActivityKind::Came),
+                (0, ActivityKind::Began),
+                (0, ActivityKind::Came),
+                (0, ActivityKind::Began),
+                (1, ActivityKind::Came),
                 // The second one is done first, and its worker takes the third.
-                (4, What::Served { place: 1, operations: 1 }),
-                (4, What::Began),
-                (10, What::Served { place: 0, operations: 1 }),
-                (12, What::Served { place: 0, operations: 1 }),
+                (4, ActivityKind::Served { place: 1, operations: 1 }),
+                (4, ActivityKind::Began),
+                (10, ActivityKind::Served { place: 0, operations: 1 }),
+                (12, ActivityKind::Served { place: 0, operations: 1 }),
             ],
         );
         let node = work.node(NODE).expect("it worked");
@@ -415,7 +415,7 @@ mod tests {
 
     #[test]
     fn gathering_is_summed_by_window() {
-        let sent = |at, operations, waited| Gathered {
+        let sent = |at, operations, waited| SentBatch {
             at: ms(at),
             client: ClientId(0),
             operations,

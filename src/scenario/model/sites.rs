@@ -2,7 +2,7 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::{Scenario, StepAction};
@@ -65,7 +65,7 @@ impl Scenario {
     /// Expands a step about a whole site into one action for each node or link. Other steps are returned as they are.
     pub fn expand_sites(&self, step: &StepAction) -> Vec<StepAction> {
         match step {
-            StepAction::Do(Action::Site(site, what)) if !matches!(what, Together::Move(_)) => {
+            StepAction::Do(Action::Site(site, what)) if !matches!(what, SiteAction::Move(_)) => {
                 let (here, others): (Vec<_>, Vec<_>) =
                     self.endpoints().partition(|endpoint| self.site_of(*endpoint) == Some(*site));
                 what.one_by_one(&here, &others).into_iter().map(StepAction::Do).collect()

@@ -27,7 +27,7 @@ use netsplit_protocols::profile::{Profile, Purpose};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::faults::plan::FaultPlan;
-use netsplit_sim::faults::random_failures::Wear;
+use netsplit_sim::faults::random_failures::RandomFailures;
 use netsplit_sim::frame::{Frame, Inspection};
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::{About, Promise};
@@ -308,7 +308,7 @@ impl Session {
     }
 
     /// Like [`Session::add_faults`], for crashes and repairs by wear.
-    pub fn add_wear(&mut self, wear: &Wear) -> Result<usize, Problem> {
+    pub fn add_wear(&mut self, wear: &RandomFailures) -> Result<usize, Problem> {
         let steps = random_faults::wear_steps(&self.runner.scenario, wear)?;
         Ok(self.add_steps(steps))
     }

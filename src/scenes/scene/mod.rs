@@ -10,7 +10,7 @@ use netsplit_scenario::claims::condition::{Condition, Measure};
 use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::model::StepAction;
 use netsplit_scenario::model::names::Names;
-use netsplit_sim::faults::random_failures::Wear;
+use netsplit_sim::faults::random_failures::RandomFailures;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::Span;
@@ -34,7 +34,7 @@ pub struct Scene {
     /// By [`ClientId`].
     pub people: Vec<Person>,
     /// Random failures and repairs of nodes.
-    pub wear: Option<Wear>,
+    pub wear: Option<RandomFailures>,
     /// A seat is a key.
     pub seats: u32,
     /// The goods that a seat is drawn as.
@@ -144,7 +144,7 @@ pub struct Setting {
     /// The actions that are applied before any client acts.
     pub actions: Vec<StepAction>,
     /// Random failures that replace the scene's.
-    pub wear: Option<Wear>,
+    pub wear: Option<RandomFailures>,
     /// The time between buyers.
     pub later: Span,
     /// The seats that each shop may sell, replacing the beat's.

@@ -13,7 +13,7 @@ use netsplit_scenario::model::StepAction;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::problem::{Problem, one_of};
-use netsplit_sim::faults::random_failures::{Breakdowns, Wear};
+use netsplit_sim::faults::random_failures::{RandomFailures, Reliability};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::{Span, Time};
@@ -171,7 +171,7 @@ fn hall(fields: &mut Fields<'_>) -> (u32, Vec<u32>) {
 
 impl SceneReader {
     /// Reads the random failures of nodes.
-    fn wear(&self, fields: &mut Fields<'_>) -> Option<Wear> {
+    fn wear(&self, fields: &mut Fields<'_>) -> Option<RandomFailures> {
         let tree = fields.get("wear")?;
         let mut wear = fields.reader().table("wear", tree);
         let mut span = |name| {
@@ -179,15 +179,15 @@ impl SceneReader {
         };
         let [mtbf, mttr, until] =
             ["mtbf_ms", "mttr_ms", "until_ms"].map(|name| span(name).unwrap_or_default());
-        let machines = Breakdowns { mtbf, mttr };
+        let machines = Reliability { mtbf, mttr };
         let [mtbf, mttr] =
             ["region_mtbf_ms", "region_mttr_ms"].map(|name| wear.span(name).unwrap_or_default());
-        let regions = Breakdowns { mtbf, mttr };
+        let regions = Reliability { mtbf, mttr };
         let seed = wear.integer("seed", 0..=limits::WHOLE as i64).unwrap_or(1);
         wear.finish();
         // In a drawn scene, nothing fails before the first people arrive.
         let from = Time::ZERO + if self.stage == Stage::Theatre { DOORS_OPEN } else { Span::ZERO };
-        Some(Wear { machines, regions, nodes: None, seed, from, until: from + until })
+        Some(RandomFailures { machines, regions, nodes: None, seed, from, until: from + until })
     }
 
     /// Actions as in a scenario's script, without times.

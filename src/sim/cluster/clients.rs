@@ -1,5 +1,5 @@
-//! The clients of a running cluster: when they call, which node they ask, and what they do with an answer or with
-//! silence.
+//! The clients of a running cluster: when they start operations, which node they contact, and how they handle
+//! responses and timeouts.
 
 use std::hash::Hash;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use crate::client::{Kept, Start};
 use crate::collections::sorting::InOrder;
 use crate::history::{Call, History, Many, Operation, Outcome, Query, QueryId, ValuesId};
 use crate::ids::{ClientId, Endpoint, EventId, NodeId, OpId, Value, Version};
-use crate::observe::activity::Gathered;
+use crate::observe::activity::SentBatch;
 use crate::protocol::{Answer, Ask, Ballot, Label, Request, Token, Told, Weighed};
 use crate::queue::Due;
 use crate::reasons;
@@ -26,7 +26,7 @@ impl Cluster {
         if client.pace == Pace::Silent {
             return;
         }
-        // A client that thinks starts at once; one with a rate starts after its first gap.
+        // A closed-loop client starts immediately. An open-loop client first waits for one random interval.
         let gap = match client.pace {
             Pace::Open { .. } => client.gap(),
             Pace::Closed { .. } | Pace::Job { .. } | Pace::Silent => Some(Span::ZERO),
@@ -98,7 +98,7 @@ impl Cluster {
         }
         let client = &mut self.state.clients[id.index()];
         client.advance_turn(nodes);
-        // Only reads: a write that is sent twice may be done twice.
+        // Only reads are hedged, because a write that is sent twice may be applied twice.
         if client.setup.hedge > Span::ZERO
             && matches!(call, Call::Read { .. })
             && nodes > 1
@@ -107,8 +107,8 @@ impl Cluster {
             self.state.queue.push(self.state.now + client.setup.hedge, Due::Hedge { op });
         }
         if own && client.setup.batch > 1 && matches!(client.pace, Pace::Open { .. }) {
-            for node in self.asked(node) {
-                self.gather(invoked_event, id, op, node);
+            for node in self.recipients(node) {
+                self.add_to_batch(invoked_event, id, op, node);
             }
         } else {
             self.request(invoked_event, id, op, node);
@@ -116,33 +116,33 @@ impl Cluster {
         self.state.queue.push(self.state.now + timeout, Due::Timeout { op, attempt: 0 });
     }
 
-    /// Gathers an operation with others for the same node.
-    fn gather(&mut self, cause: EventId, id: ClientId, op: OpId, node: NodeId) {
+    /// Adds an operation to the client's batch for a node, and sends the batch if it is full.
+    fn add_to_batch(&mut self, cause: EventId, id: ClientId, op: OpId, node: NodeId) {
         let client = &mut self.state.clients[id.index()];
         let linger = client.setup.linger;
         let (enough, begins) = client.gather(op, node);
         if enough {
-            self.send_gathered(cause, id, node);
+            self.send_batch(cause, id, node);
         } else if let Some(gathering) = begins {
             self.state.queue.push(self.state.now + linger, Due::Gathered { client: id, node, gathering });
         }
     }
 
-    /// The first gathered operation has waited long enough.
-    pub(super) fn gathered(&mut self, id: ClientId, node: NodeId, gathering: u32) {
+    /// Sends a batch whose first operation has waited for the linger time.
+    pub(super) fn linger_expired(&mut self, id: ClientId, node: NodeId, gathering: u32) {
         let client = &self.state.clients[id.index()];
         let Some(waiting) = client.gathering.get(&node).filter(|known| known.number == gathering) else {
             return;
         };
         let first = waiting.operations.first().map(|op| self.history.operations[op.index()].invoked_event);
-        self.send_gathered(first.unwrap_or(EventId::NONE), id, node);
+        self.send_batch(first.unwrap_or(EventId::NONE), id, node);
     }
 
-    /// Sends the gathered operations as one message.
-    fn send_gathered(&mut self, cause: EventId, id: ClientId, node: NodeId) {
+    /// Sends a batch of operations as one message.
+    fn send_batch(&mut self, cause: EventId, id: ClientId, node: NodeId) {
         let client = &mut self.state.clients[id.index()];
         let Some(gathering) = client.gathering.remove(&node) else { return };
-        // What was given up meanwhile is not asked for any more.
+        // Leave out the operations that have timed out in the meantime.
         let waits = |op: &OpId| client.waiting.iter().find(|waiting| waiting.op == *op);
         let requests: Vec<(Request, Option<Token>)> = (gathering.operations.iter())
             .filter_map(|op| {
@@ -154,7 +154,7 @@ impl Cluster {
         let waited = |(request, _): &(Request, Option<Token>)| {
             self.state.now.since(self.history.operations[request.op.index()].invoked).0
         };
-        self.activity.sent.push(Gathered {
+        self.activity.sent.push(SentBatch {
             at: self.state.now,
             client: id,
             operations: requests.len() as u16,
@@ -172,19 +172,21 @@ impl Cluster {
         let request = Request { op, client, call };
         let waiting = self.state.clients[client.index()].waiting.iter().find(|waiting| waiting.op == op);
         let token = waiting.and_then(|waiting| waiting.token.clone());
-        for node in self.asked(node) {
+        for node in self.recipients(node) {
             self.send(cause, client.into(), node.into(), label, Payload::Request(request, token.clone()));
         }
     }
 
-    /// The nodes that get a client's request: this one, or this one first and then all others.
-    fn asked(&self, first: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+    /// The nodes that get a client's request: `first`, followed by all others if the protocol's clients
+    /// contact every node.
+    fn recipients(&self, first: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         let nodes = self.state.nodes.len() as u16;
         let asked = if self.state.replicas.asks_all() { nodes } else { 1 };
         (0..asked).map(move |more| NodeId((first.0 + more) % nodes))
     }
 
-    /// What a client that asked all nodes makes of one more answer, if it need not wait or ask again.
+    /// Adds a response to those that a client has collected from all nodes. Returns the combined result, or
+    /// `None` if the client has to keep waiting or send the request again.
     fn weigh(
         &mut self,
         cause: EventId,
@@ -231,7 +233,7 @@ impl Cluster {
         let waiting = &mut client.waiting[unanswered];
         client.routes.remove(&call.key());
         client.restraint.timed_out(&client.setup, self.state.now);
-        if attempt < client.setup.retries && client.restraint.affords_another(&client.setup) {
+        if attempt < client.setup.retries && client.restraint.try_spend_retry(&client.setup) {
             waiting.attempt += 1;
             waiting.node = NodeId((waiting.node.0 + 1) % nodes);
             match client.restraint.backoff(&client.setup, attempt) {
@@ -246,7 +248,7 @@ impl Cluster {
 
     pub(super) fn retry(&mut self, op: OpId) {
         let client = &self.state.clients[self.history.operations[op.index()].client.index()];
-        // A late answer may have come during the backoff.
+        // A late response may have arrived during the backoff.
         let Some(waiting) = client.waiting.iter().find(|waiting| waiting.op == op) else { return };
         let (node, attempt, timeout) = (waiting.node, waiting.attempt, client.setup.timeout);
         let is_read = matches!(self.history.operations[op.index()].call, Call::Read { .. });
@@ -255,7 +257,8 @@ impl Cluster {
         self.state.queue.push(self.state.now + timeout, Due::Timeout { op, attempt });
     }
 
-    /// The first answer counts (Dean and Barroso, The Tail at Scale, 2013).
+    /// Sends a hedged request to the next node. The first response wins (Dean and Barroso, The Tail at Scale,
+    /// 2013).
     pub(super) fn hedge(&mut self, op: OpId) {
         let client = &mut self.state.clients[self.history.operations[op.index()].client.index()];
         let Some(waiting) = client.waiting.iter().find(|waiting| waiting.op == op && waiting.attempt == 0)
@@ -263,7 +266,7 @@ impl Cluster {
             return;
         };
         let next = NodeId((waiting.node.0 + 1) % self.state.nodes.len() as u16);
-        if client.restraint.affords_another(&client.setup) {
+        if client.restraint.try_spend_retry(&client.setup) {
             self.ask_again(op, next);
         }
     }
@@ -290,7 +293,7 @@ impl Cluster {
         let call = self.history.operations[op.index()].call;
         let version = answer.version();
         let waits = self.state.clients[client.index()].waiting.iter().any(|waiting| waiting.op == op);
-        // A late or second answer must leave no trace in the history.
+        // A late or duplicate response must not add anything to the history.
         if matches!(answer, Answer::Values(_)) && !waits {
             return;
         }
@@ -320,7 +323,7 @@ impl Cluster {
         outcome: Outcome,
         version: Option<Version>,
     ) {
-        // A late answer to an operation that was given up, or a second answer, changes nothing.
+        // Ignore a duplicate response, or a late response to an operation that has timed out.
         let Some(waiting) = self.state.clients[id.index()].finish(op) else { return };
         let returned_event = self.record(cause, EventKind::Returned { op });
         outcome.hash(&mut self.state.digest);
@@ -329,8 +332,8 @@ impl Cluster {
         operation.returned_event = returned_event;
         operation.outcome = outcome;
         operation.version = version;
-        self.look_for_copy(op, cause);
-        self.seen(op);
+        self.check_acknowledged_write(op, cause);
+        self.update_client_state(op);
         if waiting.own && self.state.clients[id.index()].pace.waits() {
             self.schedule_tick(id);
         }
@@ -390,18 +393,25 @@ impl Cluster {
         self.state.queue.push(self.state.now + timeout, Due::Deadline { query });
     }
 
-    pub(super) fn gave_up(&mut self, query: QueryId) {
+    pub(super) fn query_timed_out(&mut self, query: QueryId) {
         let Query { client, invoked_event, .. } = self.history.queries[query.0 as usize];
-        self.ended(invoked_event, client, query, Vec::new(), 0, Outcome::Unknown(reasons::CLIENT_TIMEOUT));
+        self.finish_query(
+            invoked_event,
+            client,
+            query,
+            Vec::new(),
+            0,
+            Outcome::Unknown(reasons::CLIENT_TIMEOUT),
+        );
     }
 
     pub(super) fn told(&mut self, cause: EventId, told: Told) {
         let Told { query, client, answers, shards } = told;
-        self.ended(cause, client, query, answers, shards, Outcome::Unknown(reasons::SHARD_TIMEOUT));
+        self.finish_query(cause, client, query, answers, shards, Outcome::Unknown(reasons::SHARD_TIMEOUT));
     }
 
-    /// A query ends: its parts have the outcomes that were told, and `rest` where none was.
-    fn ended(
+    /// Completes a multi-key query. The parts without a response get the outcome `rest`.
+    fn finish_query(
         &mut self,
         cause: EventId,
         id: ClientId,
@@ -410,7 +420,7 @@ impl Cluster {
         shards: u32,
         rest: Outcome,
     ) {
-        // A late or second answer changes nothing.
+        // Ignore a late or duplicate response.
         let asking = &mut self.state.clients[id.index()].asking;
         let Some(place) = asking.iter().position(|&(asked, _)| asked == query) else { return };
         let (_, own) = asking.remove(place);
@@ -429,8 +439,8 @@ impl Cluster {
             operation.returned_event = returned_event;
             operation.outcome = outcome;
             operation.version = version;
-            self.look_for_copy(OpId(op), cause);
-            self.seen(OpId(op));
+            self.check_acknowledged_write(OpId(op), cause);
+            self.update_client_state(OpId(op));
         }
         let ended = &mut self.history.queries[query.0 as usize];
         ended.returned = Some(now);
@@ -441,7 +451,7 @@ impl Cluster {
         }
     }
 
-    /// The outcome of an answer; `None` if it sends the client elsewhere.
+    /// The outcome of a response, or `None` if it is a redirect.
     fn outcome(&mut self, answer: Answer) -> Option<Outcome> {
         Some(match answer {
             Answer::Read(found) => Outcome::Read(found.and_then(|f| f.0.live())),
@@ -464,8 +474,8 @@ impl Cluster {
         })
     }
 
-    /// The client remembers what it saw.
-    fn seen(&mut self, op: OpId) {
+    /// Updates the client's cache and its last seen value after an operation has returned.
+    fn update_client_state(&mut self, op: OpId) {
         let operation = &self.history.operations[op.index()];
         let Operation { call, outcome, .. } = *operation;
         let client = &mut self.state.clients[operation.client.index()];

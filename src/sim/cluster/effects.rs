@@ -1,4 +1,5 @@
-//! Carries out what a handler asked for. Most handlers ask for one or two things, so each list is first checked for being empty.
+//! Executes the effects that a handler requested. Most handlers request only one or two, so empty lists are
+//! skipped early.
 
 use std::mem::take;
 
@@ -7,7 +8,7 @@ use super::{Cluster, Observed, Timer};
 use crate::action::Lie;
 use crate::faults::edit::Timers;
 use crate::ids::{EventId, MessageId, NodeId, Value};
-use crate::observe::activity::What;
+use crate::observe::activity::ActivityKind;
 use crate::observe::milestone::{Milestone, Reached};
 use crate::protocol::{Answer, Label, TimerId};
 use crate::queue::Due;
@@ -15,7 +16,8 @@ use crate::time::Span;
 use crate::trace::{EventKind, RESPONSE};
 
 impl Cluster {
-    /// Timers at once, the rest when the disk is done.
+    /// Sets the handler's timers and records its notes immediately. If it requested a sync, the other effects
+    /// wait for the disk.
     pub(super) fn drain(&mut self, id: NodeId, cause: EventId) {
         self.set_timers(id, cause);
         if !self.effects.fates.names.is_empty() {
@@ -66,7 +68,8 @@ impl Cluster {
     }
 
     fn take_notes(&mut self, id: NodeId, cause: EventId) {
-        // Notes follow each other in the trace: a reason is known by how many were made before it.
+        // The notes get consecutive event ids, so a reason finds its note by the number of notes that
+        // preceded it.
         let before = self.trace.len() as u32;
         for note in take(&mut self.effects.notes) {
             self.record(cause, EventKind::Noted { node: id, note });
@@ -84,7 +87,7 @@ impl Cluster {
         node.works(takes);
         let due = Due::Flushed { node: id, incarnation: node.incarnation };
         self.state.queue.push(now + takes, due);
-        self.note(id, What::Flushing);
+        self.note(id, ActivityKind::Flushing);
     }
 
     pub(super) fn flushed(&mut self, id: NodeId, incarnation: u32) {
@@ -95,7 +98,7 @@ impl Cluster {
         let held = node.held.take();
         self.state.replicas.synced(id);
         self.touch(id);
-        self.note(id, What::Flushed);
+        self.note(id, ActivityKind::Flushed);
         if let Some((cause, effects)) = held {
             self.effects = *effects;
             self.emit(id, cause);
@@ -106,9 +109,9 @@ impl Cluster {
 
     /// Sends out the effects of a handler.
     fn emit(&mut self, id: NodeId, cause: EventId) {
-        self.enter_fates(id, cause);
+        self.record_discarded_writes(id, cause);
         let lie = self.state.nodes[id.index()].lie;
-        // What a node forgets at once is not visible there.
+        // A Byzantine node that immediately forgets its writes never makes them visible.
         if lie != Some(Lie::EmptyPromises) {
             for place in 0..self.effects.visible.len() {
                 let (key, op) = self.effects.visible[place];
@@ -124,11 +127,11 @@ impl Cluster {
             self.record_milestones(id, cause, milestones, self.effects.sends.len());
         }
         for place in 0..self.effects.sends.len() {
-            let (to, letter, mut label) = self.effects.sends[place];
+            let (to, content, mut label) = self.effects.sends[place];
             if lies_to(lie, to.0) {
-                label = self.state.replicas.forge(letter, Value::forged(id));
+                label = self.state.replicas.forge(content, Value::forged(id));
             }
-            self.send(cause, id.into(), to.into(), label, Payload::Peer(letter));
+            self.send(cause, id.into(), to.into(), label, Payload::Peer(content));
         }
         self.effects.sends.clear();
         if !self.effects.tells.is_empty() {
@@ -190,7 +193,7 @@ impl Cluster {
     }
 }
 
-/// Whether a node with this lie tells it to the node or client with this number.
+/// Whether a node with this Byzantine behaviour sends forged values to the node or client with this number.
 fn lies_to(lie: Option<Lie>, number: u16) -> bool {
     match lie {
         Some(Lie::WrongValues) => true,
@@ -199,7 +202,7 @@ fn lies_to(lie: Option<Lie>, number: u16) -> bool {
     }
 }
 
-/// Replaces every value, for a node that lies.
+/// Replaces every value in a Byzantine node's response.
 fn forge(answer: &mut Answer, value: Value) {
     match answer {
         Answer::Read(Some((told, _))) => *told = value,

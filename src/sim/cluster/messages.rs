@@ -1,25 +1,25 @@
-//! Messages on their way: what they are, how they leave, arrive and get lost.
+//! Messages in flight: how they are sent, delivered and dropped.
 
 use std::hash::Hash;
 
 use super::Cluster;
-use crate::faults::edit::{Fate, Messages};
+use crate::faults::edit::{CombinedEdit, Messages};
 use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
 use crate::node::Work;
-use crate::observe::activity::What;
+use crate::observe::activity::ActivityKind;
 use crate::protocol::{Answer, Ask, Label, Request, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;
 use crate::time::{Span, Time};
 use crate::trace::{DropCause, EventKind};
 
-/// Bytes of a client's request or an answer on the wire.
+/// The size on the wire of a client's request, or of a response to it.
 pub(super) const CLIENT_MESSAGE_BYTES: u32 = 64;
-/// Bytes of each further request in the same message.
+/// The size of each additional request in a batch.
 pub(super) const FURTHER_REQUEST_BYTES: u32 = 32;
 
-/// A message between its sending and its handling. The slot is used again afterwards.
+/// A message that has been sent but not yet handled. Its slot is reused afterwards.
 #[derive(Clone)]
 pub(super) struct Flight {
     pub(super) generation: u32,
@@ -32,16 +32,16 @@ pub(super) struct Flight {
     pub(super) sent_event: EventId,
     pub(super) sent: Time,
     pub(super) arrives: Time,
-    /// When a person stopped it, if one did.
+    /// The time at which the user put it on hold, if it is being held.
     pub(super) held: Option<Time>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stage {
     Free,
-    OnItsWay,
+    InFlight,
     Held,
-    InLine,
+    Queued,
 }
 
 #[derive(Clone, Hash)]
@@ -87,19 +87,20 @@ impl Cluster {
         let sent = EventKind::Sent { message, from, to, label: label.kind };
         let sent_event = self.record(cause, sent);
         payload.hash(&mut self.state.digest);
-        if let Payload::Peer(letter) = payload {
-            self.state.replicas.digest(letter, &mut self.state.digest);
+        if let Payload::Peer(content) = payload {
+            self.state.replicas.digest(content, &mut self.state.digest);
         }
         let now = self.state.now;
-        // The link draws even for a message that is edited, so that later messages get the same numbers.
+        // The link draws its random numbers even for an edited message, so that later messages get the same
+        // numbers.
         let mut passage = self.state.network.send(from, to, label.bytes, now);
-        let mut fate = Fate::default();
+        let mut combined = CombinedEdit::default();
         if !self.state.edits.messages.is_empty() {
-            fate = self.state.edits.fate(Messages { from, to, label: label.kind });
+            combined = self.state.edits.for_message(Messages { from, to, label: label.kind });
             passage = match passage {
-                Passage::Arrives { .. } if fate.is_dropped => Passage::Lost(DropCause::Hand),
+                Passage::Arrives { .. } if combined.is_dropped => Passage::Lost(DropCause::Hand),
                 Passage::Arrives { at, again } => {
-                    Passage::Arrives { at: at + fate.delay, again: again.map(|at| at + fate.delay) }
+                    Passage::Arrives { at: at + combined.delay, again: again.map(|at| at + combined.delay) }
                 }
                 lost => lost,
             };
@@ -113,7 +114,7 @@ impl Cluster {
             Passage::Arrives { at: arrives, again } => {
                 let flight = Flight {
                     generation: 0,
-                    stage: Stage::OnItsWay,
+                    stage: Stage::InFlight,
                     payload: Some(payload),
                     message,
                     from,
@@ -125,24 +126,24 @@ impl Cluster {
                     held: None,
                 };
                 if let Some(arrives) = again {
-                    self.take_off_too(Flight { arrives, ..flight.clone() });
+                    self.launch_duplicate(Flight { arrives, ..flight.clone() });
                 }
-                (1..=fate.copies).for_each(|nth| self.take_off_copy(&flight, nth));
-                self.take_off(flight);
+                (1..=combined.copies).for_each(|nth| self.launch_nth_copy(&flight, nth));
+                self.launch(flight);
             }
         }
     }
 
-    /// Sends a copy of a flight, with its own content.
-    pub(super) fn take_off_too(&mut self, mut copy: Flight) {
-        if let Some(Payload::Peer(letter)) = &mut copy.payload {
-            *letter = self.state.replicas.duplicate(*letter);
+    /// Puts a duplicate in flight, with its own copy of the content.
+    pub(super) fn launch_duplicate(&mut self, mut copy: Flight) {
+        if let Some(Payload::Peer(content)) = &mut copy.payload {
+            *content = self.state.replicas.duplicate(*content);
         }
-        self.take_off(copy);
+        self.launch(copy);
     }
 
     #[inline(always)]
-    fn take_off(&mut self, mut flight: Flight) {
+    fn launch(&mut self, mut flight: Flight) {
         let arrives = flight.arrives;
         let (slot, generation) = match self.state.free_flights.pop() {
             Some(slot) => {
@@ -171,8 +172,8 @@ impl Cluster {
     }
 
     fn discard(&mut self, payload: &Payload) {
-        if let Payload::Peer(letter) = payload {
-            self.state.replicas.discard(*letter);
+        if let Payload::Peer(content) = payload {
+            self.state.replicas.discard(*content);
         }
     }
 
@@ -184,7 +185,8 @@ impl Cluster {
         self.record(sent_event, EventKind::Dropped { message, from, to, why });
     }
 
-    /// Only clients are turned away: what nodes tell each other finishes work that was begun.
+    /// Whether a node sheds a new request, because its queue is too long or too slow. Only clients' requests
+    /// are shed, because messages between nodes finish work that has already started.
     fn is_too_busy(&self, id: NodeId) -> bool {
         let node = &self.state.nodes[id.index()];
         let came = |work: &Work| {
@@ -207,7 +209,7 @@ impl Cluster {
 
     pub(super) fn arrive(&mut self, slot: u32, generation: u32) {
         let flight = &mut self.state.flights[slot as usize];
-        if flight.generation != generation || flight.stage != Stage::OnItsWay {
+        if flight.generation != generation || flight.stage != Stage::InFlight {
             return;
         }
         match flight.to.kind() {
@@ -232,13 +234,13 @@ impl Cluster {
                     return self.drop_flight(slot, DropCause::Busy);
                 }
                 let receiver = &self.state.nodes[node.index()];
-                // Where nothing takes time, nobody waits in line.
+                // If processing takes no time, the message skips the queue.
                 if !receiver.takes_time() && !receiver.paused && receiver.line.is_empty() {
                     return self.deliver(node, slot);
                 }
-                self.state.flights[slot as usize].stage = Stage::InLine;
+                self.state.flights[slot as usize].stage = Stage::Queued;
                 self.state.nodes[node.index()].line.push_back(Work::Message { slot });
-                self.note(node, What::Came);
+                self.note(node, ActivityKind::Came);
                 self.serve(node);
             }
         }

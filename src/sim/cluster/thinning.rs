@@ -1,4 +1,5 @@
-//! Makes room in the record of a long run: see [`crate::trace`]. The run itself and its hash stay the same.
+//! Frees memory in a long run by discarding old events: see [`crate::trace`]. The run itself and its hash
+//! stay the same.
 
 use super::{Checkpoint, Cluster};
 use crate::collections::sorting::InOrder;
@@ -6,18 +7,19 @@ use crate::ids::EventId;
 use crate::time::Time;
 use crate::trace::{Event, EventKind};
 
-/// How many of the latest events stay whole, and how many have to go for thinning to be worth it.
+/// The number of recent events that are never thinned. It is also the minimum number of events that thinning
+/// must discard to be worthwhile.
 const RECENT: usize = 150_000;
 /// A run with more events is not thinned any further, so that no link takes minutes to open.
 const LONGEST: usize = 30_000_000;
 
-/// The beginning of a record, up to some point.
+/// A prefix of a run's record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Extent {
-    /// Nothing in it is later.
+    /// No event in the prefix is later than this.
     pub at: Time,
     pub events: usize,
-    /// Of [`crate::observe::activity::Activity::nodes`].
+    /// The length of the prefix in [`crate::observe::activity::Activity::nodes`].
     pub steps: usize,
 }
 
@@ -33,8 +35,8 @@ impl Cluster {
         Extent { at: self.state.now, events: self.trace.len(), steps: self.activity.nodes.end() }
     }
 
-    /// The part that is worth thinning: everything before some instant. A run with queries has none, because their
-    /// messages are counted along the causes.
+    /// The prefix that is worth thinning, if there is one. A run with multi-key queries is never thinned,
+    /// because their messages are counted by following the causes of events.
     pub fn old_part(&self) -> Option<Extent> {
         let at = self.trace.get(self.trace.len().checked_sub(RECENT)?)?.at;
         let events = self.trace.partition_point(|event| event.at < at);
@@ -47,9 +49,9 @@ impl Cluster {
         })
     }
 
-    /// Thins what [`Cluster::old_part`] found.
+    /// Thins the prefix that [`Cluster::old_part`] returned.
     pub fn thin(&mut self, old: Extent) {
-        // What cost a write is still told long after.
+        // Keep the events that lost or overwrote a write, because they are needed to explain the loss later.
         let missing = self.state.missing.iter().map(|missing| &missing.loss);
         let losses = self.ledger.losses.iter().chain(&self.state.gone_early).chain(missing);
         let mut fatal: Vec<EventId> = losses.map(|loss| loss.event).collect();

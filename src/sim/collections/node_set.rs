@@ -1,4 +1,4 @@
-//! A set of nodes, one bit for each.
+//! A set of nodes, stored as a bitmap.
 
 use std::hash::{Hash, Hasher};
 
@@ -6,12 +6,12 @@ use crate::ids::NodeId;
 
 const WORDS: usize = 4;
 
-/// It can have any of the first [`Nodes::MOST`] nodes. Others are never in it.
+/// A set that can contain any of the first [`Nodes::MOST`] nodes. Inserting any other node has no effect.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Nodes([u64; WORDS]);
 
-/// Sets are part of messages, and so of the run hash. They had one word once, so that is all that a set of the first 64
-/// nodes tells.
+/// Sets appear in messages, so they are part of the run hash. A set within the first 64 nodes hashes as a
+/// single word, because existing links depend on that.
 impl Hash for Nodes {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let [first, rest @ ..] = &self.0;
@@ -22,7 +22,7 @@ impl Hash for Nodes {
     }
 }
 
-/// Its word and its bit there.
+/// The index of a node's word, and its bit mask within that word.
 fn place(node: NodeId) -> (usize, u64) {
     (node.index() / 64, 1 << (node.0 % 64))
 }
@@ -44,7 +44,7 @@ impl Nodes {
         self.0.get(word).is_some_and(|word| word & bit != 0)
     }
 
-    /// `true` if the node was not there yet.
+    /// Adds a node, and returns whether the set changed.
     pub fn insert(&mut self, node: NodeId) -> bool {
         let (word, bit) = place(node);
         let Some(word) = self.0.get_mut(word).filter(|word| **word & bit == 0) else { return false };
@@ -75,7 +75,7 @@ impl Nodes {
         self.0.iter().map(|word| word.count_ones()).sum()
     }
 
-    /// The least number that is more than half of them.
+    /// The size of the smallest majority of these nodes.
     pub fn majority(&self) -> u32 {
         self.count() / 2 + 1
     }
@@ -144,7 +144,7 @@ mod tests {
         assert!(all.majority_in(Nodes::first(129)) && !all.majority_in(Nodes::first(128)));
     }
 
-    /// Links of runs with few nodes replay to the hash that they had when a set was one word.
+    /// Existing links depend on this hash.
     #[test]
     fn few_nodes_hash_as_one_word() {
         let hash = |value: &dyn Fn(&mut Digest)| {

@@ -1,6 +1,7 @@
-//! Maps and sets in the order of their keys, each one sorted row of entries. They are for up to a thousand of them, which
-//! is what a cluster on a page has. There they are quicker than a tree, and each kind of map takes a fraction of a tree's
-//! code. What can have many more entries, and gets them in any order, belongs in a `BTreeMap`.
+//! Ordered maps and sets, stored as sorted arrays. They are meant for up to about a thousand entries, which
+//! is enough for a cluster in the browser. At that size they are faster than a tree, and each instantiation
+//! compiles to a fraction of a tree's code. Use a `BTreeMap` for many more entries that arrive in random
+//! order.
 //!
 //! They iterate, compare and hash as the standard library's `BTreeMap` and `BTreeSet` do.
 
@@ -72,7 +73,7 @@ impl<K, V> OrderedMap<K, V> {
 
 impl<K: Ord, V> OrderedMap<K, V> {
     fn place(&self, key: &K) -> Result<usize, usize> {
-        // Most new keys are greater than all others, and most that go are the least.
+        // Fast paths: most inserted keys are the largest, and most removed keys are the smallest.
         match (self.0.front(), self.0.back()) {
             (_, Some((last, _))) if last < key => Err(self.0.len()),
             (Some((first, _)), _) if first == key => Ok(0),
@@ -103,7 +104,7 @@ impl<K: Ord, V> OrderedMap<K, V> {
         }
     }
 
-    /// Most new entries belong at the end or near it.
+    /// Inserts at an index by shifting the later entries, because most new entries belong near the end.
     fn put(&mut self, place: usize, key: K, value: V) {
         self.0.push_back((key, value));
         for after in (place + 1..self.0.len()).rev() {
@@ -127,7 +128,8 @@ impl<K: Ord, V> OrderedMap<K, V> {
         &mut self.0[place].1
     }
 
-    /// Returns the old value. What goes is mostly old, so its place is at the beginning or near it.
+    /// Returns the old value. Removed keys tend to be near the front, so this shifts the entries before the
+    /// key.
     pub fn remove(&mut self, key: &K) -> Option<V> {
         for after in (1..=self.place(key).ok()?).rev() {
             self.0.swap(after - 1, after);
@@ -135,7 +137,7 @@ impl<K: Ord, V> OrderedMap<K, V> {
         self.0.pop_front().map(|(_, value)| value)
     }
 
-    /// Both ends included.
+    /// The entries in a range of keys, including both ends.
     pub fn range(&self, keys: RangeInclusive<K>) -> impl Iterator<Item = (&K, &V)> {
         let from = self.place(keys.start()).unwrap_or_else(|place| place);
         self.0.range(from..).take_while(move |(key, _)| key <= keys.end()).map(|(key, value)| (key, value))
@@ -211,12 +213,12 @@ impl<K: Ord> OrderedSet<K> {
         self.0.contains_key(member)
     }
 
-    /// `true` if it is new.
+    /// Adds a member, and returns whether it is new.
     pub fn insert(&mut self, member: K) -> bool {
         self.0.insert(member, ()).is_none()
     }
 
-    /// `true` if it was there.
+    /// Removes a member, and returns whether it was present.
     pub fn remove(&mut self, member: &K) -> bool {
         self.0.remove(member).is_some()
     }
@@ -272,9 +274,9 @@ mod tests {
         digest.finish()
     }
 
-    /// Whatever is done to both, a map is what the standard library's is.
+    /// Applies the same random operations to both maps, and compares the results.
     #[test]
-    fn it_does_as_a_tree_does() {
+    fn it_behaves_like_a_btree_map() {
         let mut random = stream(1, Purpose::Faults, 0, 0);
         let (mut ours, mut theirs) = (OrderedMap::new(), BTreeMap::new());
         for value in 0..5_000_u64 {

@@ -1,9 +1,11 @@
-//! Sorting that is compiled once for all types. The standard library's sorts are quick and long, and each list of another type
-//! gets a copy of them: together they were a tenth of the page's code. For most lists nobody notices the time.
+//! A sort that is compiled only once for all element types. The standard library's sorts are fast but large,
+//! and they are instantiated for every element type, which would add up to a tenth of the page's code. Most
+//! lists are short enough that the slower sort doesn't matter.
 
 use std::cmp::Ordering;
 
-/// `collect` for a `BTreeMap` or a `BTreeSet`, whose own brings a copy of the sort with it.
+/// Replaces `collect` for a `BTreeMap` or a `BTreeSet`, because their `FromIterator` instantiates the
+/// standard library's sort.
 pub fn gathered<T, C: Default + Extend<T>>(items: impl Iterator<Item = T>) -> C {
     let mut all = C::default();
     all.extend(items);
@@ -35,7 +37,8 @@ impl<T> InOrder<T> for [T] {
     }
 }
 
-/// For each place in turn, the place to swap it with. None for a list that is in order.
+/// Returns the swaps that sort a list: for each index in turn, the index to swap it with. The result is empty
+/// if the list is already sorted.
 #[inline(never)]
 fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     if (1..length).all(|place| compare(place - 1, place).is_le()) {
@@ -44,7 +47,7 @@ fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize
     let mut places: Vec<usize> = (0..length).collect();
     places.sort_by(|&a, &b| compare(a, b));
     for place in 0..length {
-        // What belongs here may have been swapped to a later place already.
+        // The element that belongs here may already have been swapped to a later index.
         while places[place] < place {
             places[place] = places[places[place]];
         }

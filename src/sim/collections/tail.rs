@@ -1,4 +1,4 @@
-//! A list that can forget its beginning. What is left keeps its index.
+//! A list that can discard a prefix. The remaining items keep their indices.
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tail<T> {
@@ -17,7 +17,7 @@ impl<T> Tail<T> {
         Self { start, items }
     }
 
-    /// The index of the first item that is left.
+    /// The index of the first remaining item.
     pub fn start(&self) -> usize {
         self.start
     }
@@ -39,7 +39,7 @@ impl<T> Tail<T> {
         self.items.get_mut(index.checked_sub(self.start)?)
     }
 
-    /// What is left from an index on.
+    /// The remaining items from an index on.
     pub fn since(&self, index: usize) -> &[T] {
         self.items.get(index.saturating_sub(self.start)..).unwrap_or_default()
     }
@@ -48,7 +48,7 @@ impl<T> Tail<T> {
         self.items.iter_mut()
     }
 
-    /// As for a slice. What is forgotten counts as before the point.
+    /// Works like [`slice::partition_point`]. Discarded items count as being before the point.
     pub fn partition_point(&self, is_before: impl FnMut(&T) -> bool) -> usize {
         self.start + self.items.partition_point(is_before)
     }
@@ -58,7 +58,7 @@ impl<T> Tail<T> {
         self.items.truncate(end - self.start);
     }
 
-    /// Gives the memory back, too.
+    /// Discards the items before an index, and frees their memory.
     pub fn forget_before(&mut self, index: usize) {
         let index = index.clamp(self.start, self.end());
         self.items = self.items.split_off(index - self.start);
@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_left_keeps_its_index() {
+    fn remaining_items_keep_their_indices() {
         let mut tail = Tail::new(0, vec![10, 11, 12, 13]);
         tail.forget_before(2);
         assert_eq!(

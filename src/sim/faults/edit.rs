@@ -9,7 +9,7 @@ use crate::time::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageEdit {
-    /// Added to the time that the link drew. Later messages may overtake it.
+    /// This is added to the link's random delay. Later messages may overtake the delayed one.
     Delay(Span),
     Drop,
     /// The copy arrives a quarter of the flight time after the original.
@@ -21,7 +21,7 @@ pub enum MessageEdit {
 pub struct Messages {
     pub from: Endpoint,
     pub to: Endpoint,
-    /// As in [`crate::trace::EventKind::Sent`].
+    /// The kind of message, as in [`crate::trace::EventKind::Sent`].
     pub label: u8,
 }
 
@@ -35,22 +35,22 @@ pub struct Timers {
 
 /// The labels of the kinds that have the same name as this one. The sharding layer and the protocol inside it may both
 /// have a `Forward`, and a script can't tell them apart.
-pub(crate) fn namesakes(kinds: &[Kind], label: u8) -> Vec<u8> {
+pub(crate) fn labels_with_same_name(kinds: &[Kind], label: u8) -> Vec<u8> {
     let Some(kind) = kinds.get(usize::from(label)) else { return vec![label] };
     (0..=u8::MAX).zip(kinds).filter(|(_, other)| other.name == kind.name).map(|(label, _)| label).collect()
 }
 
 /// An edit that waits for its targets.
 #[derive(Clone)]
-pub(crate) struct Armed<Address, Edit> {
-    /// One for each of the [`namesakes`].
+pub(crate) struct ArmedEdit<Address, Edit> {
+    /// The addresses that it matches: one for each of the [`labels_with_same_name`].
     pub(crate) addresses: Vec<Address>,
-    /// Which match from now on is the target, counted from 1. `None`: every one.
+    /// The target is the nth match from now on, counted from 1. With `None`, every match is a target.
     pub(crate) nth: Option<u32>,
     pub(crate) edit: Edit,
 }
 
-impl<Address: PartialEq, Edit> Armed<Address, Edit> {
+impl<Address: PartialEq, Edit> ArmedEdit<Address, Edit> {
     /// Counts a message or timer, and returns whether it is a target.
     pub(crate) fn hits(&mut self, address: &Address) -> bool {
         if !self.addresses.contains(address) || self.is_spent() {
@@ -70,9 +70,9 @@ impl<Address: PartialEq, Edit> Armed<Address, Edit> {
     }
 }
 
-/// The sum of the edits that hit one message.
+/// The combined effect of all edits that hit one message.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Fate {
+pub(crate) struct CombinedEdit {
     pub(crate) delay: Span,
     pub(crate) is_dropped: bool,
     pub(crate) copies: u32,
@@ -81,25 +81,25 @@ pub(crate) struct Fate {
 /// The armed edits, in the order of their actions.
 #[derive(Clone, Default)]
 pub(crate) struct Edits {
-    pub(crate) messages: Vec<Armed<Messages, MessageEdit>>,
-    pub(crate) timers: Vec<Armed<Timers, Span>>,
+    pub(crate) messages: Vec<ArmedEdit<Messages, MessageEdit>>,
+    pub(crate) timers: Vec<ArmedEdit<Timers, Span>>,
 }
 
 impl Edits {
-    /// Counts a message that is being sent.
-    pub(crate) fn fate(&mut self, address: Messages) -> Fate {
-        let mut fate = Fate::default();
+    /// Counts a message that is being sent, and returns the edits that apply to it.
+    pub(crate) fn for_message(&mut self, address: Messages) -> CombinedEdit {
+        let mut combined = CombinedEdit::default();
         self.messages.retain_mut(|armed| {
             if armed.hits(&address) {
                 match armed.edit {
-                    MessageEdit::Delay(delay) => fate.delay = fate.delay + delay,
-                    MessageEdit::Drop => fate.is_dropped = true,
-                    MessageEdit::Duplicate => fate.copies += 1,
+                    MessageEdit::Delay(delay) => combined.delay = combined.delay + delay,
+                    MessageEdit::Drop => combined.is_dropped = true,
+                    MessageEdit::Duplicate => combined.copies += 1,
                 }
             }
             !armed.is_spent()
         });
-        fate
+        combined
     }
 
     /// Counts a timer that is being set, and returns its duration. Of several edits, the last one wins.

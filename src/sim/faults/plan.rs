@@ -1,6 +1,8 @@
-//! Random faults as ordinary actions: which kinds, how often and for how long is chosen; when, where and
-//! exactly how long is drawn from a seed. The page offers it, and the tests of every protocol's contract run it.
-//! Machines with a mean time between failures and to repair are in [`wear`].
+//! Generates random faults as ordinary actions. The user chooses their kinds, their rates and their mean
+//! duration. A seed determines when and where each fault occurs, and how long it lasts. The lab offers these
+//! plans, and the tests use them to check every protocol's contract.
+//!
+//! For nodes with a mean time between failures and a mean time to repair, see [`super::random_failures`].
 
 use crate::action::{Action, Lie};
 use crate::collections::sorting::InOrder;
@@ -8,47 +10,52 @@ use crate::ids::{ClientId, Endpoint, NodeId};
 use crate::protocol::Fault;
 use crate::random::{Purpose, Random, stream};
 use crate::setup::{LinkQuality, Setup};
-use crate::sites::{Together, site_of};
+use crate::sites::{SiteAction, site_of};
 use crate::time::{Span, Time};
+
+// Earlier name, for code outside this repository.
+#[doc(hidden)]
+pub use fault_at_node as befall;
 
 /// A plan of random faults. Everything is repaired at `until`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultPlan {
-    /// For the faults only, so that one plan can serve many runs, or many plans one run.
+    /// The seed of the faults. It is separate from the run's seed, so that either can vary without the other.
     pub seed: u64,
     pub faults: Vec<FaultRate>,
-    /// The mean of an exponential distribution.
+    /// The mean duration of a fault. Durations are exponentially distributed.
     pub lasting: Span,
-    /// Faults start after this.
+    /// Faults start after this time.
     pub from: Time,
-    /// Everything is repaired now.
+    /// Every remaining fault is repaired at this time.
     pub until: Time,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct FaultRate {
-    /// Never [`Fault::Retry`], which only clients do.
+    /// This is never [`Fault::Retry`], because retries are up to the clients.
     pub fault: Fault,
-    /// How often it starts in the whole cluster, on average. The gaps are exponential.
+    /// The mean rate in the whole cluster. The intervals between faults are exponentially distributed.
     pub per_minute: f64,
-    /// The most different nodes that ever suffer it; `None` for all. Only for kinds that befall nodes.
+    /// The maximum number of distinct nodes that this fault affects, or `None` for no limit. It doesn't apply
+    /// to message loss, duplication and reordering.
     pub nodes: Option<u16>,
 }
 
-/// The most faults of one kind in a plan: far more than a person could follow.
-const MOST: usize = 500;
+/// The maximum number of faults of one kind in a plan. It is far more than a person could follow.
+const MOST_FAULTS: usize = 500;
 
 impl FaultPlan {
-    /// The plan as actions, in the order of their times. Every fault ends, at the latest at `until`.
+    /// The plan's actions, sorted by time. Every fault ends by `until`.
     pub fn actions(&self, setup: &Setup) -> Vec<(Time, Action)> {
         let mut actions = Vec::new();
         for rate in &self.faults {
-            // A stream for each kind: another kind more or less in the plan shifts nothing.
+            // Each kind has its own random stream, so adding or removing a kind doesn't change the others.
             let mut random = stream(self.seed, Purpose::Faults, rate.fault as u16, 1);
             let most = rate.nodes.unwrap_or(u16::MAX);
             let victims = Victims::draw(&mut random, setup.nodes.len() as u16, most);
             let mut at = self.from;
-            for _ in 0..MOST {
+            for _ in 0..MOST_FAULTS {
                 let gap = if rate.per_minute > 0.0 { 60_000.0 / rate.per_minute } else { break };
                 at += Span::from_ms_f64(random.exponential(gap));
                 if at >= self.until {
@@ -67,8 +74,8 @@ impl FaultPlan {
     }
 }
 
-/// A fault of this kind at this node: the action that starts it, and those that end it.
-pub fn befall(
+/// Draws a fault of this kind at this node. Returns the action that starts it, and the actions that end it.
+pub fn fault_at_node(
     kind: Fault,
     node: NodeId,
     random: &mut Random,
@@ -94,7 +101,8 @@ impl Victims {
     }
 }
 
-/// The action that starts a fault, and those that end it. `None` if no node may suffer it.
+/// Returns the action that starts a fault, and the actions that end it, or `None` if the fault has no
+/// possible target.
 fn fault(
     fault: Fault,
     random: &mut Random,
@@ -109,8 +117,8 @@ fn fault(
         _ => None,
     };
     if let Some(quality) = worse(setup.network) {
-        // The whole network suffers. But if some links have their own quality, which would be lost, one of those
-        // does.
+        // The fault affects the whole network. But that would overwrite the settings of individual links, so
+        // if there are any, it affects one of those links instead.
         if setup.links.is_empty() {
             return Some((Action::SetNetwork(quality), vec![Action::SetNetwork(setup.network)]));
         }
@@ -122,14 +130,14 @@ fn fault(
         return None;
     }
     let node = victims.one(random)?;
-    // Where everybody may suffer it, a whole site may.
-    let everybody = victims.0.len() == setup.nodes.len();
+    // A whole site may fail only if every node is a possible victim.
+    let has_all_nodes = victims.0.len() == setup.nodes.len();
     let site = site_of(&setup.sites, &setup.nodes, &setup.clients, node.into());
-    if let Some(site) = site.filter(|_| everybody && random.below(3) == 0) {
+    if let Some(site) = site.filter(|_| has_all_nodes && random.below(3) == 0) {
         let both = |begin, end| Some((Action::Site(site, begin), vec![Action::Site(site, end)]));
         match fault {
-            Fault::Cut => return both(Together::CutOff, Together::Rejoin),
-            Fault::Crash => return both(Together::Lose, Together::BringBack),
+            Fault::Cut => return both(SiteAction::CutOff, SiteAction::Rejoin),
+            Fault::Crash => return both(SiteAction::Lose, SiteAction::BringBack),
             _ => {}
         }
     }
@@ -139,14 +147,14 @@ fn fault(
     let (begin, end) = match fault {
         Fault::Cut if random.below(3) == 0 => {
             let groups = halves(random, setup, node.into())?;
-            let mend = groups[0].iter().flat_map(|&a| groups[1].iter().map(move |&b| Action::Heal(a, b)));
-            let mend = mend.collect();
-            return Some((Action::Partition(groups), mend));
+            let heal = groups[0].iter().flat_map(|&a| groups[1].iter().map(move |&b| Action::Heal(a, b)));
+            let heal = heal.collect();
+            return Some((Action::Partition(groups), heal));
         }
         Fault::Cut if random.below(2) == 0 => {
             let others = endpoints(setup).into_iter().filter(|&endpoint| endpoint != node.into());
-            let mend = others.map(|other| Action::Heal(node.into(), other)).collect();
-            return Some((Action::Isolate(node.into()), mend));
+            let heal = others.map(|other| Action::Heal(node.into(), other)).collect();
+            return Some((Action::Isolate(node.into()), heal));
         }
         Fault::Cut | Fault::OneWayCut => {
             let others: Vec<Endpoint> =
@@ -155,11 +163,11 @@ fn fault(
                 return None;
             }
             let other = others[random.below(others.len() as u64) as usize];
-            let mend = Action::Heal(node.into(), other);
+            let heal = Action::Heal(node.into(), other);
             match (fault, random.below(2)) {
-                (Fault::Cut, _) => (Action::Cut(node.into(), other), mend),
-                (_, 0) => (Action::CutOneWay(node.into(), other), mend),
-                _ => (Action::CutOneWay(other, node.into()), mend),
+                (Fault::Cut, _) => (Action::Cut(node.into(), other), heal),
+                (_, 0) => (Action::CutOneWay(node.into(), other), heal),
+                _ => (Action::CutOneWay(other, node.into()), heal),
             }
         }
         Fault::Crash => (Action::Crash(node), Action::Restart(node)),
@@ -189,7 +197,8 @@ fn endpoints(setup: &Setup) -> Vec<Endpoint> {
     nodes.chain((0..setup.clients.len()).map(|c| Endpoint::from(ClientId(c as u16)))).collect()
 }
 
-/// Two sides, neither of them empty. If chance puts everybody on one, this endpoint alone gets the other.
+/// Splits the endpoints at random into two non-empty groups. If they all land in one group, `alone` moves to
+/// the other.
 fn halves(random: &mut Random, setup: &Setup, alone: Endpoint) -> Option<Vec<Vec<Endpoint>>> {
     let mut groups = vec![Vec::new(), Vec::new()];
     for endpoint in endpoints(setup) {

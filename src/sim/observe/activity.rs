@@ -1,20 +1,24 @@
-//! What nodes and gathering clients were busy with: kept beside the trace, for measurement only.
+//! A record of the work of nodes and the batches of clients, for metrics.
 //!
-//! Nothing of a run depends on it and it is no part of the run's hash, so a link that was made before it was kept
-//! still opens as the same run. The trace says when a message was sent and when it was handled; this says when it
-//! came to stand in its node's line, and when the node took it up. Of nodes whose work and disk take no time nothing
-//! is kept: nobody ever waits there.
+//! The run doesn't depend on this record, and it isn't part of the run hash. The trace says when a message
+//! was sent and when it was handled. This record adds when it joined its node's queue, and when the node
+//! started to process it. Nothing is recorded for a node whose processing and disk take no time.
 
 use crate::collections::tail::Tail;
 use crate::ids::{ClientId, NodeId};
 use crate::time::{Span, Time};
 
+// Earlier names, for code outside this repository.
+#[doc(hidden)]
+pub use {ActivityKind as What, SentBatch as Gathered};
+
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
     pub nodes: Tail<Step>,
-    /// The messages that clients made of several operations, or of one that waited for others, in the order of time.
-    pub sent: Vec<Gathered>,
-    /// By message: its length in bytes.
+    /// The batches that clients sent, in order of time. A batch has only one operation if no other arrived in
+    /// time.
+    pub sent: Vec<SentBatch>,
+    /// The length of each message in bytes, indexed by its id.
     pub bytes: Tail<u32>,
 }
 
@@ -22,43 +26,43 @@ pub struct Activity {
 pub struct Step {
     pub at: Time,
     pub node: NodeId,
-    pub what: What,
+    pub what: ActivityKind,
 }
 
-/// What a node did, or what happened to it. It takes messages up in the order in which they came; with several workers
-/// it may finish them in another.
+/// A change in a node's work. A node starts messages in arrival order, but with several workers it may finish
+/// them in a different order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum ActivityKind {
     /// A message joined the queue.
     Came,
     Began,
-    /// It finished the message.
+    /// The node finished processing a message.
     Served {
-        /// How many of those that it works on it had taken up before.
+        /// The message's position among the messages in progress, in the order in which they were started.
         place: u16,
-        /// Operations that a client asked for in it; 0 if no client sent it.
+        /// The number of client operations in the message, or 0 if it came from another node.
         operations: u16,
     },
-    /// It waits for its disk.
+    /// The node started to flush its disk.
     Flushing,
     Flushed,
-    /// It was paused. Its current work starts again afterwards.
+    /// The node was paused. Its current work restarts when it resumes.
     Stopped,
     Crashed,
 }
 
-/// A message with gathered operations.
+/// A batch of operations that a client sent as one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Gathered {
+pub struct SentBatch {
     pub at: Time,
     pub client: ClientId,
     pub operations: u16,
-    /// The total time that they had waited.
+    /// The sum of the times that the operations waited for the batch to be sent.
     pub waited: Span,
 }
 
 impl Activity {
-    /// For a checkpoint.
+    /// The lengths of the three lists, which a checkpoint saves for [`Self::truncate`].
     pub(crate) fn lengths(&self) -> (usize, usize, usize) {
         (self.nodes.end(), self.sent.len(), self.bytes.end())
     }

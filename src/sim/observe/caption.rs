@@ -5,9 +5,9 @@ use crate::ids::{OpId, Value};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
-    /// Such as `RequestVote, term 2`.
+    /// The full label, such as `RequestVote, term 2`.
     pub text: String,
-    /// Used where the text doesn't fit.
+    /// A shorter label, for when `text` doesn't fit.
     pub short: String,
     pub topic: Topic,
     /// The value that it carries, which gives the arrow its colour.
@@ -19,7 +19,8 @@ pub struct Caption {
 /// The part of a node's state that only the diagram shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lane {
-    /// Such as `promised 2` or `suspects n1`. A node is named `n1`, `n2` and so on, and the diagram substitutes its name.
+    /// A label such as `promised 2` or `suspects n1`. It refers to nodes as `n1`, `n2` and so on, and the
+    /// diagram substitutes their names.
     pub caption: Option<Caption>,
     /// The timestamps of the node's latest event, if the protocol keeps logical clocks.
     pub logical_time: Option<LogicalTime>,
@@ -34,7 +35,7 @@ pub struct Lane {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LogicalTime {
     pub lamport: u64,
-    /// By node.
+    /// The vector timestamp, indexed by node.
     pub vector: Vec<u64>,
 }
 
@@ -70,7 +71,8 @@ impl Caption {
             .map_or_else(|| Self::word(Topic::Plain, verb), |value| Self::carrying(verb, value))
     }
 
-    /// Such as `store v7`, or just `v7` where there is little room.
+    /// The caption of a message that carries a value, such as `store v7`, or just `v7` where there is little
+    /// room.
     pub fn carrying(verb: &str, value: Value) -> Self {
         let name = match value {
             Value::TOMBSTONE => "tombstone".to_owned(),

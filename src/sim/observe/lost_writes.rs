@@ -1,22 +1,26 @@
-//! What became of the writes that clients were told are done. The kernel sees every disk, so it knows what no client can
-//! tell: whether a write that nobody reads any more is late, replaced, or gone.
+//! Tracks what happens to acknowledged writes. A client can't tell whether a write that it doesn't see is
+//! delayed, overwritten or lost. The kernel can, because it sees every disk.
 //!
-//! A write is **lost** once it was acknowledged, no disk keeps it or anything that replaced it
-//! ([`crate::protocol::Protocol::keeps`]), and nothing that could bring it back is still on its way. It stays lost. The
-//! moment of a loss is when the last copy went.
+//! An acknowledged write is **lost** when no disk stores it or a write that superseded it
+//! ([`crate::protocol::Protocol::keeps`]), and no message in flight or node's memory could bring it back.
+//! After that, it always counts as lost. The loss is dated to the event that destroyed the last copy.
 //!
-//! All of this is kept beside the run: it is no part of the run hash, and nothing in a run depends on it.
+//! The run doesn't depend on these records, and they aren't part of the run hash.
 
 use crate::collections::ordered::OrderedMap;
 use crate::ids::{EventId, Key, NodeId, OpId, Version};
 use crate::time::Time;
 
-/// An acknowledged write, in the terms of replicas.
+// Earlier name, for code outside this repository.
+#[doc(hidden)]
+pub use LossKind as How;
+
+/// An acknowledged write, with everything that a replica needs to identify it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {
     pub op: OpId,
     pub key: Key,
-    /// As its client was told.
+    /// The version in the acknowledgement.
     pub version: Version,
     /// Other names that replicas use for it: see [`crate::protocol::Context::names`].
     pub names: Vec<Name>,
@@ -29,19 +33,19 @@ pub type Name = [u64; 2];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Loss {
     pub op: OpId,
-    /// Where the last copy was.
+    /// The node that had the last copy.
     pub node: NodeId,
     /// The event that destroyed it.
     pub event: EventId,
-    pub how: How,
-    /// When it was certain that nothing would bring it back.
+    pub how: LossKind,
+    /// The time at which it became certain that nothing would bring the write back.
     pub certain: Time,
 }
 
 /// How the last copy of a write was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum How {
-    /// The node replaced its data by another node's.
+pub enum LossKind {
+    /// The node replaced its data with another node's.
     Replaced,
     /// The node crashed before the write was on disk.
     Unsynced,
@@ -52,43 +56,45 @@ pub enum How {
     Expired,
 }
 
-/// A copy found two writes of a key that don't know of each other, and kept the one with the newer timestamp.
+/// A replica saw two concurrent writes to a key, and kept the one with the newer timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Overwrite {
-    /// The write that this copy lost.
+    /// The write that the replica discarded.
     pub op: OpId,
     /// The write that replaced it.
     pub by: OpId,
     pub node: NodeId,
     pub event: EventId,
-    /// Whether the second was still to be confirmed, so that what confirms it knows of the first.
+    /// Whether `by` reached this replica after `op`, and before `by` was acknowledged. If so, the replica
+    /// knew about `op` when it accepted `by`.
     pub heard: bool,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Ledger {
+pub(crate) struct LossTracker {
     pub(crate) losses: Vec<Loss>,
     pub(crate) overwrites: Vec<Overwrite>,
     pub(crate) wipes: Vec<(NodeId, EventId)>,
-    /// By operation: the event that first acknowledged it.
+    /// The event that first acknowledged each operation, indexed by its id.
     pub(crate) confirmed: Vec<EventId>,
-    /// What replicas call their writes.
+    /// The other names that replicas use for each write.
     pub(crate) names: OrderedMap<(OpId, Name), ()>,
 }
 
-/// A write that no disk keeps, while something is on its way that may bring it back.
+/// An acknowledged write that is on no disk, but that a message in flight or a node's memory may still bring
+/// back.
 #[derive(Clone, Debug)]
 pub(crate) struct Missing {
     pub(crate) written: Written,
     pub(crate) loss: Loss,
-    /// Later messages can't contain it.
+    /// Only messages with an id below this number can carry the write.
     pub(crate) messages: u32,
     /// Whether a node still had it in memory at the last check.
     pub(crate) remembered: bool,
 }
 
-impl Ledger {
-    /// A node acknowledges an operation.
+impl LossTracker {
+    /// Records that a node acknowledged an operation.
     pub(crate) fn confirm(&mut self, op: OpId, event: EventId) {
         if self.confirmed.len() <= op.index() {
             self.confirmed.resize(op.index() + 1, EventId::NONE);
@@ -101,7 +107,7 @@ impl Ledger {
         self.confirmed.get(op.index()).is_some_and(|event| *event != EventId::NONE)
     }
 
-    /// What replicas call a write.
+    /// The other names that replicas use for a write.
     pub(crate) fn names_of(&self, op: OpId) -> Vec<Name> {
         self.names.range((op, [0; 2])..=(op, [u64::MAX; 2])).map(|(&(_, name), ())| name).collect()
     }

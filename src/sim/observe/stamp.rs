@@ -1,5 +1,5 @@
-//! Stamps tell one state of a replica from every other, of any run: what a viewer was told of a state is told again only
-//! when the stamp is another. They are no part of a run.
+//! A stamp identifies one state of a replica, and is unique across all runs. A viewer rebuilds its view of a
+//! replica only when the stamp has changed. Stamps don't affect the run.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -17,14 +17,15 @@ impl Stamp {
     }
 }
 
-/// Two frames that show the same are equal, whatever they were made of.
+/// Stamps always compare equal, so that frames are compared only by what they show. Use [`Stamp::is`] to tell
+/// stamps apart.
 impl PartialEq for Stamp {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-/// A copy of a cluster may go another way from here, so it has a series of its own.
+/// Generates stamps. A clone of a cluster may diverge from the original, so it starts a new series.
 pub(crate) struct Stamps(Stamp);
 
 impl Stamps {

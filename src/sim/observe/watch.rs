@@ -1,8 +1,9 @@
-//! Watching code run. The protocols are full of marks ([`ran`]), put there by the attribute `watched`: one where a
-//! stretch of lines begins. While nobody watches, a mark is a look at a flag. To learn which lines handled an event,
-//! replay it on a copy of the run between [`watch`] and [`seen`]. This never affects the run or its hash.
+//! Records which lines of a protocol handle an event. The `watched` attribute inserts a mark, which is a call
+//! of [`ran`], at the start of each stretch of lines that run together. While no event is being watched, a
+//! mark only tests a flag. To find out which lines handled an event, replay it on a copy of the run between
+//! [`watch`] and [`seen`]. This never affects the run or its hash.
 //!
-//! It is kept for each thread, so that runs side by side do not see each other.
+//! The state is thread-local, so parallel runs don't interfere with each other.
 
 use std::cell::{Cell, RefCell};
 
@@ -11,12 +12,12 @@ use crate::ids::EventId;
 thread_local! {
     /// Whether a watched handler is running.
     static RUNS: Cell<bool> = const { Cell::new(false) };
-    /// The event whose handlers are watched; [`EventId::NONE`] for none.
+    /// The event whose handlers are being watched, or [`EventId::NONE`].
     static WATCHED: Cell<EventId> = const { Cell::new(EventId::NONE) };
     static SEEN: RefCell<Vec<u32>> = const { RefCell::new(Vec::new()) };
 }
 
-/// The bits of a mark for the line. The file's number is above them.
+/// The number of low bits of a mark that hold the line number. The higher bits hold the file's number.
 const LINE_BITS: u32 = 11;
 /// Marks the first line of a function in [`Source::lines`].
 const FUNCTION: u16 = 0x8000;
@@ -24,16 +25,17 @@ const FUNCTION: u16 = 0x8000;
 /// A source file as it was compiled, and its stretches of lines that run together.
 #[derive(Debug)]
 pub struct Source {
-    /// Its number in marks.
+    /// The number that identifies this file in marks.
     pub number: u16,
-    /// Within its crate.
+    /// The path, relative to the file's crate.
     pub path: &'static str,
-    /// In bytes.
+    /// The length in bytes.
     pub length: u32,
     pub digest: u64,
-    /// The first and the last line of each stretch, in order; the first of a function has its highest bit set.
+    /// The first and the last line of each stretch, in order. If a stretch starts a function, its first line
+    /// has the highest bit set.
     pub lines: &'static [u16],
-    /// The names of its functions, one a line.
+    /// The names of the file's functions, separated by newlines.
     pub names: &'static str,
 }
 
@@ -47,7 +49,8 @@ pub struct Stretch {
 }
 
 impl Source {
-    /// Its stretches, in order of their beginnings: those inside others come after them.
+    /// The file's stretches, sorted by their first line. A nested stretch comes after the one that contains
+    /// it.
     pub fn stretches(&self) -> impl Iterator<Item = Stretch> {
         let mut names = self.names.split('\n');
         self.lines.chunks_exact(2).map(move |pair| Stretch {
@@ -67,7 +70,7 @@ impl Mark {
         (self.0 >> LINE_BITS) as u16
     }
 
-    /// Counted from 1.
+    /// The line number, counted from 1.
     pub fn line(self) -> u32 {
         self.0 & ((1 << LINE_BITS) - 1)
     }
@@ -80,7 +83,7 @@ pub fn digest(bytes: &[u8]) -> u64 {
     })
 }
 
-/// A stretch of lines begins to run. Called by what the attribute `watched` writes.
+/// Records that a stretch of lines is starting to run. The `watched` attribute generates the calls.
 #[inline(always)]
 pub fn ran(mark: u32) {
     if RUNS.get() {
@@ -98,13 +101,13 @@ fn note(mark: u32) {
     });
 }
 
-/// The kernel is about to run a handler.
+/// The kernel calls this before it runs a handler for the event `cause`.
 pub fn begin(cause: EventId) {
     let watched = WATCHED.get();
     RUNS.set(watched != EventId::NONE && watched == cause);
 }
 
-/// The handler has run.
+/// The kernel calls this after the handler has run.
 pub fn end() {
     RUNS.set(false);
 }
@@ -115,7 +118,7 @@ pub fn watch(event: EventId) {
     WATCHED.set(event);
 }
 
-/// What ran since [`watch`], each mark once, in order.
+/// The marks that were reached since [`watch`] was called, in order and without duplicates.
 pub fn seen() -> Vec<Mark> {
     SEEN.with_borrow(|seen| seen.iter().copied().map(Mark).collect())
 }
@@ -132,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_handles_the_event_is_seen() {
+    fn only_the_watched_events_handlers_are_recorded() {
         let mark = 3 << LINE_BITS | 17;
         ran(mark);
         watch(EventId(5));

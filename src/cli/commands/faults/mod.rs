@@ -4,7 +4,7 @@ pub(crate) mod options;
 
 use netsplit_scenario::format::text;
 use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
-use netsplit_sim::faults::random_failures::{Breakdowns, Wear};
+use netsplit_sim::faults::random_failures::{RandomFailures, Reliability};
 use netsplit_sim::time::Span;
 
 use self::options::FaultOptions;
@@ -16,13 +16,13 @@ pub(crate) fn faults(options: &FaultOptions, read: ReadFile<'_>) -> Result<Reply
     let scenario = open(file, read)?.scenario;
     let FaultOptions { seed, from, until, nodes, lasting, per_minute, .. } = *options;
     let with = if options.kinds.is_empty() {
-        let of = |mtbf: Option<Span>, mttr: Option<Span>| Breakdowns {
+        let of = |mtbf: Option<Span>, mttr: Option<Span>| Reliability {
             mtbf: mtbf.unwrap_or_default(),
             mttr: mttr.unwrap_or_default(),
         };
         let machines = of(options.mtbf, options.mttr);
         let regions = of(options.region_mtbf, options.region_mttr);
-        scenario.with_wear(&Wear { machines, regions, nodes, seed, from, until })
+        scenario.with_wear(&RandomFailures { machines, regions, nodes, seed, from, until })
     } else {
         let rate = |&fault| FaultRate { fault, per_minute, nodes };
         let faults = options.kinds.iter().map(rate).collect();

@@ -5,7 +5,7 @@
 
 pub(crate) mod options;
 
-use netsplit_experiments::fault_search::{Answer, Hunt, Quarry, Tally};
+use netsplit_experiments::fault_search::{FaultSearcher, SearchOptions, SearchResult, Tally};
 use netsplit_scenario::describe::units;
 use netsplit_sim::time::Time;
 use serde_json::{Value, json};
@@ -26,8 +26,8 @@ pub(crate) fn find_failure(
     let mut scenario = open(&source, read)?.scenario;
     set.iter().try_for_each(|setting| sweep::set(setting, &mut scenario))?;
     let quarry =
-        Quarry { promises, means: faults, within_contract: within.is_some(), seed, runs, aims: true };
-    let hunt = Hunt::new(scenario, quarry).map_err(|problem| format!("{problem}\n"))?;
+        SearchOptions { promises, means: faults, within_contract: within.is_some(), seed, runs, aims: true };
+    let hunt = FaultSearcher::new(scenario, quarry).map_err(|problem| format!("{problem}\n"))?;
     let mut tally = Tally::default();
     threads::share(
         runs as usize,
@@ -36,7 +36,7 @@ pub(crate) fn find_failure(
         |number, outcome| {
             tally.add(number as u32, outcome);
             (watcher.progress)(&format!("{} of {runs} runs", tally.counted()));
-            tally.catch().is_none()
+            tally.first_violation().is_none()
         },
     );
     (watcher.progress)("minimising the faults");
@@ -52,7 +52,7 @@ pub(crate) fn find_failure(
     })
 }
 
-fn as_json(answer: &Answer, state: &str) -> Value {
+fn as_json(answer: &SearchResult, state: &str) -> Value {
     let found = answer.found.as_ref().map(|found| {
         let steps: Vec<Value> =
             found.steps.iter().map(|(ns, words)| json!({ "time_ns": ns, "sentence": words })).collect();
@@ -61,7 +61,7 @@ fn as_json(answer: &Answer, state: &str) -> Value {
     json!({ "state": state, "sentence": answer.says, "details": answer.details, "runs": answer.runs, "found": found })
 }
 
-fn as_text(answer: &Answer) -> String {
+fn as_text(answer: &SearchResult) -> String {
     let details: String = answer.details.iter().map(|detail| wrapped(detail, 2)).collect();
     let Some(found) = &answer.found else { return wrapped(&answer.says, 0) + &details };
     let steps: Vec<_> =

@@ -1,7 +1,7 @@
 //! The arguments and help of `netsplit find-failure`.
 
 use clap::builder::PossibleValuesParser;
-use netsplit_experiments::fault_search::{Means, Quarry};
+use netsplit_experiments::fault_search::{FaultType, SearchOptions};
 
 use crate::arguments::checks;
 use crate::reply::wrapped;
@@ -15,7 +15,7 @@ pub(crate) struct FindFailureOptions {
     #[arg(long = "violate", alias = "break", value_name = "CHECK,…", value_delimiter = ',', value_parser = PossibleValuesParser::new(checks()), hide_possible_values = true)]
     pub(crate) promises: Vec<String>,
     /// Faults to try [default: all but lie and wipe].
-    #[arg(long, value_name = "KIND,…", value_delimiter = ',', value_parser = PossibleValuesParser::new(Means::all().map(Means::id)), hide_possible_values = true)]
+    #[arg(long, value_name = "KIND,…", value_delimiter = ',', value_parser = PossibleValuesParser::new(FaultType::all().map(FaultType::id)), hide_possible_values = true)]
     pub(crate) faults: Vec<String>,
     /// Only faults that the protocol should tolerate.
     #[arg(long, value_name = "contract", value_parser = ["contract"], hide_possible_values = true)]
@@ -24,10 +24,10 @@ pub(crate) struct FindFailureOptions {
     #[arg(long, value_name = "NAME=VALUE")]
     pub(crate) set: Vec<String>,
     /// Give up after this many runs.
-    #[arg(long, value_name = "N", default_value_t = Quarry::default().runs)]
+    #[arg(long, value_name = "N", default_value_t = SearchOptions::default().runs)]
     pub(crate) runs: u32,
     /// The seed for the random faults.
-    #[arg(long, value_name = "N", default_value_t = Quarry::default().seed)]
+    #[arg(long, value_name = "N", default_value_t = SearchOptions::default().seed)]
     pub(crate) seed: u64,
     /// Parallel runs [default: one per core].
     #[arg(long, value_name = "N")]
@@ -51,6 +51,9 @@ conclusive result.
 
 {}{}",
         wrapped(&format!("Checks: {}.", checks().collect::<Vec<_>>().join(", ")), 0),
-        wrapped(&format!("Faults: {}.", Means::all().map(Means::id).collect::<Vec<_>>().join(", ")), 0),
+        wrapped(
+            &format!("Faults: {}.", FaultType::all().map(FaultType::id).collect::<Vec<_>>().join(", ")),
+            0
+        ),
     )
 }

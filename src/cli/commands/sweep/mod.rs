@@ -8,7 +8,7 @@
 pub(crate) mod options;
 
 use netsplit_experiments::sweep::{Axis, Plan, Results, Sweep, measures};
-use netsplit_experiments::sweep_parameter::{knobs, turn};
+use netsplit_experiments::sweep_parameter::{parameters_of, set_value};
 use netsplit_scenario::Scenario;
 use serde_json::{Value, json};
 
@@ -80,7 +80,7 @@ fn broken(options: &SweepOptions, sweep: &Sweep, results: &Results) -> Vec<Optio
         let (job, verdict) = results.broke(cell)?;
         let seed = sweep.scenario_of_job(job).seed;
         let values = sweep.values(cell);
-        let knobs = sweep.knobs().iter().zip(&values);
+        let knobs = sweep.parameters().iter().zip(&values);
         let set: String =
             knobs.map(|(knob, value)| format!(" --set {}={}", knob.id, knob.value_text(*value))).collect();
         let command = format!("netsplit run {}{set} --seed {seed}{until}", quoted(&options.source));
@@ -110,7 +110,7 @@ pub(crate) fn set(text: &str, scenario: &mut Scenario) -> Result<(), String> {
     let [value] = values[..] else {
         return Err(format!("{text}: expected one value, but found {}\n", values.len()));
     };
-    turn(scenario, &knob, value).map_err(|problem| format!("{problem}\n"))
+    set_value(scenario, &knob, value).map_err(|problem| format!("{problem}\n"))
 }
 
 /// A knob and its values, such as `acks=0..2`.
@@ -118,7 +118,7 @@ fn axis(text: &str, scenario: &Scenario) -> Result<Axis, String> {
     let (name, values) = text
         .split_once('=')
         .ok_or_else(|| format!("{text}: expected a parameter and its values, such as acks=0..2\n"))?;
-    let all = knobs(scenario);
+    let all = parameters_of(scenario);
     let knob = all.iter().find(|knob| knob.id == name).ok_or_else(|| {
         let near = did_you_mean(name, all.iter().map(|knob| knob.id.as_str()));
         format!("this scenario has no parameter {name:?} (netsplit sweep FILE lists them){near}\n")
@@ -151,14 +151,14 @@ fn number(value: f64) -> String {
 }
 
 fn as_table(sweep: &Sweep, results: &Results) -> String {
-    let mut head: Vec<String> = sweep.knobs().iter().map(|knob| knob.id.clone()).collect();
+    let mut head: Vec<String> = sweep.parameters().iter().map(|knob| knob.id.clone()).collect();
     head.extend(["metric", "mean", "± (95%)", "min", "max", "seeds", "formula"].map(str::to_owned));
     let mut rows = vec![head];
     for cell in 0..sweep.cells() {
         for (index, measure) in sweep.plan().measures.iter().enumerate() {
             let values = sweep.values(cell);
             let mut row: Vec<String> =
-                sweep.knobs().iter().zip(&values).map(|(knob, value)| knob.value_text(*value)).collect();
+                sweep.parameters().iter().zip(&values).map(|(knob, value)| knob.value_text(*value)).collect();
             row.push(measure.clone());
             match results.summary(cell, index) {
                 None => row.extend(["–", "", "", "", "0"].map(str::to_owned)),
@@ -189,7 +189,7 @@ fn as_json(sweep: &Sweep, results: &Results, broken: &[Option<Broken>]) -> Value
         .map(|cell| {
             let values = sweep.values(cell);
             let knobs: serde_json::Map<String, Value> = sweep
-                .knobs()
+                .parameters()
                 .iter()
                 .zip(&values)
                 .map(|(knob, value)| {
@@ -228,7 +228,7 @@ fn unit_name(unit: &str) -> &str {
 fn choices(scenario: &Scenario) -> String {
     let mut text =
         "Parameters (--vary NAME=VALUES, with values such as 0,1,5 or 1..9 or 0..1 by 0.25):\n".to_owned();
-    let rows = knobs(scenario).into_iter().map(|knob| {
+    let rows = parameters_of(scenario).into_iter().map(|knob| {
         let range = if knob.choices.is_empty() {
             format!("{} to {} {}", knob.bounds.0, knob.bounds.1, unit_name(knob.unit))
         } else {

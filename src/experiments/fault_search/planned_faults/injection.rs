@@ -1,41 +1,44 @@
-//! Turns blows into steps, by watching the run.
+//! Injects planned faults into a run: it waits for each fault's trigger, picks the target, and records the
+//! resulting step.
 
 use netsplit_scenario::model::Step;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::{Action, Reshape};
-use netsplit_sim::faults::plan::befall;
+use netsplit_sim::faults::plan::fault_at_node;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, MessageId, NodeId, SiteId};
-use netsplit_sim::observe::activity::What;
+use netsplit_sim::observe::activity::ActivityKind;
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::random::{Purpose, Random, stream};
 use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::{EventKind, RESPONSE};
 
-use super::{Blow, Moment, Target, one_of};
-use crate::fault_search::{EVENTS, Hunt, Means};
+use super::{PlannedFault, Target, Trigger, one_of};
+use crate::fault_search::{EVENTS, FaultSearcher, FaultType};
 
-/// A kind of event is a message's label, or this plus a note.
+/// Kinds of event are numbered. A message's kind is its label, and a note's kind is its index plus this
+/// offset.
 const NOTES: usize = 256;
 
-pub(super) struct Striker<'a> {
-    hunt: &'a Hunt,
+pub(super) struct Injector<'a> {
+    searcher: &'a FaultSearcher,
     pub(super) session: Session,
-    pub(super) steps: Vec<(Step, Blow)>,
-    /// What would undo the faults that last.
+    pub(super) steps: Vec<(Step, PlannedFault)>,
+    /// The actions that would repair the faults that are still in effect.
     repairs: Vec<Action>,
-    /// Who has suffered what, in order.
-    victims: Vec<(Means, NodeId)>,
-    /// How often each kind of message and each note has come, and in how many events.
+    /// The type and the target of each fault so far, in order.
+    victims: Vec<(FaultType, NodeId)>,
+    /// The number of occurrences of each kind of event, and the number of trace events that have been
+    /// counted.
     seen: ([u32; 2 * NOTES], usize),
 }
 
-impl<'a> Striker<'a> {
-    pub(super) fn new(hunt: &'a Hunt, session: Session) -> Self {
+impl<'a> Injector<'a> {
+    pub(super) fn new(searcher: &'a FaultSearcher, session: Session) -> Self {
         Self {
-            hunt,
+            searcher,
             session,
             steps: Vec::new(),
             repairs: Vec::new(),
@@ -51,49 +54,51 @@ impl<'a> Striker<'a> {
     pub(super) fn wait(&mut self, span: Span) {
         if self.events_left() > 0 {
             self.session.advance(self.session.now() + span, self.events_left());
-            // Out of events: the run ends at this instant.
+            // If the event budget ran out, this finishes the current instant, and the run ends there.
             self.session.seek(self.session.now(), u64::MAX);
         }
     }
 
-    pub(super) fn strike(&mut self, blow: &Blow) {
-        self.wait(blow.wait);
-        let actor = self.watch_for(blow.moment);
-        self.wait(blow.late);
-        let random = &mut stream(blow.dice, Purpose::Hunt, 0, 0);
-        let Some(means) = blow.means else {
+    pub(super) fn inject(&mut self, planned: &PlannedFault) {
+        self.wait(planned.wait);
+        let actor = self.watch_for(planned.trigger);
+        self.wait(planned.delay);
+        let random = &mut stream(planned.seed, Purpose::Hunt, 0, 0);
+        let Some(fault_type) = planned.fault_type else {
             if !self.repairs.is_empty() {
                 let repair = self.repairs.remove(random.below(self.repairs.len() as u64) as usize);
-                self.act(repair, *blow);
+                self.act(repair, *planned);
             }
             return;
         };
         let mut frame = Frame::default();
         self.session.frame(&mut frame);
-        let node = self.victim(means, blow.target, actor, &frame, random);
-        let struck = match means {
-            Means::Fault(fault) => self.fault(fault, node, blow.isolates, &frame, random),
-            Means::ByHand => self.by_hand(node, &frame, random).map(|action| (action, None)),
+        let node = self.victim(fault_type, planned.target, actor, &frame, random);
+        let injected = match fault_type {
+            FaultType::Fault(fault) => self.fault(fault, node, planned.isolates, &frame, random),
+            FaultType::ByHand => self.operator_action(node, &frame, random).map(|action| (action, None)),
         };
-        if let Some((action, repair)) = struck {
-            self.victims.push((means, node));
-            self.act(action, *blow);
+        if let Some((action, repair)) = injected {
+            self.victims.push((fault_type, node));
+            self.act(action, *planned);
             self.repairs.extend(repair.filter(|repair| !self.repairs.contains(repair)));
         }
     }
 
-    /// Returns whether there was something to repair, in no more than `most` steps in all.
+    /// Repairs every remaining fault, unless the run would then have more than `most` steps. Returns whether
+    /// it repaired anything.
     pub(super) fn repair_all(&mut self, most: usize) -> bool {
-        let blow = Blow::repair(self.hunt.tempo.longest());
+        let planned = PlannedFault::repair(self.searcher.timescales.longest());
         let repairs = std::mem::take(&mut self.repairs);
         let fits = !repairs.is_empty() && self.steps.len() + repairs.len() <= most;
         if fits {
-            repairs.into_iter().for_each(|repair| self.act(repair, blow));
+            repairs.into_iter().for_each(|repair| self.act(repair, planned));
         }
         fits
     }
 
-    /// `start` gets a limit on each client's operations, which does the same without any steps.
+    /// Stops the clients. It also limits each client's number of operations in `start`, so that a replay
+    /// needs no extra steps to stop them.
     pub(super) fn stop_clients(&mut self, start: &mut Scenario) {
         for (id, client) in (0..).map(ClientId).zip(&mut start.clients) {
             let history = self.session.cluster().history();
@@ -104,18 +109,19 @@ impl<'a> Striker<'a> {
         }
     }
 
-    fn act(&mut self, action: Action, blow: Blow) {
+    fn act(&mut self, action: Action, planned: PlannedFault) {
         if self.session.act(action).is_ok() {
             let now = self.session.now();
             let step = self.session.scenario().script.iter().rfind(|step| step.at <= now);
-            self.steps.extend(step.map(|step| (step.clone(), blow)));
+            self.steps.extend(step.map(|step| (step.clone(), planned)));
         }
     }
 
-    /// Plays on until such a moment, and says who acts in it. It gives up after the cluster's longest timer, twice over.
-    fn watch_for(&mut self, moment: Moment) -> Option<NodeId> {
+    /// Advances the run until the trigger occurs, and returns the node that caused it. It gives up after
+    /// twice the longest timescale.
+    fn watch_for(&mut self, trigger: Trigger) -> Option<NodeId> {
         let has_disks = self.session.scenario().nodes.iter().any(|node| node.fsync > Span::ZERO);
-        let moment = if moment == Moment::Flush && !has_disks { Moment::Write } else { moment };
+        let trigger = if trigger == Trigger::Flush && !has_disks { Trigger::Write } else { trigger };
         let mut passed = Vec::new();
         let mut first_after = |passes: u8, events: Vec<(usize, NodeId)>| {
             events.into_iter().find_map(|(kind, node)| {
@@ -125,9 +131,9 @@ impl<'a> Striker<'a> {
                 (passed.len() > usize::from(passes)).then_some(node)
             })
         };
-        let end = self.session.now() + self.hunt.tempo.longest() * 2;
+        let end = self.session.now() + self.searcher.timescales.longest() * 2;
         self.rare_events();
-        while moment != Moment::Any && self.events_left() > 0 && self.session.now() < end {
+        while trigger != Trigger::Any && self.events_left() > 0 && self.session.now() < end {
             let cluster = self.session.cluster();
             let (events, steps) = (cluster.trace().len(), cluster.activity().nodes.end());
             if !self.session.step() {
@@ -135,25 +141,25 @@ impl<'a> Striker<'a> {
             }
             let cluster = self.session.cluster();
             let mut new = cluster.trace().since(events).iter().map(|event| event.kind);
-            let actor = match moment {
-                Moment::Any => None,
-                Moment::Write => {
+            let actor = match trigger {
+                Trigger::Any => None,
+                Trigger::Write => {
                     new.find_map(
                         |kind| if let EventKind::Visible { node, .. } = kind { Some(node) } else { None },
                     )
                 }
-                Moment::Answer => new.find_map(|kind| {
+                Trigger::Response => new.find_map(|kind| {
                     if let EventKind::Sent { from, label: RESPONSE, .. } = kind { from.node() } else { None }
                 }),
-                Moment::Flush => cluster
+                Trigger::Flush => cluster
                     .activity()
                     .nodes
                     .since(steps)
                     .iter()
-                    .find(|step| step.what == What::Flushing)
+                    .find(|step| step.what == ActivityKind::Flushing)
                     .map(|step| step.node),
-                Moment::Stir(passes) => first_after(passes, self.rare_events()),
-                Moment::Word(passes) => {
+                Trigger::RareEvent(passes) => first_after(passes, self.rare_events()),
+                Trigger::RareUnicast(passes) => {
                     let mut rare = self.rare_events();
                     rare.retain(|(kind, _)| *kind < NOTES);
                     if rare.len() == 1 { first_after(passes, rare) } else { None }
@@ -166,7 +172,7 @@ impl<'a> Striker<'a> {
         None
     }
 
-    /// Counts the new events. Returns those of a rare kind: that kind, and who acted.
+    /// Counts the new events. For each one of a rare kind, it returns the kind and the node that caused it.
     fn rare_events(&mut self) -> Vec<(usize, NodeId)> {
         let (trace, (counts, known)) = (self.session.cluster().trace(), &mut self.seen);
         let few = (4 * self.session.scenario().nodes.len()).max(trace.len() / 200) as u32;
@@ -188,7 +194,7 @@ impl<'a> Striker<'a> {
 
     fn victim(
         &self,
-        means: Means,
+        fault_type: FaultType,
         target: Target,
         actor: Option<NodeId>,
         frame: &Frame,
@@ -200,21 +206,21 @@ impl<'a> Striker<'a> {
             Target::Actor => actor,
             Target::Leader => leader.or(actor),
             Target::Same => self.victims.last().map(|(_, node)| *node),
-            Target::Anybody => None,
+            Target::Any => None,
         };
         let node = aimed.unwrap_or_else(|| any_node(frame, random));
         let mut hit: Vec<NodeId> =
-            self.victims.iter().filter(|(of, _)| *of == means).map(|(_, node)| *node).collect();
+            self.victims.iter().filter(|(of, _)| *of == fault_type).map(|(_, node)| *node).collect();
         hit.sort_unstable();
         hit.dedup();
-        if hit.len() < self.most(means) || hit.contains(&node) { node } else { one_of(random, &hit) }
+        if hit.len() < self.most(fault_type) || hit.contains(&node) { node } else { one_of(random, &hit) }
     }
 
-    fn most(&self, means: Means) -> usize {
-        self.hunt.means.iter().find(|(one, _)| *one == means).map_or(0, |(_, most)| *most)
+    fn most(&self, fault_type: FaultType) -> usize {
+        self.searcher.fault_types.iter().find(|(one, _)| *one == fault_type).map_or(0, |(_, most)| *most)
     }
 
-    /// The fault, and its repair if it lasts.
+    /// The action that injects a fault, and the action that repairs it, if it needs one.
     fn fault(
         &self,
         fault: Fault,
@@ -225,17 +231,17 @@ impl<'a> Striker<'a> {
     ) -> Option<(Action, Option<Action>)> {
         let scenario = self.session.scenario();
         let me = Endpoint::from(node);
-        let flying: Vec<MessageId> = frame
+        let in_flight: Vec<MessageId> = frame
             .flights
             .iter()
             .filter(|one| one.held.is_none() && (one.from == me || one.to == me))
             .map(|one| one.message)
             .collect();
-        let message = (self.hunt.quarry.aims && !flying.is_empty() && random.below(2) == 0)
-            .then(|| one_of(random, &flying));
+        let message = (self.searcher.options.aims && !in_flight.is_empty() && random.below(2) == 0)
+            .then(|| one_of(random, &in_flight));
         let takes_site = !isolates
             && !scenario.sites.is_empty()
-            && self.most(Means::Fault(fault)) == usize::MAX
+            && self.most(FaultType::Fault(fault)) == usize::MAX
             && random.below(3) == 0;
         let site = SiteId(scenario.nodes[node.index()].region);
         let others: Vec<Endpoint> =
@@ -246,16 +252,16 @@ impl<'a> Striker<'a> {
             (Fault::Reordering, Some(message)) => {
                 (Action::HoldMessage(message), Some(Action::ReleaseMessage(message)))
             }
-            (Fault::Cut, _) if takes_site => (Action::Site(site, Together::CutOff), Some(Action::HealAll)),
+            (Fault::Cut, _) if takes_site => (Action::Site(site, SiteAction::CutOff), Some(Action::HealAll)),
             (Fault::Crash, _) if takes_site => {
-                (Action::Site(site, Together::Lose), Some(Action::Site(site, Together::BringBack)))
+                (Action::Site(site, SiteAction::Lose), Some(Action::Site(site, SiteAction::BringBack)))
             }
-            // Its clients still reach it.
+            // The node is cut off from the other nodes, but its clients can still reach it.
             (Fault::Cut, _) if !others.is_empty() && (isolates || random.below(2) == 0) => {
                 (Action::Partition(vec![vec![me], others]), Some(Action::HealAll))
             }
             _ => {
-                let (action, mut repairs) = befall(fault, node, random, self.session.setup())?;
+                let (action, mut repairs) = fault_at_node(fault, node, random, self.session.setup())?;
                 (
                     action,
                     if matches!(fault, Fault::Cut | Fault::OneWayCut) {
@@ -268,7 +274,7 @@ impl<'a> Striker<'a> {
         })
     }
 
-    fn by_hand(&self, node: NodeId, frame: &Frame, random: &mut Random) -> Option<Action> {
+    fn operator_action(&self, node: NodeId, frame: &Frame, random: &mut Random) -> Option<Action> {
         if self.session.layout().is_some() {
             let key = Key(random.below(u64::from(self.session.scenario().keys)) as u32);
             let changes = [
@@ -281,7 +287,8 @@ impl<'a> Striker<'a> {
         }
         let commands = &self.session.about().commands;
         let command = random.below(commands.len() as u64) as usize;
-        // A promotion only does harm at a node that doesn't lead, so it is not aimed.
+        // A promotion only does harm at a node that isn't the leader, so a command without a target goes to a
+        // random node.
         Some(match commands.get(command)?.target {
             true => Action::Command(node, command as u8, Some(any_node(frame, random))),
             false => Action::Command(any_node(frame, random), command as u8, None),

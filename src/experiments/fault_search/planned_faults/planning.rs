@@ -1,132 +1,168 @@
-//! Draws the blows of a run.
+//! Generates the random fault plan of one run.
 
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::random::Random;
 use netsplit_sim::time::Span;
 
-use super::{Blow, MOST_BLOWS, Moment, Target, Tempo, one_of};
-use crate::fault_search::{Hunt, Means};
+use super::{MOST_FAULTS, PlannedFault, Target, Timescales, Trigger, one_of};
+use crate::fault_search::{FaultSearcher, FaultType};
 
-/// Most runs have few blows, so that most catches are small already.
-const BLOWS: [usize; 12] = [1, 2, 2, 3, 3, 4, 4, 5, 6, 8, 12, 16];
-/// This many blows may be repeated, up to [`MOST_BLOWS`].
-const MOTIF: usize = 4;
+/// The number of faults in a run is drawn from this list. Most runs have few, so most violations are small
+/// even before shrinking.
+const FAULT_COUNTS: [usize; 12] = [1, 2, 2, 3, 3, 4, 4, 5, 6, 8, 12, 16];
+/// A plan of at most this many faults may be repeated, up to a total of [`MOST_FAULTS`].
+const LONGEST_PATTERN: usize = 4;
 
-impl Hunt {
-    /// At least half of the runs are medleys. The other plans tell stories that chance would hardly ever tell.
-    pub(super) fn plan(&self, random: &mut Random) -> Vec<Blow> {
+impl FaultSearcher {
+    /// At least half of the runs get a random mix of faults. The others follow patterns that would hardly
+    /// ever occur by chance.
+    pub(super) fn plan(&self, random: &mut Random) -> Vec<PlannedFault> {
         let special = match random.below(4) {
-            _ if !self.quarry.aims => None,
-            0 if self.tempo.has_terms => self.moving_cut(random),
-            0 => self.power_cut(random),
-            1 => self.amnesia(random),
+            _ if !self.options.aims => None,
+            0 if self.timescales.has_terms => self.isolate_successive_leaders(random),
+            0 => self.double_crash(random),
+            1 => self.crash_after_commitment(random),
             _ => None,
         };
-        special.unwrap_or_else(|| self.medley(random))
+        special.unwrap_or_else(|| self.random_mix(random))
     }
 
-    /// Blows that have nothing to do with each other.
-    fn medley(&self, random: &mut Random) -> Vec<Blow> {
-        // Each run takes only a few kinds, so that rare combinations get their turn (Groce et al., Swarm Testing, 2012).
-        let kinds: Vec<Means> = (0..=random.below(3)).map(|_| one_of(random, &self.means).0).collect();
-        let count = one_of(random, &BLOWS);
-        let blow = |place| {
-            let means = Some(one_of(random, &kinds)).filter(|_| place == 0 || random.below(3) > 0);
-            self.blow(means, random)
+    /// A sequence of independent random faults and repairs.
+    fn random_mix(&self, random: &mut Random) -> Vec<PlannedFault> {
+        // Each run uses only a few types of fault, which makes rare combinations more likely (Groce et al.,
+        // Swarm Testing, 2012).
+        let kinds: Vec<FaultType> =
+            (0..=random.below(3)).map(|_| one_of(random, &self.fault_types).0).collect();
+        let count = one_of(random, &FAULT_COUNTS);
+        let draw = |place| {
+            let fault_type = Some(one_of(random, &kinds)).filter(|_| place == 0 || random.below(3) > 0);
+            self.draw_fault(fault_type, random)
         };
-        let mut blows: Vec<Blow> = (0..count).map(blow).collect();
-        // Some bugs need the same thing done to one leader after another.
-        if count <= MOTIF && random.below(3) == 0 {
-            blows.extend((0..random.below(3)).map(|_| self.blow(None, random)));
-            blows = (blows.iter().cycle().take(MOST_BLOWS))
-                .map(|blow| Blow {
-                    dice: random.bits(),
-                    wait: random.span_between(Span::ZERO, blow.wait * 2),
-                    ..*blow
+        let mut faults: Vec<PlannedFault> = (0..count).map(draw).collect();
+        // Some bugs appear only if the same faults hit one leader after another.
+        if count <= LONGEST_PATTERN && random.below(3) == 0 {
+            faults.extend((0..random.below(3)).map(|_| self.draw_fault(None, random)));
+            faults = (faults.iter().cycle().take(MOST_FAULTS))
+                .map(|planned| PlannedFault {
+                    seed: random.bits(),
+                    wait: random.span_between(Span::ZERO, planned.wait * 2),
+                    ..*planned
                 })
                 .collect();
         }
-        // Every other run is at work before its first blow.
-        blows[0].wait = blows[0].wait + self.tempo.longest() * random.below(2);
-        blows
+        // In half of the runs, the cluster gets time to warm up before the first fault.
+        faults[0].wait = faults[0].wait + self.timescales.longest() * random.below(2);
+        faults
     }
 
-    /// Cuts off one leader after another, so that each leaves work half done (figure 8 of the Raft paper).
-    fn moving_cut(&self, random: &mut Random) -> Option<Vec<Blow>> {
-        let cut = self.allowed(Means::Fault(Fault::Cut))?;
-        let mut blows = vec![self.at_leader(cut, random)];
+    /// Isolates one leader after another, so that each leaves partially replicated entries behind (figure 8
+    /// of the Raft paper).
+    fn isolate_successive_leaders(&self, random: &mut Random) -> Option<Vec<PlannedFault>> {
+        let cut = self.if_allowed(FaultType::Fault(Fault::Cut))?;
+        let mut faults = vec![self.at_leader(cut, random)];
         for _ in 0..2 {
-            let stir = Moment::Stir(random.below(8) as u8);
-            blows.push(self.at_actor(cut, one_of(random, &[stir, Moment::Write]), random));
+            let rare_event = Trigger::RareEvent(random.below(8) as u8);
+            faults.push(self.at_actor(cut, one_of(random, &[rare_event, Trigger::Write]), random));
         }
-        blows.iter_mut().for_each(|blow| blow.isolates = true);
-        if let Some(blow) = blows.get_mut(1 + random.below(3) as usize) {
-            blow.is_hushed = true;
+        faults.iter_mut().for_each(|planned| planned.isolates = true);
+        if let Some(planned) = faults.get_mut(1 + random.below(3) as usize) {
+            planned.stops_clients = true;
         }
-        Some(blows)
+        Some(faults)
     }
 
-    /// Crashes a node that has just given its word, in an election or while a shard moves, and restarts it before that is over.
-    fn amnesia(&self, random: &mut Random) -> Option<Vec<Blow>> {
-        let crash = self.hardest_crash()?;
-        // An election has few kinds of message, and is over at once.
-        let (mut blows, kinds, down) = match (random.below(3), self.allowed(Means::ByHand)) {
-            (0, Some(by_hand)) => (vec![self.blow(Some(by_hand), random)], 12, self.tempo.spans[0] * 2),
-            _ if !self.tempo.has_terms => return None,
-            (1, _) => (vec![self.at_leader(crash, random), Blow::repair(Span::ZERO)], 2, Span::ZERO),
+    /// Crashes a node that has just made a commitment, during an election or a shard's move, and restarts it
+    /// before that process ends.
+    fn crash_after_commitment(&self, random: &mut Random) -> Option<Vec<PlannedFault>> {
+        let crash = self.worst_allowed_crash()?;
+        // An election has few kinds of message and ends quickly, so the node restarts immediately.
+        let (mut faults, kinds, down) = match (random.below(3), self.if_allowed(FaultType::ByHand)) {
+            (0, Some(operator_action)) => {
+                (vec![self.draw_fault(Some(operator_action), random)], 12, self.timescales.spans[0] * 2)
+            }
+            _ if !self.timescales.has_terms => return None,
+            (1, _) => (vec![self.at_leader(crash, random), PlannedFault::repair(Span::ZERO)], 2, Span::ZERO),
             // The cluster's first election.
             _ => (Vec::new(), 2, Span::ZERO),
         };
-        let word = self.at_actor(crash, Moment::Word(random.below(kinds) as u8), random);
-        let restart = Blow::repair(random.span_between(Span::ZERO, down));
-        blows
-            .extend([Blow { late: Span::ZERO, ..word }, Blow { is_hushed: random.below(2) == 0, ..restart }]);
-        Some(blows)
+        let commitment = self.at_actor(crash, Trigger::RareUnicast(random.below(kinds) as u8), random);
+        let restart = PlannedFault::repair(random.span_between(Span::ZERO, down));
+        faults.extend([
+            PlannedFault { delay: Span::ZERO, ..commitment },
+            PlannedFault { stops_clients: random.below(2) == 0, ..restart },
+        ]);
+        Some(faults)
     }
 
-    /// Crashes a node in the middle of a write, and another one with it.
-    fn power_cut(&self, random: &mut Random) -> Option<Vec<Blow>> {
-        let first = self.at_leader(self.hardest_crash()?, random);
-        let second = Blow { means: first.means, dice: random.bits(), ..Blow::repair(Span::ZERO) };
+    /// Crashes the leader in the middle of a write, and a random node at the same time.
+    fn double_crash(&self, random: &mut Random) -> Option<Vec<PlannedFault>> {
+        let first = self.at_leader(self.worst_allowed_crash()?, random);
+        let second = PlannedFault {
+            fault_type: first.fault_type,
+            seed: random.bits(),
+            ..PlannedFault::repair(Span::ZERO)
+        };
         Some(vec![first, second])
     }
 
-    fn hardest_crash(&self) -> Option<Means> {
-        [Fault::UnsyncedCrash, Fault::Crash].into_iter().find_map(|fault| self.allowed(Means::Fault(fault)))
+    fn worst_allowed_crash(&self) -> Option<FaultType> {
+        [Fault::UnsyncedCrash, Fault::Crash]
+            .into_iter()
+            .find_map(|fault| self.if_allowed(FaultType::Fault(fault)))
     }
 
-    fn allowed(&self, means: Means) -> Option<Means> {
-        self.means.iter().any(|(one, _)| *one == means).then_some(means)
+    fn if_allowed(&self, fault_type: FaultType) -> Option<FaultType> {
+        self.fault_types.iter().any(|(one, _)| *one == fault_type).then_some(fault_type)
     }
 
-    /// Once the cluster is at work.
-    fn at_leader(&self, means: Means, random: &mut Random) -> Blow {
-        let blow = self.blow(Some(means), random);
-        let moment = one_of(random, &[Moment::Write, Moment::Answer, Moment::Flush]);
-        Blow { moment, target: Target::Leader, ..blow }
+    /// A fault that hits the leader when a node applies a write, responds to a client or flushes its disk.
+    fn at_leader(&self, fault_type: FaultType, random: &mut Random) -> PlannedFault {
+        let planned = self.draw_fault(Some(fault_type), random);
+        let trigger = one_of(random, &[Trigger::Write, Trigger::Response, Trigger::Flush]);
+        PlannedFault { trigger, target: Target::Leader, ..planned }
     }
 
-    fn at_actor(&self, means: Means, moment: Moment, random: &mut Random) -> Blow {
-        Blow { wait: Span::ZERO, moment, target: Target::Actor, ..self.blow(Some(means), random) }
-    }
-
-    pub(in crate::fault_search) fn blow(&self, means: Option<Means>, random: &mut Random) -> Blow {
-        let Tempo { way, spans, .. } = &self.tempo;
-        let (long, dice) = (one_of(random, spans) * 2, random.bits());
-        let anywhere = Blow { means, dice, ..Blow::repair(Span::ZERO) };
-        if !self.quarry.aims {
-            return Blow { wait: random.span_between(Span::ZERO, self.tempo.longest() * 2), ..anywhere };
+    fn at_actor(&self, fault_type: FaultType, trigger: Trigger, random: &mut Random) -> PlannedFault {
+        PlannedFault {
+            wait: Span::ZERO,
+            trigger,
+            target: Target::Actor,
+            ..self.draw_fault(Some(fault_type), random)
         }
-        let wait = one_of(random, &[Span::ZERO, *way * 2, long, long]);
-        let stir = Moment::Stir(random.below(8) as u8);
-        let late = one_of(random, &[Span::ZERO, Span::ZERO, Span(way.0 / 4), *way * 2]);
-        let moments = [Moment::Any, Moment::Any, Moment::Write, Moment::Answer, Moment::Flush, stir, stir];
+    }
+
+    pub(in crate::fault_search) fn draw_fault(
+        &self,
+        fault_type: Option<FaultType>,
+        random: &mut Random,
+    ) -> PlannedFault {
+        let Timescales { link_delay, spans, .. } = &self.timescales;
+        let (long, seed) = (one_of(random, spans) * 2, random.bits());
+        let anywhere = PlannedFault { fault_type, seed, ..PlannedFault::repair(Span::ZERO) };
+        if !self.options.aims {
+            return PlannedFault {
+                wait: random.span_between(Span::ZERO, self.timescales.longest() * 2),
+                ..anywhere
+            };
+        }
+        let wait = one_of(random, &[Span::ZERO, *link_delay * 2, long, long]);
+        let rare_event = Trigger::RareEvent(random.below(8) as u8);
+        let delay = one_of(random, &[Span::ZERO, Span::ZERO, Span(link_delay.0 / 4), *link_delay * 2]);
+        let triggers = [
+            Trigger::Any,
+            Trigger::Any,
+            Trigger::Write,
+            Trigger::Response,
+            Trigger::Flush,
+            rare_event,
+            rare_event,
+        ];
         let targets =
-            [Target::Actor, Target::Actor, Target::Leader, Target::Leader, Target::Same, Target::Anybody];
-        Blow {
+            [Target::Actor, Target::Actor, Target::Leader, Target::Leader, Target::Same, Target::Any];
+        PlannedFault {
             wait: random.span_between(Span::ZERO, wait),
-            moment: one_of(random, &moments),
-            late: random.span_between(Span::ZERO, late),
+            trigger: one_of(random, &triggers),
+            delay: random.span_between(Span::ZERO, delay),
             target: one_of(random, &targets),
             ..anywhere
         }

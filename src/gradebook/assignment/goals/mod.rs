@@ -15,9 +15,9 @@ use netsplit_sim::time::Time;
 use super::judge::MEASURED;
 use super::{Goal, Trial};
 
-/// The place of the limit in a kind's condition and description.
+/// The placeholder for the limit in a kind's condition and description.
 const LIMIT: &str = "{}";
-/// The page waits for the run that checks a goal.
+/// The event budget for checking a goal. It is small, because the check blocks the page.
 const CHECK_EVENTS: u64 = 100_000;
 
 #[derive(Debug, PartialEq)]
@@ -65,7 +65,7 @@ pub static KINDS: [Kind; 15] = [
     limited(["Messages per operation", "An operation costs at most {} messages on average", "messages_per_operation <= {}"], 10.0, ""),
 ];
 
-/// The goals of a new assignment, which pull against each other.
+/// The goals of a new assignment, which involve a trade-off.
 pub(super) static DEFAULTS: [&Kind; 3] = [&KINDS[0], &KINDS[2], &KINDS[6]];
 
 impl Kind {

@@ -1,7 +1,7 @@
 //! The parameter sweep panel: one or two settings vary over several values, each with several seeds. The chart fills in as runs
 //! finish.
 
-use netsplit_experiments::sweep_parameter::Knob;
+use netsplit_experiments::sweep_parameter::SweepParameter;
 use netsplit_lab::charts::formula_plot::{self, Plot};
 use netsplit_lab::jobs::sweep::presets::{self, Preset};
 use netsplit_lab::jobs::sweep::{ParameterSweep, SweepRuns};
@@ -34,7 +34,7 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
             }
         })
         .reform(|event: SubmitEvent| event.prevent_default());
-    let knob = |knob: &Knob| {
+    let knob = |knob: &SweepParameter| {
         let unit = if knob.unit.is_empty() { String::new() } else { format!(" ({})", knob.unit) };
         (knob.id.clone(), format!("{}{unit}", knob.title))
     };

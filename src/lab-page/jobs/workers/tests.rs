@@ -71,7 +71,7 @@ fn other_tasks_are_retried_immediately() {
 fn the_run_is_written_for_other_tools() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
     play(&mut lab, 200);
-    for (form, _) in netsplit_experiments::history_check::forms() {
+    for (form, _) in netsplit_experiments::history_check::export_formats() {
         workers.take(lab.dispatch(To::A, &|lab, side| {
             files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out);
         }));

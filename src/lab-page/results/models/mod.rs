@@ -4,7 +4,7 @@
 use netsplit_checkers::VerdictKind;
 use netsplit_checkers::models::{Availability, MODELS, Model};
 use netsplit_experiments::history_check;
-use netsplit_experiments::history_check::Judgement;
+use netsplit_experiments::history_check::CheckerResult;
 use netsplit_lab::playback;
 use netsplit_lab::results::models::Models;
 
@@ -80,7 +80,7 @@ fn find(name: &str) -> Option<&'static Model> {
     MODELS.iter().find(|model| model.checker == name)
 }
 
-fn check_result<'a>(of: &'a [Judgement], name: &str) -> Option<&'a Judgement> {
+fn check_result<'a>(of: &'a [CheckerResult], name: &str) -> Option<&'a CheckerResult> {
     of.iter().find(|check_result| check_result.name == name)
 }
 
@@ -184,7 +184,7 @@ fn card(models: &Models, model: &Model, handle: &Handle) -> Html {
     }
 }
 
-fn tiny(model: &Model, found: Option<&Judgement>) -> Html {
+fn tiny(model: &Model, found: Option<&CheckerResult>) -> Html {
     let (sessions, drawn) = history_check::drawn(&model.observations());
     let timeline = Timeline::of(&TINY, &sessions, &drawn.iter().collect::<Vec<_>>());
     let sentence = found.map_or("", |found| &found.sentence).to_owned();

@@ -3,7 +3,7 @@
 mod replays;
 
 use crate::worker::Worker;
-use netsplit_experiments::fault_search::Found;
+use netsplit_experiments::fault_search::Counterexample;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
@@ -52,14 +52,14 @@ fn search(lab: &Lab) -> &Search {
 }
 
 /// Searches with three workers, each of which plays at most this many runs.
-fn find(lab: &mut Lab, guarantee: &str, faults: &str, runs: usize) -> Option<Found> {
+fn find(lab: &mut Lab, guarantee: &str, faults: &str, runs: usize) -> Option<Counterexample> {
     lab.fault_search.choose_guarantee(&mut lab.workspace.out, guarantee.to_owned());
     lab.fault_search.choose_faults(&mut lab.workspace.out, faults.to_owned());
     lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     finish(lab, runs)
 }
 
-fn finish(lab: &mut Lab, runs: usize) -> Option<Found> {
+fn finish(lab: &mut Lab, runs: usize) -> Option<Counterexample> {
     work(lab, runs);
     if matches!(lab.fault_search.search()?.phase, Phase::Searching) {
         lab.fault_search.stop(&mut lab.workspace.out);
@@ -119,7 +119,7 @@ fn without_commands_there_is_no_failover_and_nothing_is_lost() {
     lab.fault_search.choose_guarantee(&mut lab.workspace.out, "no-lost-writes".to_owned());
     lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 30);
-    assert_eq!((search(&lab).tally.catch(), search(&lab).tally.counted()), (None, 90));
+    assert_eq!((search(&lab).tally.first_violation(), search(&lab).tally.counted()), (None, 90));
 }
 
 #[test]

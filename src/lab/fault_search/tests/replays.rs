@@ -7,7 +7,7 @@ use netsplit_scenario::model::{Lock, Step, StepAction};
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::frame::Status;
 use netsplit_sim::setup::Mix;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_test_seeds::{runs_all_seeds, scaled};
 
 use super::*;
@@ -36,11 +36,14 @@ fn expected(step: &Step, map: &MapPicture) -> Option<(&'static str, &'static [&'
         _ => return None,
     };
     Some(match action {
-        Action::Cut(..) | Action::CutOneWay(..) | Action::Isolate(_) | Action::Site(_, Together::CutOff) => {
-            ("cut", &["is cut", "is isolated"], is_cut)
-        }
+        Action::Cut(..)
+        | Action::CutOneWay(..)
+        | Action::Isolate(_)
+        | Action::Site(_, SiteAction::CutOff) => ("cut", &["is cut", "is isolated"], is_cut),
         Action::Partition(groups) if groups.len() > 1 => ("cut", &["partition"], is_cut),
-        Action::Crash(_) | Action::Site(_, Together::Lose) => ("crash", &["is down"], has_node(Status::Down)),
+        Action::Crash(_) | Action::Site(_, SiteAction::Lose) => {
+            ("crash", &["is down"], has_node(Status::Down))
+        }
         Action::CrashUnsynced(_) => ("crash", &["unflushed"], has_tag(FaultKind::Disk)),
         Action::Wipe(_) => ("wipe", &["disk is wiped"], has_tag(FaultKind::Disk)),
         Action::Pause(_) => ("pause", &["is paused"], has_node(Status::Paused)),
@@ -56,7 +59,7 @@ fn expected(step: &Step, map: &MapPicture) -> Option<(&'static str, &'static [&'
 }
 
 /// Replays a failure to its end, and checks everything that holds for any failure. Also returns the names of its faults.
-fn replayed(lab: &mut Lab, found: &Found) -> (Explanation, BTreeSet<&'static str>) {
+fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'static str>) {
     let shared = link::decode(&found.link).expect("the link is valid");
     let (script, about) = (&shared.scenario.script, format!("{:?}, {found:?}", shared.scenario.protocol));
     lab.apply(Lab::replay_failure);

@@ -6,7 +6,7 @@ mod tests;
 
 use crate::worker::{Report, Task};
 use netsplit_experiments::sweep::{self, Axis, Plan, Results, Sweep};
-use netsplit_experiments::sweep_parameter::{self, Knob};
+use netsplit_experiments::sweep_parameter::{self, SweepParameter};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
 
@@ -44,7 +44,7 @@ pub struct ParameterSweep {
     of: Option<Scenario>,
     /// While a preset is chosen, the form sweeps its scenario instead of the lab's.
     preset: Option<Prepared>,
-    knobs: Vec<Knob>,
+    knobs: Vec<SweepParameter>,
     /// The name, title and unit of every metric.
     measures: Vec<(String, String, &'static str)>,
     knob: String,
@@ -81,7 +81,7 @@ impl ParameterSweep {
         self.preset.as_ref().map(|prepared| prepared.preset)
     }
 
-    pub fn knobs(&self) -> &[Knob] {
+    pub fn knobs(&self) -> &[SweepParameter] {
         &self.knobs
     }
 
@@ -160,7 +160,7 @@ impl ParameterSweep {
     /// Lists the scenario's parameters and metrics, and replaces any chosen ones that it doesn't have.
     fn list_choices(&mut self) {
         let Some(scenario) = self.scenario() else { return };
-        (self.knobs, self.measures) = (sweep_parameter::knobs(scenario), sweep::measures(scenario));
+        (self.knobs, self.measures) = (sweep_parameter::parameters_of(scenario), sweep::measures(scenario));
         if self.find(&self.knob).is_none() {
             self.choose_knob(self.knobs.first().map(|knob| knob.id.clone()).unwrap_or_default());
         }
@@ -172,18 +172,18 @@ impl ParameterSweep {
         }
     }
 
-    pub fn find(&self, knob: &str) -> Option<&Knob> {
+    pub fn find(&self, knob: &str) -> Option<&SweepParameter> {
         self.knobs.iter().find(|known| known.id == knob)
     }
 
     /// Chooses the first parameter, with suggested values.
     pub(crate) fn choose_knob(&mut self, knob: String) {
-        self.values = self.find(&knob).map(Knob::suggestion).unwrap_or_default();
+        self.values = self.find(&knob).map(SweepParameter::suggestion).unwrap_or_default();
         self.knob = knob;
     }
 
     pub(crate) fn choose_second_knob(&mut self, knob: String) {
-        self.second_values = self.find(&knob).map(Knob::suggestion).unwrap_or_default();
+        self.second_values = self.find(&knob).map(SweepParameter::suggestion).unwrap_or_default();
         self.second = knob;
     }
 

@@ -7,7 +7,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, SiteId, Value};
 use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
 use super::*;
 use crate::Lab;
@@ -55,7 +55,7 @@ fn clients(lab: &Lab) -> Vec<&'static str> {
 }
 
 fn isolate(lab: &mut Lab, site: u16) {
-    assert!(lab.act(Action::Site(SiteId(site), Together::CutOff)));
+    assert!(lab.act(Action::Site(SiteId(site), SiteAction::CutOff)));
 }
 
 #[test]

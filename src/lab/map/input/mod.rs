@@ -8,7 +8,7 @@ use netsplit_scenario::model::Lock;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::setup::Position;
-use netsplit_sim::sites::{Coordinates, Together};
+use netsplit_sim::sites::{Coordinates, SiteAction};
 
 use super::MapState;
 use crate::geometry::Point;
@@ -72,7 +72,7 @@ impl MapState {
         let site = workspace.runs[self.side].site_of(endpoint).filter(|_| with_site);
         // An assignment's rules don't depend on the destination.
         let moving = match site {
-            Some(site) => Action::Site(site, Together::Move(Coordinates::default())),
+            Some(site) => Action::Site(site, SiteAction::Move(Coordinates::default())),
             None => Action::Move(endpoint, Position::default()),
         };
         if !workspace.allows(self.side, Lock::Move) || !workspace.rules_allow_action(self.side, &moving) {
@@ -102,7 +102,9 @@ impl MapState {
             return;
         }
         let action = match drag.site {
-            Some((site, before)) if place == drag.origin => Some(Action::Site(site, Together::Move(before))),
+            Some((site, before)) if place == drag.origin => {
+                Some(Action::Site(site, SiteAction::Move(before)))
+            }
             _ => self.read(workspace).move_action(endpoint, place),
         };
         if action.is_some_and(|action| workspace.act_in_group(self.side, Reach::BothRuns, action)) {

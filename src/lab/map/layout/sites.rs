@@ -4,7 +4,7 @@
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
-use netsplit_sim::sites::{Coordinates, Together};
+use netsplit_sim::sites::{Coordinates, SiteAction};
 
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
@@ -43,7 +43,7 @@ impl Map<'_> {
     pub(crate) fn move_action(&self, endpoint: Endpoint, place: Position) -> Option<Action> {
         let Some(site) = self.run.site_of(endpoint) else { return Some(Action::Move(endpoint, place)) };
         if self.state.carries_site {
-            return Some(Action::Site(site, Together::Move(self.site_shown_at(site))));
+            return Some(Action::Site(site, SiteAction::Move(self.site_shown_at(site))));
         }
         let within = difference(place, project(self.run.frame.sites[site.index()]));
         self.state.inside.map(|_| Action::Move(endpoint, within))

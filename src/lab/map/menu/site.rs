@@ -6,7 +6,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{LinkFrame, Status};
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::setup::LinkQuality;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
 use super::model::{Command, Item, Menu};
 use super::texts;
@@ -24,14 +24,14 @@ impl Map<'_> {
         links.retain(|link| self.run.site_of(link.a) != self.run.site_of(link.b));
         if links.iter().any(|link| !(link.cut_forward && link.cut_back)) {
             let hint = texts::CUT_SITE_OFF_HINT;
-            menu.item("cut-site-off", texts::cut_site_off(name), hint, site_action(Together::CutOff));
+            menu.item("cut-site-off", texts::cut_site_off(name), hint, site_action(SiteAction::CutOff));
         }
         if links.iter().any(|link| link.cut_forward || link.cut_back) {
             menu.item(
                 "rejoin-site",
                 texts::rejoin_site(name),
                 texts::REJOIN_SITE_HINT,
-                site_action(Together::Rejoin),
+                site_action(SiteAction::Rejoin),
             );
         }
         let here = scenario.nodes_at(site);
@@ -40,11 +40,11 @@ impl Map<'_> {
         let count = |nodes: &[NodeId]| units::count(nodes.len() as u64, texts::NODE);
         if !up.is_empty() {
             let hint = texts::crash_region_hint(count(&up));
-            menu.item("lose-site", texts::crash_site(name), hint, site_action(Together::Lose));
+            menu.item("lose-site", texts::crash_site(name), hint, site_action(SiteAction::Lose));
         }
         if !down.is_empty() {
             let hint = texts::restart_region_hint(count(&down));
-            menu.item("bring-site-back", texts::restart_site(name), hint, site_action(Together::BringBack));
+            menu.item("bring-site-back", texts::restart_site(name), hint, site_action(SiteAction::BringBack));
         }
         menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Command::AddNode(site));
         menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Command::GoInside(site));

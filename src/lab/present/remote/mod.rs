@@ -4,7 +4,7 @@ mod scenes;
 
 use netsplit_scenario::model::{Bookmark, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::{Present, texts};
@@ -366,7 +366,7 @@ fn cancel_repairs(workspace: &mut Workspace, side: Side) {
         step.at <= now
             || !matches!(
                 step.action,
-                StepAction::Do(Action::Heal(..) | Action::HealAll | Action::Site(_, Together::Rejoin))
+                StepAction::Do(Action::Heal(..) | Action::HealAll | Action::Site(_, SiteAction::Rejoin))
             )
     });
     if scenario != *workspace.runs[side].session.scenario()

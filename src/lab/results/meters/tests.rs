@@ -6,7 +6,7 @@ use netsplit_scenario::model::{Role, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
@@ -66,7 +66,7 @@ fn every_number_is_a_metric_of_its_window_under_every_protocol() {
         for cities in [templates::THREE_CONTINENTS, &templates::THE_WORLD[..5]] {
             let id = (entry.about)().id;
             let mut lab = playing(templates::round_robin(id, cities, 5));
-            for action in [Action::Site(ASHBURN, Together::CutOff), Action::HealAll] {
+            for action in [Action::Site(ASHBURN, SiteAction::CutOff), Action::HealAll] {
                 let view = after(&mut lab, action, 4_000);
                 // A separate session, as on the command line.
                 let mut replay =
@@ -114,7 +114,7 @@ fn moving_a_replica_away_changes_only_the_latency() {
     let mut lab = synchronous();
     let singapore = netsplit_scenario::model::cities::City::find("singapore").expect("a city").site().place;
     let MetersView { meters: [latency, consistency, availability], flags, .. } =
-        after(&mut lab, Action::Site(TOKYO, Together::Move(singapore)), 5_000);
+        after(&mut lab, Action::Site(TOKYO, SiteAction::Move(singapore)), 5_000);
     let before = latency.headline.other.expect("it changed").0.value();
     assert!(latency.headline.number.value() > before.map(|ms| ms + 40.0));
     assert_eq!([consistency.headline.status, availability.headline.status], [texts::NO_CHANGE; 2]);
@@ -174,7 +174,7 @@ fn an_outage_of_writes_is_stalled_and_not_fast() {
 #[test]
 fn a_mean_that_improves_because_a_client_is_blocked_says_so() {
     let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
-    let [latency, ..] = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 4_000).meters;
+    let [latency, ..] = after(&mut lab, Action::Site(TOKYO, SiteAction::CutOff), 4_000).meters;
     assert!(latency.headline.number.value() < latency.headline.other.and_then(|(before, _)| before.value()));
     assert_eq!(latency.headline.warning, "1 client unserved");
 }
@@ -182,7 +182,7 @@ fn a_mean_that_improves_because_a_client_is_blocked_says_so() {
 #[test]
 fn a_click_on_a_stale_read_asks_about_that_read() {
     let mut lab = playing(three_cities("quorum", &[("r", 1), ("w", 1)]));
-    let view = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 5_000);
+    let view = after(&mut lab, Action::Site(TOKYO, SiteAction::CutOff), 5_000);
     let Some((_, Subject::StaleRead(op))) = view.meters[1].strip.mark_at(90.0, 50.0) else {
         panic!("no stale read")
     };
@@ -205,7 +205,7 @@ fn the_past_of_a_strip_is_not_redrawn() {
     assert!(lab.load(three_cities("primary-backup", &[("acks", 2)])));
     settle(&mut lab);
     play_on(&mut lab, 2_000);
-    let early = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 4_000);
+    let early = after(&mut lab, Action::Site(TOKYO, SiteAction::CutOff), 4_000);
     let late = after(&mut lab, Action::HealAll, 3_000);
     assert_eq!(early.axis, late.axis);
     let starts = |view: &MetersView| {
@@ -218,7 +218,7 @@ fn the_past_of_a_strip_is_not_redrawn() {
 #[test]
 fn after_a_switch_the_meters_compare_with_the_old_protocol_until_the_next_gesture() {
     let mut lab = synchronous();
-    let old = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 4_000);
+    let old = after(&mut lab, Action::Site(TOKYO, SiteAction::CutOff), 4_000);
     let mut scenario = lab.run(Side::A).session.scenario().clone();
     scenario.protocol = three_cities("quorum", &[("r", 1), ("w", 1)]).protocol;
     assert!(lab.apply(|lab| lab.workspace.edit(Side::A, scenario)));

@@ -9,7 +9,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::setup::{Mix, Pace};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;
@@ -227,7 +227,7 @@ pub(super) fn before_label(run: &Run, window: Window) -> String {
 
 fn title(run: &Run, action: &StepAction) -> String {
     // The map renames a site that is moved to another city.
-    if let StepAction::Do(Action::Site(site, Together::Move(to))) = action {
+    if let StepAction::Do(Action::Site(site, SiteAction::Move(to))) = action {
         return run.describe_move(*site, *to);
     }
     describe::step(&run.names, run.session.about(), action, Phrasing::Label(run.session.scenario()))

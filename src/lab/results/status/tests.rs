@@ -4,7 +4,7 @@ use netsplit_scenario::metrics::meters::is_served;
 use netsplit_scenario::model::cities::City;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
 use crate::page::emphasis::{Screens, pieces, plain};
 use crate::results::status;
@@ -187,7 +187,7 @@ fn a_move_changes_the_round_trip_that_writes_wait_for() {
     let mut lab = three_cities(SYNCHRONOUS);
     assert_eq!(said(&mut lab), "Every write waits for the farthest backup, Tokyo: a 109 ms round trip.");
     let singapore = City::find("Singapore").expect("it is known").place;
-    lab.act(Action::Site(TOKYO, Together::Move(singapore)));
+    lab.act(Action::Site(TOKYO, SiteAction::Move(singapore)));
     play_on(&mut lab, 1_000);
     assert!(said(&mut lab).contains(": a 15"), "{}", said(&mut lab));
     let mut lab = three_cities(RAFT);

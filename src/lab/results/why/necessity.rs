@@ -1,7 +1,7 @@
 //! Finds the faults that a violation depends on, by replaying the run without each of them.
 
 use netsplit_checkers::Verdict;
-use netsplit_experiments::fault_search::is_blow;
+use netsplit_experiments::fault_search::is_intervention;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
@@ -23,8 +23,9 @@ pub(super) enum Necessity {
 
 /// `until` is the moment of the violation.
 pub(super) fn necessity(scenario: &Scenario, checker: &str, until: Time) -> Necessity {
-    let is_fault =
-        |index: &usize| scenario.script[*index].at <= until && is_blow(&scenario.script[*index].action);
+    let is_fault = |index: &usize| {
+        scenario.script[*index].at <= until && is_intervention(&scenario.script[*index].action)
+    };
     let faults: Vec<usize> = (0..scenario.script.len()).filter(is_fault).collect();
     let mut budget = EVENTS;
     let mut is_violated_without = |steps: &[usize]| {

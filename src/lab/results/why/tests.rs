@@ -8,7 +8,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, OpId, SiteId};
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::bars::Look;
@@ -47,7 +47,7 @@ pub(crate) fn three_cities(protocol: &str) -> Lab {
 }
 
 pub(crate) fn isolate(lab: &mut Lab, site: SiteId, ms: u64) {
-    assert!(lab.act(Action::Site(site, Together::CutOff)));
+    assert!(lab.act(Action::Site(site, SiteAction::CutOff)));
     play_on(lab, ms);
 }
 
@@ -76,8 +76,8 @@ pub(crate) fn all_protocols() -> Vec<Scenario> {
 pub(crate) fn all_faults() -> Vec<Action> {
     let node = NodeId;
     vec![
-        Action::Site(ASHBURN, Together::CutOff),
-        Action::Site(TOKYO, Together::CutOff),
+        Action::Site(ASHBURN, SiteAction::CutOff),
+        Action::Site(TOKYO, SiteAction::CutOff),
         Action::Cut(node(0).into(), node(1).into()),
         Action::Cut(node(1).into(), node(2).into()),
         Action::Crash(node(0)),

@@ -6,7 +6,7 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
@@ -135,9 +135,9 @@ impl<'a> Faults<'a> {
                 let group = |end| groups.iter().position(|group| group.contains(&end));
                 Some(group(a)? != group(b)?)
             }
-            Action::Site(site, what @ (Together::CutOff | Together::Rejoin)) => {
+            Action::Site(site, what @ (SiteAction::CutOff | SiteAction::Rejoin)) => {
                 let is_there = |end| self.run.site_of(end) == Some(site);
-                (is_there(a) != is_there(b)).then_some(what == Together::CutOff)
+                (is_there(a) != is_there(b)).then_some(what == SiteAction::CutOff)
             }
             _ => None,
         }

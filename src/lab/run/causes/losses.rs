@@ -4,7 +4,7 @@ use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::observe::lost_writes::How;
+use netsplit_sim::observe::lost_writes::LossKind;
 use netsplit_sim::time::Time;
 
 use super::texts;
@@ -29,7 +29,7 @@ impl Run {
         takeovers: &[(Time, NodeId)],
     ) -> Option<Failover> {
         if lost.is_some_and(|lost| {
-            lost.cause != LossCause::Gone(How::Replaced) || self.wiped_node(lost).is_some()
+            lost.cause != LossCause::Gone(LossKind::Replaced) || self.wiped_node(lost).is_some()
         }) {
             return None;
         }
@@ -50,17 +50,17 @@ impl Run {
     pub(crate) fn loss_reason(&self, lost: &LostWrite) -> String {
         let node = self.place_name(lost.node.into());
         match (lost.cause, self.wiped_node(lost)) {
-            (LossCause::Gone(How::Wiped), _) => texts::disk_was_wiped(node),
-            (LossCause::Gone(How::Replaced), Some(wiped)) => {
+            (LossCause::Gone(LossKind::Wiped), _) => texts::disk_was_wiped(node),
+            (LossCause::Gone(LossKind::Replaced), Some(wiped)) => {
                 texts::resynced_after_wipe(self.place_name(wiped.into()), node)
             }
-            (LossCause::Gone(How::Replaced), None) if self.leader_word() == Some(texts::PRIMARY) => {
+            (LossCause::Gone(LossKind::Replaced), None) if self.leader_word() == Some(texts::PRIMARY) => {
                 texts::stepped_down(node)
             }
-            (LossCause::Gone(How::Replaced), None) => texts::resynced(node),
-            (LossCause::Gone(How::Unsynced), _) => texts::crashed_before_flush(node),
-            (LossCause::Gone(How::NeverKept), _) => texts::never_stored(node),
-            (LossCause::Gone(How::Expired), _) => texts::tombstone_expired(node),
+            (LossCause::Gone(LossKind::Replaced), None) => texts::resynced(node),
+            (LossCause::Gone(LossKind::Unsynced), _) => texts::crashed_before_flush(node),
+            (LossCause::Gone(LossKind::NeverKept), _) => texts::never_stored(node),
+            (LossCause::Gone(LossKind::Expired), _) => texts::tombstone_expired(node),
             (LossCause::Outdated, _) => texts::kept_older_value(node),
         }
     }

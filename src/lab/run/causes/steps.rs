@@ -6,7 +6,7 @@ use netsplit_scenario::model::{Overrides, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
 use super::faults::{Fault, Faults};
@@ -78,12 +78,12 @@ impl Run {
                 let ((a, one), (b, other)) = (side(one)?, side(other)?);
                 cut(texts::partition_separates(one, other), [a, b])
             }
-            Action::Site(site, Together::CutOff) => {
+            Action::Site(site, SiteAction::CutOff) => {
                 let inside = *scenario.members(site).first()?;
                 let outside = nodes().find(|node| self.site_of(*node) != Some(site)).unwrap_or(inside);
                 cut(texts::is_isolated(self.names.site(site)), [inside, outside])
             }
-            Action::Site(site, Together::Lose) => {
+            Action::Site(site, SiteAction::Lose) => {
                 on_node(Kind::Down, scenario.nodes_at(site).next()?, texts::is_down(self.names.site(site)))
             }
             Action::Crash(node) => on_node(Kind::Down, node, texts::is_down(name(node.into()))),
@@ -119,7 +119,7 @@ impl Run {
             | Action::Skip
             | Action::Lie(_, None)
             | Action::ReleaseMessage(_)
-            | Action::Site(_, Together::Rejoin | Together::BringBack) => None,
+            | Action::Site(_, SiteAction::Rejoin | SiteAction::BringBack) => None,
             _ => Some(self.as_in_script(step)),
         }
     }

@@ -6,7 +6,7 @@ use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, ParameterValue, Partitioning};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
 use super::*;
 use crate::examples::{ALL, BEGINNINGS, WELCOME, place_of};
@@ -147,7 +147,7 @@ fn a_protocol_that_cannot_be_sharded_says_why() {
 fn changing_one_phrase_keeps_the_others_and_the_faults() {
     let mut lab = begun(WELCOME, 500);
     assert_eq!(sentence_of(&lab), "3 nodes on three continents, synchronous replication, no sharding.");
-    lab.act(Action::Site(SiteId(2), Together::CutOff));
+    lab.act(Action::Site(SiteId(2), SiteAction::CutOff));
     let faults = lab.run(Side::A).session.scenario().script.clone();
     for (word, id, sentence) in [
         (
@@ -176,7 +176,7 @@ fn the_placement_follows_the_nodes() {
     assert_eq!(scenario.sites.len(), 3, "a client stays in Ashburn");
     assert!(sentence_of(&opened(scenario)).starts_with("3 nodes in London and Tokyo,"));
     let mut lab = begun(WELCOME, 0);
-    lab.act(Action::Site(SiteId(2), Together::Move(City::find("paris").expect("a city").place)));
+    lab.act(Action::Site(SiteId(2), SiteAction::Move(City::find("paris").expect("a city").place)));
     assert!(sentence_of(&lab).starts_with("3 nodes at 3 sites,"), "{}", sentence_of(&lab));
 }
 
@@ -188,7 +188,7 @@ fn a_backup_without_a_primary_offers_its_promotion() {
         menu.items.into_iter().find(|item| item.name == "fail-over")
     };
     assert_eq!(offer(&lab, 1), None);
-    lab.act(Action::Site(SiteId(0), Together::CutOff));
+    lab.act(Action::Site(SiteId(0), SiteAction::CutOff));
     assert_eq!(offer(&lab, 0), None);
     lab.run_command(Side::A, &offer(&lab, 1).expect("n2 can't reach n1").command);
     play_on(&mut lab, 500);

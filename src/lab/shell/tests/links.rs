@@ -4,7 +4,7 @@ use netsplit_scenario::link;
 use netsplit_scenario::model::cities::CITIES;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::{drag, page, play_to, settle};
@@ -90,8 +90,8 @@ impl Lecturer {
         let site = SiteId(self.picks(self.lab.run(Side::A).names.sites.len()) as u16);
         match self.picks(6) {
             0 if node != other => self.lab.toggle_link(node.into(), other.into()),
-            1 => _ = self.lab.act(Action::Site(site, Together::CutOff)),
-            2 => _ = self.lab.act(Action::Site(site, Together::Lose)),
+            1 => _ = self.lab.act(Action::Site(site, SiteAction::CutOff)),
+            2 => _ = self.lab.act(Action::Site(site, SiteAction::Lose)),
             3 => {
                 let from = self.lab.map(Side::A).point_of(node.into());
                 let to = Point::new(from.x + self.picks(80) as f64 - 40.0, from.y + 30.0);

@@ -29,7 +29,7 @@ fn isolate_the_leader(lab: &mut Lab) {
         .run(Side::A)
         .site_of(lab.run(Side::A).leader().map_or(n(1), Into::into))
         .expect("it is at a site");
-    lab.act(Action::Site(site, netsplit_sim::sites::Together::CutOff));
+    lab.act(Action::Site(site, netsplit_sim::sites::SiteAction::CutOff));
 }
 
 /// In every replication mode the leader's city is cut off. Where failover is manual, another node is promoted.

@@ -7,7 +7,7 @@ use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::protocol::{About, Range};
 use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
 use crate::build::validate::Validator;
 use crate::model::limits;
@@ -62,7 +62,7 @@ impl ScriptState {
             Action::Move(_, position) => check.position(field, *position),
             Action::Site(site, what) => {
                 check.site(&at("site"), *site);
-                if let Together::Move(to) = what {
+                if let SiteAction::Move(to) = what {
                     check.coordinates(field, *to);
                 }
             }

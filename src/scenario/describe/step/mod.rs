@@ -10,7 +10,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId, Value};
 use netsplit_sim::protocol::About;
 use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::{Names, call, clock, key, list, queries, units};
@@ -206,14 +206,14 @@ impl Describer<'_> {
         phrase!(self, past, if groups.len() > 1 { label::PARTITION } else { label::HEAL })
     }
 
-    fn site(&self, site: SiteId, what: Together) -> String {
+    fn site(&self, site: SiteId, what: SiteAction) -> String {
         let site = self.names.site(site);
         match what {
-            Together::CutOff => phrase!(self, texts::isolated(site), label::isolate(site)),
-            Together::Rejoin => phrase!(self, texts::rejoined(site), label::HEAL),
-            Together::Lose => phrase!(self, texts::lost_site(site), label::crash(site)),
-            Together::BringBack => phrase!(self, texts::brought_back(site), label::restart(site)),
-            Together::Move(_) => phrase!(self, texts::moved(site), label::moved(site)),
+            SiteAction::CutOff => phrase!(self, texts::isolated(site), label::isolate(site)),
+            SiteAction::Rejoin => phrase!(self, texts::rejoined(site), label::HEAL),
+            SiteAction::Lose => phrase!(self, texts::lost_site(site), label::crash(site)),
+            SiteAction::BringBack => phrase!(self, texts::brought_back(site), label::restart(site)),
+            SiteAction::Move(_) => phrase!(self, texts::moved(site), label::moved(site)),
         }
     }
 

@@ -5,7 +5,7 @@ use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{Endpoint, Key, MessageId, SiteId, Value};
 use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 
 use super::{
     SettingsReader, all_named, between, coordinates, named, named_site, overrides, owners, parameters,
@@ -109,12 +109,12 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "heal-all" => Some(Action::HealAll),
         "partition" => Some(Action::Partition(groups(fields, names))),
         "isolate" => match target(fields, names) {
-            Target::Site(site) => Some(Action::Site(site, Together::CutOff)),
+            Target::Site(site) => Some(Action::Site(site, SiteAction::CutOff)),
             Target::Endpoint(endpoint) => endpoint.map(Action::Isolate),
         },
-        "rejoin" => site(fields, names).map(|site| Action::Site(site, Together::Rejoin)),
-        "lose" => site(fields, names).map(|site| Action::Site(site, Together::Lose)),
-        "bring-back" => site(fields, names).map(|site| Action::Site(site, Together::BringBack)),
+        "rejoin" => site(fields, names).map(|site| Action::Site(site, SiteAction::Rejoin)),
+        "lose" => site(fields, names).map(|site| Action::Site(site, SiteAction::Lose)),
+        "bring-back" => site(fields, names).map(|site| Action::Site(site, SiteAction::BringBack)),
         "crash" => node(fields).map(Action::Crash),
         "crash-unsynced" => node(fields).map(Action::CrashUnsynced),
         "wipe" => node(fields).map(Action::Wipe),
@@ -174,7 +174,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
             return Some(StepAction::Command { node: node?, command, target });
         }
         "move" => match target(fields, names) {
-            Target::Site(site) => Some(Action::Site(site, Together::Move(coordinates(fields)))),
+            Target::Site(site) => Some(Action::Site(site, SiteAction::Move(coordinates(fields)))),
             Target::Endpoint(endpoint) => {
                 let position = position(fields);
                 endpoint.map(|endpoint| Action::Move(endpoint, position))

@@ -4,7 +4,7 @@ use netsplit_sim::action::{Action, Lie, Reshape};
 use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{Endpoint, Key, MessageId, NodeId, Value};
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::{
@@ -117,15 +117,15 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
         }
         Action::Site(site, what) => {
             let word = match what {
-                Together::CutOff => "isolate",
-                Together::Rejoin => "rejoin",
-                Together::Lose => "lose",
-                Together::BringBack => "bring-back",
-                Together::Move(_) => "move",
+                SiteAction::CutOff => "isolate",
+                SiteAction::Rejoin => "rejoin",
+                SiteAction::Lose => "lose",
+                SiteAction::BringBack => "bring-back",
+                SiteAction::Move(_) => "move",
             };
             begin(word, "", None);
             fields.put("site", text(names.site(*site)));
-            if let Together::Move(to) = what {
+            if let SiteAction::Move(to) = what {
                 coordinates(fields, *to);
             }
         }

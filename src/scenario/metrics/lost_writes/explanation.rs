@@ -5,7 +5,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{EventId, NodeId, OpId};
-use netsplit_sim::observe::lost_writes::How;
+use netsplit_sim::observe::lost_writes::LossKind;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
@@ -79,17 +79,17 @@ impl LostWrite {
     pub(super) fn describe_cause(&self, cluster: &Cluster, names: &Names) -> String {
         let node = names.node(self.node);
         match self.cause {
-            LossCause::Gone(How::Expired) => texts::tombstone_expired(node),
-            LossCause::Gone(How::Replaced) => match self.resynced_from(cluster) {
+            LossCause::Gone(LossKind::Expired) => texts::tombstone_expired(node),
+            LossCause::Gone(LossKind::Replaced) => match self.resynced_from(cluster) {
                 Some(source) => match self.wipe_of(source, cluster) {
                     Some(at) => texts::resynced_from_wiped(node, names.node(source), units::playhead(at)),
                     None => texts::resynced(node, names.node(source)),
                 },
                 None => texts::discarded(node),
             },
-            LossCause::Gone(How::Unsynced) => texts::crashed_before_disk(node),
-            LossCause::Gone(How::Wiped) => texts::disk_wiped(node),
-            LossCause::Gone(How::NeverKept) => texts::never_stored(node),
+            LossCause::Gone(LossKind::Unsynced) => texts::crashed_before_disk(node),
+            LossCause::Gone(LossKind::Wiped) => texts::disk_wiped(node),
+            LossCause::Gone(LossKind::NeverKept) => texts::never_stored(node),
             LossCause::Outdated => texts::older_with_newer_timestamp(node),
         }
     }

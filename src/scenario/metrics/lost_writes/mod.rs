@@ -17,7 +17,7 @@ use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{History, Operation, Outcome};
 use netsplit_sim::ids::{EventId, NodeId, OpId};
-use netsplit_sim::observe::lost_writes::{How, Loss, Overwrite};
+use netsplit_sim::observe::lost_writes::{Loss, LossKind, Overwrite};
 use netsplit_sim::time::Time;
 
 use crate::model::names::Names;
@@ -65,7 +65,7 @@ pub struct LossGroup {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LossCause {
-    Gone(How),
+    Gone(LossKind),
     /// An older write has a newer timestamp, and stays.
     Outdated,
 }

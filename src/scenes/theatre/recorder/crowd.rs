@@ -5,7 +5,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::observe::activity::What;
+use netsplit_sim::observe::activity::ActivityKind;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
@@ -70,13 +70,13 @@ impl Counter {
         for step in steps.since(self.steps) {
             let Machine { workers, began } = &mut self.machines[step.node.index()];
             let ended = match step.what {
-                What::Began => {
+                ActivityKind::Began => {
                     began.push(step.at);
                     continue;
                 }
-                What::Served { place, .. } => usize::from(place)..usize::from(place) + 1,
-                What::Stopped | What::Crashed => 0..began.len(),
-                What::Came | What::Flushing | What::Flushed => continue,
+                ActivityKind::Served { place, .. } => usize::from(place)..usize::from(place) + 1,
+                ActivityKind::Stopped | ActivityKind::Crashed => 0..began.len(),
+                ActivityKind::Came | ActivityKind::Flushing | ActivityKind::Flushed => continue,
             };
             let worked: f64 = began.drain(ended).map(|began| step.at.since(began).as_ms()).sum();
             self.crowd.busy_ms += worked / f64::from(*workers);

@@ -8,7 +8,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
 use netsplit_sim::setup::Position;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
 const SITES: &str = r#"
@@ -128,7 +128,7 @@ fn between_sites_light_follows_the_great_circle() {
         assert_eq!(link.floor, link.quality.floor(expected));
     }
     let osaka = Coordinates { latitude: 34.7, longitude: 135.5 };
-    session.act(Action::Site(SiteId(0), Together::Move(osaka))).expect("possible");
+    session.act(Action::Site(SiteId(0), SiteAction::Move(osaka))).expect("possible");
     session.frame(&mut frame);
     let moved = scenario.sites[1].place.distance_km(osaka);
     assert_eq!(frame.links[0].distance_km.to_bits(), moved.to_bits());
@@ -147,10 +147,10 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
     };
     // Three machines and a client at one end, two and a client at the other; clients have no link with each other.
     let deeds = [
-        (Together::CutOff, (3 * 3 + 2, 0), "isolated Tokyo"),
-        (Together::Rejoin, (0, 0), "reconnected Tokyo"),
-        (Together::Lose, (0, 3), "crashed every node in Tokyo"),
-        (Together::BringBack, (0, 0), "restarted every node in Tokyo"),
+        (SiteAction::CutOff, (3 * 3 + 2, 0), "isolated Tokyo"),
+        (SiteAction::Rejoin, (0, 0), "reconnected Tokyo"),
+        (SiteAction::Lose, (0, 3), "crashed every node in Tokyo"),
+        (SiteAction::BringBack, (0, 0), "restarted every node in Tokyo"),
     ];
     for (n, (what, seen, said)) in deeds.into_iter().enumerate() {
         session.advance(Time::ZERO + Span::from_ms(500 * (n as u64 + 1)), u64::MAX);
@@ -164,7 +164,7 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
         assert!(session.redo());
         session.resume(u64::MAX);
     }
-    session.act(Action::Site(tokyo, Together::BringBack)).expect("possible");
+    session.act(Action::Site(tokyo, SiteAction::BringBack)).expect("possible");
     assert_eq!(session.describe_step(4), "restarted every node in Tokyo, which changed nothing");
 }
 
@@ -172,7 +172,7 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
 fn a_cut_off_site_can_work_on_by_itself() {
     let mut session = Session::new(with_sites("raft", &[("tokyo", 3), ("london", 2)])).expect("valid");
     session.advance(Time::ZERO + Span::from_s(2), u64::MAX);
-    session.act(Action::Site(SiteId(0), Together::CutOff)).expect("possible");
+    session.act(Action::Site(SiteId(0), SiteAction::CutOff)).expect("possible");
     session.advance(Time::ZERO + Span::from_s(6), u64::MAX);
     let late = |client| {
         let operations = &session.cluster().history().operations;
@@ -194,7 +194,7 @@ fn a_program_that_names_no_site_is_told() {
     assert_eq!(problems[0].to_string(), "clients[2].site: there is no site 7 in this scenario");
     scenario.clients[1].region = 1;
     let mut session = Session::new(scenario).expect("valid");
-    let step = StepAction::Do(Action::Site(SiteId(9), Together::Lose));
+    let step = StepAction::Do(Action::Site(SiteId(9), SiteAction::Lose));
     assert!(session.do_step(step).is_err());
     // Another machine is at the site of the last one, in its middle.
     let mut more = session.scenario().clone();

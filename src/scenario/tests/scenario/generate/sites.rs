@@ -4,7 +4,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Coordinates, Site, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::SiteId;
-use netsplit_sim::sites::Together;
+use netsplit_sim::sites::SiteAction;
 use proptest::prelude::*;
 
 fn place() -> impl Strategy<Value = Coordinates> {
@@ -34,11 +34,11 @@ pub(super) fn settle(scenario: &mut Scenario) {
 
 pub(super) fn actions(sites: usize) -> Vec<BoxedStrategy<StepAction>> {
     let what = prop_oneof![
-        Just(Together::CutOff),
-        Just(Together::Rejoin),
-        Just(Together::Lose),
-        Just(Together::BringBack),
-        place().prop_map(Together::Move),
+        Just(SiteAction::CutOff),
+        Just(SiteAction::Rejoin),
+        Just(SiteAction::Lose),
+        Just(SiteAction::BringBack),
+        place().prop_map(SiteAction::Move),
     ];
     let any = (0..sites.max(1) as u16, what)
         .prop_map(|(site, what)| StepAction::Do(Action::Site(SiteId(site), what)));

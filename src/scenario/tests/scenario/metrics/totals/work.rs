@@ -4,7 +4,7 @@ use netsplit_scenario::metrics::{Quantity, Series};
 use netsplit_scenario::model::{Client, Node, ParameterValue, Step, StepAction};
 use netsplit_scenario::{Metrics, Scenario, Session};
 use netsplit_sim::action::Action;
-use netsplit_sim::faults::random_failures::{Breakdowns, Wear, at_least};
+use netsplit_sim::faults::random_failures::{RandomFailures, Reliability, at_least};
 use netsplit_sim::history::{Call, CallKind};
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::setup::{Mix, Pace, Position};
@@ -266,10 +266,10 @@ fn tables_have_a_line_for_each_thing() {
 #[test]
 fn wear_becomes_ordinary_steps_in_one_undo() {
     let before = two_nodes();
-    let machines = Breakdowns { mtbf: Span::from_ms(900), mttr: Span::from_ms(100) };
-    let wear = Wear {
+    let machines = Reliability { mtbf: Span::from_ms(900), mttr: Span::from_ms(100) };
+    let wear = RandomFailures {
         machines,
-        regions: Breakdowns::default(),
+        regions: Reliability::default(),
         nodes: None,
         seed: 4,
         from: ms(50),
@@ -285,33 +285,33 @@ fn wear_becomes_ordinary_steps_in_one_undo() {
     assert_eq!(session.scenario(), &with);
     assert!(session.undo());
     assert_eq!(session.scenario(), &before);
-    let sentence = |wear: Wear| before.with_wear(&wear).expect_err("it does not fit").to_string();
-    let often = Breakdowns { mtbf: Span::from_ms(10), mttr: Span::from_ms(1) };
-    let many = sentence(Wear { machines: often, ..wear });
+    let sentence = |wear: RandomFailures| before.with_wear(&wear).expect_err("it does not fit").to_string();
+    let often = Reliability { mtbf: Span::from_ms(10), mttr: Span::from_ms(1) };
+    let many = sentence(RandomFailures { machines: often, ..wear });
     assert!(
         many.starts_with("script: a script can have at most 2000 steps, but it has 7 and these faults add "),
         "{many}"
     );
-    let at_once = Breakdowns { mttr: Span::ZERO, ..machines };
+    let at_once = Reliability { mttr: Span::ZERO, ..machines };
     assert_eq!(
-        sentence(Wear { machines: at_once, ..wear }),
+        sentence(RandomFailures { machines: at_once, ..wear }),
         "mttr: expected more than 0 and at most 3600000 milliseconds, but found 0"
     );
     assert_eq!(
-        sentence(Wear { regions: at_once, ..wear }),
+        sentence(RandomFailures { regions: at_once, ..wear }),
         "region_mttr: expected more than 0 and at most 3600000 milliseconds, but found 0"
     );
-    let never = sentence(Wear { machines: Breakdowns::default(), ..wear });
+    let never = sentence(RandomFailures { machines: Reliability::default(), ..wear });
     assert!(never.starts_with("mtbf: expected more than 0"), "{never}");
-    assert_eq!(sentence(Wear { from: Time::MAX, ..wear }), "from: expected no later than until");
+    assert_eq!(sentence(RandomFailures { from: Time::MAX, ..wear }), "from: expected no later than until");
 }
 
 /// Three copies of which any one serves reads, as clients feel them: in one region they are no better than the region, and in
 /// three they hardly ever fail together.
 #[test]
 fn clients_feel_whether_copies_share_a_region() {
-    let regions = Breakdowns { mtbf: Span::from_s(9), mttr: Span::from_s(1) };
-    let machines = Breakdowns { mtbf: Span::from_s(19), mttr: Span::from_s(1) };
+    let regions = Reliability { mtbf: Span::from_s(9), mttr: Span::from_s(1) };
+    let machines = Reliability { mtbf: Span::from_s(19), mttr: Span::from_s(1) };
     let served = |spread: bool| {
         let shares = (0..12).map(|seed| {
             let mut scenario = playable(seed, "quorum");
@@ -326,7 +326,14 @@ fn clients_feel_whether_copies_share_a_region() {
             client.pace = Pace::Open { per_second: 2.0 };
             client.mix = Mix { read: 1, ..Mix::default() };
             (client.timeout, client.retries) = (Span::from_ms(40), 2);
-            let wear = Wear { machines, regions, nodes: None, seed, from: Time::ZERO, until: ms(1_000_000) };
+            let wear = RandomFailures {
+                machines,
+                regions,
+                nodes: None,
+                seed,
+                from: Time::ZERO,
+                until: ms(1_000_000),
+            };
             let mut session = played(scenario.with_wear(&wear).expect("it fits"), 1_000_000);
             value(session.metrics(), "availability").expect("it was asked")
         });

@@ -1,4 +1,4 @@
-//! A cluster under the hand of a measurement: one operation at a time, each watched to its end.
+//! Drives a cluster for a measurement, by starting one operation at a time and running until it returns.
 
 use netsplit_protocols::Entry;
 use netsplit_sim::action::Action;
@@ -9,69 +9,69 @@ use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, LinkQuality, NodeSetup, Setup};
 use netsplit_sim::time::{Span, Time};
 
-/// After this many events a measurement goes on in a new cluster, before the record of the old one gets heavy.
+/// After this many events, a measurement continues in a new cluster, so that the trace stays small.
 const EVENTS: usize = 100_000;
 
-pub(super) struct Running {
-    machine: Cluster,
+pub(super) struct Driver {
+    cluster: Cluster,
 }
 
-impl Running {
+impl Driver {
     /// Starts a cluster of this protocol. Parameters that are not named have their defaults.
     pub(super) fn new(protocol: &str, setup: &Setup, named: &[(&str, u64)]) -> Self {
         let entry =
             netsplit_protocols::find(protocol).expect("the protocols of the measurements are registered");
-        Self { machine: (entry.build)(setup, &parameters(entry, setup.nodes.len() as u16, named)) }
+        Self { cluster: (entry.build)(setup, &parameters(entry, setup.nodes.len() as u16, named)) }
     }
 
-    pub(super) fn machine(&self) -> &Cluster {
-        &self.machine
+    pub(super) fn cluster(&self) -> &Cluster {
+        &self.cluster
     }
 
-    pub(super) fn machine_mut(&mut self) -> &mut Cluster {
-        &mut self.machine
+    pub(super) fn cluster_mut(&mut self) -> &mut Cluster {
+        &mut self.cluster
     }
 
     pub(super) fn act(&mut self, action: &Action) {
-        self.machine.act(action);
+        self.cluster.act(action);
     }
 
     pub(super) fn operate(&mut self, client: u16, call: Call) -> OpId {
-        let op = OpId(self.machine.history().operations.len() as u32);
-        self.machine.act(&Action::Operate(ClientId(client), call));
+        let op = OpId(self.cluster.history().operations.len() as u32);
+        self.cluster.act(&Action::Operate(ClientId(client), call));
         op
     }
 
     pub(super) fn finish(&mut self, op: OpId) -> Operation {
         loop {
-            let operation = self.machine.history().operations[op.index()];
-            if operation.returned.is_some() || !self.machine.step() {
+            let operation = self.cluster.history().operations[op.index()];
+            if operation.returned.is_some() || !self.cluster.step() {
                 return operation;
             }
         }
     }
 
-    pub(super) fn pass(&mut self, span: Span) {
-        let until = self.machine.now() + span;
-        self.machine.run_until(until, u64::MAX);
+    pub(super) fn run_for(&mut self, span: Span) {
+        let until = self.cluster.now() + span;
+        self.cluster.run_until(until, u64::MAX);
     }
 
-    pub(super) fn until(&mut self, time: Time) {
-        self.machine.run_until(time, u64::MAX);
+    pub(super) fn run_until(&mut self, time: Time) {
+        self.cluster.run_until(time, u64::MAX);
     }
 
-    /// Plays on until nothing more is to happen.
-    pub(super) fn come_to_rest(&mut self) {
-        while self.machine.step() {}
+    /// Runs until no events are left.
+    pub(super) fn run_until_idle(&mut self) {
+        while self.cluster.step() {}
     }
 
-    /// Whether the measurement is to go on in a new cluster.
-    pub(super) fn is_worn(&self) -> bool {
-        self.machine.trace().len() > EVENTS
+    /// Whether the trace is so long that the measurement should continue in a new cluster.
+    pub(super) fn needs_new_cluster(&self) -> bool {
+        self.cluster.trace().len() > EVENTS
     }
 }
 
-/// The parameters of a protocol, those that are not named by default.
+/// A protocol's parameter values. Those that aren't in `named` get their defaults.
 fn parameters(entry: &Entry, nodes: u16, named: &[(&str, u64)]) -> Vec<u64> {
     let about = (entry.about)();
     let known = |id: &str| about.parameters.iter().any(|parameter| parameter.id == id);
@@ -85,8 +85,8 @@ fn parameters(entry: &Entry, nodes: u16, named: &[(&str, u64)]) -> Vec<u64> {
         .collect()
 }
 
-/// Nodes whose work takes no time, all in one place: a message takes a nanosecond where no link says
-/// otherwise. There is one client for each home.
+/// A setup whose nodes are all in one place and take no processing time, so a message takes one nanosecond by
+/// default. There is one client for each home node.
 pub(super) fn setup(seed: u64, nodes: u16, homes: &[u16], client: &ClientSetup) -> Setup {
     let at = |home: u16| ClientSetup { home: Home::Node(NodeId(home)), ..client.clone() };
     Setup {
@@ -101,8 +101,8 @@ pub(super) fn setup(seed: u64, nodes: u16, homes: &[u16], client: &ClientSetup) 
     }
 }
 
-/// How long an operation took, without the two nanoseconds from its client to the node and back.
-pub(super) fn took(operation: &Operation) -> Option<Span> {
-    let took = operation.returned?.since(operation.invoked);
-    Some(Span(took.0.saturating_sub(2)))
+/// An operation's latency, without the two nanoseconds of the round trip between its client and the node.
+pub(super) fn latency(operation: &Operation) -> Option<Span> {
+    let latency = operation.returned?.since(operation.invoked);
+    Some(Span(latency.0.saturating_sub(2)))
 }

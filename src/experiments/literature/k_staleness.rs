@@ -1,6 +1,6 @@
-//! How many versions behind a read is when neither writes nor reads go further than their quorum (PBS, sections 3.1
-//! and 3.2), measured with the leaderless store: for each write the coordinator's links to all but W replicas are cut,
-//! and for each read those to all but R.
+//! Measures k-staleness: how many versions behind a read is if each operation reaches only its quorum (PBS,
+//! sections 3.1 and 3.2). It uses the leaderless store, and cuts the coordinator's links to all but W
+//! replicas for each write, and to all but R for each read.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Outcome};
@@ -9,16 +9,17 @@ use netsplit_sim::random::{Purpose, Random, stream};
 use netsplit_sim::setup::ClientSetup;
 use netsplit_sim::time::Span;
 
-use super::pbs::luck;
-use super::running::{Running, setup};
+use super::driver::{Driver, setup};
+use super::pbs::sampling_error;
 use super::{Effort, Figure};
 use crate::texts;
 use crate::wars::within_versions;
 
-/// Versions that replicas may begin with: too many behind to be found.
-const FIRST: usize = 30;
+/// Reads are ignored until there have been more than this many writes, because a new cluster has no old
+/// versions to return.
+const WARM_UP: usize = 30;
 
-/// N, R, W, and for some k the share of reads within k versions.
+/// N, R, W, and pairs of k and the fraction of reads that return one of the last k versions.
 type Row = (u16, u16, u16, &'static [(u32, f64)]);
 
 const PRINTED: &[Row] = &[
@@ -40,18 +41,19 @@ pub(super) fn figures(effort: Effort) -> Vec<Figure> {
                 _ => texts::within_versions(n, r, w, k),
             };
             let measured = within as f64 / behind.len() as f64;
-            // Neighbouring reads share most of the last k writes, so k of them may tell no more than one. And what
-            // is printed is rounded.
-            let within = luck(formula, behind.len() as u64 / u64::from(k)) + (formula - published).abs();
+            // Consecutive reads share most of their last k writes, so k reads count as only one independent
+            // sample. The published number is also rounded.
+            let within =
+                sampling_error(formula, behind.len() as u64 / u64::from(k)) + (formula - published).abs();
             figures.push(Figure::new(what, measured, published, within));
         }
     }
     figures
 }
 
-/// How many versions behind each read was. Before each read there is one more write.
+/// The staleness of each read, in versions. Each read follows one new write.
 fn ages(n: u16, r: u16, w: u16, reads: usize) -> Vec<usize> {
-    // One node more than there are replicas: that which is no replica coordinates.
+    // The cluster has one node that isn't a replica, and that node coordinates.
     let mut random = stream(1, Purpose::Trials, n, r << 8 | w);
     let mut ages = Vec::with_capacity(reads);
     while ages.len() < reads {
@@ -59,11 +61,11 @@ fn ages(n: u16, r: u16, w: u16, reads: usize) -> Vec<usize> {
         let outside = outsider(n);
         let setup = setup(random.bits(), n + 1, &[outside.0], &client);
         let named = [("r", r.into()), ("w", w.into()), ("n", n.into()), ("repair", 1)];
-        let mut cluster = Running::new("quorum", &setup, &named);
+        let mut driver = Driver::new("quorum", &setup, &named);
         let mut written = Vec::new();
-        while ages.len() < reads && !cluster.is_worn() {
-            let write = among(
-                &mut cluster,
+        while ages.len() < reads && !driver.needs_new_cluster() {
+            let write = on_random_quorum(
+                &mut driver,
                 outside,
                 n,
                 w,
@@ -71,8 +73,8 @@ fn ages(n: u16, r: u16, w: u16, reads: usize) -> Vec<usize> {
                 Call::Write { key: KEY, value: Value::FRESH },
             );
             written.push(write.1);
-            let read = among(&mut cluster, outside, n, r, &mut random, Call::Read { key: KEY });
-            if let (Outcome::Read(found), true) = (read.0, written.len() > FIRST) {
+            let read = on_random_quorum(&mut driver, outside, n, r, &mut random, Call::Read { key: KEY });
+            if let (Outcome::Read(found), true) = (read.0, written.len() > WARM_UP) {
                 let place = written.iter().rev().position(|value| *value == found);
                 ages.push(place.unwrap_or(written.len()));
             }
@@ -83,20 +85,21 @@ fn ages(n: u16, r: u16, w: u16, reads: usize) -> Vec<usize> {
 
 const KEY: Key = Key(0);
 
-/// The node without the key, in a cluster of one node more than there are replicas.
+/// Finds the node that doesn't store the key, in a cluster of `n` replicas and one other node.
 fn outsider(n: u16) -> NodeId {
-    let mut asked = Running::new(
+    let mut probe = Driver::new(
         "quorum",
         &setup(1, n + 1, &[0], &ClientSetup::default()),
         &[("n", n.into()), ("w", n.into())],
     );
-    let holders = super::pbs_protocol::holders(&mut asked, KEY);
-    (0..=n).map(NodeId).find(|node| !holders.contains(node)).unwrap_or(NodeId(n))
+    let replicas = super::pbs_protocol::replicas_of_key(&mut probe, KEY);
+    (0..=n).map(NodeId).find(|node| !replicas.contains(node)).unwrap_or(NodeId(n))
 }
 
-/// One operation that reaches only a few replicas, drawn at random: its outcome, and what it wrote.
-fn among(
-    cluster: &mut Running,
+/// Runs an operation that reaches only `reaches` random replicas. Returns its outcome, and the value that it
+/// wrote.
+fn on_random_quorum(
+    driver: &mut Driver,
     from: NodeId,
     n: u16,
     reaches: u16,
@@ -108,10 +111,10 @@ fn among(
         replicas.swap(last, random.below(last as u64 + 1) as usize);
     }
     let cut = &replicas[usize::from(reaches)..];
-    cut.iter().for_each(|node| cluster.act(&Action::CutOneWay(from.into(), (*node).into())));
-    let op = cluster.operate(0, call);
-    let operation = cluster.finish(op);
-    cluster.come_to_rest();
-    cut.iter().for_each(|node| cluster.act(&Action::Heal(from.into(), (*node).into())));
+    cut.iter().for_each(|node| driver.act(&Action::CutOneWay(from.into(), (*node).into())));
+    let op = driver.operate(0, call);
+    let operation = driver.finish(op);
+    driver.run_until_idle();
+    cut.iter().for_each(|node| driver.act(&Action::Heal(from.into(), (*node).into())));
     (operation.outcome, operation.call.writes())
 }

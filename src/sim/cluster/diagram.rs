@@ -15,9 +15,9 @@ pub enum Observed {
     Message {
         message: MessageId,
         op: Option<OpId>,
-        /// Of a message between nodes, if the protocol gives one.
+        /// The caption of a message between nodes, if the protocol provides one.
         caption: Option<Caption>,
-        /// Of a response to a client.
+        /// The content of a response to a client.
         answer: Option<Answer>,
     },
     Timer {
@@ -55,7 +55,7 @@ impl Cluster {
             .map(|flight| flight.arrives)
     }
 
-    /// A node's status, and a stamp that changes whenever its replica may have.
+    /// A node's status, and a stamp that changes whenever its replica may have changed.
     pub fn status(&self, node: NodeId) -> (Status, Stamp) {
         let node = &self.state.nodes[node.index()];
         (node.status(), node.stamp)

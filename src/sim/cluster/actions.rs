@@ -1,4 +1,4 @@
-//! What an [`Action`] does to a running cluster.
+//! Applies an [`Action`] to a running cluster.
 
 use std::rc::Rc;
 
@@ -9,22 +9,23 @@ use crate::action::Action;
 use crate::collections::sorting::InOrder;
 use crate::ids::{Endpoint, EventId, MessageId, NodeId, SiteId};
 use crate::node::{Clock, Work};
-use crate::observe::activity::What;
-use crate::observe::lost_writes::How;
+use crate::observe::activity::ActivityKind;
+use crate::observe::lost_writes::LossKind;
 use crate::protocol::Effects;
 use crate::queue::Due;
 use crate::replicas::Task;
-use crate::sites::Together;
+use crate::sites::SiteAction;
 use crate::time::Span;
 use crate::trace::{DropCause, EventKind};
 
 impl Cluster {
-    /// Applies an action now. The caller has handled every event of this instant before.
+    /// Applies an action at the current time. The caller must already have handled every event of this
+    /// instant.
     pub fn act(&mut self, action: &Action) {
         let index = self.state.actions;
         self.state.actions += 1;
         let cause = self.record(EventId::NONE, EventKind::Acted { index });
-        if !self.finds(action) {
+        if !self.has_effect(action) {
             self.idle.push(cause);
         }
         self.apply(action, cause);
@@ -50,7 +51,7 @@ impl Cluster {
                 self.state.replicas.wipe(*node);
                 self.ledger.wipes.push((*node, cause));
                 self.touch(*node);
-                self.look_for_losses(*node, cause, How::Wiped);
+                self.look_for_losses(*node, cause, LossKind::Wiped);
             }
             Action::Restart(node) => {
                 if !self.state.nodes[node.index()].runs {
@@ -64,22 +65,22 @@ impl Cluster {
             &Action::SetClock(node, ahead_ns, drift_ppm) => self.set_clock(node, ahead_ns, drift_ppm),
             Action::Lie(node, lie) => self.state.nodes[node.index()].lie = *lie,
             Action::DropMessage(message) => {
-                for slot in self.flying(*message) {
+                for slot in self.slots_in_flight(*message) {
                     self.drop_flight(slot, DropCause::Hand);
                 }
             }
             Action::DuplicateMessage(message) => {
-                if let Some(&slot) = self.flying(*message).first() {
+                if let Some(&slot) = self.slots_in_flight(*message).first() {
                     self.duplicate(slot);
                 }
             }
             Action::HoldMessage(message) => {
-                for slot in self.flying(*message) {
+                for slot in self.slots_in_flight(*message) {
                     self.hold(slot, cause);
                 }
             }
             Action::ReleaseMessage(message) => {
-                for slot in self.flying(*message) {
+                for slot in self.slots_in_flight(*message) {
                     self.release(slot, cause);
                 }
             }
@@ -96,9 +97,9 @@ impl Cluster {
                 }
             }
             Action::Move(endpoint, position) => self.state.network.move_to(*endpoint, *position),
-            Action::Site(site, Together::Move(to)) => self.state.network.move_site(*site, *to),
+            Action::Site(site, SiteAction::Move(to)) => self.state.network.move_site(*site, *to),
             Action::Site(site, what) => {
-                for each in self.one_by_one(*site, *what) {
+                for each in self.expand_site_action(*site, *what) {
                     self.apply(&each, cause);
                 }
             }
@@ -128,12 +129,12 @@ impl Cluster {
         }
     }
 
-    /// Whether the action changes anything. For protocol actions the handler decides.
-    fn finds(&self, action: &Action) -> bool {
+    /// Whether the action would change anything. For a protocol's command, the handler decides that later.
+    fn has_effect(&self, action: &Action) -> bool {
         let is_cut = |from: Endpoint, to: Endpoint| self.state.network.is_cut(from, to);
         let node = |id: NodeId| &self.state.nodes[id.index()];
         let flying = |message: MessageId, is_it: fn(&Flight) -> bool| {
-            self.flying(message).iter().any(|&slot| is_it(&self.state.flights[slot as usize]))
+            self.slots_in_flight(message).iter().any(|&slot| is_it(&self.state.flights[slot as usize]))
         };
         match *action {
             Action::Cut(a, b) => !is_cut(a, b) || !is_cut(b, a),
@@ -147,8 +148,10 @@ impl Cluster {
             Action::DropMessage(message) | Action::DuplicateMessage(message) => flying(message, |_| true),
             Action::HoldMessage(message) => flying(message, |flight| flight.held.is_none()),
             Action::ReleaseMessage(message) => flying(message, |flight| flight.held.is_some()),
-            Action::Site(_, Together::Move(_)) => true,
-            Action::Site(site, what) => self.one_by_one(site, what).iter().any(|each| self.finds(each)),
+            Action::Site(_, SiteAction::Move(_)) => true,
+            Action::Site(site, what) => {
+                self.expand_site_action(site, what).iter().any(|each| self.has_effect(each))
+            }
             Action::Skip => false,
             _ => true,
         }
@@ -185,15 +188,16 @@ impl Cluster {
         let waiting = node.line.iter().filter(|work| matches!(work, Work::Message { .. }));
         let unrecorded = if node.takes_time() { 0 } else { waiting.count() };
         node.disk_delay = Some(delay);
-        (0..unrecorded).for_each(|_| self.note(id, What::Came));
+        (0..unrecorded).for_each(|_| self.note(id, ActivityKind::Came));
     }
 
-    fn one_by_one(&self, site: SiteId, what: Together) -> Vec<Action> {
+    fn expand_site_action(&self, site: SiteId, what: SiteAction) -> Vec<Action> {
         let (here, others) = self.state.network.sides(site);
         what.one_by_one(&here, &others)
     }
 
-    /// Gives a replica a command. If it asks for no effects, the command did nothing.
+    /// Gives a replica a command. If the handler requests no effects, the command is recorded as having done
+    /// nothing.
     pub(super) fn command(&mut self, id: NodeId, command: u8, target: Option<NodeId>, cause: EventId) {
         self.run_handler(id, cause, None, Task::Command(command, target));
         let Effects { sends, replies, tells, visible, notes, timers, cancelled, synced, .. } = &self.effects;
@@ -220,10 +224,11 @@ impl Cluster {
         }
     }
 
-    /// The slots of a message that is on its way or held: two, if the network doubled it.
-    pub(super) fn flying(&self, message: MessageId) -> Vec<u32> {
+    /// The slots of a message that is in flight or held. There is one for each copy, if the message was
+    /// duplicated.
+    pub(super) fn slots_in_flight(&self, message: MessageId) -> Vec<u32> {
         let flying = |flight: &Flight| {
-            flight.message == message && matches!(flight.stage, Stage::OnItsWay | Stage::Held)
+            flight.message == message && matches!(flight.stage, Stage::InFlight | Stage::Held)
         };
         (0..self.state.flights.len())
             .filter(|&slot| flying(&self.state.flights[slot]))
@@ -234,7 +239,7 @@ impl Cluster {
     fn hold(&mut self, slot: u32, cause: EventId) {
         let now = self.state.now;
         let flight = &mut self.state.flights[slot as usize];
-        if flight.stage == Stage::OnItsWay {
+        if flight.stage == Stage::InFlight {
             flight.stage = Stage::Held;
             flight.held = Some(now);
             let message = flight.message;
@@ -242,12 +247,12 @@ impl Cluster {
         }
     }
 
-    /// A held message goes on from where it stopped.
+    /// Lets a held message continue from where it stopped.
     fn release(&mut self, slot: u32, cause: EventId) {
         let now = self.state.now;
         let flight = &mut self.state.flights[slot as usize];
         let Some(held) = flight.held.take() else { return };
-        flight.stage = Stage::OnItsWay;
+        flight.stage = Stage::InFlight;
         flight.generation = flight.generation.wrapping_add(1);
         let waited = now.since(held);
         flight.sent += waited;
@@ -261,24 +266,24 @@ impl Cluster {
     fn duplicate(&mut self, slot: u32) {
         let mut copy = self.state.flights[slot as usize].clone();
         if copy.held.take().is_some() {
-            copy.stage = Stage::OnItsWay;
+            copy.stage = Stage::InFlight;
             copy.arrives = copy.arrives.max(self.state.now);
         }
         copy.arrives += Span(1);
-        self.take_off_too(copy);
+        self.launch_duplicate(copy);
     }
 
-    /// Cuts links, and loses what is on them, link by link.
+    /// Cuts links, and drops the messages that are in flight on each of them.
     fn cut(&mut self, links: &[(Endpoint, Endpoint)]) {
-        let is_under_way = |flight: &Flight| matches!(flight.stage, Stage::OnItsWay | Stage::Held);
-        let flights = (0..).zip(&self.state.flights).filter(|(_, flight)| is_under_way(flight));
-        let mut under_way: Vec<(Endpoint, Endpoint, u32)> =
+        let is_in_flight = |flight: &Flight| matches!(flight.stage, Stage::InFlight | Stage::Held);
+        let flights = (0..).zip(&self.state.flights).filter(|(_, flight)| is_in_flight(flight));
+        let mut in_flight: Vec<(Endpoint, Endpoint, u32)> =
             flights.map(|(slot, flight)| (flight.from, flight.to, slot)).collect();
-        under_way.put_in_order();
+        in_flight.put_in_order();
         for &(from, to) in links {
             self.state.network.cut(from, to);
-            let first = under_way.partition_point(|&(a, b, _)| (a, b) < (from, to));
-            let on_it = under_way[first..].iter().take_while(|&&(a, b, _)| (a, b) == (from, to));
+            let first = in_flight.partition_point(|&(a, b, _)| (a, b) < (from, to));
+            let on_it = in_flight[first..].iter().take_while(|&&(a, b, _)| (a, b) == (from, to));
             for &(_, _, slot) in on_it {
                 self.drop_flight(slot, DropCause::Cut);
             }

@@ -1,37 +1,39 @@
-//! Drawing delays by table: logarithms are what a trial would spend its time on.
+//! Samples delays from a lookup table, because a trial would otherwise spend most of its time computing
+//! logarithms.
 //!
-//! The numbers from 0 to 1 are cut into equal cells, and within a cell the delay is taken as a straight line between its exact
-//! values at the ends. Where the line is further from the curve than [`BEND`] (at the far tails, and where one part of a
-//! mixture ends and the other begins) the cell has no line, and the delay is computed by its formula from a number with
-//! all of 53 bits. So the tail is never cut off, and the formula is needed once in a hundred draws.
+//! The interval from 0 to 1 is divided into equal cells, and the delay is interpolated linearly within each
+//! cell. In the far tails, and at the boundary between the two parts of a mixture, the error would exceed
+//! [`MAX_ERROR`]. Those cells use the exact formula with a 53-bit random number instead. So the tail is never
+//! truncated, and only about one sample in a hundred needs the formula.
 
 use netsplit_sim::random::Random;
 
 use super::Delay;
 
-/// These of the 32 bits of a draw choose the cell; the others, the place in it.
+/// This many of a sample's 32 random bits select the cell. The others select the position within it.
 const CELL_BITS: u32 = 12;
 const CELLS: usize = 1 << CELL_BITS;
 const PLACES: u32 = 1 << (32 - CELL_BITS);
 
-/// How much of the delay a line may be off.
-const BEND: f64 = 2.5e-4;
+/// The maximum relative error of the interpolation.
+const MAX_ERROR: f64 = 2.5e-4;
 
-/// A straight piece of the curve.
+/// One linear segment of the table.
 #[derive(Clone, Copy, Debug)]
 struct Cell {
     low: f32,
-    /// How much the delay rises from one place in the cell to the next; not a number where there is no line.
-    rise: f32,
+    /// The increase of the delay from one position in the cell to the next, or NaN if the cell must use the
+    /// formula.
+    slope: f32,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Draw {
+pub(super) struct DelayTable {
     cells: Box<[Cell; CELLS]>,
     delay: Delay,
 }
 
-impl Draw {
+impl DelayTable {
     pub(super) fn new(delay: Delay) -> Self {
         let ends: Vec<f64> = (0..=CELLS).map(|i| delay.at(i as f64 / CELLS as f64)).collect();
         // The cell in which the first part of a mixture ends.
@@ -39,27 +41,27 @@ impl Draw {
         let is_border = |i: usize| (i as f64) < border && border < (i + 1) as f64;
         let cells = std::array::from_fn(|i| {
             let (low, high) = (ends[i], ends[i + 1]);
-            // The line is off by an eighth of the second derivative, in the middle; and the curve bends more to that side
-            // where its neighbour is steeper.
+            // The largest interpolation error is about an eighth of the second difference. Use the larger of
+            // the differences at the cell's two ends.
             let before = if i == 0 { low } else { ends[i - 1] };
             let after = if i + 2 > CELLS { f64::INFINITY } else { ends[i + 2] };
             let bend = (high - low - (low - before)).abs().max((after - high - (high - low)).abs()) / 8.0;
-            let straight = low > 0.0 && bend < BEND * low && !is_border(i);
-            let rise = if straight || high == low { (high - low) / f64::from(PLACES) } else { f64::NAN };
-            Cell { low: low as f32, rise: rise as f32 }
+            let straight = low > 0.0 && bend < MAX_ERROR * low && !is_border(i);
+            let slope = if straight || high == low { (high - low) / f64::from(PLACES) } else { f64::NAN };
+            Cell { low: low as f32, slope: slope as f32 }
         });
         Self { cells: Box::new(cells), delay }
     }
 }
 
-impl Draw {
-    /// The delay for 32 random bits. Where they fall into a cell without a line it takes more from the stream.
+impl DelayTable {
+    /// The delay for 32 random bits. A cell that uses the formula takes more bits from the stream.
     #[inline]
     fn of(&self, bits: u32, random: &mut Random) -> f64 {
         let cell = self.cells[(bits >> (32 - CELL_BITS)) as usize];
         let place = bits & (PLACES - 1);
-        // Half a place further, so that the places lie evenly between the ends.
-        let delay = f64::from(cell.low) + f64::from(cell.rise) * (f64::from(place) + 0.5);
+        // Add half a step, so that the positions are centred within the cell.
+        let delay = f64::from(cell.low) + f64::from(cell.slope) * (f64::from(place) + 0.5);
         if delay.is_nan() { self.by_formula(bits, random) } else { delay }
     }
 
@@ -71,33 +73,33 @@ impl Draw {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Draws {
-    /// Those that differ.
-    tables: Vec<Draw>,
-    /// Which of them each of the four has.
+pub(super) struct DelayTables {
+    /// One table for each distinct distribution.
+    tables: Vec<DelayTable>,
+    /// The index of the table for each of the four messages.
     which: [usize; 4],
 }
 
-impl Draws {
+impl DelayTables {
     pub(super) fn new(delays: [Delay; 4]) -> Self {
-        let mut tables: Vec<Draw> = Vec::new();
+        let mut tables: Vec<DelayTable> = Vec::new();
         let which = delays.map(|delay| {
             let known = tables.iter().position(|table| table.delay == delay);
             known.unwrap_or_else(|| {
-                tables.push(Draw::new(delay));
+                tables.push(DelayTable::new(delay));
                 tables.len() - 1
             })
         });
         Self { tables, which }
     }
 
-    pub(super) fn all(&self) -> [&Draw; 4] {
+    pub(super) fn all(&self) -> [&DelayTable; 4] {
         self.which.map(|table| &self.tables[table])
     }
 }
 
 #[inline]
-pub(super) fn two(first: &Draw, second: &Draw, random: &mut Random) -> (f64, f64) {
+pub(super) fn sample_two(first: &DelayTable, second: &DelayTable, random: &mut Random) -> (f64, f64) {
     let bits = random.bits();
     (first.of((bits >> 32) as u32, random), second.of(bits as u32, random))
 }
@@ -118,16 +120,16 @@ mod tests {
         Delay::YMMR_WRITE_AS_PRINTED,
     ];
 
-    /// Each part is off by less than a thousandth everywhere, so each quantile of the mixture is, too.
+    /// Each part has a relative error below 0.1% everywhere, so every quantile of the mixture does too.
     #[test]
-    fn the_lines_keep_to_the_curve() {
+    fn interpolation_stays_close_to_the_formula() {
         for delay in ALL {
-            let draw = Draw::new(delay);
-            let without = draw.cells.iter().filter(|cell| cell.rise.is_nan()).count();
+            let draw = DelayTable::new(delay);
+            let without = draw.cells.iter().filter(|cell| cell.slope.is_nan()).count();
             assert!(without < CELLS / 50, "{delay:?}: {without} cells have no line");
-            for (i, cell) in draw.cells.iter().enumerate().filter(|(_, cell)| !cell.rise.is_nan()) {
+            for (i, cell) in draw.cells.iter().enumerate().filter(|(_, cell)| !cell.slope.is_nan()) {
                 for place in [0, 1, PLACES / 8, PLACES / 2, PLACES - PLACES / 8, PLACES - 1] {
-                    let by_line = f64::from(cell.low) + f64::from(cell.rise) * (f64::from(place) + 0.5);
+                    let by_line = f64::from(cell.low) + f64::from(cell.slope) * (f64::from(place) + 0.5);
                     let u = (i as f64 + (f64::from(place) + 0.5) / f64::from(PLACES)) / CELLS as f64;
                     let exact = delay.at(u);
                     assert!((by_line / exact - 1.0).abs() < 1e-3, "{delay:?} at {u}: {by_line}, {exact}");
@@ -136,12 +138,12 @@ mod tests {
         }
     }
 
-    /// What is drawn has the distribution of the formula, which was written down apart, up to the far tail.
+    /// Compares the samples with the separately implemented distribution function, out to the far tail.
     #[test]
     fn draws_have_their_distribution() {
         let draws = 500_000;
         for (place, delay) in (0..).zip(ALL) {
-            let draw = Draw::new(delay);
+            let draw = DelayTable::new(delay);
             let mut random = stream(1, Purpose::Trials, place, 0);
             let mut drawn: Vec<f64> = (0..draws)
                 .map(|_| {

@@ -1,4 +1,4 @@
-//! What a viewer sees of a running cluster.
+//! Builds the frames and inspections that show a running cluster to a viewer.
 
 use std::mem::take;
 
@@ -16,26 +16,27 @@ impl Cluster {
         self.state.frame(frame);
     }
 
-    /// Whether clients ask every node, and go by what several say.
+    /// Whether clients send each request to every node, and combine the responses.
     pub fn asks_all(&self) -> bool {
         self.state.replicas.asks_all()
     }
 
-    /// The link between two endpoints, in either order; `None` if one does not exist or both are clients, which never talk.
+    /// The link between two endpoints, in either order. Returns `None` if an endpoint doesn't exist or if
+    /// both are clients, which have no link.
     pub fn link(&self, one: Endpoint, other: Endpoint) -> Option<LinkFrame> {
         let (a, b) = (one.min(other), one.max(other));
         let exists = a != b && a.node().is_some() && self.state.network.has(a) && self.state.network.has(b);
         exists.then(|| self.state.link_frame(a, b))
     }
 
-    /// What the inspector shows of a node. For a crashed node, what is on its disk.
+    /// A node's state for the inspector. For a crashed node, that is the state on its disk.
     pub fn inspect(&self, node: NodeId) -> Inspection {
         let mut inspection = Inspection::default();
         self.state.replicas.inspect(node, &self.state.nodes[node.index()].parameters, &mut inspection);
         inspection
     }
 
-    /// When a timer goes off, by true time. `None` if it no longer runs.
+    /// The true time at which a timer will fire, or `None` if it has fired or been cancelled.
     pub fn timer_due_at(&self, id: crate::protocol::TimerId) -> Option<Time> {
         let timer = self.state.timers.get(id.slot as usize)?.as_ref()?;
         self.state.timer_slots.is_current(id).then_some(timer.due)
@@ -58,7 +59,7 @@ impl State {
         frame.nodes.truncate(self.nodes.len());
         for (n, node) in self.nodes.iter().enumerate() {
             let id = NodeId(n as u16);
-            // Most replicas have done nothing since the last look.
+            // Most replicas haven't changed since the last frame.
             let known = frame.nodes.get_mut(n).filter(|known| known.stamp.is(node.stamp));
             let known = known.map(|known| (take(&mut known.parameters), take(&mut known.replica)));
             let (parameters, replica) = known.unwrap_or_else(|| {
@@ -105,7 +106,7 @@ impl State {
         self.frame_links(frame);
         frame.flights.clear();
         let flying =
-            self.flights.iter().filter(|flight| flight.stage != Stage::Free && flight.stage != Stage::InLine);
+            self.flights.iter().filter(|flight| flight.stage != Stage::Free && flight.stage != Stage::Queued);
         frame.flights.extend(flying.map(|flight| FlightFrame {
             message: flight.message,
             from: flight.from,
@@ -137,7 +138,7 @@ impl State {
             return;
         }
         let ends = |(from, to): (Endpoint, Endpoint)| (from.min(to), from.max(to));
-        // No client talks to another.
+        // There are no links between clients.
         let mut odd: Vec<_> = self.network.odd().map(ends).filter(|(a, _)| a.node().is_some()).collect();
         odd.put_in_order();
         odd.dedup();

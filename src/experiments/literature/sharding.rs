@@ -1,4 +1,4 @@
-//! Figures on data that is split: those of the schemes alone, and those that take the run of a whole cluster.
+//! Results about sharding. Some need only a partitioning scheme, and others run a whole cluster.
 
 use netsplit_protocols::partitioning;
 use netsplit_scenario::Session;
@@ -11,11 +11,11 @@ use netsplit_sim::setup::{KeyPick, LinkQuality, Mix, Pace, Position};
 use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::{Span, Time};
 
-use super::pbs::luck;
+use super::pbs::sampling_error;
 use super::{Effort, Figure};
 use crate::texts;
 
-/// A scenario of single copies, split by this scheme, one copy of each key.
+/// A scenario that is sharded with this scheme, and has one replica of each key.
 fn split(
     scheme: &str,
     parameters: &[(&str, ParameterValue)],
@@ -53,7 +53,8 @@ fn nodes(count: u16) -> Vec<Node> {
     (1..=count).map(|n| Node::new(format!("n{n}"), Position::default())).collect()
 }
 
-/// The schemes alone, and a join in a running cluster.
+/// Measures the partitioning schemes on their own, and the keys that move when a node joins a running
+/// cluster.
 pub(super) fn partitioning(_: Effort) -> Vec<Figure> {
     let of_schemes = partitioning::figures::all().into_iter().map(|figure| {
         Figure::new(figure.what, figure.measured, figure.published, figure.within)
@@ -70,7 +71,8 @@ pub(super) fn partitioning(_: Effort) -> Vec<Figure> {
     figures
 }
 
-/// The share of keys that belong to another node after a fifth has joined four, while clients go on.
+/// The fraction of keys that change their owner when a fifth node joins four others, while a client keeps
+/// writing.
 fn changed_owner(scheme: &str, parameters: &[(&str, ParameterValue)]) -> f64 {
     let keys = 400;
     let mut all = nodes(5);
@@ -95,7 +97,7 @@ fn changed_owner(scheme: &str, parameters: &[(&str, ParameterValue)]) -> f64 {
     changed as f64 / f64::from(keys)
 }
 
-/// Queries to every node, each of which is slow now and then.
+/// Measures queries that fan out to every node, when each node is occasionally slow.
 pub(super) fn tail_at_scale(effort: Effort) -> Vec<Figure> {
     let queries = effort.choose(1_500, 20_000);
     let figure = |&count: &u16| {
@@ -104,13 +106,14 @@ pub(super) fn tail_at_scale(effort: Effort) -> Vec<Figure> {
             texts::met_a_slow_node(count),
             slow_share(count, queries),
             published,
-            luck(published, queries.into()),
+            sampling_error(published, queries.into()),
         )
     };
     [1, 10, 31].iter().map(figure).collect()
 }
 
-/// The share of queries over all keys that met a node that was slow just then. A node that stands by asks, and is never slow.
+/// The fraction of queries over all keys that hit a slow node. A spare node, which is never slow, coordinates
+/// them.
 fn slow_share(count: u16, queries: u32) -> f64 {
     let mut all = nodes(count);
     for node in &mut all {
@@ -132,7 +135,8 @@ fn slow_share(count: u16, queries: u32) -> f64 {
     metric(&mut play(scenario, Span::from_s(1_000)), "slow.share")
 }
 
-/// The data centre as a computer: jobs that need data of all nodes alike.
+/// Reproduces the model in *The Datacenter as a Computer*, in which a job accesses data that is spread evenly
+/// over all nodes.
 pub(super) fn barroso(_: Effort) -> Vec<Figure> {
     let mut figures = Vec::new();
     for (accesses, called) in [(1, "light"), (10, "medium"), (100, "high")] {
@@ -150,10 +154,10 @@ pub(super) fn barroso(_: Effort) -> Vec<Figure> {
     figures
 }
 
-/// The mean time of a job in microseconds. A thousand times as slow as the real thing, because a link has a delay of at
-/// least a microsecond: the client is 0.05 ms from its node each way, which makes 0.1 ms for an access there; another
-/// node gets the request from there after 49.975 ms and answers the client after as long, which makes 100 ms. There is
-/// one key on each node, and they are asked for in turn.
+/// The mean duration of a job in microseconds. The simulation is scaled to be a thousand times slower than
+/// the real system, because a link's delay is at least a microsecond. The client is 0.05 ms from its node, so
+/// a local access takes 0.1 ms. Forwarding a request to another node takes 49.975 ms, and so does that node's
+/// response, so a remote access takes 100 ms. Each node has one key, and the client reads the keys in turn.
 fn job_us(count: u16, accesses: u32) -> f64 {
     let client = Client {
         home: Home::Node(NodeId(0)),

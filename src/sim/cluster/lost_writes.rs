@@ -1,25 +1,26 @@
-//! Finds out which acknowledged writes are lost: [`crate::observe::lost_writes`] says what that means.
+//! Detects lost writes. See [`crate::observe::lost_writes`] for the definition.
 
 use super::Cluster;
 use super::messages::{Payload, Stage};
 use crate::history::Outcome;
 use crate::ids::{EventId, NodeId, OpId};
-use crate::observe::lost_writes::{How, Loss, Missing, Overwrite, Written};
+use crate::observe::lost_writes::{Loss, LossKind, Missing, Overwrite, Written};
 use crate::trace::EventKind;
 
 impl Cluster {
-    /// The acknowledged writes that a node doesn't keep.
+    /// The acknowledged writes that a node doesn't store.
     pub fn lacks(&self, node: NodeId) -> Vec<OpId> {
-        let mut writes = self.history.operations.iter().filter_map(|one| self.written(one.id)).collect();
-        self.state.replicas.take_out_kept(node, &self.state.nodes[node.index()].parameters, &mut writes);
+        let mut writes =
+            self.history.operations.iter().filter_map(|one| self.acknowledged_write(one.id)).collect();
+        self.state.replicas.remove_stored(node, &self.state.nodes[node.index()].parameters, &mut writes);
         writes.iter().map(|written| written.op).collect()
     }
 
     /// Records what a handler did to earlier writes.
-    pub(super) fn enter_fates(&mut self, node: NodeId, event: EventId) {
+    pub(super) fn record_discarded_writes(&mut self, node: NodeId, event: EventId) {
         if !self.effects.fates.undeleted.is_empty() {
             let undeleted = std::mem::take(&mut self.effects.fates.undeleted);
-            self.look_among(&undeleted, node, event, How::Expired);
+            self.look_for_losses_among(&undeleted, node, event, LossKind::Expired);
         }
         let fates = &mut self.effects.fates;
         if fates.overwrites.is_empty() && fates.given_up.is_empty() && !fates.gave_up_a_copy {
@@ -31,58 +32,58 @@ impl Cluster {
         }
         let given_up = std::mem::take(&mut fates.given_up);
         if std::mem::take(&mut fates.gave_up_a_copy) {
-            self.look_for_losses(node, event, How::Replaced);
+            self.look_for_losses(node, event, LossKind::Replaced);
         } else if !given_up.is_empty() {
-            self.look_among(&given_up, node, event, How::Replaced);
+            self.look_for_losses_among(&given_up, node, event, LossKind::Replaced);
         }
     }
 
-    /// Checks whether a lost copy was the last of any write.
-    pub(super) fn look_for_losses(&mut self, node: NodeId, event: EventId, how: How) {
+    /// Checks whether the data that a node just lost included the last copy of any write.
+    pub(super) fn look_for_losses(&mut self, node: NodeId, event: EventId, how: LossKind) {
         let all: Vec<OpId> = self.history.operations.iter().map(|operation| operation.id).collect();
-        self.look_among(&all, node, event, how);
+        self.look_for_losses_among(&all, node, event, how);
     }
 
-    fn look_among(&mut self, operations: &[OpId], node: NodeId, event: EventId, how: How) {
+    fn look_for_losses_among(&mut self, operations: &[OpId], node: NodeId, event: EventId, how: LossKind) {
         let mut writes = Vec::new();
         for &op in operations {
             let loss = Loss { op, node, event, how, certain: self.state.now };
-            match self.written(op) {
+            match self.acknowledged_write(op) {
                 Some(written) => writes.push(written),
-                // Its client may still get the answer.
+                // The acknowledgement may still reach the client.
                 None if self.is_pending(op) && self.ledger.is_confirmed(op) => {
                     self.state.gone_early.push(loss);
                 }
                 None => {}
             }
         }
-        self.take_out_kept(&mut writes);
+        self.remove_stored(&mut writes);
         for written in writes {
             let loss = Loss { op: written.op, node, event, how, certain: self.state.now };
-            self.miss(written, loss);
+            self.mark_missing(written, loss);
         }
     }
 
-    /// A client was told that a write is done, so some disk must have it.
-    pub(super) fn look_for_copy(&mut self, op: OpId, told: EventId) {
-        let Some(written) = self.written(op) else { return };
+    /// Checks that some disk stores a write whose acknowledgement has just reached its client.
+    pub(super) fn check_acknowledged_write(&mut self, op: OpId, told: EventId) {
+        let Some(written) = self.acknowledged_write(op) else { return };
         let node = match self.trace.get(told.index()).map(|event| event.kind) {
             Some(EventKind::Delivered { from, .. }) => from.node(),
             _ => None,
         };
-        // No cache acknowledges a write.
+        // Every acknowledged write has a node, because a client's cache only serves reads.
         let Some(node) = node.or(self.history.operations[op.index()].node) else { return };
         let early = self.state.gone_early.iter().rfind(|loss| loss.op == op).copied();
         self.state.gone_early.retain(|loss| loss.op != op);
-        // The node that answered almost always has it.
+        // The node that responded almost always has the write.
         if self.state.replicas.keeps(node, &written) {
             return;
         }
         let mut writes = vec![written];
-        self.take_out_kept(&mut writes);
+        self.remove_stored(&mut writes);
         if let Some(written) = writes.pop() {
-            let never = Loss { op, node, event: told, how: How::NeverKept, certain: self.state.now };
-            self.miss(written, early.unwrap_or(never));
+            let never = Loss { op, node, event: told, how: LossKind::NeverKept, certain: self.state.now };
+            self.mark_missing(written, early.unwrap_or(never));
         }
     }
 
@@ -91,29 +92,29 @@ impl Cluster {
     }
 
     /// The acknowledged write of an operation, if there is one.
-    fn written(&self, op: OpId) -> Option<Written> {
+    fn acknowledged_write(&self, op: OpId) -> Option<Written> {
         let operation = self.history.operations.get(op.index())?;
         let acknowledged = matches!(operation.outcome, Outcome::Written | Outcome::Swapped);
         let version = operation.version.filter(|_| acknowledged)?;
         Some(Written { op, key: operation.call.key(), version, names: self.ledger.names_of(op) })
     }
 
-    /// Removes the writes that some disk keeps.
-    fn take_out_kept(&self, writes: &mut Vec<Written>) {
-        // To read the disk of a node that is down takes longer.
+    /// Removes the writes that some disk stores from the list.
+    fn remove_stored(&self, writes: &mut Vec<Written>) {
+        // Check the running nodes first, because reading the disk of a crashed node takes longer.
         for runs in [true, false] {
             for (node, of) in (0..).map(NodeId).zip(&self.state.nodes) {
                 if writes.is_empty() {
                     return;
                 }
                 if of.runs == runs {
-                    self.state.replicas.take_out_kept(node, &of.parameters, writes);
+                    self.state.replicas.remove_stored(node, &of.parameters, writes);
                 }
             }
         }
     }
 
-    fn miss(&mut self, written: Written, loss: Loss) {
+    fn mark_missing(&mut self, written: Written, loss: Loss) {
         let is_known = self.state.missing.iter().any(|missing| missing.loss.op == loss.op)
             || self.ledger.losses.iter().any(|known| known.op == loss.op);
         if !is_known {
@@ -122,17 +123,18 @@ impl Cluster {
         }
     }
 
-    /// A missing write is lost once all messages of that time have arrived, and no node has it in memory.
+    /// Declares a missing write lost once no message that could carry it is in flight, and no node has it in
+    /// memory.
     #[cold]
     pub(super) fn settle_missing(&mut self) {
         let carries =
             |payload: &Option<Payload>| !matches!(payload, Some(Payload::Answer(..) | Payload::Told(_)));
-        let under_way = self.state.flights.iter().filter(|flight| flight.stage != Stage::Free);
-        let under_way = under_way.filter(|flight| carries(&flight.payload)).map(|flight| flight.message.0);
-        let oldest = under_way.min().unwrap_or(u32::MAX);
+        let in_flight = self.state.flights.iter().filter(|flight| flight.stage != Stage::Free);
+        let in_flight = in_flight.filter(|flight| carries(&flight.payload)).map(|flight| flight.message.0);
+        let oldest = in_flight.min().unwrap_or(u32::MAX);
         let mut over = Vec::new();
         for mut missing in std::mem::take(&mut self.state.missing) {
-            let remembered = self.state.replicas.remember_write(&missing.written);
+            let remembered = self.state.replicas.has_in_memory(&missing.written);
             if std::mem::replace(&mut missing.remembered, remembered) {
                 // A node that had it in memory may just have sent it.
                 missing.messages = self.state.messages;
@@ -143,8 +145,8 @@ impl Cluster {
                 over.push(missing);
             }
         }
-        let mut writes = over.iter().filter_map(|missing| self.written(missing.loss.op)).collect();
-        self.take_out_kept(&mut writes);
+        let mut writes = over.iter().filter_map(|missing| self.acknowledged_write(missing.loss.op)).collect();
+        self.remove_stored(&mut writes);
         let is_gone = |missing: &&Missing| writes.iter().any(|written| written.op == missing.loss.op);
         let certain = self.state.now;
         self.ledger

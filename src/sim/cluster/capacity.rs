@@ -1,7 +1,10 @@
-//! What nodes can hold. A node with as many keys as it can hold is full: a client's write of a new key that it would have to
-//! keep is refused, also by other nodes, as long as they hear of it. Elasticsearch does the same with writes to an index
-//! that has a shard on a full disk (its manual, *Fix watermark errors*). What nodes send each other is always taken, even if
-//! it is too much, so no protocol loses by it what it has acknowledged.
+//! Enforces the storage capacity of nodes. A node is full when it stores its maximum number of keys. A
+//! client's write of a new key is refused if a full node would have to store it. Other nodes refuse that
+//! write too, as long as the full node is running and can reach them. Elasticsearch does the same with writes
+//! to an index that has a shard on a full disk (see *Fix watermark errors* in its manual).
+//!
+//! Messages between nodes are always accepted, even beyond the capacity, so the limit never makes a protocol
+//! lose an acknowledged write.
 
 use super::Cluster;
 use crate::frame::ReplicaView;
@@ -22,16 +25,16 @@ impl Cluster {
         request: Request,
         token: Option<Token>,
     ) {
-        if self.lets_in(id, &[request]) {
+        if self.admits(id, &[request]) {
             self.run_handler(id, cause, token, Task::Request(request));
         } else {
             self.effects.replies.push((request, FULL, None));
         }
     }
 
-    /// Lets a replica handle a client's query, if there is room for all that it writes.
+    /// Lets a replica handle a client's query, if there is room for everything that it writes.
     pub(super) fn take_ask(&mut self, id: NodeId, cause: EventId, ask: Ask) {
-        if self.lets_in(id, &ask.parts) {
+        if self.admits(id, &ask.parts) {
             self.run_handler(id, cause, None, Task::Ask(ask));
         } else {
             let refused = ask.parts.iter().map(|part| (part.op, FULL)).collect();
@@ -39,9 +42,9 @@ impl Cluster {
         }
     }
 
-    /// Whether there is room for what these requests write. If they come again, by a retry or doubled by the network, the
-    /// answer is the same: nobody may hear that a write was refused which then takes effect.
-    fn lets_in(&mut self, id: NodeId, requests: &[Request]) -> bool {
+    /// Whether there is room for the writes among these requests. A retry or a duplicate gets the same
+    /// decision, because a write that was refused must never take effect later.
+    fn admits(&mut self, id: NodeId, requests: &[Request]) -> bool {
         let adds = |request: &&Request| !matches!(request.call, Call::Read { .. } | Call::Remove { .. });
         let Some(first) = requests.iter().find(adds).filter(|_| self.has_limits) else { return true };
         if let Some(known) = self.state.let_in.get(&first.op) {
@@ -52,7 +55,8 @@ impl Cluster {
         has_room
     }
 
-    /// Whether a key is already there, or no node that would have to keep it is full, as far as this one hears of others.
+    /// Whether the key already exists, or none of the nodes that would store it is full. Only node `id` and
+    /// the running nodes that can reach it are considered.
     fn has_room(&self, id: NodeId, key: Key) -> bool {
         let (mut view, mut is_full) = (ReplicaView::default(), false);
         for (other, node) in (0..).map(NodeId).zip(&self.state.nodes) {

@@ -6,7 +6,7 @@
 use super::Cluster;
 use super::messages::{Flight, Stage};
 use crate::collections::sorting::InOrder;
-use crate::faults::edit::{Armed, MessageEdit, Messages, Timers, namesakes};
+use crate::faults::edit::{ArmedEdit, MessageEdit, Messages, Timers, labels_with_same_name};
 use crate::ids::MessageId;
 use crate::queue::Due;
 use crate::time::Span;
@@ -14,9 +14,9 @@ use crate::trace::{DropCause, EventKind};
 
 impl Cluster {
     pub(super) fn arm_message_edit(&mut self, address: Messages, nth: Option<u32>, edit: MessageEdit) {
-        let labels = namesakes(&self.about().messages, address.label).into_iter();
+        let labels = labels_with_same_name(&self.about().messages, address.label).into_iter();
         let mut armed =
-            Armed { addresses: labels.map(|label| Messages { label, ..address }).collect(), nth, edit };
+            ArmedEdit { addresses: labels.map(|label| Messages { label, ..address }).collect(), nth, edit };
         let edits = &mut self.state.edits.messages;
         let replaced = edits.iter().position(|earlier| armed.replaces(earlier)).map(|at| edits.remove(at));
         // The messages of this instant already have the delay that is being replaced.
@@ -45,7 +45,7 @@ impl Cluster {
     }
 
     fn edit_in_flight(&mut self, message: MessageId, edit: MessageEdit, undone: Span) {
-        let slots = self.flying(message);
+        let slots = self.slots_in_flight(message);
         let delay = if let MessageEdit::Delay(delay) = edit { delay } else { Span::ZERO };
         for &slot in slots.iter().filter(|_| delay != undone) {
             let flight = &mut self.state.flights[slot as usize];
@@ -57,23 +57,23 @@ impl Cluster {
             (MessageEdit::Drop, _) => slots.iter().for_each(|slot| self.drop_flight(*slot, DropCause::Hand)),
             (MessageEdit::Duplicate, Some(&slot)) => {
                 let original = self.state.flights[slot as usize].clone();
-                self.take_off_copy(&original, slots.len() as u32);
+                self.launch_nth_copy(&original, slots.len() as u32);
             }
             _ => {}
         }
     }
 
     /// Sends the `nth` copy of a message, late enough for a viewer to tell it from the one before.
-    pub(super) fn take_off_copy(&mut self, original: &Flight, nth: u32) {
+    pub(super) fn launch_nth_copy(&mut self, original: &Flight, nth: u32) {
         let gap = Span((original.arrives.since(original.sent).0 / 4).max(1));
         let arrives = original.arrives + gap * u64::from(nth);
-        self.take_off_too(Flight { arrives, stage: Stage::OnItsWay, held: None, ..original.clone() });
+        self.launch_duplicate(Flight { arrives, stage: Stage::InFlight, held: None, ..original.clone() });
     }
 
     pub(super) fn arm_timeout(&mut self, address: Timers, nth: Option<u32>, edit: Span) {
-        let labels = namesakes(&self.about().timers, address.label).into_iter();
+        let labels = labels_with_same_name(&self.about().timers, address.label).into_iter();
         let mut armed =
-            Armed { addresses: labels.map(|label| Timers { label, ..address }).collect(), nth, edit };
+            ArmedEdit { addresses: labels.map(|label| Timers { label, ..address }).collect(), nth, edit };
         self.state.edits.timers.retain(|earlier| !armed.replaces(earlier));
         let pending = (0..).zip(&self.state.timers).filter_map(|(slot, timer)| Some((slot, (*timer)?)));
         let mut set_now: Vec<(u32, u32)> = pending
