@@ -48,18 +48,12 @@ CODE += static/examples.toml $(RUNS)
 PUZZLES := $(wildcard static/chapters/*/break-*.toml)
 CODE += $(PUZZLES)
 GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim texts watch-macro protocols checkers scenario diagram diagram-page scenes scenes-page site))
-# Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
-STYLES := static/styles/diagram.css $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
-  views/nodes views/events views/replicas views/code charts compare present present-editor present-phone share assignments map-marks map shell panels setup map-keys results meters \
-  guarantees fallbacks print) static/styles/site/header.css
-SITE_STYLES := $(patsubst %,static/styles/site/%.css,fonts tokens header base chapters takeaways glossary teach)
-SCENE_STYLES := $(patsubst %,static/styles/scene/%.css,frame stage embed)
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
 GENERATOR := $(NATIVE)/debug/netsplit-site
 BINDGEN := $(NATIVE)/debug/netsplit-bindgen-tool
-CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features in-two --bin netsplit-cutter --
+CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features split --bin netsplit-cutter --
 
 # CI builds what Cargo.lock says or nothing; a person's new dependency updates the lock as usual.
 LOCKED := $(if $(CI),--locked)
@@ -68,7 +62,7 @@ BUILD_TOOL := cargo build $(LOCKED) -p netsplit-site -p netsplit-bindgen-tool --
 MINIFY := $(BINARYEN)/node_modules/.bin/esbuild --minify-whitespace --minify-identifiers --charset=utf8 --log-level=warning --allow-overwrite
 # Only in the browser: the command line stays built for speed.
 SMALL := $(foreach crate,protocols=s checkers=s scenario=z,--config 'profile.release.package.netsplit-$(subst =,.opt-level=",$(crate))"')
-FOR_RELEASE := --release --features netsplit-lab-page/in-two
+FOR_RELEASE := --release --features netsplit-lab-page/split
 
 # `$(STAGE) NAME COMMAND…` prints a command's duration. If the last goal is one of these, the run ends with a table of its stages.
 STAGE := .ci/stage
@@ -181,7 +175,7 @@ lint: lint-code $(DENY) ## Check the code without running it, and what it is bui
 
 lint-code: $(NODE_MODULES)
 	@$(STAGE) 'tsc' tests/browser/node_modules/.bin/tsc --project tests/browser
-	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser
+	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools src/bindgen-tool tests/browser
 	@$(STAGE) 'clippy' cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
 
 # One build for the command, the generator and, unless only a browser's tests are wanted, the native tests.
@@ -291,16 +285,8 @@ trunk-hook: $(if $(IS_TRUNK_RELEASE),build,site) | have-node
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
 assets: $(VALIDATED) unvalidated-assets
 
-unvalidated-assets: $(if $(INTO),$(INTO)/index.html)
-	@mkdir -p $(OUT)/static $(OUT)/source
-	@cp -R static/fonts static/scripts/*.js static/images/*.svg static/images/*.webp $(OUT)/static
-	@cat static/scripts/site/*.js > $(OUT)/static/site.js
-	@cp -R src/protocols/. $(OUT)/source
-	@cat $(STYLES) > $(OUT)/style.css
-	@cat $(SITE_STYLES) > $(OUT)/site.css
-	@cat $(SCENE_STYLES) > $(OUT)/scene.css
-	@cat static/styles/diagram.css static/styles/scene/diagram.css > $(OUT)/diagram-scene.css
-	@cp -R static/pages/* static/styles/*.css static/styles/drawings static/images/*.png $(TERMS) $(OUT)/
+unvalidated-assets: $(GENERATOR) $(TERMS) $(if $(INTO),$(INTO)/index.html)
+	@$(GENERATOR) --assets static src/protocols $(TERMS) $(OUT)
 
 # index.html stands for all the generated pages. The covers among them have these style sheets built in.
 COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)

@@ -3,8 +3,9 @@
 //! `CONTENT` is the `static` folder, and `TERMS` is the packed glossary. With the site's public `ADDRESS`, the pages also get
 //! canonical addresses, link previews and a sitemap. `docs/develop/site.md` lists what is written.
 //!
-//! The two slow steps can run alone, so that the Makefile repeats them only after a change: see [`USAGE`].
+//! The other steps of a build have flags, so that the Makefile repeats each only after a change: see [`USAGE`].
 
+mod assets;
 mod content;
 mod covers;
 mod document;
@@ -27,6 +28,7 @@ use crate::content::{Content, lines};
 
 const USAGE: &str = "expected one of:
   [--no-validate] CONTENT TERMS OUT [ADDRESS]   write the pages
+  --assets CONTENT PROTOCOLS TERMS OUT          copy the styles, scripts, images and the protocols' source code
   --terms FOLDER                                check the glossary, and print it packed
   --validate CONTENT [FILE…]                    play the scenes, or only those in these files, and check their claims";
 
@@ -49,6 +51,9 @@ fn main() -> ExitCode {
 fn run(arguments: &[String]) -> Result<(), String> {
     match &arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["--terms", folder] => terms::pack(folder.as_ref()).map(|packed| print!("{packed}")).map_err(lines),
+        ["--assets", content, protocols, terms, out] => {
+            assets::write(content.as_ref(), protocols.as_ref(), terms.as_ref(), out.as_ref())
+        }
         ["--validate", content, files @ ..] => validate(content.as_ref(), files),
         ["--no-validate", rest @ ..] => write_pages(rest, false),
         all => write_pages(all, true),

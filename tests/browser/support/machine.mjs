@@ -47,6 +47,7 @@ export function machineWithTools() {
     netsplit: '',
     'netsplit-site': `case $1 in
       --terms) echo "terms $2" >> calls; [ ! -e "$2/broken.toml" ]; echo packed ;;
+      --assets) mkdir -p "$5/static"; cp -R static/pages/* static/styles/*.css static/styles/drawings "$4" "$5"; cp static/scripts/*.js static/images/*.svg "$5/static" ;;
       --validate) echo validate "\${@:3}" >> calls; ! grep -rq wrong-claim static/scenes ;;
       *) echo pages >> calls; mkdir -p "$4/lab"; for page in "$4"{,/lab}/index.html; do cp static/pages/ticket.html "$page"; done ;;
     esac`, // any page will do

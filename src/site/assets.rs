@@ -1,0 +1,145 @@
+//! Copies the files that the site serves as they are, and joins its style sheets and scripts.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// Each joined style sheet, and its parts in `styles/`. A later rule overrides an earlier one, so the order matters.
+const STYLE_SHEETS: [(&str, &[&str]); 4] = [
+    ("style.css", LAB_STYLES),
+    (
+        "site.css",
+        &[
+            "site/fonts",
+            "site/tokens",
+            "site/header",
+            "site/base",
+            "site/chapters",
+            "site/takeaways",
+            "site/glossary",
+            "site/teach",
+        ],
+    ),
+    ("scene.css", &["scene/frame", "scene/stage", "scene/embed"]),
+    ("diagram-scene.css", &["diagram", "scene/diagram"]),
+];
+
+const LAB_STYLES: &[&str] = &[
+    "diagram",
+    "lab/base",
+    "lab/guided",
+    "lab/views/node_state",
+    "lab/sharding",
+    "lab/jobs",
+    "lab/playback",
+    "lab/views/spacetime",
+    "lab/views/operations",
+    "lab/views/nodes",
+    "lab/views/events",
+    "lab/views/replicas",
+    "lab/views/code",
+    "lab/charts",
+    "lab/compare",
+    "lab/present",
+    "lab/present-editor",
+    "lab/present-phone",
+    "lab/share",
+    "lab/assignments",
+    "lab/map-marks",
+    "lab/map",
+    "lab/shell",
+    "lab/panels",
+    "lab/setup",
+    "lab/map-keys",
+    "lab/results",
+    "lab/meters",
+    "lab/guarantees",
+    "lab/fallbacks",
+    "lab/print",
+    "site/header",
+];
+
+/// The files with these extensions go from a folder of the content to a folder of the site. Subfolders aren't included.
+const COPIES: [(&str, &[&str], &str); 7] = [
+    ("fonts", &["woff2", "txt"], "static/fonts"),
+    ("scripts", &["js"], "static"),
+    ("images", &["svg", "webp"], "static"),
+    ("images", &["png"], ""),
+    ("pages", &["html", "webmanifest"], ""),
+    ("styles", &["css"], ""),
+    ("styles/drawings", &["css"], "drawings"),
+];
+
+/// `protocols` is the folder of their source code, which the lab's code view shows.
+pub(crate) fn write(content: &Path, protocols: &Path, terms: &Path, out: &Path) -> Result<(), String> {
+    for (from, extensions, to) in COPIES {
+        copy_files(&content.join(from), extensions, &out.join(to))?;
+    }
+    for (sheet, parts) in STYLE_SHEETS {
+        join(parts.iter().map(|part| content.join(format!("styles/{part}.css"))), &out.join(sheet))?;
+    }
+    join(files(&content.join("scripts/site"), &["js"])?, &out.join("static/site.js"))?;
+    join([terms.to_owned()], &out.join("terms.txt"))?;
+    copy_source(protocols, &out.join("source"))
+}
+
+fn copy_source(from: &Path, to: &Path) -> Result<(), String> {
+    copy_files(from, &["rs"], to)?;
+    let mut folders = entries(from)?.into_iter().filter(|path| path.is_dir());
+    folders.try_for_each(|folder| copy_source(&folder, &to.join(folder.file_name().unwrap_or_default())))
+}
+
+fn copy_files(from: &Path, extensions: &[&str], to: &Path) -> Result<(), String> {
+    fs::create_dir_all(to).map_err(|error| failed(to, &error))?;
+    for file in files(from, extensions)? {
+        let copy = to.join(file.file_name().unwrap_or_default());
+        join([file], &copy)?;
+    }
+    Ok(())
+}
+
+fn join(parts: impl IntoIterator<Item = PathBuf>, to: &Path) -> Result<(), String> {
+    let mut joined = Vec::new();
+    for part in parts {
+        joined.extend(fs::read(&part).map_err(|error| failed(&part, &error))?);
+    }
+    fs::write(to, joined).map_err(|error| failed(to, &error))
+}
+
+fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, String> {
+    let is_wanted = |path: &PathBuf| {
+        path.extension().is_some_and(|found| extensions.iter().any(|wanted| found == *wanted))
+    };
+    Ok(entries(folder)?.into_iter().filter(is_wanted).collect())
+}
+
+/// Sorted by name, and without hidden files, such as an editor's locks.
+fn entries(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    let listed = fs::read_dir(folder)
+        .and_then(Iterator::collect::<Result<Vec<_>, _>>)
+        .map_err(|error| failed(folder, &error))?;
+    let visible = listed.iter().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    let mut paths: Vec<PathBuf> = visible.map(fs::DirEntry::path).collect();
+    paths.sort();
+    Ok(paths)
+}
+
+fn failed(path: &Path, error: &std::io::Error) -> String {
+    format!("{}: {error}", path.display())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_style_sheet_of_the_lab_and_the_site_is_delivered() {
+        let styles = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/styles");
+        let listed = STYLE_SHEETS.iter().flat_map(|(_, parts)| *parts);
+        let listed: Vec<PathBuf> = listed.map(|part| styles.join(format!("{part}.css"))).collect();
+        for folder in ["lab", "lab/views", "site"] {
+            for sheet in files(&styles.join(folder), &["css"]).expect("the folder exists") {
+                assert!(listed.contains(&sheet), "{} is in no list", sheet.display());
+            }
+        }
+    }
+}
