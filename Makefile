@@ -59,7 +59,9 @@ CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features split -
 LOCKED := $(if $(CI),--locked)
 # The generator and the bindgen tool are built one after the other. Selecting both each time lets them share their dependencies.
 BUILD_TOOL := cargo build $(LOCKED) -p netsplit-site -p netsplit-bindgen-tool --bin
-MINIFY := $(BINARYEN)/node_modules/.bin/esbuild --minify-whitespace --minify-identifiers --charset=utf8 --log-level=warning --allow-overwrite
+# wasm-bindgen repeats an import's key for each of the lab's modules, which is harmless.
+MINIFY := $(BINARYEN)/node_modules/.bin/esbuild --minify-whitespace --minify-identifiers --charset=utf8 --log-level=warning --allow-overwrite \
+  --log-override:duplicate-object-key=silent
 # Only in the browser: the command line stays built for speed.
 SMALL := $(foreach crate,protocols=s checkers=s scenario=z,--config 'profile.release.package.netsplit-$(subst =,.opt-level=",$(crate))"')
 FOR_RELEASE := --release --features netsplit-lab-page/split

@@ -1,6 +1,8 @@
 //! Splits and writes CSV (RFC 4180). Unlike a general CSV reader, this one never lets a stray quote swallow the rows after it,
 //! because each of those rows is a student.
 
+use netsplit_scenario::format::csv::quoted;
+
 pub(crate) const SEPARATORS: [char; 3] = [',', ';', '\t'];
 /// A spreadsheet evaluates a cell that begins with one of these (OWASP, “CSV Injection”).
 const FORMULA: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
@@ -59,7 +61,7 @@ fn quoted_length(text: &str, separators: &[char]) -> Option<usize> {
 pub(crate) fn line<'c>(cells: impl IntoIterator<Item = &'c str>, separator: char) -> String {
     let quote = |cell: &str| {
         if cell.contains(SEPARATORS) || cell.contains(['"', '\r', '\n']) || cell != cell.trim() {
-            format!("\"{}\"", cell.replace('"', "\"\""))
+            quoted(cell)
         } else {
             cell.to_owned()
         }

@@ -2,7 +2,7 @@
 //!
 //! Start with [`widgets::handle`], through which a component reads the lab and acts on it, and with [`shell`], which owns
 //! the lab and runs the frame loop. [`browser`] wraps the browser's APIs. Every other folder draws the feature of the same
-//! name in `netsplit-lab`. The deployed site loads [`shell::tools`] after the first screen.
+//! name in `netsplit-lab`. The deployed site loads most protocols and tools on demand: see [`shell::modules`].
 
 mod assignments;
 mod browser;
@@ -25,8 +25,11 @@ mod widgets;
 
 fn main() {
     browser::platform::show_panics();
-    let root = gloo::utils::document().get_element_by_id("app").expect("the lab’s page has #app");
-    // Remove the loading message.
-    root.set_inner_html("");
-    yew::Renderer::<shell::Shell>::with_root(root).render();
+    js_sys::futures::spawn_local(async {
+        let arrival = shell::arrival::Arrival::prepare().await;
+        let root = gloo::utils::document().get_element_by_id("app").expect("the lab’s page has #app");
+        // Remove the loading message.
+        root.set_inner_html("");
+        yew::Renderer::<shell::Shell>::with_root_and_props(root, arrival).render();
+    });
 }

@@ -1,6 +1,7 @@
 //! Map geometry: converts kilometres to pixels, fits the view, and places labels without overlaps. One map unit is one CSS
 //! pixel, so text keeps its size.
 
+use netsplit_scenario::describe::round::{round_down, round_up};
 use netsplit_sim::setup::Position;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -176,31 +177,17 @@ impl View {
     }
 }
 
-/// The largest of 1, 2, 5 times a power of ten that is at most `value`.
+/// Keeps a rounding error from moving a round number to the next one.
+const TOLERANCE: f64 = 1e-9;
+
+/// The largest round number that is at most `value`, or 1 if `value` isn't positive.
 pub fn nice_at_most(value: f64) -> f64 {
-    if value.is_nan() || value <= 0.0 {
-        return 1.0;
-    }
-    let power = libm::pow(10.0, libm::floor(libm::log10(value) + 1e-9));
-    let lead = value / power + 1e-9;
-    let step = if lead >= 5.0 {
-        5.0
-    } else if lead >= 2.0 {
-        2.0
-    } else {
-        1.0
-    };
-    step * power
+    if value > 0.0 { round_down(value * (1.0 + TOLERANCE)) } else { 1.0 }
 }
 
-/// The least of 1, 2, 5 times a power of ten that is at least `value`.
+/// The least round number that is at least `value`, or 1 if `value` isn't positive.
 pub fn nice_at_least(value: f64) -> f64 {
-    let below = nice_at_most(value);
-    if below >= value * (1.0 - 1e-9) {
-        return below;
-    }
-    let lead = below / libm::pow(10.0, libm::floor(libm::log10(below) + 1e-9));
-    below * if lead > 1.5 && lead < 2.5 { 2.5 } else { 2.0 }
+    if value > 0.0 { round_up(value * (1.0 - TOLERANCE)) } else { 1.0 }
 }
 
 pub fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {

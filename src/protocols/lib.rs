@@ -42,7 +42,7 @@ pub mod wording;
 
 use netsplit_sim::observe::watch::Source;
 
-pub use registry::{Entry, find};
+pub use registry::{Entry, find, on_demand};
 
 // Add new protocols at the end: a protocol's index is among the parameters of a sharded cluster.
 registry::register! {

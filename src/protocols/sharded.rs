@@ -160,12 +160,19 @@ pub fn build<P: Portable>(setup: &Setup, parameters: &[u64]) -> Cluster {
 
 /// Like [`build`], optionally with a planted bug.
 pub fn build_with<P: Portable>(flaw: Option<Flaw>, setup: &Setup, parameters: &[u64]) -> Cluster {
-    cluster(flaw, setup, parameters).described(about::<P>)
+    cluster(const { &Family::of::<P>() }, flaw, setup, parameters)
 }
 
-/// Not generic, so that a crate which calls [`build_with`] doesn't compile the layer again.
-fn cluster(flaw: Option<Flaw>, setup: &Setup, parameters: &[u64]) -> Cluster {
+/// Not generic, so that the layer is compiled once, and can be downloaded without any protocol.
+pub(crate) fn cluster(
+    family: &'static Family,
+    flaw: Option<Flaw>,
+    setup: &Setup,
+    parameters: &[u64],
+) -> Cluster {
+    member::register(read(parameters).0.protocol, family);
     Cluster::with_disks::<Sharded>(setup, parameters, vec![Disk::with_flaw(flaw); setup.nodes.len()])
+        .described(family.about_with_layer)
 }
 
 fn read(words: &[u64]) -> (Layout, Vec<u64>) {

@@ -17,7 +17,7 @@
 //! | `drawings` | turn a snapshot into shapes, one file each |
 //! | [`diagram`] | plays a scene on the editable space-time diagram |
 //! | [`cluster`] | plays a guided run on the lab's cluster |
-//! | [`catalogue`] | thumbnails, progress, a presenter's slides and embedding snippets |
+//! | [`catalogue`] | thumbnails, a presenter's slides and embedding snippets |
 //! | [`runs`] | the scenario files in `static/runs` that terms and lessons refer to |
 //! | [`terms`] | the glossary |
 //! | [`search`] | the site's search |

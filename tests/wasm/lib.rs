@@ -4,6 +4,7 @@
 
 use std::cell::RefCell;
 
+use netsplit_protocols::on_demand::provide_all;
 use netsplit_scenario::format::text;
 use netsplit_scenario::{Session, link};
 use netsplit_sim::cluster::Progress;
@@ -32,6 +33,7 @@ pub extern "C" fn input(length: usize) -> *mut u8 {
 /// Runs the scenario or link in the buffer until an instant; the run hash, or 0 if it can't be read.
 #[unsafe(no_mangle)]
 pub extern "C" fn run(until_ns: u64) -> u64 {
+    provide_all();
     INPUT.with_borrow(|input| {
         let Ok(given) = std::str::from_utf8(input) else { return 0 };
         let scenario = match link::decode(given) {
@@ -47,6 +49,7 @@ pub extern "C" fn run(until_ns: u64) -> u64 {
 /// Runs a kernel benchmark of one protocol for some simulated seconds, and returns what it counted.
 #[unsafe(no_mangle)]
 pub extern "C" fn bench(workload: usize, protocol: usize, seconds: u64) -> u64 {
+    provide_all();
     let workload = netsplit_tests::clusters::Workload::ALL[workload];
     netsplit_tests::clusters::run_benchmark(workload, protocol, seconds)
 }
@@ -81,6 +84,7 @@ pub extern "C" fn histories_judge() -> usize {
 /// Begins a run to be followed.
 #[unsafe(no_mangle)]
 pub extern "C" fn live_begin() {
+    provide_all();
     LIVE.set(Some(LiveRun::new()));
 }
 

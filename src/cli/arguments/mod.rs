@@ -18,7 +18,7 @@ use crate::commands::sweep::options::SweepOptions;
 /// clap lists all commands under one heading, so the packing commands are hidden from its list and repeated here.
 const AFTER_HELP: &str = "\
 Commands that pack content for a site:
-  scenes        Pack the drawn scenes and the diagram scenes
+  scenes        Pack the drawn scenes
   lab-scenes    Pack the scenes that play in the lab [alias: lessons]
   glossary      Pack the glossary and its runs [alias: terms]
   lesson-plans  Build the page of lesson plans [alias: course]
@@ -123,7 +123,7 @@ other messages. Messages sent by timers are background traffic.")]
     /// Pack the scenes that play in the lab.
     #[command(hide = true, alias = "lessons", after_help = "Example:\n  netsplit lab-scenes static/scenes")]
     LabScenes { folder: String },
-    /// Pack the drawn scenes and the diagram scenes.
+    /// Pack the drawn scenes.
     #[command(hide = true, after_help = "Example:\n  netsplit scenes static/scenes")]
     Scenes {
         folder: String,

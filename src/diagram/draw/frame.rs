@@ -1,5 +1,6 @@
 //! Lays out the axes, and draws the lanes' names, the time axis and the line for “now”.
 
+use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::describe::units;
 use netsplit_sim::time::Time;
 
@@ -134,8 +135,7 @@ impl Drawing<'_> {
         let axes = &self.axes;
         let wanted = axes.to.since(axes.from).0 as f64 * if axes.is_vertical { 60.0 } else { 100.0 }
             / (axes.end - axes.start);
-        let mut steps = (3..14).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-        steps.find(|step| *step as f64 >= wanted).unwrap_or(u64::MAX)
+        round_up(wanted.max(1_000.0)).round() as u64
     }
 
     fn ruler(&mut self) {

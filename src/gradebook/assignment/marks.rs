@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use netsplit_scenario::edit::parts::settled;
+use netsplit_scenario::format::csv::quoted;
 use netsplit_scenario::model::ParameterValue;
 use netsplit_scenario::{Scenario, link};
 use netsplit_scenes::diagram::puzzle::Puzzle;
@@ -191,7 +192,7 @@ pub fn csv(marks: &[Mark]) -> String {
     // Names are untrusted input, so keep a spreadsheet from running them as formulas.
     let cell = |text: &str| {
         let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
-        format!("\"{guard}{}\"", text.replace('"', "\"\""))
+        quoted(&format!("{guard}{text}"))
     };
     let mut out = "name,solved,goals_reached,how,same_run_as,link\n".to_owned();
     for (place, mark) in marks.iter().enumerate() {

@@ -1,5 +1,5 @@
 //! The web worker: a separate module, loaded only for long jobs. It receives tasks and sends reports, both as bytes. The work
-//! itself is defined in `experiments`.
+//! itself is defined in `netsplit_lab::worker`.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -14,6 +14,7 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessageP
 const SLICE_MS: f64 = 30.0;
 
 fn main() {
+    netsplit_protocols::on_demand::provide_all();
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let worker = Rc::new(RefCell::new(Worker::default()));
     // A message to itself arrives immediately, whereas the browser would delay a timer.

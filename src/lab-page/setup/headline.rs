@@ -1,5 +1,6 @@
 //! The sentence that describes the cluster. Each underlined phrase opens a menu that floats over the map.
 
+use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::setup::headline::{self, Choice, FOCUSED_CHOICE, Part, Phrase};
 
 use crate::widgets::prelude::*;
@@ -43,10 +44,11 @@ fn phrase(Part { text, word, end }: Part, open: Option<Phrase>, handle: &Handle)
 }
 
 fn entry(word: Phrase, number: usize, choice: Choice, handle: &Handle) -> Html {
+    let onclick = handle.needing(Needs::ALL_PROTOCOLS).press(move |lab, _| lab.choose_phrase(word, number));
     html! {
         <li>
             <button type="button" id={choice.is_chosen.then_some(FOCUSED_CHOICE)} data-choice={choice.id}
-                aria-pressed={choice.is_chosen.to_string()} onclick={handle.press(move |lab, _| lab.choose_phrase(word, number))}>
+                aria-pressed={choice.is_chosen.to_string()} {onclick}>
                 <b>{ choice.says }</b><small>{ choice.system }</small><span>{ choice.explains }</span>
             </button>
         </li>

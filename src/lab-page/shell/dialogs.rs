@@ -3,6 +3,7 @@
 use gloo::timers::callback::Interval;
 use netsplit_lab::page::announcer::Verbosity;
 use netsplit_lab::page::outbox::{Notice, Tone};
+use netsplit_lab::shell::Download;
 use web_sys::{Element, HtmlDialogElement};
 
 use super::texts;
@@ -32,7 +33,7 @@ struct OneNoticeProps {
 const WORD_MS: u32 = 500;
 const LOOK_MS: u32 = 4_000;
 
-/// A notice disappears once there has been time to read it, unless it is hovered or focused.
+/// A notice disappears once there has been time to read it, unless it is hovered or focused, or waits for something.
 #[component]
 fn OneNotice(props: &OneNoticeProps) -> Html {
     let (place, notice, handle) = (use_node_ref(), &props.notice, &props.handle);
@@ -41,8 +42,7 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     {
         let (place, away) = (place.clone(), away.clone());
         let words = notice.text.split_whitespace().count() as u32;
-        // A notice that offers a retry stays.
-        let stays = notice.tone == Tone::Retry;
+        let stays = matches!(notice.tone, Tone::Retry | Tone::Downloading | Tone::DownloadFailed);
         use_effect_with(number, move |_| {
             let timer = Interval::new(LOOK_MS + words * WORD_MS, move || {
                 let place = place.cast::<Element>();
@@ -57,13 +57,14 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     }
     let tone = match notice.tone {
         Tone::Good => "good",
-        Tone::Plain => "plain",
-        Tone::Bad | Tone::Retry => "bad",
+        Tone::Plain | Tone::Downloading => "plain",
+        Tone::Bad | Tone::Retry | Tone::DownloadFailed => "bad",
     };
     html! {
         <div ref={place} class={classes!("notice", tone)} data-notice={tone} role={if tone == "bad" { "alert" } else { "note" }}>
             <p>{ notice.text.clone() }</p>
             if let Some(tools) = lazy::here().filter(|_| notice.tone == Tone::Retry) { { press("try-again", texts::TRY_AGAIN, handle.press(tools.try_again)) } }
+            if notice.tone == Tone::DownloadFailed { { press("try-again", texts::TRY_AGAIN, handle.press(|lab, _| lab.show_download(Some(Download::Running)))) } }
             <button type="button" class="quiet" aria-label={texts::DISMISS} onclick={away.reform(|_| ())}>{ icon(Icon::CLOSE) }</button>
         </div>
     }

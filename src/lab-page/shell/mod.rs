@@ -2,6 +2,7 @@
 //! frame loop. Frames are requested only while something moves.
 
 pub(crate) mod announcer;
+pub(crate) mod arrival;
 pub(crate) mod dialogs;
 pub(crate) mod events;
 pub(crate) mod frame_rate;
@@ -9,6 +10,7 @@ pub(crate) mod texts;
 
 pub(crate) mod caption;
 pub(crate) mod header;
+pub(crate) mod modules;
 pub(crate) mod panels;
 pub(crate) mod tabs;
 #[cfg(test)]
@@ -17,12 +19,13 @@ pub(crate) mod tools;
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
+use netsplit_lab::Route;
 use netsplit_lab::geometry::Size;
+use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::page::effect::Effect;
 use netsplit_lab::page::outbox::Tone;
 use netsplit_lab::page::route::Embedded;
-use netsplit_lab::present::STORED_SCREEN;
-use netsplit_lab::{Route, setup};
+use netsplit_lab::shell::Download;
 use netsplit_scenario::Session;
 use web_sys::Element;
 
@@ -35,6 +38,7 @@ use crate::setup::headline::Headline;
 use crate::setup::{flaw, revision};
 use crate::share::{self, LockedLine, embed_caption, embed_foot};
 use crate::shell::announcer::LiveRegion;
+use crate::shell::arrival::Arrival;
 use crate::shell::caption::Caption;
 use crate::shell::dialogs::Notices;
 use crate::shell::frame_rate::FrameRate;
@@ -51,6 +55,9 @@ pub(crate) enum Msg {
     Do(Request),
     Frame(f64),
     Browser(BrowserEvent),
+    /// The modules for a deferred action have arrived.
+    Downloaded,
+    DownloadFailed,
 }
 
 /// A render in progress. Yew pauses a slow render, and handles the messages that arrive before it calls `rendered`.
@@ -82,40 +89,26 @@ pub(crate) struct Shell {
     services: Option<Box<dyn Services>>,
     /// Effects that wait for the tools.
     waiting: Vec<Effect>,
+    /// The user's latest action that needs a module which hasn't arrived.
+    deferred: Option<Request>,
+    /// Whether a download for such an action is running.
+    is_downloading: bool,
     _listeners: Vec<EventListener>,
 }
 
 impl Component for Shell {
     type Message = Msg;
-    type Properties = ();
+    type Properties = Arrival;
 
     fn create(ctx: &Context<Self>) -> Self {
-        tools::load_if_built_in();
-        let (asked, is_reload) = (platform::hash(), platform::run_number().is_some());
-        // A tool opens on the run that this tab had before, or else on the first screen's example.
-        let is_tool = matches!(Route::parse(&asked), Route::Open(_));
-        let is_resumed = (asked.is_empty() || is_tool) && !is_reload && platform::resume_run();
-        let hash = if is_tool && !is_resumed { String::new() } else { platform::hash() };
-        let preferences = platform::preferences();
-        let mut lab = Lab::new(&platform::base(), &hash, &preferences);
-        if preferences.stored_runs.number.is_none() {
-            setup::examples::welcome(&mut lab.workspace, &hash);
-        }
-        let effects = lab.dispatch(To::A, &|lab, _| {
-            lab.load_storage(platform::stored);
-            if is_tool {
-                lab.open_address(&asked, None);
-            } else if let Some(stored) = platform::stored(STORED_SCREEN)
-                .filter(|_| (is_reload || !asked.is_empty()) && !preferences.is_part)
-            {
-                lab.present.resume_after_reload(&mut lab.workspace, &stored);
-            }
-        });
+        let (lab, effects) = ctx.props().open();
         let handle = Handle::new(lab, ctx.link().callback(Msg::Do));
         let page = handle.to(To::A);
         let mut shell = Self {
             services: lazy::here().map(|tools| (tools.services)(&page)),
             waiting: Vec::new(),
+            deferred: None,
+            is_downloading: false,
             maps: [MapHost::of_a(&handle), MapHost::of_b(&handle)],
             _listeners: events::listeners(&ctx.link().callback(Msg::Browser), &page)
                 .into_iter()
@@ -251,7 +244,31 @@ impl Component for Shell {
 impl Shell {
     fn take(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Do(command) => self.dispatch(ctx, &command),
+            Msg::Do(command) if !modules::has(command.needs) => {
+                self.deferred = Some(command);
+                self.show_download(ctx, Some(Download::Running));
+                self.continue_deferred(ctx);
+            }
+            Msg::Do(command) => {
+                self.adopt_tools(ctx);
+                // A later choice replaces one that is still waiting.
+                if command.needs != Needs::default() && self.deferred.take().is_some() {
+                    self.show_download(ctx, None);
+                }
+                self.dispatch(ctx, &command);
+                self.continue_deferred(ctx);
+            }
+            Msg::Downloaded => {
+                self.is_downloading = false;
+                self.adopt_tools(ctx);
+                self.continue_deferred(ctx);
+            }
+            Msg::DownloadFailed => {
+                self.is_downloading = false;
+                if self.handle.read().download().is_some() {
+                    self.show_download(ctx, Some(Download::Failed));
+                }
+            }
             Msg::Browser(BrowserEvent::Key(event)) => {
                 let command = events::key(&self.handle.read(), &event);
                 if let Some(command) = command {
@@ -260,15 +277,15 @@ impl Shell {
             }
             Msg::Browser(BrowserEvent::Pressed) => Self::fetch_tools(ctx, true),
             Msg::Browser(BrowserEvent::Fetched) => {
-                self.services = lazy::here().map(|tools| (tools.services)(&self.handle.to(To::A)));
-                let waiting = std::mem::take(&mut self.waiting);
-                self.perform(ctx, waiting);
+                self.adopt_tools(ctx);
                 self.frame_rate.dirty = true;
                 self.wake(ctx);
             }
             Msg::Browser(BrowserEvent::Measured) => self.maps.iter().for_each(MapHost::measure),
             Msg::Browser(BrowserEvent::Stored) => {
-                self.handle.to(To::A).act(|lab, _| lab.load_storage(platform::stored));
+                if let Some(tools) = lazy::here() {
+                    self.handle.to(To::A).act(|lab, _| (tools.load_storage)(lab));
+                }
             }
             Msg::Browser(BrowserEvent::Restyled) => {
                 self.read_colours();
@@ -285,6 +302,39 @@ impl Shell {
             },
         }
         false
+    }
+
+    /// Starts using the tools, if they have just arrived.
+    fn adopt_tools(&mut self, ctx: &Context<Self>) {
+        let Some(tools) = lazy::here().filter(|_| self.services.is_none()) else { return };
+        self.services = Some((tools.services)(&self.handle.to(To::A)));
+        self.dispatch(ctx, &Request::new(To::A, |lab, _| (tools.add_to_lab)(lab)));
+        let waiting = std::mem::take(&mut self.waiting);
+        self.perform(ctx, waiting);
+    }
+
+    /// Performs the deferred action if its modules are here, and otherwise downloads them. The action's notice controls this:
+    /// “Try again” puts it back to running, and dismissing it cancels the action.
+    fn continue_deferred(&mut self, ctx: &Context<Self>) {
+        let Some(action) = self.deferred.clone() else { return };
+        let download = self.handle.read().download();
+        match download {
+            None => self.deferred = None,
+            Some(Download::Running) if modules::has(action.needs) => {
+                self.take(ctx, Msg::Do(action));
+            }
+            Some(Download::Running) if !self.is_downloading => {
+                self.is_downloading = true;
+                ctx.link().send_future(async move {
+                    if modules::load(action.needs).await { Msg::Downloaded } else { Msg::DownloadFailed }
+                });
+            }
+            Some(Download::Running | Download::Failed) => {}
+        }
+    }
+
+    fn show_download(&mut self, ctx: &Context<Self>, download: Option<Download>) {
+        self.dispatch(ctx, &Request::new(To::A, move |lab, _| lab.show_download(download)));
     }
 
     fn dispatch(&mut self, ctx: &Context<Self>, command: &Request) {

@@ -38,6 +38,7 @@ texts! {
 
     OPEN_THIS_RUN = "Open this run: ";
 
+    START_FAILED = "A part of the lab didn’t download. Check your connection.";
     NOTICES = "Notices";
     DISMISS = "Dismiss";
     HOW_TO_USE = "How to use the lab";

@@ -1,17 +1,17 @@
 //! Everything that the first screen does not need: panels, sharing, presenting, other pages, workers.
 //!
-//! The deployed site has all this in a second module, which is fetched on the first click, or when an address needs it.
-//! The build splits the program at [`TOOLS`]: whatever is reached only through it goes there. So the first screen's code must
-//! not name a panel or one of these components; it asks [`lazy`].
+//! The deployed site has all this in a [module](super::modules) of its own, which is fetched after the first interaction, or
+//! when an address needs it. The first screen's code must not name a panel or one of these components; it asks [`lazy`].
 
 use netsplit_lab::Effect;
+use netsplit_lab::page::downloads::Needs;
 
 use crate::assignments::{files, puzzle, student};
 use crate::browser::platform;
 use crate::jobs::evidence;
 use crate::jobs::workers::Workers;
 use crate::present::views;
-use crate::shell::{dialogs, panels};
+use crate::shell::{dialogs, modules, panels};
 use crate::widgets::lazy::{self, Services, State, Tools};
 use crate::widgets::panel::view;
 use crate::widgets::prelude::*;
@@ -35,36 +35,28 @@ pub(crate) static TOOLS: Tools = Tools {
     why: view::<crate::results::why::WhyContent>,
     why_badges: view::<crate::results::why::WhyBadges>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
+    new_lab: Lab::new,
+    add_to_lab: |lab| {
+        lab.add_teaching_tools();
+        lab.load_storage(platform::stored);
+    },
+    load_storage: |lab| lab.load_storage(platform::stored),
+    resume_presentation: |lab, stored| lab.present.resume_after_reload(&mut lab.workspace, stored),
     try_again: |lab, side| lab.retry_jobs(side),
     services: |handle| {
         Box::new(ToolServices { workers: Workers::new(handle.clone()), handle: handle.clone() })
     },
 };
 
-#[cfg(feature = "in-two")]
-#[wasm_split_helpers::wasm_split(tools, fallible)]
-fn second_module() -> Result<&'static Tools, wasm_split_helpers::SplitLoaderError> {
-    Ok(&TOOLS)
-}
-
-#[cfg(not(feature = "in-two"))]
-async fn second_module() -> Result<&'static Tools, ()> {
-    Ok(&TOOLS)
-}
-
-/// A single-module build has the tools from the start.
-pub(crate) fn load_if_built_in() {
-    #[cfg(any(test, not(feature = "in-two")))]
-    lazy::set(State::Here(&TOOLS));
-}
-
-/// Fetches the tools if they are wanted. After a click, it also fetches them if they aren't wanted yet or the last attempt
+/// Fetches the tools, and all protocols, if they are wanted. After a click, it also fetches them if they aren't wanted yet or the last attempt
 /// failed.
 pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
     if matches!((lazy::state(), is_pressed), (State::Wanted, _) | (State::Missing | State::Failed, true)) {
         lazy::set(State::Coming);
         js_sys::futures::spawn_local(async {
-            lazy::set(second_module().await.map_or(State::Failed, State::Here));
+            if !modules::load(Needs::EVERYTHING).await {
+                lazy::set(State::Failed);
+            }
             ended();
         });
     }

@@ -4,6 +4,7 @@ use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
 use netsplit_lab::Lab;
+use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::shell::To;
 use yew::{Callback, Event, KeyboardEvent, Properties};
@@ -25,11 +26,13 @@ pub(crate) struct Request {
     pub(crate) action: SharedAct,
     /// The request only tracks the pointer, so the panels don't need to re-render.
     pub(crate) follows: bool,
+    /// The action waits until these parts of the program have been downloaded.
+    pub(crate) needs: Needs,
 }
 
 impl Request {
     pub(crate) fn new(to: To, action: impl Fn(&mut Lab, Side) + 'static) -> Self {
-        Self { to, action: Rc::new(action), follows: false }
+        Self { to, action: Rc::new(action), follows: false, needs: Needs::default() }
     }
 }
 
@@ -102,6 +105,11 @@ impl Handle {
         Self { to, ..self.clone() }
     }
 
+    /// A handle whose actions wait until these parts of the program have been downloaded.
+    pub(crate) fn needing(&self, needs: Needs) -> Self {
+        Self { dispatch: self.dispatch.reform(move |request| Request { needs, ..request }), ..self.clone() }
+    }
+
     pub(crate) fn act(&self, action: impl Fn(&mut Lab, Side) + 'static) {
         self.dispatch.emit(Request::new(self.to, action));
     }
@@ -135,7 +143,7 @@ impl Handle {
     }
 
     fn press_any(&self, action: SharedAct) -> Callback<yew::MouseEvent> {
-        let command = Request { to: self.to, action, follows: false };
+        let command = Request { to: self.to, action, follows: false, needs: Needs::default() };
         self.dispatch.reform(move |_| command.clone())
     }
 

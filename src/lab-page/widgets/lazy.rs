@@ -2,8 +2,8 @@
 
 use std::cell::Cell;
 
-use netsplit_lab::Effect;
 use netsplit_lab::page::keystroke::Keystroke;
+use netsplit_lab::{Effect, Preferences};
 
 use super::texts;
 use crate::widgets::handle::Act;
@@ -30,6 +30,11 @@ pub(crate) struct Tools {
     pub(crate) why: View,
     pub(crate) why_badges: View,
     pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
+    pub(crate) new_lab: fn(&str, &str, &Preferences) -> Lab,
+    /// Gives the lab the teaching tools, and what the browser has stored for them.
+    pub(crate) add_to_lab: fn(&mut Lab),
+    pub(crate) load_storage: fn(&mut Lab),
+    pub(crate) resume_presentation: fn(&mut Lab, &str),
     pub(crate) try_again: fn(&mut Lab, Side),
     pub(crate) services: fn(&Handle) -> Box<dyn Services>,
 }

@@ -1,5 +1,6 @@
 //! Dropdowns and their options.
 
+use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::setup;
 
 use super::texts;
@@ -39,6 +40,7 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     let title = if scenario.title.is_empty() { texts::CUSTOM_RUN } else { &scenario.title };
     let choose = handle
         .to(To::A)
+        .needing(Needs::ALL_PROTOCOLS)
         .enter(|lab, _, number| setup::examples::open(&mut lab.workspace, number.parse().unwrap_or(0)));
     let (chosen, own) =
         (lab.workspace.example().map(|number| number.to_string()), [(String::new(), title.to_owned())]);

@@ -7,6 +7,7 @@ pub(crate) mod texts;
 
 use crate::worker::{Report, Task};
 use netsplit_gradebook::assignment::guessing::GUESSES;
+use netsplit_gradebook::assignment::judge::admitted;
 use netsplit_gradebook::assignment::marks::{Mark, most_different};
 use netsplit_gradebook::assignment::token::Token;
 use netsplit_gradebook::assignment::{Assignment, Terms};
@@ -96,6 +97,7 @@ impl Assignments {
     fn publish(&self, workspace: &mut Workspace) {
         let start = decode(&self.assignment.start).ok();
         workspace.page.mode.rules = start.map(|start| (self.assignment.terms.clone(), start.scenario));
+        workspace.page.mode.check_rules = Some(admitted);
         workspace.page.mode.assignment = Some(self.assignment.code());
     }
 

@@ -79,6 +79,11 @@ impl Example {
     }
 }
 
+/// The example that the lab opens if its address names no run. The link from the scenes opens the ticket shops.
+pub(crate) fn welcome_id(hash: &str) -> &'static str {
+    if hash == "#/shops" { BEGINNINGS[0] } else { WELCOME }
+}
+
 /// The index in [`ALL`] of the example with this id.
 ///
 /// # Panics

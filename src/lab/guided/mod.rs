@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use netsplit_scenes::Scene;
 use netsplit_scenes::cluster::Guide;
+use netsplit_sim::action::Action;
 
 use crate::charts::formula_plot::{Plot, curves};
 use crate::run::side::Side;
@@ -34,6 +35,7 @@ pub struct Guided {
 struct Player {
     open: fn(&mut Guided, &mut Workspace, Option<&str>),
     measure: fn(&mut Guided, &mut Workspace),
+    on_blocked_gesture: fn(&Guided, &mut Workspace, &Action),
 }
 
 impl Guided {

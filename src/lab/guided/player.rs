@@ -4,7 +4,6 @@
 use std::rc::Rc;
 
 use netsplit_scenario::Scenario;
-use netsplit_scenes::catalogue::progress;
 use netsplit_scenes::cluster::{Guide, RunUpdate};
 use netsplit_scenes::scene::pack;
 use netsplit_scenes::{Press, Scene};
@@ -23,6 +22,8 @@ use crate::workspace::earlier_step::EarlierStep;
 use crate::workspace::saved_runs::SceneProgress;
 
 pub(crate) const SCENES: &str = "lessons.txt";
+/// The storage key of the finished scenes' ids, separated by spaces. `static/scripts/site/progress.js` owns it.
+const PLAYED: &str = "netsplit.played";
 /// How often the measurements are updated while a run plays, in milliseconds.
 const MEASURE_EVERY_MS: f64 = 120.0;
 
@@ -81,7 +82,11 @@ impl Guided {
             Some(Ok(scenes)) => {
                 self.scenes =
                     scenes.into_iter().filter(|scene| !scene.beats.is_empty()).map(Rc::new).collect();
-                self.player = Some(Player { open: Self::open_fetched, measure: Self::measure_fetched });
+                self.player = Some(Player {
+                    open: Self::open_fetched,
+                    measure: Self::measure_fetched,
+                    on_blocked_gesture: Self::press_if_awaited,
+                });
             }
             Some(Err(problems)) => {
                 let problem = problems.first().map(ToString::to_string).unwrap_or_default();
@@ -167,15 +172,14 @@ impl Guided {
         // A scene's page records the progress itself, when it shows the takeaway.
         if dialogue.is_over() && !workspace.page.is_part && !self.played.contains(&scene.slug) {
             self.played.push(scene.slug.clone());
-            workspace.out.push(Effect::Store(progress::STORAGE_KEY, self.played.join(" ")));
+            workspace.out.push(Effect::Store(PLAYED, self.played.join(" ")));
         }
     }
 
     /// Adds the scenes that the browser has stored as played. Other tabs add to that list too.
     pub(crate) fn load_played(&mut self, stored: fn(&str) -> Option<String>) {
-        let [current, legacy] =
-            [progress::STORAGE_KEY, progress::LEGACY_STORAGE_KEY].map(|key| stored(key).unwrap_or_default());
-        let mut names = progress::read(&current, &legacy);
+        let mut names: Vec<String> =
+            stored(PLAYED).unwrap_or_default().split_whitespace().map(str::to_owned).collect();
         names.append(&mut self.played);
         for name in names {
             if !self.played.contains(&name) {
@@ -198,6 +202,12 @@ impl Guided {
 
     /// Presses the beat's button if it is waiting for this gesture. Any other gesture does nothing.
     pub(crate) fn on_blocked_gesture(&self, workspace: &mut Workspace, gesture: &Action) {
+        if let Some(player) = self.player {
+            (player.on_blocked_gesture)(self, workspace, gesture);
+        }
+    }
+
+    fn press_if_awaited(&self, workspace: &mut Workspace, gesture: &Action) {
         let Some((scene, guide)) = self.current(workspace) else { return };
         if guide.pending_actions(scene).iter().any(|wanted| satisfies(gesture, wanted)) {
             self.press(workspace, Press::Go);

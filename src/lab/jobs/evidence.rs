@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::worker::{Report, Task};
 use netsplit_experiments::literature::{Effort, Figure, HEADINGS, Heading};
+use netsplit_scenario::format::csv;
 
 use super::texts;
 use crate::page::effect::Effect;
@@ -64,11 +65,8 @@ impl Evidence {
         for group in HEADINGS {
             for figure in self.figures.get(group.id).into_iter().flatten() {
                 let Figure { what, measured, published, within, .. } = figure;
-                let (what, difference) = (what.replace('"', "\"\""), figure.difference());
-                text.push_str(&format!(
-                    "{},\"{what}\",{measured},{published},{difference},{within}\n",
-                    group.id
-                ));
+                let (what, difference) = (csv::quoted(what), figure.difference());
+                text.push_str(&format!("{},{what},{measured},{published},{difference},{within}\n", group.id));
             }
         }
         out.push(Effect::Save { name: "netsplit-figures.csv".to_owned(), text });

@@ -3,6 +3,7 @@
 pub mod announcer;
 pub(crate) mod texts;
 
+pub mod downloads;
 pub mod effect;
 pub mod emphasis;
 pub mod job_queue;
@@ -52,6 +53,8 @@ pub struct Page {
     pub(crate) mode: Mode,
 }
 
+type CheckRules = fn(&Terms, &Scenario, Scenario) -> Result<Scenario, String>;
+
 /// Restrictions that one feature puts on the others. They read them here, so that they don't depend on that feature.
 #[derive(Default)]
 pub(crate) struct Mode {
@@ -64,6 +67,8 @@ pub(crate) struct Mode {
     pub(crate) assignment: Option<String>,
     /// Its terms and its starting cluster, unless it is a puzzle.
     pub(crate) rules: Option<(Terms, Scenario)>,
+    /// The check of a student's cluster against the rules. It is a pointer, so that the first download doesn't contain it.
+    pub(crate) check_rules: Option<CheckRules>,
     /// If it is a puzzle, the link of the student's run.
     pub(crate) puzzle_run: Option<String>,
 }

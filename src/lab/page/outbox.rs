@@ -21,8 +21,12 @@ pub enum Tone {
     Good,
     Plain,
     Bad,
-    /// Something failed and can be retried.
+    /// A background job failed and can be retried.
     Retry,
+    /// An action is waiting for a part of the program.
+    Downloading,
+    /// That part didn't arrive, and can be requested again.
+    DownloadFailed,
 }
 
 #[derive(Default)]

@@ -72,6 +72,9 @@ impl Tool {
 impl Route {
     pub fn parse(hash: &str) -> Self {
         let path = hash.trim_start_matches('#').trim_start_matches('/');
+        // A shared run may end with the names of its modules. Other routes can have a question mark in a caption.
+        let is_run = path.starts_with("lab/") || path.starts_with("embed/");
+        let path = path.split_once('?').filter(|_| is_run).map_or(path, |(route, _)| route);
         let mut parts = path.split('/').filter(|part| !part.is_empty());
         match (parts.next(), parts.next(), parts.next()) {
             (Some("lab"), Some(code), _) => Self::Run(code.to_owned()),

@@ -1,6 +1,7 @@
 //! Chooses the length of the meters' time axis from the clients' pace. The map scales its durations by it too.
 
 use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
@@ -16,12 +17,6 @@ pub(crate) const REQUESTS_IN_VIEW: f64 = 60.0;
 pub(crate) const SHORTEST_MS: f64 = 100.0;
 
 pub(crate) const LONGEST_MS: f64 = 20_000.0;
-
-/// Rounds up to the next of 1, 2, 5, 10, 20 and so on.
-pub(crate) fn round_up(value: f64) -> f64 {
-    let power = libm::pow(10.0, libm::floor(libm::log10(value)));
-    [1.0, 2.0, 5.0].into_iter().map(|step| step * power).find(|round| *round >= value).unwrap_or(10.0 * power)
-}
 
 /// The length of the axis. It follows the clients' pace and not the playback speed, so that a link always shows the same
 /// numbers. `None` if clients send only scripted requests.

@@ -41,10 +41,9 @@ fn load(workspace: &mut Workspace, number: usize) -> bool {
     true
 }
 
-/// Opens the first screen's example, if nothing else is open. The link from the scenes opens the ticket shops instead.
+/// Opens the first screen's example, if nothing else is open.
 pub fn welcome(workspace: &mut Workspace, hash: &str) {
-    let welcome =
-        examples::place_of(if hash == "#/shops" { examples::BEGINNINGS[0] } else { examples::WELCOME });
+    let welcome = examples::place_of(examples::welcome_id(hash));
     // An address may have asked for the first example.
     let is_chosen = matches!(Route::parse(hash), Route::Example(id) if id == examples::ALL[0].id);
     if !is_chosen

@@ -5,6 +5,7 @@ use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 
 use super::{Share, texts};
 use crate::page::Page;
+use crate::page::downloads::Needs;
 use crate::page::route::{Embedded, Route};
 use crate::run::Run;
 use crate::setup::headline::note;
@@ -43,7 +44,8 @@ impl Share {
             }
             None => {
                 let route = Route::Embed(card.run.clone()?, card.embed.view);
-                (format!("{base}{}", route.print()), &run.session.scenario().title)
+                let scenario = run.session.scenario();
+                (format!("{base}{}{}", route.print(), Needs::of_run(scenario).link_suffix()), &scenario.title)
             }
         };
         Some(card.embed.host.snippet(&address, if title.is_empty() { texts::UNTITLED } else { title }))

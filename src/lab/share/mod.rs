@@ -12,6 +12,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::model::{Lock, Locks};
 
 use crate::page::Page;
+use crate::page::downloads::Needs;
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
 use crate::page::route::Route;
@@ -60,6 +61,9 @@ impl Card {
             }
         };
         card.address = format!("{base}{}", route.print());
+        if matches!(route, Route::Run(_)) {
+            card.address += &Needs::of_run(session.scenario()).link_suffix();
+        }
         card.code = qr_code::code(&card.address);
         let (at, scenario) = (units::playhead(session.now()), session.scenario());
         let what = if let Route::Run(payload) = route {

@@ -29,10 +29,9 @@ impl Lab {
         let news =
             self.announcer.follow(&mut run.session, &run.names, run.viewpoint, clock.playing, clock.clock_ms);
         workspace.out.extend(news.map(Effect::Announce));
-        if !self.is_holding() {
-            self.assignments.tick(&mut self.workspace);
+        if let Some(tools) = self.teaching_tools {
+            (tools.tick)(self);
         }
-        self.present.tick(&mut self.workspace);
         self.sharding.tick(&mut self.workspace, Side::A);
         self.deliver_events();
         self.guided.measure(&mut self.workspace);

@@ -6,6 +6,7 @@
 
 mod actions;
 mod display;
+mod downloads;
 mod frame;
 mod navigation;
 mod reports;
@@ -13,6 +14,8 @@ mod reports;
 pub(crate) mod tests;
 pub(crate) mod texts;
 
+pub use self::downloads::Download;
+use self::downloads::{TEACHING_TOOLS, TeachingTools};
 use crate::assignments::Assignments;
 use crate::charts::percentiles::Percentiles;
 use crate::compare::titles::Titles;
@@ -67,6 +70,7 @@ pub struct Lab {
     pub sweep: ParameterSweep,
     pub evidence: Evidence,
     pub announcer: Announcer,
+    teaching_tools: Option<&'static TeachingTools>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -114,6 +118,20 @@ impl To {
 impl Lab {
     /// `base` is the page's address without its fragment, and `hash` is the fragment.
     pub fn new(base: &str, hash: &str, preferences: &Preferences) -> Self {
+        Self::open(base, hash, preferences, Some(&TEACHING_TOOLS))
+    }
+
+    /// Like [`Self::new`], for an address that doesn't [need](crate::page::downloads::Needs) the tools.
+    pub fn without_teaching_tools(base: &str, hash: &str, preferences: &Preferences) -> Self {
+        Self::open(base, hash, preferences, None)
+    }
+
+    fn open(
+        base: &str,
+        hash: &str,
+        preferences: &Preferences,
+        teaching_tools: Option<&'static TeachingTools>,
+    ) -> Self {
         let page = Page {
             base: base.to_owned(),
             is_part: preferences.is_part,
@@ -160,6 +178,7 @@ impl Lab {
             sweep: ParameterSweep::default(),
             evidence: Evidence::default(),
             announcer: Announcer::new(preferences.verbosity),
+            teaching_tools,
         };
         lab.invalidate(Side::A);
         if is_open {

@@ -16,19 +16,19 @@ use crate::{assignments, present, setup};
 impl Lab {
     /// `run_id` is the id that the browser stored with the address. If that run is still saved, it comes back as it was.
     pub fn open_address(&mut self, hash: &str, run_id: Option<u64>) {
-        match Route::parse(hash) {
-            Route::Example(id) => {
+        match (Route::parse(hash), self.teaching_tools) {
+            (Route::Example(id), _) => {
                 self.return_to_lab();
                 setup::examples::open_by_id(&mut self.workspace, &id);
             }
-            Route::Open(tool) => {
+            (Route::Open(tool), Some(tools)) => {
                 self.return_to_lab();
-                self.open_tool(tool);
+                (tools.open_tool)(self, tool);
             }
-            Route::Present(list, index, audience) => {
-                self.present.open_list(&mut self.workspace, &mut self.guided, &list, index, audience);
+            (Route::Present(list, index, audience), Some(tools)) => {
+                (tools.open_presentation)(self, &list, index, audience);
             }
-            route => self.open_route(route, run_id),
+            (route, _) => self.open_route(route, run_id),
         }
     }
 
@@ -41,7 +41,7 @@ impl Lab {
     }
 
     /// Adds nothing to the browser's history, or the Back button would lead to the tool's address and open it again.
-    fn open_tool(&mut self, tool: Tool) {
+    pub(super) fn open_tool(&mut self, tool: Tool) {
         match tool {
             Tool::Lessons => self.present.open_own_list(),
             Tool::Assignment => self.open_teacher_panel(|lab, route| lab.open_route(route, None)),
@@ -52,11 +52,11 @@ impl Lab {
     }
 
     fn open_route(&mut self, route: Route, run_id: Option<u64>) {
-        let workspace = &mut self.workspace;
-        let is_restored = run_id.is_some_and(|id| workspace.restore(id, &route));
-        if let Route::Assignment(code, run) = &route {
-            self.assignments.open(workspace, code, run.as_deref(), is_restored);
+        let is_restored = run_id.is_some_and(|id| self.workspace.restore(id, &route));
+        if let (Route::Assignment(code, run), Some(tools)) = (&route, self.teaching_tools) {
+            (tools.open_assignment)(self, code, run.as_deref(), is_restored);
         }
+        let workspace = &mut self.workspace;
         workspace.open_route(route, run_id, is_restored);
         self.present.follow_route(workspace);
         self.guided.follow_route(workspace);

@@ -1,7 +1,6 @@
 //! Prevents the changes that an open assignment doesn't allow. It uses the same check as grading, so whatever a student can
 //! do here also counts there.
 
-use netsplit_gradebook::assignment::judge::admitted;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
@@ -22,8 +21,10 @@ impl Workspace {
     }
 
     pub(crate) fn rules_allow(&mut self, side: Side, new: &Scenario) -> bool {
-        let Some((terms, start)) = self.page.rules() else { return true };
-        let refusal = |scenario: &Scenario| admitted(terms, start, scenario.clone()).err();
+        let Some(((terms, start), check)) = self.page.rules().zip(self.page.mode.check_rules) else {
+            return true;
+        };
+        let refusal = |scenario: &Scenario| check(terms, start, scenario.clone()).err();
         // A run from a link may break the rules already, and the student must be able to repair it.
         let Some(why) = refusal(new).filter(|_| refusal(self.runs[side].session.scenario()).is_none()) else {
             return true;

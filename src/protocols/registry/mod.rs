@@ -1,6 +1,8 @@
 //! The protocol registry: an [`Entry`] for each protocol, and the macro that builds all lookup tables from the one list in
 //! `lib.rs`.
 
+pub mod on_demand;
+
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{About, Contract, Protocol};
@@ -83,8 +85,34 @@ macro_rules! register {
                 Entry::$sharding::<$module::$protocol>(Index::$protocol as u16, $module::contract, $module::calls);
         )*
 
-        /// Every protocol, in display order.
-        pub static ALL: &[Entry] = &[$($name),*];
+        /// Every protocol, in display order. A WebAssembly program has to [provide](on_demand) their code.
+        pub static ALL: &[Entry] = &[$(on_demand::entry::<{ Index::$protocol as u16 }>($name)),*];
+
+        const COUNT: usize = [$(Index::$protocol),*].len();
+
+        /// By [`Entry::index`].
+        static MODULE_NAMES: [&str; COUNT] = [$(stringify!($module)),*];
+
+        /// The code of each protocol, for [`on_demand::provide`].
+        pub mod code {
+            use super::*;
+
+            $(
+                pub static $name: on_demand::Code = on_demand::Code {
+                    index: Index::$protocol as u16,
+                    build: netsplit_sim::cluster::Cluster::new::<$module::$protocol>,
+                    family: registry::register!(@family $sharding $module::$protocol),
+                };
+            )*
+
+            pub(crate) static ALL: [&on_demand::Code; COUNT] = [$(&$name),*];
+        }
+
+        /// Passes `NAME = module;` for each protocol to another macro, in the order of [`ALL`].
+        #[macro_export]
+        macro_rules! with_protocols {
+            ($callback:ident) => { $callback! { $($name = $module;)* } };
+        }
 
         /// By [`Entry::index`].
         static PROFILES: &[&profile::Profile] = &[$(&$module::profile::PROFILE),*];
@@ -94,10 +122,6 @@ macro_rules! register {
 
         /// By [`Entry::index`].
         static PURPOSES: &[profile::Purpose] = &[$($module::profile::PROFILE.purpose),*];
-
-        /// By [`Entry::index`]; `None` for a protocol that can't be sharded.
-        static FAMILIES: &[Option<sharded::Family>] =
-            &[$(registry::register!(@family $sharding $module::$protocol)),*];
     };
 }
 pub(crate) use register;

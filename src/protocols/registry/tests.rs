@@ -161,3 +161,12 @@ fn a_profile_names_only_timers_and_notes_that_exist() {
         }
     }
 }
+
+#[test]
+fn only_the_built_in_protocol_has_no_module() {
+    for (entry, code) in ALL.iter().zip(crate::code::ALL) {
+        assert_eq!((code.index, code.family.is_some()), (entry.index, entry.sharded.is_some()));
+        assert_eq!(on_demand::module_name(entry).is_none(), entry.index == on_demand::BUILT_IN.index);
+    }
+    assert_eq!(on_demand::module_name(&crate::ATOMIC_REGISTER), Some("atomic_register"));
+}

@@ -4,6 +4,7 @@ use netsplit_watch_macro::watched;
 use std::any::Any;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
+use std::sync::OnceLock;
 
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
@@ -23,6 +24,8 @@ use crate::portable::{Parcels, Part, Portable};
 /// A protocol as its shards see it. There is one for each shardable protocol.
 pub(crate) struct Family {
     pub about: fn() -> About,
+    /// The description of a sharded cluster that runs it.
+    pub about_with_layer: fn() -> About,
     /// Starts from parcels, or empty.
     pub make: Make,
     /// See [`Portable::sealed_by`].
@@ -250,8 +253,18 @@ impl<P: Portable> Member for Live<P> {
     }
 }
 
+/// By protocol index. A node boots from its parameters alone, so it has to look up its protocol. The table is filled at run
+/// time, so that a program links only the protocols that it runs in shards.
+static FAMILIES: [OnceLock<&Family>; crate::COUNT] = [const { OnceLock::new() }; crate::COUNT];
+
+pub(super) fn register(protocol: u16, family: &'static Family) {
+    let id = |about: fn() -> About| about().id;
+    let registered = FAMILIES[usize::from(protocol)].get_or_init(|| family);
+    debug_assert_eq!(id(registered.about), id(family.about), "the layout names another protocol");
+}
+
 pub(super) fn family(protocol: u16) -> &'static Family {
-    crate::FAMILIES[usize::from(protocol)].as_ref().expect("only a shardable protocol runs in shards")
+    FAMILIES[usize::from(protocol)].get().expect("building the cluster has registered its protocol")
 }
 
 fn digest(content: &impl Hash) -> u64 {
@@ -300,6 +313,7 @@ impl Family {
     pub(crate) const fn of<P: Portable>() -> Self {
         Self {
             about: P::about,
+            about_with_layer: super::about::<P>,
             make: make::<P>,
             sealed_by: P::sealed_by,
             allows: P::allows,

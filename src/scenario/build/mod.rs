@@ -9,8 +9,8 @@ pub(crate) mod validate;
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-use netsplit_protocols::Entry;
 use netsplit_protocols::partitioning::Layout;
+use netsplit_protocols::{Entry, on_demand};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
@@ -55,6 +55,17 @@ impl Built {
     /// The parameters that the cluster starts with: the encoded sharding, if there is one, and then the protocol's.
     pub fn startup_parameters(&self) -> Vec<u64> {
         sharding::encode_parameters(self.layout.as_ref(), &self.parameters, &self.regions)
+    }
+
+    /// Refuses a run whose code the page hasn't downloaded. The lab waits for its downloads, so this only keeps an oversight
+    /// from becoming a crash.
+    pub(crate) fn if_runnable(self) -> Result<Self, Vec<Problem>> {
+        let has_sharding = self.layout.is_none() || on_demand::has_sharding();
+        if on_demand::has_protocol(self.entry.index) && has_sharding {
+            Ok(self)
+        } else {
+            Err(vec![Problem::general(texts::NOT_DOWNLOADED.to_owned())])
+        }
     }
 
     pub fn new_cluster(&self) -> Cluster {

@@ -4,6 +4,7 @@
 pub mod fault_spans;
 pub mod markup;
 pub mod queries;
+pub mod round;
 mod step;
 pub(crate) mod texts;
 pub mod units;

@@ -1,9 +1,8 @@
 //! Exports metrics, operations and writes as comma-separated values (RFC 4180).
 
-use std::fmt::Write;
-
 use netsplit_sim::time::Time;
 
+use crate::format::csv::line;
 use crate::metrics::{Metrics, PointOutcome};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -85,17 +84,7 @@ struct Table(String);
 
 impl Table {
     fn row(&mut self, fields: impl IntoIterator<Item = impl AsRef<str>>) {
-        for (place, field) in fields.into_iter().enumerate() {
-            let field = field.as_ref();
-            let comma = if place > 0 { "," } else { "" };
-            // Writing to a string can't fail.
-            let _ = if field.contains([',', '"', '\r', '\n']) {
-                write!(self.0, "{comma}\"{}\"", field.replace('"', "\"\""))
-            } else {
-                write!(self.0, "{comma}{field}")
-            };
-        }
-        self.0.push_str("\r\n");
+        self.0.push_str(&line(fields));
     }
 }
 

@@ -157,6 +157,7 @@ texts! {
     QUERIES = "operations on several keys";
     RESHARDING = "changes to which nodes hold the data";
     PARAMETERS = "these parameters";
+    NOT_DOWNLOADED = "this run's protocol hasn't finished downloading; try again in a moment";
     CANT_SHARD = "this protocol doesn't support sharding";
     SPLITS_ITSELF = "this protocol shards the keys itself";
     SPARE_NEEDS_SHARDING = "a standby node needs sharded data: give the scenario a [partitioning]";

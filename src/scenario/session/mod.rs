@@ -123,7 +123,7 @@ impl Derived {
 
 impl Session {
     pub fn new(scenario: Scenario) -> Result<Self, Vec<Problem>> {
-        let built = build(&scenario)?;
+        let built = build(&scenario)?.if_runnable()?;
         Ok(Self::of(scenario, built))
     }
 
@@ -387,7 +387,7 @@ impl Session {
         if scenario == self.runner.scenario {
             return Ok(());
         }
-        let built = build(&scenario)?;
+        let built = build(&scenario)?.if_runnable()?;
         let old = std::mem::replace(&mut self.runner.scenario, scenario);
         let affects = Affects::between(&old, &self.runner.scenario);
         self.changes.replaced(old, group);

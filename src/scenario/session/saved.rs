@@ -47,7 +47,7 @@ impl Session {
     /// Opens a link: a session at its start, the instant to show, and the run's hash there, if it is known.
     pub fn open(link: &str) -> Result<(Self, Time, Option<u64>), Vec<Problem>> {
         let (SharedRun { scenario, until, hash }, built) = link::open(link)?;
-        Ok((Self::of(scenario, built), until, hash))
+        Ok((Self::of(scenario, built.if_runnable()?), until, hash))
     }
 
     /// The payload of a link to this run at this instant.

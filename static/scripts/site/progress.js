@@ -3,7 +3,7 @@
   'use strict';
 
   const page = document.documentElement;
-  /** The ids of finished scenes, separated by spaces. The lab adds to it too (src/scenes/catalogue/progress.rs). */
+  /** The ids of finished scenes, separated by spaces. The lab adds to it too (src/lab/guided/player.rs). */
   const PLAYED = 'netsplit.played';
   /** The lab's earlier key. Its entries are `ID ANSWER done`, separated by semicolons. */
   const EARLIER = 'netsplit.progress';
@@ -33,6 +33,9 @@
     const earlier = stored(EARLIER).split(';').filter((entry) => entry.endsWith(' done')).map((entry) => entry.split(' ')[0]);
     return new Set([...stored(PLAYED).split(' '), ...earlier].filter(Boolean));
   }
+
+  // The lab reads only the current key.
+  if (stored(EARLIER)) attempt(() => localStorage.setItem(PLAYED, [...played()].join(' ')));
 
   /** @param {string} ids the parts of one card, separated by `|` */
   const isDone = (ids, done = played()) => ids.split('|').some((id) => done.has(id));

@@ -89,6 +89,7 @@ journey('ticks from both earlier storage formats carry over, and the short path 
   });
   await page.reload();
   assert.deepEqual(await done(page), ['Horizontal scaling', 'Minimum latency', 'Nines']);
+  assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'start town year shoes leader light-floor', 'the lab reads only this key');
   await page.getByRole('link', { name: 'Play 6 key scenes' }).click();
   await page.waitForURL(`${site.url}book/1/latency/`);
   await finish(page);

@@ -185,7 +185,7 @@ pub(crate) fn render<C: BaseComponent>(props: C::Properties) -> String {
 
 /// The HTML of a panel or of another part of the page, by its name.
 pub(crate) fn picture(lab: Lab, of: &'static str) -> (Lab, String) {
-    crate::shell::tools::load_if_built_in();
+    crate::shell::modules::provide_built_in();
     let handle = Handle::new(lab, Callback::noop());
     let html = render::<Picture>(PictureProps { handle: handle.clone(), of });
     (handle.into_inner(), html)

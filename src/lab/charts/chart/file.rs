@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+use netsplit_scenario::format::csv::line;
+
 use super::drawing::{Drawing, Shape};
 use super::{Cell, Chart};
 use crate::charts::texts;
@@ -104,17 +106,6 @@ fn wrapped(text: &str) -> Vec<String> {
         }
     }
     lines
-}
-
-fn line(fields: impl Iterator<Item = String>) -> String {
-    let quoted = fields.map(|field| {
-        if field.contains([',', '"', '\r', '\n']) {
-            format!("\"{}\"", field.replace('"', "\"\""))
-        } else {
-            field
-        }
-    });
-    quoted.collect::<Vec<_>>().join(",") + "\r\n"
 }
 
 fn write_shape(text: &mut String, shape: &Shape) {

@@ -6,6 +6,7 @@
 use std::fmt::Write;
 
 use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::ClientId;
@@ -16,7 +17,7 @@ use super::texts;
 use super::timeline::{Flag, position};
 use crate::run::causes::Subject;
 use crate::run::side::Side;
-use crate::run::time_scale::{round_trip_ms, round_up};
+use crate::run::time_scale::round_trip_ms;
 use crate::units;
 
 /// The number of slots along the axis.

@@ -1,6 +1,7 @@
 //! The meters' time axis: its length, the windows that the numbers cover, and the flags for gestures, faults and elections.
 
 use netsplit_protocols::profile::Coordinator;
+use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Client, StepAction};
@@ -15,7 +16,7 @@ use netsplit_sim::time::{Span, Time};
 use super::texts;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms, round_up};
+use crate::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms};
 use crate::units;
 
 /// Only this many of the latest flags of each kind are shown.

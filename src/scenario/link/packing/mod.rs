@@ -9,6 +9,8 @@ mod predictor;
 
 use std::cell::RefCell;
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -27,8 +29,6 @@ pub(crate) const PLAIN: Dictionary = &[include_bytes!("../frozen/dictionary-1.tx
 
 /// The dictionary of version 2, for scenarios with sites.
 pub(crate) const WITH_SITES: Dictionary = &[PLAIN[0], include_bytes!("../frozen/dictionary-2.txt")];
-
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Damage {
@@ -180,40 +180,16 @@ fn crc32(bytes: &[u8]) -> u32 {
 }
 
 fn to_base64(bytes: &[u8]) -> String {
-    let mut out = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let mut word = [0; 4];
-        word[1..=chunk.len()].copy_from_slice(chunk);
-        let word = u32::from_be_bytes(word);
-        for place in 0..=chunk.len() {
-            let six = (word >> (18 - 6 * place)) & 63;
-            out.push(char::from(ALPHABET[six as usize]));
-        }
-    }
-    out
+    URL_SAFE_NO_PAD.encode(bytes)
 }
 
 fn from_base64(text: &str) -> Result<Vec<u8>, Damage> {
-    let mut out = Vec::with_capacity(text.len() / 4 * 3 + 3);
-    let (mut bits, mut count) = (0u32, 0);
-    for (place, c) in text.chars().enumerate() {
-        let six = match c {
-            'A'..='Z' => u32::from(c) - u32::from('A'),
-            'a'..='z' => u32::from(c) - u32::from('a') + 26,
-            '0'..='9' => u32::from(c) - u32::from('0') + 52,
-            '-' => 62,
-            '_' => 63,
-            _ => return Err(Damage::Character(place + 1, c)),
-        };
-        bits = (bits << 6 | six) & 0xFFFF;
-        count += 6;
-        if count >= 8 {
-            count -= 8;
-            out.push((bits >> count) as u8);
-        }
+    let is_invalid = |(_, c): &(usize, char)| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_');
+    if let Some((place, c)) = text.chars().enumerate().find(is_invalid) {
+        return Err(Damage::Character(place + 1, c));
     }
-    // Leftover bits must be zero, so that no two strings decode to the same bytes.
-    if count == 6 || bits & ((1 << count) - 1) != 0 { Err(Damage::Checksum) } else { Ok(out) }
+    // The decoder refuses leftover bits that aren't zero, so no two strings decode to the same bytes.
+    URL_SAFE_NO_PAD.decode(text).map_err(|_| Damage::Checksum)
 }
 
 #[cfg(test)]

@@ -1,0 +1,63 @@
+//! The lab's side of loading on demand: it works without the teaching tools, and reports a download that an action waits for.
+
+use super::{Lab, texts};
+use crate::page::outbox::Tone;
+use crate::page::route::{Audience, Tool};
+
+/// The shell reaches presentations and assignments only through these pointers, so that the first download doesn't contain them.
+pub(super) struct TeachingTools {
+    pub(super) open_tool: fn(&mut Lab, Tool),
+    pub(super) open_presentation: fn(&mut Lab, &str, usize, Audience),
+    /// Gets the assignment's code, the student's run, and whether that run is open already.
+    pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
+    pub(super) tick: fn(&mut Lab),
+}
+
+pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
+    open_tool: Lab::open_tool,
+    open_presentation: |lab, list, index, audience| {
+        lab.present.open_list(&mut lab.workspace, &mut lab.guided, list, index, audience);
+    },
+    open_assignment: |lab, code, run, is_restored| {
+        lab.assignments.open(&mut lab.workspace, code, run, is_restored);
+    },
+    tick: |lab| {
+        if !lab.is_holding() {
+            lab.assignments.tick(&mut lab.workspace);
+        }
+        lab.present.tick(&mut lab.workspace);
+    },
+};
+
+/// The state of the download that the user's last action is waiting for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Download {
+    Running,
+    Failed,
+}
+
+impl Lab {
+    /// Completes a lab that was made by [`Self::without_teaching_tools`].
+    pub fn add_teaching_tools(&mut self) {
+        self.teaching_tools = Some(&TEACHING_TOOLS);
+    }
+
+    /// `None` if there is no such download, or the user has cancelled the action by dismissing its notice.
+    pub fn download(&self) -> Option<Download> {
+        self.workspace.out.notices().iter().find_map(|notice| match notice.tone {
+            Tone::Downloading => Some(Download::Running),
+            Tone::DownloadFailed => Some(Download::Failed),
+            _ => None,
+        })
+    }
+
+    pub fn show_download(&mut self, download: Option<Download>) {
+        let out = &mut self.workspace.out;
+        out.dismiss(&|notice| matches!(notice.tone, Tone::Downloading | Tone::DownloadFailed));
+        match download {
+            Some(Download::Running) => out.notify(Tone::Downloading, texts::DOWNLOADING),
+            Some(Download::Failed) => out.notify(Tone::DownloadFailed, texts::DOWNLOAD_FAILED),
+            None => {}
+        }
+    }
+}
