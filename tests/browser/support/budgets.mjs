@@ -1,7 +1,7 @@
 // How much a first visit to each kind of page may download, and how that is measured. The release test and `make size` share it.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 
@@ -26,6 +26,19 @@ export const BUDGETS = [
   { name: 'a chapter', limit: 100_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
   { name: 'the glossary', limit: 100_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
   { name: 'the lab', limit: 1_060_000, paths: () => ['lab/'], ready: READY.lab },
+];
+
+const bytesOf = (/** @type {string} */ file) => statSync(join(deployed, file)).size;
+const isSaved = (/** @type {string} */ file) => statSync(join(deployed, file)).isFile() && !/^netsplit\.html$|(^|\/)preview\.png$/.test(file);
+
+/** The copies that work without a network, in bytes on the reader's disk. */
+export const OFFLINE_BUDGETS = [
+  { name: 'the single file', limit: 12_000_000, bytes: () => bytesOf('netsplit.html') },
+  {
+    name: 'the saved copy',
+    limit: 25_000_000,
+    bytes: () => readdirSync(deployed, { recursive: true, encoding: 'utf8' }).filter(isSaved).reduce((sum, file) => sum + bytesOf(file), 0),
+  },
 ];
 
 /** @type {Map<string, Size>} */
