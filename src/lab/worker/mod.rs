@@ -254,12 +254,13 @@ impl Worker {
                 }
             }
             ActiveTask::Sweep { sweep, mut jobs, run } => {
+                let is_done = run.is_none() && jobs.is_empty();
                 let next = run.or_else(|| {
                     let job = jobs.pop_front()?;
                     Some((job, Box::new(sweep.begin(job as usize)?)))
                 });
                 let Some((job, mut run)) = next else {
-                    return vec![if jobs.is_empty() {
+                    return vec![if is_done {
                         Report::Done
                     } else {
                         Report::Failed(texts::CANT_START.to_owned())
