@@ -143,8 +143,8 @@ fn an_alias_means_the_same_and_is_in_the_help() {
     }
     for (command, alias, flag, value) in [
         ("find-failure", "--break", "--violate", "linearizable"),
-        ("sweep", "--metric", "--measure", "availability"),
-        ("check", "--expected", "--verdicts", "results.json"),
+        ("sweep", "--measure", "--metric", "availability"),
+        ("check", "--verdicts", "--expected", "results.json"),
     ] {
         let with = |flag: &str| words(&format!("{command} a {flag} {value}")).expect(flag);
         assert_eq!(with(alias), with(flag));

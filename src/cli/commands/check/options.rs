@@ -13,8 +13,8 @@ pub(crate) struct CheckOptions {
     /// The history, or a folder of them.
     #[arg(value_name = "HISTORY")]
     pub(crate) file: String,
-    /// Compare with these results (alias: --expected).
-    #[arg(long, alias = "expected", value_name = "FILE")]
+    /// Compare with these results (alias: --verdicts).
+    #[arg(long = "expected", alias = "verdicts", value_name = "FILE")]
     pub(crate) verdicts: Option<String>,
     /// The history’s format, if it isn’t detected.
     #[arg(long, value_parser = PossibleValuesParser::new(Format::ALL.map(Format::name)), hide_possible_values = true)]

@@ -15,10 +15,10 @@ pub(crate) struct SweepOptions {
     /// A second parameter, such as base_ms=1,10.
     #[arg(long, value_name = "NAME=VALUES")]
     pub(crate) lines: Option<String>,
-    /// Metrics, such as read.p99_ms (alias: --metric).
+    /// Metrics, such as read.p99_ms (alias: --measure).
     #[arg(
-        long,
-        alias = "metric",
+        long = "metric",
+        alias = "measure",
         value_name = "NAME,…",
         value_delimiter = ',',
         hide_default_value = true,
