@@ -53,11 +53,43 @@ impl Lab {
 
     pub fn show_download(&mut self, download: Option<Download>) {
         let out = &mut self.workspace.out;
+        // An open menu's backdrop would cover the notice's buttons.
+        self.headline.close_menu(out);
         out.dismiss(&|notice| matches!(notice.tone, Tone::Downloading | Tone::DownloadFailed));
         match download {
             Some(Download::Running) => out.notify(Tone::Downloading, texts::DOWNLOADING),
             Some(Download::Failed) => out.notify(Tone::DownloadFailed, texts::DOWNLOAD_FAILED),
             None => {}
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Preferences;
+    use crate::page::panels::Panel;
+    use crate::setup::headline::Phrase;
+    use crate::shell::tests::lab;
+
+    #[test]
+    fn the_teaching_tools_can_be_added_later() {
+        let mut lab = Lab::without_teaching_tools("", "#/lab", &Preferences::default());
+        lab.add_teaching_tools();
+        lab.open_address("#/open/assignment", None);
+        assert!(lab.page().is_open(Panel::ASSIGNMENT) && lab.assignment().is_some());
+    }
+
+    #[test]
+    fn a_download_has_one_notice_that_no_menu_covers_and_dismissing_it_cancels() {
+        let mut lab = lab();
+        lab.toggle_phrase(Phrase::Replication);
+        for download in [Download::Running, Download::Failed] {
+            lab.show_download(Some(download));
+            assert_eq!((lab.download(), lab.workspace.out.notices().len()), (Some(download), 1));
+            assert_eq!(lab.headline.open_menu(), None);
+        }
+        lab.dismiss_notice(lab.workspace.out.notices()[0].number);
+        assert_eq!(lab.download(), None);
     }
 }

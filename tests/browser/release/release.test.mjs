@@ -165,8 +165,9 @@ test('a choice whose protocol fails to download keeps the run, and can be cancel
   const failure = page.locator('[data-notice="bad"]', { hasText: 'didn’t download' });
   await page.click('#word-rule');
   await page.click('[data-choice="quorum"]');
-  await failure.getByRole('button', { name: 'Dismiss' }).dispatchEvent('click');
+  await failure.getByRole('button', { name: 'Dismiss' }).click();
   await expect(failure).toHaveCount(0);
+  await page.click('#word-rule');
   await page.click('[data-choice="raft"]');
   await failure.waitFor();
   assert.deepEqual([await sentence.textContent(), (await run(page)).hash], [before, hash]);
