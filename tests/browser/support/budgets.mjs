@@ -25,7 +25,7 @@ export const BUDGETS = [
   // The page is readable before its thumbnails arrive.
   { name: 'a chapter', limit: 100_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
   { name: 'the glossary', limit: 100_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
-  { name: 'the lab', limit: 1_060_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'the lab', limit: 907_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 const bytesOf = (/** @type {string} */ file) => statSync(join(deployed, file)).size;
