@@ -4,13 +4,40 @@
   'use strict';
 
   const navigation = /** @type {PerformanceNavigationTiming | undefined} */ (performance.getEntriesByType('navigation')[0]);
+  if (!navigation) return;
+
+  // A reload restores the old page's scroll position, but that page may not have scrolled to the address's section yet.
+  const RELOADED = 'netsplit.reloaded';
+  function showSection() {
+    try {
+      if (!sessionStorage.getItem(RELOADED)) return;
+      sessionStorage.removeItem(RELOADED);
+      const section = document.getElementById(location.hash.slice(1));
+      if (section) section.scrollIntoView();
+    } catch {
+      // Without storage, the page stays where the browser put it.
+    }
+  }
+
   // A reload has just asked the host, and reloading again could loop forever.
-  if (!navigation || navigation.type === 'reload') return;
+  if (navigation.type === 'reload') {
+    // The browser restores the position just after this event.
+    addEventListener('load', () => setTimeout(showSection));
+    return;
+  }
+
+  function reload() {
+    try {
+      sessionStorage.setItem(RELOADED, 'true');
+    } finally {
+      location.reload();
+    }
+  }
 
   async function reloadIfOutdated() {
     try {
       const current = /data-files="(.+?)"/.exec(await (await fetch(location.href, { cache: 'no-cache' })).text());
-      if (current && current[1] !== document.documentElement.dataset.files) location.reload();
+      if (current && current[1] !== document.documentElement.dataset.files) reload();
     } catch {
       // Without a network, the cached page is the best there is.
     }

@@ -135,6 +135,23 @@ test('a cached page whose files are neither cached nor on the host starts the ne
   await closePage(page);
 });
 
+test('a cached page that reloads itself still opens at the section that its address names', async (t) => {
+  const { url, redeploy } = await host(t);
+  const page = await open(`${url}ticket.html`);
+  await page.evaluate(async () => (await fetch('book/1/')).text());
+  redeploy();
+  // The old page then stays at the top, as it does if it reloads before the browser has scrolled.
+  await page.addInitScript(() => {
+    if (performance.getEntriesByType('navigation')[0].type === 'reload') return;
+    const style = new CSSStyleSheet();
+    style.replaceSync('body { display: none }');
+    document.adoptedStyleSheets = [style];
+  });
+  await comeBack(page, `${url}book/1/#performance`);
+  await runsNextBuild(page, '.sidebar [href="#performance"][aria-current]');
+  await closePage(page);
+});
+
 test('a page that arrives just before the redeploy starts the new build', async (t) => {
   const site = await host(t, (path) => path.includes(filesOf(deployed)) && site.redeploy());
   const page = await open('about:blank');
