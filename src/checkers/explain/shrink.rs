@@ -68,7 +68,7 @@ pub(crate) fn core(observations: &Observations, operations: &[Observation]) -> V
     kept
 }
 
-/// A read's result, which stands in for the history before that read.
+/// A read's result, which replaces the history before that read.
 #[derive(Default)]
 struct Checkpoint {
     read: Option<usize>,

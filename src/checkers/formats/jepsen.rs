@@ -115,7 +115,7 @@ impl<'a> Event<'a> {
             "add" => Function::Add,
             "insert" | "broadcast" => Function::Insert,
             "remove" => Function::Remove,
-            // A return takes its function from its call, so this is only a placeholder.
+            // A return takes its function from its call, so this value is ignored.
             _ if kind != Kind::Invoke => Function::Read,
             other => return expected(":f", &unsupported::instead_of(other, texts::EDN_CALLS)),
         };

@@ -154,7 +154,7 @@ texts! {
     TWO_FOR_CAS = "two values for a cas, such as `3 4`";
     RESULTS = "ok, not found, failed or unknown (a timeout is unknown)";
 
-    // What a format can't express.
+    // Reasons why a history can't be written in a format.
     WITHOUT_TIMES = "this format needs times, and the history has none";
     only_read(form) = "{form} can be read, but not written";
     overlaps(session, next, before) = "{session} calls operation {next} before the outcome of operation {before} is known, and this format doesn't let a process do that";

@@ -122,7 +122,6 @@ texts! {
 
     // Other errors.
     no_such_form(form) = "there is no format called “{form}”";
-    CANT_START = "a run couldn’t be started";
 
     // Exported files, and the labels of a history’s operations.
     SHIVIZ = "ShiViz log";

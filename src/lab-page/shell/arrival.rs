@@ -17,7 +17,7 @@ pub(crate) struct Arrival {
     hash: String,
     /// The address of a tool to open on that run.
     tool: Option<String>,
-    /// What the tab stored about a presentation, if that may continue.
+    /// The tab's stored presentation, if it may resume.
     presentation: Option<String>,
 }
 
@@ -69,7 +69,7 @@ impl Arrival {
         }
         let effects = lab.dispatch(To::A, &|lab, _| {
             let Some(tools) = tools else { return };
-            (tools.load_storage)(lab);
+            (tools.add_to_lab)(lab);
             if let Some(tool) = &self.tool {
                 lab.open_address(tool, None);
             } else if let Some(stored) = self.presentation.as_ref().filter(|_| !preferences.is_part) {

@@ -284,7 +284,7 @@ impl Shell {
             Msg::Browser(BrowserEvent::Measured) => self.maps.iter().for_each(MapHost::measure),
             Msg::Browser(BrowserEvent::Stored) => {
                 if let Some(tools) = lazy::here() {
-                    self.handle.to(To::A).act(|lab, _| (tools.load_storage)(lab));
+                    self.handle.to(To::A).act(|lab, _| (tools.add_to_lab)(lab));
                 }
             }
             Msg::Browser(BrowserEvent::Restyled) => {

@@ -40,7 +40,6 @@ pub(crate) static TOOLS: Tools = Tools {
         lab.add_teaching_tools();
         lab.load_storage(platform::stored);
     },
-    load_storage: |lab| lab.load_storage(platform::stored),
     resume_presentation: |lab, stored| lab.present.resume_after_reload(&mut lab.workspace, stored),
     try_again: |lab, side| lab.retry_jobs(side),
     services: |handle| {

@@ -31,9 +31,8 @@ pub(crate) struct Tools {
     pub(crate) why_badges: View,
     pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
     pub(crate) new_lab: fn(&str, &str, &Preferences) -> Lab,
-    /// Gives the lab the teaching tools, and what the browser has stored for them.
+    /// Gives the lab the teaching tools, and loads their stored data. Calling it again reloads that data.
     pub(crate) add_to_lab: fn(&mut Lab),
-    pub(crate) load_storage: fn(&mut Lab),
     pub(crate) resume_presentation: fn(&mut Lab, &str),
     pub(crate) try_again: fn(&mut Lab, Side),
     pub(crate) services: fn(&Handle) -> Box<dyn Services>,

@@ -121,7 +121,7 @@ impl Content {
         }
     }
 
-    /// A hash for comparing copies. It is never 0, which stands for a missing key.
+    /// A hash for comparing replicas. It is never 0, because 0 means that the key is missing.
     pub(super) fn digest(&self, key: Key) -> u64 {
         let mut digest = Digest::default();
         key.hash(&mut digest);

@@ -40,10 +40,10 @@ pub(crate) use crate::models::causality::verdict::verdict;
 /// An index into [`Graph::nodes`].
 pub(crate) type NodeIndex = u32;
 
-/// Stands in for the return event of an operation that is pending or has an unknown outcome.
+/// The return event of an operation that is pending or has an unknown outcome.
 pub(crate) const NEVER: u64 = u64::MAX;
 
-/// What an operation observed about its key's value.
+/// An operation's observation of its key's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sees {
     Nothing,

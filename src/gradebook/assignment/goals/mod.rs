@@ -15,7 +15,7 @@ use netsplit_sim::time::Time;
 use super::judge::MEASURED;
 use super::{Goal, Trial};
 
-/// The placeholder for the limit in a kind's condition and description.
+/// The limit replaces this marker in a kind's condition and description.
 const LIMIT: &str = "{}";
 /// The event budget for checking a goal. It is small, because the check blocks the page.
 const CHECK_EVENTS: u64 = 100_000;
