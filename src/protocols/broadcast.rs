@@ -24,7 +24,9 @@
 //!
 //! Deviations from the papers:
 //!
-//! - They assume reliable channels. Here nothing is acknowledged or retransmitted, so a lost message stalls ordered delivery.
+//! - They assume reliable channels. Here the parameter `retransmit` provides them (`retransmission.rs`). Without it, a lost
+//!   message stalls ordered delivery forever.
+//! - Only its sender retransmits a message, so a node that missed one stays behind while that sender is unreachable.
 //! - Each order numbers its messages separately, and a message keeps the order with which it was sent. So the setting can
 //!   change during a run, but messages that were sent with different settings aren't ordered.
 
@@ -37,6 +39,7 @@ mod flaws;
 mod message;
 pub(crate) mod profile;
 mod queries;
+mod retransmission;
 mod shop;
 mod snapshots;
 mod view;
@@ -55,6 +58,7 @@ use netsplit_watch_macro::watched;
 use crate::texts;
 use effects::Apply;
 use queries::Query;
+use retransmission::Retransmission;
 use shop::Shop;
 
 pub use contract::{calls, contract};
@@ -73,6 +77,7 @@ pub struct Broadcast {
     apply: Apply,
     query: Query,
     flaw: Flaw,
+    retransmission: Retransmission,
     disk: Disk,
     /// The shop's initial state, which is used until the first change puts a shop on the disk.
     initial_shop: Rc<Shop>,
@@ -148,6 +153,7 @@ impl Protocol for Broadcast {
             apply: apply(parameters),
             query: query(parameters),
             flaw: Flaw::at(parameters, about::FLAW),
+            retransmission: Retransmission::new(parameters),
             disk,
             initial_shop: Rc::new(Shop::new(me.0 == 0, nodes)),
         }
@@ -155,6 +161,10 @@ impl Protocol for Broadcast {
 
     fn stable(&mut self) -> &mut Disk {
         &mut self.disk
+    }
+
+    fn on_start(&mut self, context: &mut Context<'_, Self>) {
+        self.schedule_retransmission(context);
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
@@ -167,7 +177,7 @@ impl Protocol for Broadcast {
                 self.acknowledge(request, context);
             }
             Call::Write { .. } if self.apply == Apply::Transfer => self.transfer(request, context),
-            Call::Write { .. } if self.is_closed() => {
+            Call::Write { .. } if self.is_closed() && !self.is_submitted(request, context) => {
                 context.reply(request, Answer::Refused(texts::SHOP_CLOSED));
             }
             Call::Write { .. } => self.broadcast(request, context),
@@ -177,22 +187,30 @@ impl Protocol for Broadcast {
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
-        self.tick(Some(&message.time), context);
+        let time = self.tick(Some(&message.time), context);
+        if let Some(id) = message.id {
+            context.send(from, Message { time, body: Body::Ack(id), id: None });
+        }
         match message.body {
             Body::Broadcast(update) => self.receive(update, context),
             Body::Submit(update) if !self.disk.has_received(&update) => self.publish(update, context),
             Body::Channel(number, item) => self.receive_on_channel(from, number, item, context),
             Body::Closed(sales) => self.shop_mut().peers[from.index()].closed = Some(sales),
+            Body::Ack(id) => self.on_ack(from, id),
             Body::Submit(_) | Body::Note => {}
         }
         self.update_answer(context);
     }
 
-    fn on_timer(&mut self, (): (), _context: &mut Context<'_, Self>) {}
+    fn on_timer(&mut self, (): (), context: &mut Context<'_, Self>) {
+        self.retransmit(context);
+    }
 
     fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
         (self.order, self.apply, self.query) = (order(parameters), apply(parameters), query(parameters));
         self.flaw = Flaw::at(parameters, about::FLAW);
+        self.retransmission.configure(parameters);
+        self.schedule_retransmission(context);
         self.update_answer(context);
     }
 
@@ -211,7 +229,7 @@ impl Protocol for Broadcast {
             _ => {
                 let time = self.tick(None, context);
                 if let Some(target) = target {
-                    context.send(target, Message { time, body: Body::Note });
+                    self.send(target, &time, Body::Note, context);
                 }
             }
         }

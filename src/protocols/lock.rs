@@ -31,6 +31,7 @@ use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::observe::milestone::Milestone;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
+use netsplit_sim::revision::Fix;
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
 
@@ -88,6 +89,8 @@ pub enum Timer {
 pub struct Disk {
     /// On the lock service, this is the last token and the worker that got it.
     granted: Kept<Option<(u64, NodeId)>>,
+    /// On a worker, this is the highest token that it has been granted. A duplicate of a grant can arrive after a restart.
+    received: Kept<u64>,
     /// On storage, this is the highest token that it has accepted.
     highest: Kept<u64>,
     writes: Kept<u64>,
@@ -96,7 +99,7 @@ pub struct Disk {
     rejected: Answers,
 }
 
-durable_parts!(Disk: granted, highest, writes, machine, rejected);
+durable_parts!(Disk: granted, received, highest, writes, machine, rejected);
 
 #[watched]
 impl Lock {
@@ -187,22 +190,43 @@ impl Lock {
     fn start_over(&mut self, token: Option<u64>, context: &mut Context<'_, Self>) {
         self.enter(if self.waiting.is_empty() { Phase::Idle } else { Phase::Acquiring }, context);
         if let Some(token) = token {
-            self.send(self.service, Message::Release(token), context);
+            self.release(token, context);
         }
         if self.phase == Phase::Acquiring {
             self.send(self.service, Message::Acquire(context.monotonic_clock()), context);
         }
     }
 
+    fn release(&mut self, token: u64, context: &mut Context<'_, Self>) {
+        context.milestone(Milestone::Released { token });
+        self.send(self.service, Message::Release(token), context);
+    }
+
+    /// Records a grant, and returns whether it is newer than all earlier ones. The worker may have released any other
+    /// grant already, so that the lock now belongs to the next worker.
+    fn is_new_grant(&mut self, token: u64, context: &mut Context<'_, Self>) -> bool {
+        if self.settings.flaw == Flaw::ReusesGrants || !context.revision().has(Fix::GrantIsUsedOnce) {
+            return true;
+        }
+        let is_new = token > self.disk.received.get();
+        if is_new {
+            self.disk.received.set(token);
+            context.sync();
+        }
+        is_new
+    }
+
     fn on_grant(&mut self, token: u64, until: Time, context: &mut Context<'_, Self>) {
+        let is_new = self.is_new_grant(token, context);
         match self.phase {
             // The lease check. Nothing keeps the lease from expiring between here and the write's arrival.
-            Phase::Acquiring if context.monotonic_clock() < until => {
+            Phase::Acquiring if is_new && context.monotonic_clock() < until => {
+                context.milestone(Milestone::Acquired { token });
                 self.batch = std::mem::take(&mut self.waiting);
                 self.enter(Phase::Preparing(token), context);
             }
             Phase::Preparing(held) | Phase::Writing(held) if held == token => {}
-            _ => self.send(self.service, Message::Release(token), context),
+            _ => self.release(token, context),
         }
     }
 
@@ -313,6 +337,7 @@ impl Protocol for Lock {
         match (timer, self.phase) {
             (Timer::Lease, _) => {
                 context.note(NOTE_EXPIRED);
+                context.milestone(Milestone::LeaseExpired);
                 self.grant_next(context);
             }
             (Timer::Work, Phase::Preparing(token)) => {

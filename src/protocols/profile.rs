@@ -15,6 +15,9 @@ pub struct Profile {
     pub presets: &'static [Preset],
     /// Choices, as parameter id and choice id, that selecting a preset resets to the default before it applies its own values.
     pub reset_by_presets: &'static [(&'static str, &'static str)],
+    /// Choices, as parameter id and choice id, that the lab makes when it switches to this protocol. They can't be defaults,
+    /// because stored links rely on those.
+    pub lab_choices: &'static [(&'static str, &'static str)],
     /// The terms that the lab's glossary panel adds for this protocol, each with its definition. `[term]` and `[term](name)`
     /// link to the full glossary.
     pub glossary: &'static [(&'static str, &'static str)],
@@ -53,6 +56,7 @@ impl Profile {
         menu_rank: u8::MAX,
         presets: &[],
         reset_by_presets: &[],
+        lab_choices: &[],
         glossary: &[],
         write_costs: &[],
         cost_rank: u8::MAX,
@@ -94,7 +98,7 @@ impl Purpose {
                 Promise::NoRetraction,
             ],
             Self::Consensus => &[Promise::Agreement],
-            Self::Lock => &[Promise::Fencing],
+            Self::Lock => &[Promise::Fencing, Promise::MutualExclusion],
         }
     }
 }

@@ -201,16 +201,19 @@ pub enum Lie {
     TwoFaced,
     /// It answers messages as it should, and forgets them at once: it acknowledges what it does not keep.
     EmptyPromises,
+    /// It sends the same forged value as every other colluding node, and tells clients that this value is the newest.
+    Colluding,
 }
 
 impl Lie {
-    pub const ALL: [Self; 3] = [Self::WrongValues, Self::TwoFaced, Self::EmptyPromises];
+    pub const ALL: [Self; 4] = [Self::WrongValues, Self::TwoFaced, Self::EmptyPromises, Self::Colluding];
 
     pub fn id(self) -> &'static str {
         match self {
             Self::WrongValues => "wrong-values",
             Self::TwoFaced => "two-faced",
             Self::EmptyPromises => "empty-promises",
+            Self::Colluding => "colluding",
         }
     }
 
@@ -219,6 +222,7 @@ impl Lie {
             Self::WrongValues => "returns values that no client wrote",
             Self::TwoFaced => "returns correct values to some and forged values to others",
             Self::EmptyPromises => "acknowledges messages without storing them",
+            Self::Colluding => "returns the same forged value as every other colluding node",
         }
     }
 }

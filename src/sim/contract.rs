@@ -34,10 +34,12 @@ pub enum Promise {
     NoRetraction,
     /// Each grant of a lock has a higher fencing token, and the tokens of accepted writes never decrease.
     Fencing,
+    /// No two workers hold a lock at the same time, unless the lease of one of them has expired.
+    MutualExclusion,
 }
 
 impl Promise {
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::Linearizable,
         Self::ReadYourWrites,
         Self::ReadLocalWrites,
@@ -51,6 +53,7 @@ impl Promise {
         Self::ConsistentSnapshot,
         Self::NoRetraction,
         Self::Fencing,
+        Self::MutualExclusion,
     ];
 
     /// The name of its checker.
@@ -69,6 +72,7 @@ impl Promise {
             Self::ConsistentSnapshot => "consistent-snapshot",
             Self::NoRetraction => "no-retraction",
             Self::Fencing => "fencing",
+            Self::MutualExclusion => "mutual-exclusion",
         }
     }
 
@@ -82,6 +86,7 @@ impl Promise {
                 | Self::ConsistentSnapshot
                 | Self::NoRetraction
                 | Self::Fencing
+                | Self::MutualExclusion
         )
     }
 }

@@ -51,6 +51,9 @@ impl Value {
         Self(FORGED + u64::from(liar.0))
     }
 
+    /// The made-up value on which all colluding nodes agree.
+    pub const FORGED_TOGETHER: Self = Self(FORGED + u16::MAX as u64 - 1);
+
     /// Whether a lying node made it up.
     pub fn is_forged(self) -> bool {
         (FORGED..FORGED + u64::from(u16::MAX)).contains(&self.0)

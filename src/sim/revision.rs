@@ -24,18 +24,27 @@ pub enum Fix {
     /// Primary/backup: a candidate asks for votes again if the voter whose log it is fetching has lost that log. Without
     /// this fix, it keeps fetching entries that no longer exist, and the cluster never gets a primary.
     CandidateNoticesLostLog,
+    /// A lock's worker uses each grant only once. Without this fix, it takes a late duplicate of a grant that it has
+    /// already released for a new one, and holds the lock together with the next worker.
+    GrantIsUsedOnce,
+    /// Total order broadcast counts a repeated request as one sale. Without this fix, it counts every arrival, so a
+    /// query that waits for all sales is never answered.
+    SaleIsCountedOnce,
+    /// A client with `operations = 0` has no limit. Without this fix, it sends nothing.
+    ZeroOperationsIsNoLimit,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(4);
+    pub const CURRENT: Self = Self(5);
 
     pub fn has(self, fix: Fix) -> bool {
         let since = match fix {
             Fix::FailoverNeedsMajority | Fix::ClientKeepsLeader | Fix::DetectorIgnoresBacklog => Self(2),
             Fix::DetectorUsesMonotonicClock => Self(3),
             Fix::CandidateNoticesLostLog => Self(4),
+            Fix::GrantIsUsedOnce | Fix::SaleIsCountedOnce | Fix::ZeroOperationsIsNoLimit => Self(5),
         };
         self >= since
     }

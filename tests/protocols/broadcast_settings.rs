@@ -3,9 +3,12 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
+use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Shape;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{Key, NodeId, Value};
+use netsplit_sim::protocol::Fault;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_tests::scripted::{self, call, delay, fault, lanes, notes, outcomes, seek, violation};
@@ -41,15 +44,19 @@ fn three_writes(positions: [u64; 3]) -> Vec<String> {
 
 /// The tickets in the latest snapshot as the Node state panel shows it, or `None` if it is unfinished.
 fn snapshot_total(session: &Session) -> Option<u64> {
+    recorded_tickets(session.cluster(), session.setup().nodes.len())
+}
+
+pub(crate) fn recorded_tickets(cluster: &Cluster, nodes: usize) -> Option<u64> {
     let part = |node| {
-        let columns = session.inspect(NodeId(node as u16)).columns;
+        let columns = cluster.inspect(NodeId(node as u16)).columns;
         let facts = &columns.iter().find(|column| column.title == "Snapshot")?.facts;
         let Shape::Counters(channels) = &facts.get(1)?.shape else { return None };
         let balance: u64 = facts[0].text.rsplit(' ').next()?.parse().ok()?;
         (facts[2].text == "complete")
             .then(|| balance + channels.iter().map(|one| one.count as u64).sum::<u64>())
     };
-    (0..session.setup().nodes.len()).map(part).sum()
+    (0..nodes).map(part).sum()
 }
 
 #[test]
@@ -196,4 +203,22 @@ fn a_transfer_that_overtakes_a_marker_is_counted_twice() {
     assert_eq!(violation(&mut session, SNAPSHOT).as_deref(), Some(sentence));
     assert_eq!(snapshot_total(&session), Some(24));
     assert!(session.expectation(SNAPSHOT).starts_with("This is expected: without FIFO"));
+}
+
+#[test]
+fn a_transfer_that_is_retried_at_another_node_takes_effect_twice_as_the_contract_says() {
+    let scenario = r#"keys = 3
+        protocol = { name = "broadcast", delivery = "fifo", apply = "transfer" }
+        nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }]
+        network = { base_ms = 10 }
+        clients = [{ name = "c1", home = "n1", timeout_ms = 100, retries = 1, pace = { kind = "silent" } }]
+        script = [
+            { at_ms = 0, action = "drop-message", from = "n1", to = "c1", kind = "response" },
+            { at_ms = 50, action = "write", client = "c1", key = 3, value = 3 },
+        ]"#;
+    let mut session = Session::new(text::parse(scenario).expect("a scenario")).expect("valid");
+    seek(&mut session, 500);
+    assert_eq!(lanes(&session), ["5 tickets", "3 tickets", "12 tickets"]);
+    let retry = session.contract().tolerances.into_iter().find(|one| one.fault == Fault::Retry);
+    assert!(retry.is_some_and(|retry| retry.then.contains("takes effect twice")));
 }

@@ -46,6 +46,7 @@ fn token_33_is_rejected_after_34() {
     let mut session = play("none", &pause(), 1_000);
     assert_eq!(outcomes(&session), [REJECTED, Outcome::Written, Outcome::Read(Some(Value(2)))]);
     assert_eq!(violation(&mut session, "fencing"), None);
+    assert_eq!(violation(&mut session, "mutual-exclusion"), None, "n3's lease had expired");
 }
 
 #[test]
@@ -79,5 +80,7 @@ fn a_restarted_lock_service_reuses_a_token_only_with_the_flaw() {
     seek(&mut session, 1_000);
     assert_eq!((outcomes(&session)[0], violation(&mut session, "fencing")), (REJECTED, None));
     let sentence = "n2 granted token 33, even though it had already granted token 33.";
-    assert_eq!(violation(&mut play("reuses-tokens", &steps, 1_000), "fencing").as_deref(), Some(sentence));
+    let mut flawed = play("reuses-tokens", &steps, 1_000);
+    assert_eq!(violation(&mut flawed, "fencing").as_deref(), Some(sentence));
+    assert!(violation(&mut flawed, "mutual-exclusion").is_some());
 }

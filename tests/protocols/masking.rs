@@ -9,6 +9,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Contract, Fault, Promise, Survives};
 use netsplit_sim::setup::{Home, Position};
 use netsplit_sim::time::Time;
+use netsplit_tests::scripted::{self, call, fault, outcomes, seek, violation};
 use netsplit_tests::trials::{Subject, Trial, TrialStep};
 
 /// Nodes with a client each, of which some lie from the start.
@@ -49,6 +50,37 @@ fn one_liar_fools_everybody_but_masking_quorums() {
     }
 }
 
+/// The number of reads that return a forged value when the first `liars` nodes lie.
+fn forged_reads(values: &str, nodes: u16, liars: u16, how: &str) -> usize {
+    let lies = (1..=liars).map(|node| format!("{}, how = '{how}'", fault(0, "lie", node)));
+    let reads = (1..=nodes).map(|client| call(100 * u64::from(client), "read", client));
+    let steps: Vec<String> = lies.chain([call(0, "write", 1)]).chain(reads).collect();
+    let mut session = scripted::session(&format!("name = 'masking', values = '{values}'"), nodes, &steps);
+    seek(&mut session, 5_000);
+    let is_forged = |outcome: &Outcome| matches!(outcome, Outcome::Read(Some(value)) if value.is_forged());
+    let forged = outcomes(&session).into_iter().filter(is_forged).count();
+    if forged > 0 {
+        let sentence = violation(&mut session, "linearizable").expect("a violation");
+        assert!(sentence.contains("the colluding nodes' forged value"), "{sentence}");
+    }
+    forged
+}
+
+#[test]
+fn a_forgery_takes_one_more_colluding_node_than_is_tolerated() {
+    for (nodes, tolerated) in [(5, 1), (9, 2)] {
+        assert_eq!(forged_reads("plain", nodes, tolerated, "colluding"), 0);
+        // A read is fooled only if all the liars are among the first nodes to respond.
+        assert!(forged_reads("plain", nodes, tolerated + 1, "colluding") > 0);
+        assert_eq!(
+            forged_reads("plain", nodes, tolerated + 2, "wrong-values"),
+            0,
+            "they contradict each other"
+        );
+        assert!((1..=nodes).all(|liars| forged_reads("signed", nodes, liars, "colluding") == 0));
+    }
+}
+
 /// The contract without a word on liars.
 fn without_liars(parameters: &[u64], nodes: u16) -> Contract {
     let mut contract = masking::contract(parameters, nodes);
@@ -73,7 +105,7 @@ fn masking_quorums_outvote_as_many_liars_as_they_say_and_no_more() {
                 continue;
             }
             for liars in [1, 2] {
-                let lie = Lie::ALL[seed as usize % 3];
+                let lie = Lie::ALL[seed as usize % Lie::ALL.len()];
                 trial.script.insert(0, (Time::ZERO, TrialStep::Act(Action::Lie(NodeId(liars), Some(lie)))));
                 broken[usize::from(liars) - 1] += usize::from(!trial.report(&subject).broken.is_empty());
             }

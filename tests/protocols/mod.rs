@@ -1,6 +1,7 @@
 //! Tests of the replication protocols: one module per protocol, and the randomised tests that cover all of them.
 
 mod broadcast;
+mod broadcast_recovery;
 mod broadcast_settings;
 mod chain;
 mod commit_wait;

@@ -7,8 +7,9 @@ use netsplit_scenario::model::Revision;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::history::Outcome;
 use netsplit_sim::time::{Span, Time};
-use netsplit_sim::trace::EventKind;
+use netsplit_sim::trace::{Event, EventKind};
 use netsplit_tests::leader_killer::leader;
+use netsplit_tests::scripted::{lanes, violation};
 
 fn run(scenario: &str, seconds: u64) -> Session {
     let mut session = Session::new(text::parse(scenario).expect("a scenario")).expect("valid");
@@ -113,6 +114,73 @@ fn a_candidate_takes_over_even_if_the_log_that_it_is_fetching_is_wiped() {
     assert_eq!(leader(before.cluster()), None);
     assert_eq!(before.hash(), 0x541a_af0b_b8d8_21fb, "old links must replay");
     assert_eq!(leader_and_epoch(&after), ("n2", 1));
+}
+
+/// The run under revision 4, which must have this hash, and under revision 5.
+fn around_revision_5(scenario: &str, old_hash: u64) -> [Session; 2] {
+    let runs = [4, 5].map(|revision| run(&format!("revision = {revision}\n{scenario}"), 1));
+    assert_eq!(runs[0].hash(), old_hash, "old links must replay");
+    runs
+}
+
+#[test]
+fn a_duplicate_of_a_released_grant_does_not_give_the_lock_two_holders() {
+    // Ada releases the lock at 204 ms, and Bo holds it from 206 to 308 ms. Her old grant arrives again at 226 ms.
+    let scenario = r#"protocol = { name = "lock", lease_ms = 5000, work_ms = 1 }
+        network = { base_ms = 1 }
+        nodes = [{ name = "Storage" }, { name = "Locks" }, { name = "Ada" }, { name = "Bo" }]
+        links = [{ between = ["Locks", "Ada"], base_ms = 100 }]
+        clients = [
+            { name = "a1", home = "Ada", pace = { kind = "silent" } },
+            { name = "a2", home = "Ada", pace = { kind = "silent" } },
+            { name = "b", home = "Bo", pace = { kind = "silent" } },
+        ]
+        script = [
+            { at_ms = 0, action = "duplicate-message", from = "Locks", to = "Ada", kind = "Grant" },
+            { at_ms = 0, action = "write", client = "a1", value = 1 },
+            { at_ms = 150, action = "set-link", between = ["Locks", "Ada"], base_ms = 1 },
+            { at_ms = 150, action = "configure", node = "Bo", parameters = { work_ms = 100 } },
+            { at_ms = 160, action = "write", client = "b", value = 2 },
+            { at_ms = 210, action = "write", client = "a2", value = 3 },
+        ]"#;
+    let [mut before, mut after] = around_revision_5(scenario, 0x15a4_85ef_4a74_0611);
+    let sentence =
+        "Ada took the lock with token 1 while Bo held it with token 2, and neither lease had expired.";
+    assert_eq!(violation(&mut before, "mutual-exclusion").as_deref(), Some(sentence));
+    assert_eq!(violation(&mut after, "mutual-exclusion"), None);
+    let is_stored = |event: &&Event| matches!(event.kind, EventKind::Visible { .. });
+    let stored = after.cluster().trace().kept().iter().filter(is_stored);
+    assert_eq!(stored.map(|event| event.at.as_ms() as u64).collect::<Vec<_>>(), [203, 307, 312]);
+}
+
+#[test]
+fn a_duplicated_request_is_one_sale() {
+    let scenario = r#"protocol = { name = "broadcast", delivery = "total", apply = "set", query = "unsold-after-closing" }
+        nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }]
+        network = { base_ms = 10 }
+        clients = [{ name = "c1", home = "n2", pace = { kind = "silent" } }]
+        script = [
+            { at_ms = 0, action = "duplicate-message", from = "c1", to = "n2", kind = "request" },
+            { at_ms = 10, action = "write", client = "c1", value = 3 },
+            { at_ms = 100, action = "command", node = "n1", command = "ask" },
+            { at_ms = 150, action = "configure", parameters = { delivery = "fifo" } },
+            { at_ms = 200, action = "command", node = "n1", command = "close" },
+            { at_ms = 200, action = "command", node = "n2", command = "close" },
+            { at_ms = 200, action = "command", node = "n3", command = "close" },
+        ]"#;
+    let answers = around_revision_5(scenario, 0xae38_dbd4_7a90_3449).map(|session| lanes(&session).remove(0));
+    assert_eq!(answers, ["no answer yet", "yes: seat 7 unsold"]);
+}
+
+#[test]
+fn a_limit_of_zero_operations_is_no_limit() {
+    let scenario = r#"protocol = { name = "single" }
+        nodes = [{ name = "n1" }]
+        clients = [{ name = "c1", operations = 0 }]"#;
+    let [before, after] = around_revision_5(scenario, 0x0202_e5cb_a77c_9b16);
+    assert!(before.cluster().history().operations.is_empty());
+    assert_eq!(after.hash(), run(&scenario.replace(", operations = 0", ""), 1).hash());
+    assert!(!after.cluster().history().operations.is_empty());
 }
 
 #[test]

@@ -16,7 +16,7 @@ use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::{ClientId, EventId, NodeId};
-use netsplit_sim::protocol::{About, Contract, Fault, Promise, Range, Survives};
+use netsplit_sim::protocol::{About, Contract, Fault, Promise, Range, Survives, Tolerance};
 use netsplit_sim::random::{Purpose, Random, stream};
 use netsplit_sim::setup::{Home, Mix, Pace, Position, Setup};
 use netsplit_sim::sites::{Coordinates, Site, SiteAction};
@@ -95,6 +95,10 @@ pub enum TrialStep {
     IsolateLeader,
     /// Every crashed node restarts.
     RestartAll,
+    /// Every message in flight is duplicated, and one of the two is held back.
+    HoldDuplicates,
+    /// The held messages arrive.
+    ReleaseHeld,
 }
 
 /// What one seed runs.
@@ -261,6 +265,11 @@ impl Trial {
         if layout.is_none() && (storm || random.below(3) == 0) {
             hunt_leaders(&survived, &mut random, &mut script);
         }
+        let tolerates_duplicates =
+            |one: &Tolerance| (one.fault, one.survives) == (Fault::Duplication, Survives::Any);
+        if seed.is_multiple_of(5) && contract.tolerances.iter().any(tolerates_duplicates) {
+            repeat_late(active, &mut stream(seed, Purpose::Faults, 6, 0), &mut script);
+        }
         if let Some(layout) = &layout {
             sharded_trials::changes(layout, nodes, active, &mut random, &mut script);
             sharded_trials::queries(&mut setup, &mut random);
@@ -372,6 +381,14 @@ impl TrialStep {
                 leader.into_iter().flat_map(cut).collect()
             }
             Self::RestartAll => frame.nodes.iter().map(|node| Action::Restart(node.id)).collect(),
+            Self::HoldDuplicates => (frame.flights.iter().filter(|flight| flight.held.is_none()))
+                .flat_map(|flight| {
+                    [Action::HoldMessage(flight.message), Action::DuplicateMessage(flight.message)]
+                })
+                .collect(),
+            Self::ReleaseHeld => (frame.flights.iter().filter(|flight| flight.held.is_some()))
+                .map(|flight| Action::ReleaseMessage(flight.message))
+                .collect(),
         }
     }
 }
@@ -405,6 +422,16 @@ fn hunt_leaders(survived: &[(Fault, Option<u16>)], random: &mut Random, script: 
             TrialStep::RestartAll
         };
         script.extend([(at, step), (ends, mend)]);
+    }
+}
+
+/// Makes duplicates arrive up to 60 ms late. The network's own duplicates follow their originals so closely that the
+/// receiver has rarely moved on.
+fn repeat_late(until: Time, random: &mut Random, script: &mut Vec<(Time, TrialStep)>) {
+    for _ in 0..random.below(30) {
+        let at = Time(random.below(until.0));
+        let ends = until.min(at + Span::from_ms(random.below(60)));
+        script.extend([(at, TrialStep::HoldDuplicates), (ends, TrialStep::ReleaseHeld)]);
     }
 }
 
@@ -573,7 +600,8 @@ fn sights(machine: &Cluster, trial: &Trial) -> BTreeMap<String, u64> {
             }
             TrialStep::CrashLeader | TrialStep::CrashLeaderUnsynced => see("leader crashed".to_owned()),
             TrialStep::IsolateLeader => see("leader cut off".to_owned()),
-            TrialStep::RestartAll => {}
+            TrialStep::HoldDuplicates => see("late duplicates".to_owned()),
+            TrialStep::RestartAll | TrialStep::ReleaseHeld => {}
         }
     }
     let notes = machine.about().notes;

@@ -46,7 +46,7 @@ impl<'a> WitnessText<'a> {
     pub(crate) fn value(self, key: Key, value: Option<Value>) -> String {
         let Some(value) = value else { return self.initial_value(key) };
         if self.is_forged(value) {
-            return texts::forged(value.0 - Value::forged(NodeId(0)).0 + 1);
+            return forged_name(value);
         }
         if self.is_added_to(key)
             && let Some(number) = self.observations.number(value)
@@ -324,6 +324,15 @@ impl<'a> WitnessText<'a> {
 pub(crate) fn milliseconds(time: Time) -> String {
     let tenths = time.0 / 100_000 + u64::from(time.0 % 100_000 >= 50_000);
     format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+/// Names a forged value after the nodes that made it up.
+pub(crate) fn forged_name(value: Value) -> String {
+    if value == Value::FORGED_TOGETHER {
+        texts::FORGED_TOGETHER.to_owned()
+    } else {
+        texts::forged(value.0 - Value::forged(NodeId(0)).0 + 1)
+    }
 }
 
 #[cfg(test)]

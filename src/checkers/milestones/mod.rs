@@ -7,6 +7,7 @@ mod agreement;
 mod clock_condition;
 mod delivery_order;
 mod fencing;
+mod mutual_exclusion;
 mod snapshot;
 
 use netsplit_sim::collections::sorting::InOrder;
@@ -15,17 +16,25 @@ use netsplit_sim::ids::{NodeId, OpId, Value};
 use netsplit_sim::observe::milestone::{Milestone, Order, Reached};
 use netsplit_sim::protocol::Promise;
 
+use crate::explain::witness_text::forged_name;
 use crate::{Checker, Input, Verdict, Witness, texts};
 use agreement::Agreement;
 use clock_condition::ClockCondition;
 use delivery_order::DeliveryOrder;
 use fencing::Fencing;
+use mutual_exclusion::MutualExclusion;
 use snapshot::Snapshots;
 
 /// These checkers apply only to protocols that report the milestones.
 pub static CHECKERS: &[Checker] = &[
     Checker { name: "agreement", title: texts::AGREEMENT, explanation: texts::AGREEMENT_MEANS, check },
     Checker { name: "fencing", title: texts::FENCING, explanation: texts::FENCING_MEANS, check },
+    Checker {
+        name: "mutual-exclusion",
+        title: texts::MUTUAL_EXCLUSION,
+        explanation: texts::MUTUAL_EXCLUSION_MEANS,
+        check,
+    },
     Checker {
         name: "delivery-order",
         title: texts::DELIVERY_ORDER,
@@ -63,10 +72,12 @@ pub struct Milestones {
     seen: usize,
     agreement: Agreement,
     fencing: Fencing,
+    mutual_exclusion: MutualExclusion,
     delivery_order: DeliveryOrder,
     clock_condition: ClockCondition,
     two_values: Option<Witness>,
     unfenced: Option<Witness>,
+    two_holders: Option<Witness>,
     out_of_order: Option<Witness>,
     /// A violation of total order among the messages that were sent for immediate delivery.
     unordered: Option<Witness>,
@@ -94,7 +105,12 @@ impl Milestones {
     /// Checks the new milestones. After a rewind, start again with a new checker.
     pub fn observe(&mut self, run: Run<'_>) {
         for (index, reached) in run.milestones.iter().enumerate().skip(self.seen) {
+            // This checker shares the grants with `fencing`, so it must see them even after a violation of that property.
+            if self.two_holders.is_none() {
+                self.two_holders = self.mutual_exclusion.observe(run, reached);
+            }
             let first = match reached.milestone {
+                Milestone::LeaseExpired | Milestone::Acquired { .. } | Milestone::Released { .. } => continue,
                 Milestone::Accepted { .. } | Milestone::Learned { .. } => &mut self.two_values,
                 Milestone::Granted { .. } | Milestone::Stored { .. } => &mut self.unfenced,
                 Milestone::Stamped(_) | Milestone::StampedReceipt(_) => &mut self.wrong_timestamp,
@@ -125,6 +141,7 @@ impl Milestones {
         let witness = match property {
             Promise::Agreement => self.two_values.as_ref(),
             Promise::Fencing => self.unfenced.as_ref(),
+            Promise::MutualExclusion => self.two_holders.as_ref(),
             Promise::ClockCondition => self.wrong_timestamp.as_ref(),
             Promise::ConsistentSnapshot | Promise::NoRetraction => {
                 let [unexpected, expected] =
@@ -163,11 +180,7 @@ impl Run<'_> {
 }
 
 fn value_name(value: Value) -> String {
-    if value.is_forged() {
-        texts::forged(value.0 - Value::forged(NodeId(0)).0 + 1)
-    } else {
-        format!("v{}", value.0)
-    }
+    if value.is_forged() { forged_name(value) } else { format!("v{}", value.0) }
 }
 
 /// A violation that became certain at `last`, and that also involves the node `other`.

@@ -54,6 +54,8 @@ texts! {
     AGREEMENT_MEANS = "Only one value is ever chosen for a key, and no node learns a different one.";
     FENCING = "Fencing";
     FENCING_MEANS = "Each grant of the lock has a higher token than the last, and the tokens of the writes that storage accepts never decrease.";
+    MUTUAL_EXCLUSION = "Mutual exclusion";
+    MUTUAL_EXCLUSION_MEANS = "No two workers hold the lock at the same time, unless the lease of one of them has expired.";
     DELIVERY_ORDER = "Delivery order";
     DELIVERY_ORDER_MEANS = "Every node delivers broadcasts in the selected order: FIFO, causal or total. Immediate delivery is checked against total order.";
     CLOCK_CONDITION = "Clock condition";
@@ -70,6 +72,7 @@ texts! {
     NEEDS_A_HISTORY = "This property is checked from the history.";
     two_values(key, first, second) = "Two different values were chosen for k{key}: {first}, and then {second}.";
     reused_token(service, token, last) = "{service} granted token {token}, even though it had already granted token {last}.";
+    two_holders(worker, token, other, its_token) = "{worker} took the lock with token {token} while {other} held it with token {its_token}, and neither lease had expired.";
     unfenced(storage, worker, token, other, last) = "{storage} accepted a write from {worker} with token {token} after one from {other} with token {last}.";
     majority_accepted(nodes, value, number) = "a majority ({nodes}) accepted {value} in proposal {number}";
     learned(node, value) = "{node} learned {value}";
@@ -91,6 +94,7 @@ texts! {
     NOTHING = "nothing";
     EMPTY_SET = "an empty set";
     forged(node) = "n{node}'s forged value";
+    FORGED_TOGETHER = "the colluding nodes' forged value";
     text_value(name) = "the text “{name}”";
     number_value(name) = "the number {name}";
     word_value(name) = "the word {name}";

@@ -5,6 +5,7 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::{Fault, Survives};
 use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::Span;
 
 use super::SearchOptions;
 use crate::texts::fault_search as texts;
@@ -82,9 +83,9 @@ pub(super) fn allowed(session: &Session, options: &SearchOptions) -> Result<Vec<
         FaultType::ByHand if session.about().commands.is_empty() && session.layout().is_none() => None,
         FaultType::Fault(fault) if options.within_contract => {
             match contract.tolerances.iter().find(|one| one.fault == fault)?.survives {
-                Survives::Any => Some(usize::MAX),
+                Survives::Any | Survives::Within(_) => Some(usize::MAX),
                 Survives::Nodes(most) => (most > 0).then_some(usize::from(most)),
-                Survives::Within(_) | Survives::None => None,
+                Survives::None => None,
             }
         }
         _ => Some(usize::MAX),
@@ -94,4 +95,12 @@ pub(super) fn allowed(session: &Session, options: &SearchOptions) -> Result<Vec<
         .filter_map(|fault_type| Some((fault_type, most(fault_type)?)))
         .collect();
     if allowed.is_empty() { Err(texts::NO_FAULTS.to_owned()) } else { Ok(allowed) }
+}
+
+/// The largest clock error that the search may inject, if it has to stay within a contract that names one.
+pub(super) fn max_skew(session: &Session, options: &SearchOptions) -> Option<Span> {
+    session.contract().tolerances.iter().find_map(|tolerance| match tolerance.survives {
+        Survives::Within(error) if options.within_contract => Some(error),
+        _ => None,
+    })
 }

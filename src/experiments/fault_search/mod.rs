@@ -79,6 +79,7 @@ pub struct FaultSearcher {
     promises: Vec<&'static str>,
     /// The allowed types of fault, each with the maximum number of nodes that it may affect.
     fault_types: Vec<(FaultType, usize)>,
+    max_skew: Option<Span>,
     timescales: Timescales,
 }
 
@@ -133,7 +134,8 @@ impl FaultSearcher {
         }
         let promises = promises(&session, &options)?;
         let fault_types = allowed_faults::allowed(&session, &options)?;
-        Ok(Self { timescales: Timescales::of(&session), options, start, protocols, promises, fault_types })
+        let (max_skew, timescales) = (allowed_faults::max_skew(&session, &options), Timescales::of(&session));
+        Ok(Self { options, start, protocols, promises, fault_types, max_skew, timescales })
     }
 
     pub fn runs(&self) -> u32 {

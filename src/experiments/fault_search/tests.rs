@@ -138,3 +138,21 @@ fn an_invalid_search_is_refused_with_a_reason() {
     let silent = ASYNCHRONOUS.replace(r#"home = "n1""#, r#"pace = { kind = "silent" }"#);
     assert_eq!(why(&silent, "converges", SearchOptions::default()), texts::NO_REQUESTS);
 }
+
+#[test]
+fn within_the_contract_of_commit_wait_the_search_tries_the_tolerated_skew() {
+    let search = |flaw: &str, runs| {
+        let scenario = format!(
+            r#"protocol = {{ name = "quorum", uncertainty_ms = 150, flaw = "{flaw}" }}
+            nodes = [{{ name = "n1" }}, {{ name = "n2", x_km = 500 }}, {{ name = "n3", y_km = 500 }}]
+            clients = [{{ name = "c1", home = "n1" }}, {{ name = "c2", home = "n2" }}]"#
+        );
+        let means = vec!["clock-skew".to_owned()];
+        let options = SearchOptions { within_contract: true, means, runs, ..SearchOptions::default() };
+        answer(&searcher(&scenario, "read-your-writes-by-clock", options).expect("the search is valid"))
+    };
+    let flawed = search("skips-wait", 300);
+    assert!(flawed.found.is_some() && flawed.says.contains("150 ms"), "{flawed:?}");
+    let correct = search("none", 100);
+    assert_eq!((correct.found, correct.runs), (None, 100));
+}

@@ -15,7 +15,7 @@ pub(crate) const PANEL: PanelView =
     PanelView::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::FAULT_SEARCH_TAB);
 
 /// The glossary entry of each guarantee.
-const TERMS: [(Promise, &str); 12] = [
+const TERMS: [(Promise, &str); 13] = [
     (Promise::Linearizable, "linearizability"),
     (Promise::ReadYourWrites, "read your writes"),
     (Promise::MonotonicReads, "monotonic reads"),
@@ -24,6 +24,7 @@ const TERMS: [(Promise, &str); 12] = [
     (Promise::ReadAtomic, "read atomic"),
     (Promise::Agreement, "consensus"),
     (Promise::Fencing, "fencing token"),
+    (Promise::MutualExclusion, "lease"),
     (Promise::DeliveryOrder, "total order broadcast"),
     (Promise::ConsistentSnapshot, "Chandy-Lamport snapshot"),
     (Promise::NoRetraction, "CALM theorem"),

@@ -1,18 +1,22 @@
 //! The name, parameters, messages and commands of the broadcast protocol.
 
 use netsplit_sim::protocol::{About, Command};
+use netsplit_sim::time::Span;
 
 use super::Flaw;
-use crate::describe::{choice, kinds};
+use crate::describe::{choice, kinds, time};
 
-/// An index into `parameters`.
-pub(super) const FLAW: usize = 3;
+// Indices into `parameters`.
+pub(super) const RETRANSMIT: usize = 3;
+pub(super) const RESEND: usize = 4;
+pub(super) const FLAW: usize = 5;
 
 // Indices into `notes`.
 pub(super) const NOTE_DELIVERED: u8 = 0;
 pub(super) const NOTE_HELD_BACK: u8 = 1;
 pub(super) const NOTE_RECORDED: u8 = 2;
 pub(super) const NOTE_ANSWERED: u8 = 3;
+pub(super) const NOTE_RESENT: u8 = 4;
 
 // Indices into `commands`.
 pub(super) const SNAPSHOT: u8 = 2;
@@ -24,7 +28,7 @@ pub(super) fn about() -> About {
         id: "broadcast",
         title: "Broadcast",
         summary: "A node sends each write to all other nodes, which deliver it immediately or in FIFO, causal or total order. \
-            Every event has a Lamport timestamp and a vector timestamp. Lost messages aren’t resent.",
+            Every event has a Lamport timestamp and a vector timestamp.",
         paper: "Lamport, Time, Clocks, and the Ordering of Events, CACM 1978; Mattern, Virtual Time and Global States, 1989; \
             Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 1991, section 5.1; Défago, \
             Schiper and Urbán, Total Order Broadcast and Multicast Algorithms, 2004, section 4.1; Chandy and \
@@ -65,6 +69,20 @@ pub(super) fn about() -> About {
                     ("unsold-after-closing", "seat 7 unsold, after closing"),
                 ],
             ),
+            choice(
+                "retransmit",
+                "Retransmission",
+                "Nodes acknowledge every message, and its sender resends it until then. Without this, a node that misses a \
+                 message never gets it. Choosing broadcast in the lab turns it on.",
+                0,
+                &[("off", "off"), ("on", "on")],
+            ),
+            time(
+                "resend",
+                "Resend interval",
+                "With retransmission, how often a node resends the messages that have been unacknowledged for this long.",
+                [Span::from_ms(10), Span::from_s(60), Span::from_ms(200)],
+            ),
             Flaw::parameter(),
         ],
         messages: kinds(&[
@@ -74,13 +92,15 @@ pub(super) fn about() -> About {
             ("Transfer", "Tickets for one other node."),
             ("Marker", "Separates the transfers that were sent before a snapshot from those sent after it."),
             ("Closed", "A shop will sell nothing more. It includes the shop’s number of sales."),
+            ("Ack", "A node has stored a message, so its sender can stop resending it."),
         ]),
-        timers: Vec::new(),
+        timers: kinds(&[("Resend", "The node resends its overdue messages.")]),
         notes: kinds(&[
             ("delivered", "The node delivered a message, and applied it to its copy."),
             ("held back", "A message arrived too early, so it waits in the hold-back queue."),
             ("recorded", "The node recorded its balance for a snapshot."),
             ("answered", "The node answered the standing query, or changed its answer."),
+            ("resent", "The node sent unacknowledged messages again."),
         ]),
         commands: vec![
             Command {

@@ -1,14 +1,13 @@
 //! Sends broadcasts, and decides when a received one is delivered. The effect of a delivery is up to [`Broadcast::apply`].
 
-use std::rc::Rc;
-
 use netsplit_sim::ids::{NodeId, Version};
 use netsplit_sim::observe::milestone::{Milestone, Order};
 use netsplit_sim::protocol::{Context, Request};
+use netsplit_sim::revision::Fix;
 use netsplit_watch_macro::watched;
 
 use super::about::{NOTE_DELIVERED, NOTE_HELD_BACK};
-use super::{Body, Broadcast, Flaw, Message, SEQUENCER, Update};
+use super::{Body, Broadcast, Flaw, SEQUENCER, Update};
 
 #[watched]
 impl Broadcast {
@@ -20,15 +19,25 @@ impl Broadcast {
         let version = Version { counter: self.disk.journal.time.lamport + 1, node: origin };
         let update = Update { request, origin, order, number: 0, after, version };
         context.milestone(Milestone::Broadcast { op: request.op, order });
-        self.shop_mut().sales += 1;
+        if !self.is_submitted(request, context) {
+            self.shop_mut().sales += 1;
+        }
         if update.sender() == self.me {
             return self.publish(update, context);
         }
         let time = self.tick(None, context);
-        context.send(SEQUENCER, Message { time, body: Body::Submit(update.clone()) });
+        self.disk.submitted.insert((request.op, origin, order), ());
+        self.send(SEQUENCER, &time, Body::Submit(update.clone()), context);
         if self.flaw == Flaw::DeliversOwnFirst {
             self.deliver(update, context);
         }
+    }
+
+    /// Whether this node has already sent the request to the sequencer. If the request arrives again, it is the same sale,
+    /// and may still be delivered even though the shop has closed since.
+    pub(super) fn is_submitted(&self, request: Request, context: &Context<'_, Self>) -> bool {
+        context.revision().has(Fix::SaleIsCountedOnce)
+            && self.disk.submitted.get(&(request.op, self.me, self.order)).is_some()
     }
 
     /// Gives a message this node's next sequence number, and sends it to all other nodes.
@@ -37,7 +46,7 @@ impl Broadcast {
         update.number = self.disk.delivered(update.order, self.me) + 1;
         update.version = Version { counter: time.lamport, node: self.me };
         for to in self.others() {
-            context.send(to, Message { time: Rc::clone(&time), body: Body::Broadcast(update.clone()) });
+            self.send(to, &time, Body::Broadcast(update.clone()), context);
         }
         self.receive(update, context);
     }

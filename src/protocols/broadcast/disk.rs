@@ -1,4 +1,4 @@
-//! The state of a broadcast node. All of it survives a crash, because no message is ever sent again.
+//! The state of a broadcast node. All of it survives a crash, because a message that has arrived may never be sent again.
 
 use std::rc::Rc;
 
@@ -10,6 +10,7 @@ use netsplit_sim::observe::caption::LogicalTime;
 use netsplit_sim::observe::milestone::Order;
 
 use super::effects::Apply;
+use super::retransmission::Outbox;
 use super::shop::Shop;
 use super::{Item, Update};
 use crate::parts::durable_map::DurableMap;
@@ -25,6 +26,9 @@ pub struct Disk {
     /// The transfers and markers that arrived early, by sender and sequence number. `None` if one was delivered anyway.
     pub(super) early: DurableMap<(NodeId, u64), Option<Item>>,
     pub(super) journal: Journal,
+    pub(super) outbox: Outbox,
+    /// The requests that this node has sent to the sequencer, with the same keys as `received`.
+    pub(super) submitted: DurableMap<(OpId, NodeId, Order), ()>,
     /// The highest sequence number that was delivered, for each sender.
     delivered: DurableMap<(Order, NodeId), u64>,
     /// Every broadcast that has arrived, by its operation and origin.
@@ -33,7 +37,7 @@ pub struct Disk {
     held: DurableMap<(Order, NodeId, u64), Update>,
 }
 
-durable_parts!(Disk: data, merged, early, journal, delivered, received, held);
+durable_parts!(Disk: data, merged, early, journal, outbox, submitted, delivered, received, held);
 
 impl Disk {
     pub(super) fn delivered(&self, order: Order, sender: NodeId) -> u64 {
@@ -76,6 +80,7 @@ impl Disk {
     pub(super) fn footprint(&self) -> usize {
         self.data.footprint()
             + self.journal.log.len() * 56
+            + self.outbox.len() * 128
             + (self.held().len() + self.merged.as_map().len() + self.early.as_map().len()) * 128
     }
 }

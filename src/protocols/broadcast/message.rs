@@ -1,5 +1,6 @@
 //! The messages of the broadcast protocol, and their captions.
 
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use netsplit_sim::ids::{NodeId, Value, Version};
@@ -9,11 +10,23 @@ use netsplit_sim::protocol::{Label, Request};
 
 use super::SEQUENCER;
 
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug)]
 pub struct Message {
     /// The timestamps of the send event.
     pub time: Rc<LogicalTime>,
     pub body: Body,
+    /// The number with which the receiver acknowledges it, if the sender wants an acknowledgement.
+    pub id: Option<u64>,
+}
+
+/// A missing id adds nothing to the hash, so that stored runs without retransmission keep their hashes.
+impl Hash for Message {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.time, &self.body).hash(state);
+        if let Some(id) = self.id {
+            id.hash(state);
+        }
+    }
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -26,6 +39,8 @@ pub enum Body {
     Channel(u64, Item),
     /// The sender has closed after this many sales.
     Closed(u64),
+    /// The sender has stored the message with this id.
+    Ack(u64),
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
@@ -81,6 +96,7 @@ impl Message {
             Body::Channel(_, Item::Transfer(_, request)) => return plain(3, bytes + 16, Some(request.op)),
             Body::Channel(_, Item::Marker(_)) => return plain(4, bytes + 16, None),
             Body::Closed(_) => return plain(5, bytes + 8, None),
+            Body::Ack(_) => return plain(6, bytes + 8, None),
         };
         Label {
             kind,
@@ -107,6 +123,7 @@ impl Message {
             }
             Body::Channel(_, Item::Marker(_)) => Caption::word(Topic::Vote, "marker"),
             Body::Closed(_) => Caption::word(Topic::Vote, "closed"),
+            Body::Ack(_) => Caption::word(Topic::Acknowledgement, "ack"),
         }
     }
 }

@@ -53,6 +53,8 @@ pub(crate) static PROFILE: Profile = Profile {
         ),
         ("[sequencer](total-order-broadcast)", "The node that numbers the messages under total order."),
     ],
+    lab_choices: &[("retransmit", "on")],
+    scaled_timeouts: &[("resend", 4)],
     cost_rank: 80,
     write_costs: &[
         WriteCost {

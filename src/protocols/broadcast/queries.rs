@@ -5,8 +5,6 @@
 //! isn't, so a yes is final only once every shop has closed and all its sales have been delivered. A "closed" message carries
 //! the shop's number of sales, because it may overtake them.
 
-use std::rc::Rc;
-
 use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::observe::milestone::Milestone;
 use netsplit_sim::protocol::Context;
@@ -14,7 +12,7 @@ use netsplit_watch_macro::watched;
 
 use super::about::NOTE_ANSWERED;
 use super::effects::Apply;
-use super::{Body, Broadcast, Flaw, Message};
+use super::{Body, Broadcast, Flaw};
 
 const SEAT: Value = Value(7);
 
@@ -46,7 +44,7 @@ impl Broadcast {
         self.shop_mut().peers[me.index()].closed = Some(sales);
         let time = self.tick(None, context);
         for to in self.others() {
-            context.send(to, Message { time: Rc::clone(&time), body: Body::Closed(sales) });
+            self.send(to, &time, Body::Closed(sales), context);
         }
     }
 

@@ -15,7 +15,7 @@ use netsplit_watch_macro::watched;
 
 use super::about::{NOTE_DELIVERED, NOTE_HELD_BACK, NOTE_RECORDED};
 use super::shop::Recorded;
-use super::{Body, Broadcast, Flaw, Item, Message};
+use super::{Body, Broadcast, Flaw, Item};
 
 #[watched]
 impl Broadcast {
@@ -71,7 +71,7 @@ impl Broadcast {
         peer.sent += 1;
         let number = peer.sent;
         let time = self.tick(None, context);
-        context.send(to, Message { time, body: Body::Channel(number, item) });
+        self.send(to, &time, Body::Channel(number, item), context);
         number
     }
 

@@ -99,6 +99,9 @@ impl Broadcast {
         inspection.fields.push(("delivered", log.len().to_string()));
         let held_back = self.disk.held().len() + self.disk.early.as_map().values().flatten().count();
         inspection.fields.push(("held back", held_back.to_string()));
+        if self.retransmission.is_on() {
+            inspection.fields.push(("unacknowledged messages", self.disk.outbox.len().to_string()));
+        }
         let held = self.disk.held().map(|update| (update.request.op, update.request.call));
         let hidden = (log.len() + held.len()).saturating_sub(LOG_SHOWN);
         let entries = (1..).zip(log.iter().copied().chain(held)).skip(hidden);

@@ -11,6 +11,7 @@ pub fn contract(_parameters: &[u64], _nodes: u16) -> Contract {
         writes: Needs::Roles("the lock service and the storage node"),
         promises: vec![
             Promise::Fencing,
+            Promise::MutualExclusion,
             Promise::Linearizable,
             Promise::ReadYourWrites,
             Promise::MonotonicReads,
@@ -42,7 +43,9 @@ fn tolerance(fault: Fault) -> Tolerance {
             "A write can arrive after its lease has expired. Storage rejects it if it has seen a higher token."
         }
         Fault::Crash | Fault::UnsyncedCrash => "The lock service and storage keep their last tokens on disk.",
-        Fault::Duplication | Fault::Retry => "A repeated write is applied only once.",
+        Fault::Duplication | Fault::Retry => {
+            "A repeated write is applied only once, and a worker uses each grant only once."
+        }
         Fault::ClockSkew => "Leases don’t depend on the time of day.",
         Fault::Wipe => "A wiped lock service reuses tokens, and wiped storage accepts old ones.",
         Fault::Lie => "Nodes trust every message.",

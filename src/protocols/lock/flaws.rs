@@ -5,4 +5,6 @@ crate::flaws! {
         "Storage accepts every write, so a worker whose lease has expired can overwrite the next holder’s write.";
     ReusesTokens, "reuses-tokens", Swarm, "reuses tokens after a restart",
         "The lock service keeps its last token only in memory. After a restart it grants old tokens again, so storage can’t tell two holders apart.";
+    ReusesGrants, "reuses-grants", Swarm, "uses a grant twice",
+        "A worker takes a late duplicate of a grant that it has already released for a new one. It then holds the lock together with the next worker.";
 }

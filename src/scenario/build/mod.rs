@@ -16,6 +16,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::SiteId;
 use netsplit_sim::protocol::{About, Parameter, Range};
+use netsplit_sim::revision::Fix;
 use netsplit_sim::setup::{LinkSetup, Mix, Setup};
 use netsplit_sim::time::Time;
 
@@ -114,7 +115,7 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
     let place = protocols.iter().position(|entry| (entry.about)().id == scenario.protocol.name);
     let has_transactions = place.is_some_and(|place| (protocols[place].about)().transactions);
     clients(&mut check, scenario, has_transactions);
-    let setup = Setup {
+    let mut setup = Setup {
         revision: scenario.revision,
         seed: scenario.seed,
         sites: scenario.sites.clone(),
@@ -124,6 +125,12 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
         links: links(&mut check, scenario),
         keys: scenario.keys,
     };
+    if scenario.revision.has(Fix::ZeroOperationsIsNoLimit) {
+        setup
+            .clients
+            .iter_mut()
+            .for_each(|client| client.operations = client.operations.filter(|most| *most > 0));
+    }
     bookmarks(&mut check, scenario);
     let Some(entry) = place.and_then(|place| protocols.get(place)) else {
         let abouts: Vec<_> = protocols.iter().map(|entry| (entry.about)()).collect();

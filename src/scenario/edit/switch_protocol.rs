@@ -7,12 +7,12 @@ use netsplit_sim::protocol::About;
 use netsplit_sim::setup::{KeyPick, Mix, Pace};
 
 use crate::build::script::edits::{message_label, timer_label};
-use crate::model::{Parameters, ProtocolChoice, Scenario, Step, StepAction, limits};
+use crate::model::{ParameterValue, Parameters, ProtocolChoice, Scenario, Step, StepAction, limits};
 
 impl Scenario {
     /// The same cluster, clients, faults and seed under another protocol, and the steps that had to be dropped.
     ///
-    /// The new protocol starts with its own defaults, because the old parameters were chosen for the old one. Dropped are
+    /// The new protocol starts with its own defaults and its profile's `lab_choices`, because the old parameters were chosen for the old one. Dropped are
     /// commands, messages and timers that it doesn't have, changes of the old parameters, and steps about single messages, whose numbers would
     /// refer to different messages. So are steps that name the leader, if it has none. For a protocol that can't be sharded, the sharding is dropped too.
     pub fn with_protocol(&self, id: &str) -> (Self, Vec<Step>) {
@@ -22,6 +22,9 @@ impl Scenario {
         }
         other.protocol = ProtocolChoice { name: id.to_owned(), parameters: Parameters::new() };
         let Some(entry) = netsplit_protocols::find(id) else { return (other, Vec::new()) };
+        for &(id, choice) in entry.profile().lab_choices {
+            other.protocol.parameters.insert(id.to_owned(), ParameterValue::Choice(choice.to_owned()));
+        }
         let about = (entry.about)();
         if entry.sharded.is_none() {
             other.partitioning = None;

@@ -2,7 +2,7 @@
 //!
 //! ```toml
 //! version = 1
-//! revision = 4          # which bug fixes apply; all of them by default
+//! revision = 5          # which bug fixes apply; all of them by default
 //! title = "One backup far away"
 //! seed = 7
 //!
@@ -45,7 +45,7 @@
 //! | `crash`, `crash-unsynced`, `wipe`, `restart`, `pause`, `resume` | `node` |
 //! | `slow` | `node`, `times`: 1 is its normal speed |
 //! | `clock` | `node`, `ahead_ms` and `drift_ppm`: by default 0 |
-//! | `lie` | `node`, `how`: `wrong-values`, `two-faced`, `empty-promises` or `honest` |
+//! | `lie` | `node`, `how`: `wrong-values`, `two-faced`, `empty-promises`, `colluding` or `honest` |
 //! | `drop-message`, `duplicate-message`, `hold-message`, `release-message` | `message`: 17 for `m17` of the transcript |
 //! | `delay-message` | `from`, `to`, `kind`, `nth` (by default 1) or `every = true`, and `delay_ms` |
 //! | `drop-message`, `duplicate-message` | instead of `message`: `from`, `to`, `kind`, and `nth` or `every` |

@@ -206,6 +206,7 @@ fn guarantee_name(checker: &str) -> &str {
         Some(Promise::ReadAtomic) => texts::READ_ATOMICITY,
         Some(Promise::Agreement) => texts::AGREEMENT,
         Some(Promise::Fencing) => texts::FENCING,
+        Some(Promise::MutualExclusion) => texts::MUTUAL_EXCLUSION,
         Some(Promise::DeliveryOrder) => texts::DELIVERY_ORDER,
         Some(Promise::ConsistentSnapshot) => texts::CONSISTENT_SNAPSHOT,
         Some(Promise::NoRetraction) => texts::NO_RETRACTION,

@@ -19,6 +19,7 @@ texts! {
     READ_ATOMICITY = "read atomicity";
     AGREEMENT = "agreement";
     FENCING = "fencing";
+    MUTUAL_EXCLUSION = "mutual exclusion";
     DELIVERY_ORDER = "the delivery order";
     CONSISTENT_SNAPSHOT = "snapshot consistency";
     NO_RETRACTION = "that answers are final";

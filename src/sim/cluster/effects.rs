@@ -128,8 +128,8 @@ impl Cluster {
         }
         for place in 0..self.effects.sends.len() {
             let (to, content, mut label) = self.effects.sends[place];
-            if lies_to(lie, to.0) {
-                label = self.state.replicas.forge(content, Value::forged(id));
+            if let Some(value) = forged_value(lie, id, to.0) {
+                label = self.state.replicas.forge(content, value);
             }
             self.send(cause, id.into(), to.into(), label, Payload::Peer(content));
         }
@@ -167,8 +167,8 @@ impl Cluster {
     fn reply(&mut self, id: NodeId, cause: EventId, lie: Option<Lie>) {
         let mut replies = take(&mut self.effects.replies);
         for (request, mut answer, token) in replies.drain(..) {
-            if lies_to(lie, request.client.0) {
-                forge(&mut answer, Value::forged(id));
+            if let Some(value) = forged_value(lie, id, request.client.0) {
+                self.forge(&mut answer, value);
             }
             if matches!(answer, Answer::Written(_) | Answer::Swapped(_)) {
                 self.ledger.confirm(request.op, cause);
@@ -183,30 +183,38 @@ impl Cluster {
 
     fn tell(&mut self, id: NodeId, cause: EventId, lie: Option<Lie>) {
         for mut told in take(&mut self.effects.tells) {
-            if lies_to(lie, told.client.0) {
-                told.answers.iter_mut().for_each(|(_, answer)| forge(answer, Value::forged(id)));
+            if let Some(value) = forged_value(lie, id, told.client.0) {
+                told.answers.iter_mut().for_each(|(_, answer)| self.forge(answer, value));
             }
             let bytes = CLIENT_MESSAGE_BYTES + 24 * told.answers.len() as u32;
             let label = Label { kind: RESPONSE, bytes, op: None, version: None };
             self.send(cause, id.into(), told.client.into(), label, Payload::Told(told));
         }
     }
-}
 
-/// Whether a node with this Byzantine behaviour sends forged values to the node or client with this number.
-fn lies_to(lie: Option<Lie>, number: u16) -> bool {
-    match lie {
-        Some(Lie::WrongValues) => true,
-        Some(Lie::TwoFaced) => number.is_multiple_of(2),
-        Some(Lie::EmptyPromises) | None => false,
+    /// Replaces every value in a Byzantine node's response.
+    fn forge(&self, answer: &mut Answer, forged: Value) {
+        let values = match answer {
+            Answer::Read(found) => found.as_mut_slice(),
+            Answer::Values(several) => &mut several[..],
+            _ => return,
+        };
+        for (value, version) in values {
+            *value = forged;
+            if forged == Value::FORGED_TOGETHER {
+                // The last node wins a tie between versions, so the forgery looks newer than the write that it replaces.
+                version.node = NodeId(self.state.nodes.len() as u16 - 1);
+            }
+        }
     }
 }
 
-/// Replaces every value in a Byzantine node's response.
-fn forge(answer: &mut Answer, value: Value) {
-    match answer {
-        Answer::Read(Some((told, _))) => *told = value,
-        Answer::Values(several) => several.iter_mut().for_each(|(told, _)| *told = value),
-        _ => {}
+/// The value that a Byzantine node sends to the node or client with this number, or `None` if it sends the true one.
+fn forged_value(lie: Option<Lie>, liar: NodeId, receiver: u16) -> Option<Value> {
+    match lie? {
+        Lie::WrongValues => Some(Value::forged(liar)),
+        Lie::TwoFaced => receiver.is_multiple_of(2).then(|| Value::forged(liar)),
+        Lie::Colluding => Some(Value::FORGED_TOGETHER),
+        Lie::EmptyPromises => None,
     }
 }

@@ -30,6 +30,12 @@ pub enum Milestone {
     Learned { key: Key, value: Value, op: OpId },
     /// The node granted a lock with this fencing token.
     Granted { token: u64 },
+    /// The lease of the node's last grant ran out before the lock was released.
+    LeaseExpired,
+    /// The node began to act as the holder of the grant with this token.
+    Acquired { token: u64 },
+    /// The node gave up the grant with this token.
+    Released { token: u64 },
     /// The node stored a write that `worker` sent with this fencing token.
     Stored { token: u64, worker: NodeId, op: OpId },
 }

@@ -103,7 +103,7 @@ export function randomScenario(seed) {
     () => `action = "pause"\n${node()}`,
     () => `action = "slow"\n${node()}\ntimes = ${whole(2, 20)}`,
     () => `action = "clock"\n${node()}\nahead_ms = ${whole(-300, 300)}\ndrift_ppm = ${whole(-200000, 200000)}`,
-    () => `action = "lie"\n${node()}\nhow = "${pick(['wrong-values', 'two-faced', 'empty-promises'])}"`,
+    () => `action = "lie"\n${node()}\nhow = "${pick(['wrong-values', 'two-faced', 'empty-promises', 'colluding'])}"`,
     () => `action = "drop-message"\nmessage = ${whole(1, 400)}`,
     () => `action = "duplicate-message"\nmessage = ${whole(1, 400)}`,
     () => `action = "hold-message"\nmessage = ${whole(1, 400)}`,

@@ -104,7 +104,11 @@ impl<'a> Injector<'a> {
             let history = self.session.cluster().history();
             let alone = history.operations.iter().filter(|one| one.client == id && one.query.is_none());
             let queries = history.queries.iter().filter(|one| one.client == id);
-            client.operations = Some((alone.count() + queries.count()) as u32);
+            match alone.count() + queries.count() {
+                // A limit of 0 means no limit.
+                0 => client.pace = Pace::Silent,
+                started => client.operations = Some(started as u32),
+            }
             let _ = self.session.act(Action::SetPace(id, Pace::Silent));
         }
     }
@@ -261,7 +265,13 @@ impl<'a> Injector<'a> {
                 (Action::Partition(vec![vec![me], others]), Some(Action::HealAll))
             }
             _ => {
-                let (action, mut repairs) = fault_at_node(fault, node, random, self.session.setup())?;
+                let (mut action, mut repairs) = fault_at_node(fault, node, random, self.session.setup())?;
+                if let (Fault::ClockSkew, Action::SetClock(_, ahead_ns, _), Some(most)) =
+                    (fault, &mut action, self.searcher.max_skew)
+                {
+                    // A protocol that tolerates some skew is most likely to fail at the limit.
+                    *ahead_ns = ahead_ns.signum() * most.0 as i64;
+                }
                 (
                     action,
                     if matches!(fault, Fault::Cut | Fault::OneWayCut) {

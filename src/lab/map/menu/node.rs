@@ -174,5 +174,6 @@ fn lie_title(lie: Lie) -> &'static str {
         Lie::WrongValues => texts::WRONG_VALUES,
         Lie::TwoFaced => texts::TWO_FACED,
         Lie::EmptyPromises => texts::FALSE_ACKS,
+        Lie::Colluding => texts::COLLUDE,
     }
 }

@@ -76,6 +76,7 @@ texts! {
     WRONG_VALUES = "Send wrong values";
     TWO_FACED = "Lie inconsistently";
     FALSE_ACKS = "Fake acknowledgements";
+    COLLUDE = "Collude with other liars";
     SETTINGS = "Protocol settings";
     HARDWARE = "Hardware";
     CRASH_REGION = "Crash its region";

@@ -34,6 +34,7 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
     consistency.subtitle = match property {
         Promise::Agreement => texts::AGREEMENT,
         Promise::Fencing => texts::FENCING,
+        Promise::MutualExclusion => texts::MUTUAL_EXCLUSION,
         Promise::DeliveryOrder => texts::DELIVERY_ORDER,
         Promise::ConsistentSnapshot => texts::CONSISTENT_SNAPSHOT,
         Promise::NoRetraction => texts::NO_RETRACTION,

@@ -345,6 +345,13 @@ fn paxos_gets_unused_keys_and_shows_agreement() {
 }
 
 #[test]
+fn broadcast_retransmits_when_it_is_chosen_in_the_lab() {
+    let scenario = switched_to("causal-broadcast", &three_cities("raft", &[]));
+    let session = netsplit_scenario::Session::new(scenario).expect("valid");
+    assert_eq!(crate::run::replication_modes::setting(&session, "retransmit"), Some(1));
+}
+
+#[test]
 fn broadcast_shows_and_explains_its_delivery_order() {
     let mut scenario = switched_to("total-order-broadcast", &three_cities("raft", &[]));
     let [latency, consistency, _] = playing(scenario.clone()).meters_view().meters;

@@ -12,6 +12,7 @@ texts! {
     TIME_TO_DECIDE = "time to decide";
     AGREEMENT = "agreement";
     FENCING = "fencing";
+    MUTUAL_EXCLUSION = "mutual exclusion";
     DELIVERY_ORDER = "delivery order";
     CLOCK_CONDITION = "clock condition";
     CONSISTENT_SNAPSHOT = "consistent snapshot";

@@ -71,6 +71,7 @@ texts! {
     LOCK = "Each write waits for the lock, and then goes to the storage node.";
     SEQUENCER = "Every write goes through the sequencer, which decides its position.";
     TWO_VALUES = "«Agreement is violated»: two different values were chosen for one key.";
+    TWO_HOLDERS = "«Mutual exclusion is violated»: two workers held the lock, and neither lease had expired.";
     UNFENCED = "«Fencing is violated»: an old token was granted again, or accepted by storage.";
     OUT_OF_ORDER = "«Delivery order is violated»: a node delivered a message out of order.";
     INCONSISTENT_SNAPSHOT = "«A snapshot is inconsistent»: it missed a transfer or counted one twice.";

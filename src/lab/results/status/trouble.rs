@@ -76,6 +76,7 @@ fn own_violation(run: &mut Run) -> Option<Status> {
         let text = match property {
             Promise::Agreement => texts::TWO_VALUES,
             Promise::Fencing => texts::UNFENCED,
+            Promise::MutualExclusion => texts::TWO_HOLDERS,
             Promise::DeliveryOrder => texts::OUT_OF_ORDER,
             Promise::ConsistentSnapshot => texts::INCONSISTENT_SNAPSHOT,
             Promise::NoRetraction => texts::RETRACTED,

@@ -33,7 +33,7 @@ pub struct Explanation {
     pub(super) guarantee: Option<Promise>,
 }
 
-pub(super) const GUARANTEES: [(Promise, &str, &str); 12] = [
+pub(super) const GUARANTEES: [(Promise, &str, &str); 13] = [
     (Promise::Linearizable, texts::LINEARIZABILITY_TITLE, texts::LINEARIZABILITY),
     (Promise::ReadYourWrites, texts::READ_YOUR_WRITES_TITLE, texts::READ_YOUR_WRITES),
     (Promise::MonotonicReads, texts::MONOTONIC_READS_TITLE, texts::MONOTONIC_READS),
@@ -42,6 +42,7 @@ pub(super) const GUARANTEES: [(Promise, &str, &str); 12] = [
     (Promise::ReadAtomic, texts::READ_ATOMICITY_TITLE, texts::READ_ATOMICITY),
     (Promise::Agreement, texts::AGREEMENT_TITLE, texts::AGREEMENT),
     (Promise::Fencing, texts::FENCING_TITLE, texts::FENCING),
+    (Promise::MutualExclusion, texts::MUTUAL_EXCLUSION_TITLE, texts::MUTUAL_EXCLUSION),
     (Promise::DeliveryOrder, texts::DELIVERY_ORDER_TITLE, texts::DELIVERY_ORDER),
     (Promise::ConsistentSnapshot, texts::SNAPSHOT_TITLE, texts::SNAPSHOT),
     (Promise::NoRetraction, texts::NO_RETRACTION_TITLE, texts::NO_RETRACTION),

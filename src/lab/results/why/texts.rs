@@ -69,6 +69,8 @@ texts! {
     AGREEMENT = "that only one value is chosen";
     FENCING_TITLE = "Fencing";
     FENCING = "that accepted tokens never decrease";
+    MUTUAL_EXCLUSION_TITLE = "Mutual exclusion";
+    MUTUAL_EXCLUSION = "that the lock has one holder within a lease";
     DELIVERY_ORDER_TITLE = "Delivery order";
     DELIVERY_ORDER = "the order of deliveries";
     SNAPSHOT_TITLE = "Snapshot consistency";

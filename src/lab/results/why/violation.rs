@@ -35,6 +35,7 @@ pub(super) fn explain_violation(run: &mut Run, checker: &str, necessity: &Necess
                 Promise::ReadAtomic
                 | Promise::Agreement
                 | Promise::Fencing
+                | Promise::MutualExclusion
                 | Promise::DeliveryOrder
                 | Promise::ConsistentSnapshot
                 | Promise::NoRetraction

@@ -54,7 +54,7 @@ fn the_short_form_is_short() {
         text::write(&Scenario::default()),
         "\
 version = 1
-revision = 4
+revision = 5
 
 [protocol]
 name = \"primary-backup\"
@@ -466,11 +466,11 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"lie\"; node = \"n1\"; how = \"often\"",
-            "line 15: script[1].how: expected wrong-values, two-faced, empty-promises or honest, but found \"often\"",
+            "line 15: script[1].how: expected wrong-values, two-faced, empty-promises, colluding or honest, but found \"often\"",
         ),
         (
             "action = \"lie\"; node = \"n1\"",
-            "line 11: script[1].how: missing; expected wrong-values, two-faced, empty-promises or honest",
+            "line 11: script[1].how: missing; expected wrong-values, two-faced, empty-promises, colluding or honest",
         ),
         (
             "action = \"drop-message\"; message = \"m17\"",

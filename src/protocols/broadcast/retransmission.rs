@@ -1,0 +1,138 @@
+//! Reliable channels: a node resends each message until the receiver acknowledges it (Cachin, Guerraoui and Rodrigues,
+//! *Introduction to Reliable and Secure Distributed Programming*, 2011, sections 2.4.3 to 2.4.5).
+//!
+//! The unacknowledged messages are on disk, and a receiver syncs before it acknowledges, so a crash of either node only
+//! delays a message. Every kind of message is already safe to receive twice.
+//!
+//! While the parameter `retransmit` is off, no message is acknowledged, so the sender keeps them all. Switching it on then
+//! repairs the earlier losses too.
+
+use std::rc::Rc;
+
+use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::durable::Durable;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::observe::caption::LogicalTime;
+use netsplit_sim::protocol::Context;
+use netsplit_sim::time::Span;
+use netsplit_watch_macro::watched;
+
+use super::about::{NOTE_RESENT, RESEND, RETRANSMIT};
+use super::{Body, Broadcast, Message};
+use crate::parts::durable_map::DurableMap;
+
+/// The most messages that one node gets again per interval, so that a long partition doesn't end in a flood.
+const BATCH: usize = 100;
+
+#[derive(Clone, Default)]
+pub(super) struct Retransmission {
+    /// The time between two rounds of resending. It is `None` while retransmission is off.
+    interval: Option<Span>,
+    /// While the timer runs, this is the Lamport time at which it was set. The messages up to that time are overdue when
+    /// it fires.
+    timer_set_at: Option<u64>,
+    /// The nodes that have acknowledged a message since the last round.
+    responsive: Nodes,
+}
+
+/// For each receiver, the messages that it hasn't acknowledged, by id.
+#[derive(Clone, Default)]
+pub(super) struct Outbox(Vec<DurableMap<u64, Body>>);
+
+impl Outbox {
+    fn to(&mut self, receiver: NodeId) -> &mut DurableMap<u64, Body> {
+        self.0.resize_with(self.0.len().max(receiver.index() + 1), DurableMap::default);
+        &mut self.0[receiver.index()]
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.0.iter().map(|messages| messages.as_map().len()).sum()
+    }
+}
+
+impl Durable for Outbox {
+    fn synced(&mut self) {
+        self.0.iter_mut().for_each(Durable::synced);
+    }
+
+    fn lose_unsynced(&mut self) {
+        self.0.iter_mut().for_each(Durable::lose_unsynced);
+    }
+}
+
+pub(super) fn is_on(parameters: &[u64]) -> bool {
+    parameters[RETRANSMIT] == 1
+}
+
+impl Retransmission {
+    pub(super) fn new(parameters: &[u64]) -> Self {
+        let mut retransmission = Self::default();
+        retransmission.configure(parameters);
+        retransmission
+    }
+
+    pub(super) fn is_on(&self) -> bool {
+        self.interval.is_some()
+    }
+
+    pub(super) fn configure(&mut self, parameters: &[u64]) {
+        self.interval = is_on(parameters).then(|| Span(parameters[RESEND]));
+    }
+}
+
+#[watched]
+impl Broadcast {
+    /// Sends a message, and keeps it until it is acknowledged. An event sends at most one message to each node, so its
+    /// Lamport timestamp identifies the message.
+    pub(super) fn send(
+        &mut self,
+        to: NodeId,
+        time: &Rc<LogicalTime>,
+        body: Body,
+        context: &mut Context<'_, Self>,
+    ) {
+        self.disk.outbox.to(to).insert(time.lamport, body.clone());
+        let id = self.retransmission.interval.map(|_| time.lamport);
+        context.send(to, Message { time: Rc::clone(time), body, id });
+        self.schedule_retransmission(context);
+    }
+
+    pub(super) fn on_ack(&mut self, from: NodeId, id: u64) {
+        self.disk.outbox.to(from).remove(&id);
+        self.retransmission.responsive.insert(from);
+    }
+
+    pub(super) fn schedule_retransmission(&mut self, context: &mut Context<'_, Self>) {
+        if let Some(interval) = self.retransmission.interval
+            && self.retransmission.timer_set_at.is_none()
+            && self.disk.outbox.len() > 0
+        {
+            self.retransmission.timer_set_at = Some(self.disk.journal.time.lamport);
+            context.set_timer(interval, ());
+        }
+    }
+
+    /// Resends the overdue messages. A node that has acknowledged nothing lately may be unreachable, so it gets only the oldest.
+    pub(super) fn retransmit(&mut self, context: &mut Context<'_, Self>) {
+        let responsive = std::mem::take(&mut self.retransmission.responsive);
+        let (Some(last), Some(_)) = (self.retransmission.timer_set_at.take(), self.retransmission.interval)
+        else {
+            return;
+        };
+        let mut overdue = Vec::new();
+        for to in self.others() {
+            let messages = self.disk.outbox.to(to).as_map().range(0..=last);
+            let count = if responsive.contains(to) { BATCH } else { 1 };
+            overdue.extend(messages.take(count).map(|(&id, body)| (to, id, body.clone())));
+        }
+        if !overdue.is_empty() {
+            context.note(NOTE_RESENT);
+            // Resending is an event of its own. With their first timestamps, the messages would violate the clock condition.
+            let time = self.tick(None, context);
+            for (to, id, body) in overdue {
+                context.send(to, Message { time: Rc::clone(&time), body, id: Some(id) });
+            }
+        }
+        self.schedule_retransmission(context);
+    }
+}
