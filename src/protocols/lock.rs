@@ -221,7 +221,8 @@ impl Lock {
         match self.phase {
             // The lease check. Nothing keeps the lease from expiring between here and the write's arrival.
             Phase::Acquiring if is_new && context.monotonic_clock() < until => {
-                context.milestone(Milestone::Acquired { token });
+                let remaining = until.since(context.monotonic_clock());
+                context.milestone(Milestone::Acquired { token, remaining });
                 self.batch = std::mem::take(&mut self.waiting);
                 self.enter(Phase::Preparing(token), context);
             }

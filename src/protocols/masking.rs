@@ -91,7 +91,10 @@ impl Protocol for Masking {
                     if self.rule.flaw != Flaw::AnswersBeforeSync {
                         context.sync();
                     }
-                    context.visible(key, cell.op);
+                    // A client that colluding nodes have fooled writes their value back, but no operation wrote that.
+                    if cell.value != Value::FORGED_TOGETHER {
+                        context.visible(key, cell.op);
+                    }
                 }
                 Answer::Written(cell.version)
             }

@@ -64,6 +64,30 @@ fn a_sender_resends_after_its_own_crash() {
     assert_eq!(deliveries(session.cluster(), 2), 2);
 }
 
+#[test]
+fn a_node_catches_up_even_if_its_acknowledgements_are_lost() {
+    let steps = [
+        "at_ms = 0, action = 'cut-one-way', from = 'n2', to = 'n1'".to_owned(),
+        "at_ms = 0, action = 'drop-message', from = 'n1', to = 'n2', kind = 'Broadcast', nth = 2".to_owned(),
+        call(0, "write", 1),
+        call(30, "write", 1),
+        call(60, "write", 1),
+    ];
+    let mut session = scripted::session("name = 'broadcast', retransmit = 'on'", 2, &steps);
+    seek(&mut session, 2_000);
+    assert_eq!(deliveries(session.cluster(), 1), 3);
+}
+
+#[test]
+fn a_later_switch_to_total_order_does_not_guarantee_convergence() {
+    let switch = "at_ms = 500, action = 'configure', parameters = { delivery = 'total' }".to_owned();
+    let steps = [call(0, "write", 1), call(0, "write", 2), switch];
+    let mut session = scripted::session("name = 'broadcast', apply = 'append', retransmit = 'on'", 2, &steps);
+    seek(&mut session, 10_000);
+    assert!(violation(&mut session, "converges").is_some());
+    assert!(session.expectation("converges").starts_with("This is expected: the settings changed"));
+}
+
 /// Runs a trial of the swarm with these choices, in which every node gets these commands. Checks the contract's guarantees.
 fn swarm_run(seed: u64, choices: &[(&str, &str)], commands: &[(u64, &str)]) -> (Cluster, u16) {
     let subject = Subject::from(netsplit_protocols::find("broadcast").expect("registered"));

@@ -84,3 +84,19 @@ fn a_restarted_lock_service_reuses_a_token_only_with_the_flaw() {
     assert_eq!(violation(&mut flawed, "fencing").as_deref(), Some(sentence));
     assert!(violation(&mut flawed, "mutual-exclusion").is_some());
 }
+
+#[test]
+fn a_lease_ends_even_if_the_lock_service_has_forgotten_it() {
+    let steps = [
+        call(0, "write", 3),
+        fault(40, "crash", 3),
+        fault(42, "wipe", 2),
+        fault(44, "restart", 2),
+        call(500, "write", 4),
+    ];
+    let mut session = play("none", &steps, 1_000);
+    assert_eq!(
+        (outcomes(&session)[1], violation(&mut session, "mutual-exclusion")),
+        (Outcome::Written, None)
+    );
+}

@@ -52,9 +52,13 @@ fn one_liar_fools_everybody_but_masking_quorums() {
 
 /// The number of reads that return a forged value when the first `liars` nodes lie.
 fn forged_reads(values: &str, nodes: u16, liars: u16, how: &str) -> usize {
+    forged_reads_after(&[call(0, "write", 1)], values, nodes, liars, how)
+}
+
+fn forged_reads_after(before: &[String], values: &str, nodes: u16, liars: u16, how: &str) -> usize {
     let lies = (1..=liars).map(|node| format!("{}, how = '{how}'", fault(0, "lie", node)));
     let reads = (1..=nodes).map(|client| call(100 * u64::from(client), "read", client));
-    let steps: Vec<String> = lies.chain([call(0, "write", 1)]).chain(reads).collect();
+    let steps: Vec<String> = lies.chain(before.iter().cloned()).chain(reads).collect();
     let mut session = scripted::session(&format!("name = 'masking', values = '{values}'"), nodes, &steps);
     seek(&mut session, 5_000);
     let is_forged = |outcome: &Outcome| matches!(outcome, Outcome::Read(Some(value)) if value.is_forged());
@@ -78,6 +82,15 @@ fn a_forgery_takes_one_more_colluding_node_than_is_tolerated() {
             "they contradict each other"
         );
         assert!((1..=nodes).all(|liars| forged_reads("signed", nodes, liars, "colluding") == 0));
+    }
+}
+
+#[test]
+fn colluding_nodes_agree_even_if_they_hold_different_versions_or_none() {
+    let missed = [fault(0, "crash", 2), call(0, "write", 1), fault(90, "restart", 2)];
+    for before in [&missed[..], &[]] {
+        assert_eq!(forged_reads_after(before, "plain", 5, 1, "colluding"), 0);
+        assert!(forged_reads_after(before, "plain", 5, 2, "colluding") > 0);
     }
 }
 

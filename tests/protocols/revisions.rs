@@ -145,7 +145,7 @@ fn a_duplicate_of_a_released_grant_does_not_give_the_lock_two_holders() {
         ]"#;
     let [mut before, mut after] = around_revision_5(scenario, 0x15a4_85ef_4a74_0611);
     let sentence =
-        "Ada took the lock with token 1 while Bo held it with token 2, and neither lease had expired.";
+        "Ada took the lock with token 1 before Bo had released token 2, and neither lease had expired.";
     assert_eq!(violation(&mut before, "mutual-exclusion").as_deref(), Some(sentence));
     assert_eq!(violation(&mut after, "mutual-exclusion"), None);
     let is_stored = |event: &&Event| matches!(event.kind, EventKind::Visible { .. });

@@ -5,6 +5,7 @@
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::observe::milestone::{Milestone, Reached};
+use netsplit_sim::time::Time;
 
 use super::{Run, witness};
 use crate::{Witness, texts};
@@ -17,6 +18,8 @@ pub(super) struct MutualExclusion {
     first_unexpired: u64,
     /// The worker that holds the lock within its lease, and its token.
     holder: Option<(NodeId, u64)>,
+    /// When that lease ends, even if a lock service that has lost its state never reports it.
+    held_until: Time,
 }
 
 impl MutualExclusion {
@@ -30,9 +33,10 @@ impl MutualExclusion {
             }
             Milestone::LeaseExpired => (self.first_unexpired, self.holder) = (self.granted + 1, None),
             Milestone::Released { token } if self.holder == Some((node, token)) => self.holder = None,
-            Milestone::Acquired { token } if token >= self.first_unexpired => {
+            Milestone::Acquired { token, remaining } if token >= self.first_unexpired => {
+                let is_running = reached.at < std::mem::replace(&mut self.held_until, reached.at + remaining);
                 let (other, its_token) =
-                    self.holder.replace((node, token)).filter(|(other, _)| *other != node)?;
+                    self.holder.replace((node, token)).filter(|(other, _)| is_running && *other != node)?;
                 let sentence = texts::two_holders(name(node), token, name(other), its_token);
                 return Some(witness(reached, other, &[], sentence));
             }

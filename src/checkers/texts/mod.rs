@@ -72,7 +72,7 @@ texts! {
     NEEDS_A_HISTORY = "This property is checked from the history.";
     two_values(key, first, second) = "Two different values were chosen for k{key}: {first}, and then {second}.";
     reused_token(service, token, last) = "{service} granted token {token}, even though it had already granted token {last}.";
-    two_holders(worker, token, other, its_token) = "{worker} took the lock with token {token} while {other} held it with token {its_token}, and neither lease had expired.";
+    two_holders(worker, token, other, its_token) = "{worker} took the lock with token {token} before {other} had released token {its_token}, and neither lease had expired.";
     unfenced(storage, worker, token, other, last) = "{storage} accepted a write from {worker} with token {token} after one from {other} with token {last}.";
     majority_accepted(nodes, value, number) = "a majority ({nodes}) accepted {value} in proposal {number}";
     learned(node, value) = "{node} learned {value}";

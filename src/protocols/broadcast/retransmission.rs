@@ -33,6 +33,7 @@ pub(super) struct Retransmission {
     timer_set_at: Option<u64>,
     /// The nodes that have acknowledged a message since the last round.
     responsive: Nodes,
+    rounds: usize,
 }
 
 /// For each receiver, the messages that it hasn't acknowledged, by id.
@@ -112,7 +113,8 @@ impl Broadcast {
         }
     }
 
-    /// Resends the overdue messages. A node that has acknowledged nothing lately may be unreachable, so it gets only the oldest.
+    /// Resends the overdue messages. A node that has acknowledged nothing lately may be unreachable, so it gets only one.
+    /// The messages take turns, because the node may be getting them while its acknowledgements are lost.
     pub(super) fn retransmit(&mut self, context: &mut Context<'_, Self>) {
         let responsive = std::mem::take(&mut self.retransmission.responsive);
         let (Some(last), Some(_)) = (self.retransmission.timer_set_at.take(), self.retransmission.interval)
@@ -121,10 +123,15 @@ impl Broadcast {
         };
         let mut overdue = Vec::new();
         for to in self.others() {
-            let messages = self.disk.outbox.to(to).as_map().range(0..=last);
-            let count = if responsive.contains(to) { BATCH } else { 1 };
-            overdue.extend(messages.take(count).map(|(&id, body)| (to, id, body.clone())));
+            let messages = self.disk.outbox.to(to).as_map();
+            let (skipped, count) = match self.retransmission.rounds.checked_rem(messages.len()) {
+                Some(turn) if !responsive.contains(to) => (turn, 1),
+                _ => (0, BATCH),
+            };
+            let due = messages.range(0..=last).skip(skipped).take(count);
+            overdue.extend(due.map(|(&id, body)| (to, id, body.clone())));
         }
+        self.retransmission.rounds += 1;
         if !overdue.is_empty() {
             context.note(NOTE_RESENT);
             // Resending is an event of its own. With their first timestamps, the messages would violate the clock condition.

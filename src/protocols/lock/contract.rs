@@ -47,7 +47,9 @@ fn tolerance(fault: Fault) -> Tolerance {
             "A repeated write is applied only once, and a worker uses each grant only once."
         }
         Fault::ClockSkew => "Leases don’t depend on the time of day.",
-        Fault::Wipe => "A wiped lock service reuses tokens, and wiped storage accepts old ones.",
+        Fault::Wipe => {
+            "A wiped lock service reuses tokens, and workers refuse the ones that they have already had. Wiped storage accepts old tokens."
+        }
         Fault::Lie => "Nodes trust every message.",
     };
     let survives = if matches!(fault, Fault::Wipe | Fault::Lie) { Survives::None } else { Survives::Any };

@@ -1,5 +1,6 @@
 //! Determines which guarantees apply to a session, given its current parameters, commands and faults.
 
+use netsplit_protocols::profile::Purpose;
 use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
@@ -34,7 +35,15 @@ impl Session {
         {
             ended.push((contract.promises.remove(place), texts::CHANGES_SITES));
         }
-        for timed in &self.runner.built.script[..self.runner.applied] {
+        let applied = &self.runner.built.script[..self.runner.applied];
+        // Broadcast never compares replicas, so it can't repair a difference that earlier settings caused.
+        if let Some(place) = contract.promises.iter().position(|one| *one == Promise::Converges)
+            && self.purpose() == Purpose::Broadcast
+            && applied.iter().any(|timed| matches!(timed.action, Action::Configure(..)))
+        {
+            ended.push((contract.promises.remove(place), texts::SETTINGS_CHANGED));
+        }
+        for timed in applied {
             if let Action::Command(_, command, _) = timed.action {
                 let before = contract.promises.clone();
                 if let Some(why) = contract.after(command) {

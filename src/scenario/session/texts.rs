@@ -33,6 +33,7 @@ texts! {
     NOT_GUARANTEED = "These settings don’t provide this guarantee.";
     NO_TRANSACTIONS = "This protocol has no transactions, so each key is read and written separately.";
     LAST_WRITE_WINS = "Last-write-wins keeps only the write with the higher timestamp, even if the other one was acknowledged.";
+    SETTINGS_CHANGED = "The settings changed during the run, so nodes may have applied the same writes differently.";
     CACHED = "A client serves reads from its cache, which can be stale.";
     CHANGES_SITES = "LOCAL_QUORUM covers only one site, and some clients may send requests to more than one.";
 

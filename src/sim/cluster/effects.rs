@@ -7,7 +7,8 @@ use super::messages::{CLIENT_MESSAGE_BYTES, Payload};
 use super::{Cluster, Observed, Timer};
 use crate::action::Lie;
 use crate::faults::edit::Timers;
-use crate::ids::{EventId, MessageId, NodeId, Value};
+use crate::frame::ReplicaView;
+use crate::ids::{EventId, Key, MessageId, NodeId, OpId, Value, Version};
 use crate::observe::activity::ActivityKind;
 use crate::observe::milestone::{Milestone, Reached};
 use crate::protocol::{Answer, Label, TimerId};
@@ -168,7 +169,7 @@ impl Cluster {
         let mut replies = take(&mut self.effects.replies);
         for (request, mut answer, token) in replies.drain(..) {
             if let Some(value) = forged_value(lie, id, request.client.0) {
-                self.forge(&mut answer, value);
+                self.forge(&mut answer, request.op, value);
             }
             if matches!(answer, Answer::Written(_) | Answer::Swapped(_)) {
                 self.ledger.confirm(request.op, cause);
@@ -184,7 +185,7 @@ impl Cluster {
     fn tell(&mut self, id: NodeId, cause: EventId, lie: Option<Lie>) {
         for mut told in take(&mut self.effects.tells) {
             if let Some(value) = forged_value(lie, id, told.client.0) {
-                told.answers.iter_mut().for_each(|(_, answer)| self.forge(answer, value));
+                told.answers.iter_mut().for_each(|(op, answer)| self.forge(answer, *op, value));
             }
             let bytes = CLIENT_MESSAGE_BYTES + 24 * told.answers.len() as u32;
             let label = Label { kind: RESPONSE, bytes, op: None, version: None };
@@ -193,19 +194,31 @@ impl Cluster {
     }
 
     /// Replaces every value in a Byzantine node's response.
-    fn forge(&self, answer: &mut Answer, forged: Value) {
-        let values = match answer {
-            Answer::Read(found) => found.as_mut_slice(),
-            Answer::Values(several) => &mut several[..],
-            _ => return,
-        };
-        for (value, version) in values {
-            *value = forged;
-            if forged == Value::FORGED_TOGETHER {
-                // The last node wins a tie between versions, so the forgery looks newer than the write that it replaces.
-                version.node = NodeId(self.state.nodes.len() as u16 - 1);
+    fn forge(&self, answer: &mut Answer, op: OpId, forged: Value) {
+        match answer {
+            Answer::Read(found) if forged == Value::FORGED_TOGETHER => {
+                *found = Some((forged, self.forged_version(self.history.operations[op.index()].call.key())));
             }
+            Answer::Read(Some((value, _))) => *value = forged,
+            Answer::Values(several) => several.iter_mut().for_each(|(value, _)| *value = forged),
+            _ => {}
         }
+    }
+
+    /// The version on which colluding nodes agree. An adversary is assumed to know every node's state, so this is the key's
+    /// newest version anywhere, with the last node as its writer to win the tie.
+    fn forged_version(&self, key: Key) -> Version {
+        let (mut view, mut counter) = (ReplicaView::default(), 0);
+        for (id, node) in (0..).map(NodeId).zip(&self.state.nodes) {
+            view.keys.clear();
+            self.state.replicas.view(id, &node.parameters, &mut view);
+            counter = view
+                .keys
+                .iter()
+                .filter(|held| held.key == key)
+                .fold(counter, |most, held| most.max(held.version.counter));
+        }
+        Version { counter, node: NodeId(self.state.nodes.len() as u16 - 1) }
     }
 }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use crate::ids::{EventId, Key, MessageId, NodeId, OpId, Value};
 use crate::observe::caption::LogicalTime;
-use crate::time::Time;
+use crate::time::{Span, Time};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Milestone {
@@ -32,8 +32,8 @@ pub enum Milestone {
     Granted { token: u64 },
     /// The lease of the node's last grant ran out before the lock was released.
     LeaseExpired,
-    /// The node began to act as the holder of the grant with this token.
-    Acquired { token: u64 },
+    /// The node began to act as the holder of the grant with this token. By its own clock, the lease lasts this much longer.
+    Acquired { token: u64, remaining: Span },
     /// The node gave up the grant with this token.
     Released { token: u64 },
     /// The node stored a write that `worker` sent with this fencing token.
