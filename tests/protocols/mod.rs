@@ -19,5 +19,6 @@ mod quorum;
 mod raft;
 mod revisions;
 mod swarm;
+mod teaching;
 mod tutorial;
 mod two_phase_commit;

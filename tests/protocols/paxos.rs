@@ -56,12 +56,12 @@ fn an_uncontended_proposal_takes_two_round_trips_and_12_messages() {
 fn a_later_proposer_adopts_the_chosen_value() {
     let mut session = play("ask = 'majority'", &one_after_the_other(), 101);
     let expected =
-        ["prepare 2", "prepare 2", "promise 2, accepted v1", "promise 2", "accept 2: v1", "accept 2: v1"];
+        ["prepare 2", "prepare 2", "promise 2, accepted v1 (1)", "promise 2", "accept 2: v1", "accept 2: v1"];
     assert_eq!(captions(&session, 35), expected);
     seek(&mut session, 125);
     assert_eq!(
         lanes(&session),
-        ["accepted v1 (1)", "promised 2, accepted v1", "promised 2", "learned v1", "preparing 2"]
+        ["accepted v1 (1)", "promised 2, accepted v1 (1)", "promised 2", "learned v1", "preparing 2"]
     );
     seek(&mut session, 200);
     assert_eq!(outcomes(&session), [Outcome::Written, LOST]);

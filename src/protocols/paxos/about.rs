@@ -74,7 +74,10 @@ pub(super) fn about() -> About {
         ],
         messages: kinds(&[
             ("Prepare", "A proposer asks an acceptor to reject all lower proposal numbers."),
-            ("Promise", "The acceptor agrees, and reports the last value that it accepted."),
+            (
+                "Promise",
+                "The acceptor agrees, and reports the number and value of the last proposal that it accepted.",
+            ),
             ("Accept", "The proposer asks an acceptor to accept a value."),
             ("Accepted", "The acceptor has the value on disk."),
             ("Reject", "The acceptor has promised a higher number."),
@@ -87,7 +90,7 @@ pub(super) fn about() -> About {
             ("learned", "The node now knows which value is chosen."),
             (
                 "adopted",
-                "An acceptor reported an accepted value, so the proposer proposes that value instead of its own.",
+                "The promises reported accepted proposals, so the proposer takes the value of the highest-numbered one instead of its own.",
             ),
             ("retried", "The proposer starts again with a higher number."),
         ]),

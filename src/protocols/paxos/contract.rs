@@ -49,12 +49,12 @@ fn tolerance(fault: Fault) -> Tolerance {
         Fault::Duplication => "Each acceptor counts once, however often it responds.",
         Fault::Reordering => "An acceptor rejects a late proposal if it has promised a higher number.",
         Fault::Crash | Fault::UnsyncedCrash => {
-            "An acceptor responds only once its promise or accepted value is on disk."
+            "An acceptor responds only once its promise, or the number and value of its accepted proposal, is on disk."
         }
         Fault::ClockSkew | Fault::ClockDrift => "Clocks only trigger retries.",
         Fault::Retry => "A retried write proposes the same value again.",
         Fault::Wipe => {
-            "A wiped acceptor forgets its promises and accepted values, so a second value can be chosen."
+            "A wiped acceptor forgets its promises and accepted proposals, so a second value can be chosen."
         }
         Fault::Lie => "Proposers and acceptors trust every message.",
     };

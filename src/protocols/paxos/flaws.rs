@@ -6,5 +6,5 @@ crate::flaws! {
     BreaksPromises, "breaks-promises", Swarm, "breaks its promises",
         "An acceptor accepts a proposal even though it has promised a higher number. Two competing proposers can then both get their values chosen.";
     ForgetsOnRestart, "forgets-on-restart", Swarm, "forgets promises on restart",
-        "A node keeps its promises, accepted values and proposal numbers only in memory. After a restart, it can help to choose a second value.";
+        "A node keeps its promises, its accepted proposals and its own last proposal number only in memory. After a restart, it can help to choose a second value.";
 }

@@ -53,10 +53,10 @@ impl Message {
         match self.body {
             Body::Prepare => numbered(Topic::Vote, "prepare"),
             Body::Promise(None) => numbered(Topic::Vote, "promise"),
-            Body::Promise(Some((_, cell))) => {
+            Body::Promise(Some(accepted)) => {
                 let verb = format!("promise {}, accepted", self.number);
-                let short = Caption::carrying("has", cell.value).text;
-                Caption { topic: Topic::Vote, short, ..Caption::carrying(&verb, cell.value) }
+                let short = proposal_caption("has", accepted).text;
+                Caption { topic: Topic::Vote, short, ..proposal_caption(&verb, accepted) }
             }
             Body::Accept(cell) => Caption::carrying(&format!("accept {}:", self.number), cell.value),
             Body::Accepted(value) => {
@@ -70,4 +70,10 @@ impl Message {
             }
         }
     }
+}
+
+/// The caption of an accepted proposal, such as `accepted v1 (2)`. The number decides which value a later proposer adopts.
+pub(super) fn proposal_caption(verb: &str, (number, cell): (u64, Cell)) -> Caption {
+    let caption = Caption::carrying(verb, cell.value);
+    Caption { text: format!("{} ({number})", caption.text), ..caption }
 }

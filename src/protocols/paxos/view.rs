@@ -5,6 +5,7 @@ use netsplit_sim::ids::Key;
 use netsplit_sim::observe::caption::{Caption, Topic};
 
 use super::Paxos;
+use super::message::proposal_caption;
 use super::proposer::Phase;
 
 impl Paxos {
@@ -24,11 +25,8 @@ impl Paxos {
         let instance = self.instance(key);
         let promised = format!("promised {}", instance.promised);
         match instance.accepted {
-            Some((number, cell)) if number == instance.promised => {
-                let caption = Caption::carrying("accepted", cell.value);
-                Some(Caption { text: format!("{} ({number})", caption.text), ..caption })
-            }
-            Some((_, cell)) => Some(Caption::carrying(&format!("{promised}, accepted"), cell.value)),
+            Some(accepted) if accepted.0 == instance.promised => Some(proposal_caption("accepted", accepted)),
+            Some(accepted) => Some(proposal_caption(&format!("{promised}, accepted"), accepted)),
             None => (instance.promised > 0).then(|| Caption::word(Topic::Vote, &promised)),
         }
     }
@@ -46,7 +44,7 @@ impl Paxos {
             proposer.extend(self.proposer_caption(key).map(|caption| fact(key, caption, tally)));
         }
         let meaning = "A [Paxos] acceptor rejects every proposal number below the one that it has promised. A value is chosen \
-                       once a majority has accepted it under the same number.";
+                       once a majority has accepted it under the same number, which is shown in parentheses.";
         inspection.columns.push(Column { title: "Acceptor", meaning, facts: acceptor });
         let meaning = "A proposer first collects promises from a majority, and then asks the acceptors to accept a value.";
         inspection.columns.push(Column { title: "Proposal in progress", meaning, facts: proposer });

@@ -47,7 +47,7 @@ pub(super) fn about() -> About {
         title: "Two-phase commit",
         summary: "Each node stores different keys. A transaction across several nodes commits on all of them or on none: \
             first each participant votes, then the coordinator decides. If the coordinator crashes in between, the \
-            participants are stuck, unless they can ask one that knows the decision.",
+            participants are stuck, unless they can ask one that knows the decision or hasn’t voted yes.",
         paper: "Gray, Notes on Data Base Operating Systems, 1978; Mohan, Lindsay and Obermarck, Transaction Management \
                 in the R* Distributed Database Management System, 1986",
         parameters: vec![
@@ -67,7 +67,7 @@ pub(super) fn about() -> About {
                 "asked",
                 "Termination protocol",
                 "A participant that voted yes and gets no decision asks the coordinator. With cooperative termination, it \
-                 also asks the other participants, which may know the decision.",
+                 also asks the other participants, which helps if one knows the decision or hasn’t voted yes.",
                 0,
                 &[("everyone", "ask every participant"), ("coordinator", "ask only the coordinator")],
             ),

@@ -42,7 +42,7 @@ fn fault_tolerance(fault: Fault, asks_everyone: bool) -> Tolerance {
         Fault::Cut if asks_everyone => (
             Survives::Any,
             "A participant that voted yes and can’t reach the coordinator keeps its keys locked until the partition \
-             heals, unless another participant that it can reach knows the decision.",
+             heals, unless another participant that it can reach knows the decision or hasn’t voted yes.",
         ),
         Fault::Cut => (
             Survives::Any,
@@ -60,7 +60,7 @@ fn fault_tolerance(fault: Fault, asks_everyone: bool) -> Tolerance {
         Fault::Crash if asks_everyone => (
             Survives::Any,
             "If the coordinator is down, participants that voted yes keep their keys locked until it restarts, unless \
-             another participant knows the decision.",
+             another participant knows the decision or hasn’t voted yes.",
         ),
         Fault::Crash => (
             Survives::Any,
