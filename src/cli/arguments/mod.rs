@@ -193,14 +193,20 @@ fn figures_help() -> String {
     )
 }
 
+const EXPECTED_A_TIME: &str = "expected a time such as 10s, 500ms or 12345ns";
+
 pub(crate) fn span(text: &str) -> Result<Span, String> {
-    time(text).map(|time| Span(time.0))
+    let span = units::read_span(text).ok_or(EXPECTED_A_TIME)?;
+    if span.0 > limits::TIME.0 { Err("expected at most a day".to_owned()) } else { Ok(span) }
 }
 
-/// An instant such as `10s`, `1.5s`, `500ms`, `20us` or `12345ns`, exact to the nanosecond.
+/// An instant such as `2h`, `5min`, `1.5s`, `500ms`, `20us` or `12345ns`, exact to the nanosecond.
 pub(crate) fn time(text: &str) -> Result<Time, String> {
-    let time = units::read_span(text).ok_or("expected a time such as 10s, 500ms or 12345ns")?;
-    if time.0 > limits::TIME.0 { Err("expected at most a day".to_owned()) } else { Ok(Time(time.0)) }
+    let time = units::read_span(text).ok_or(EXPECTED_A_TIME)?;
+    if time.0 > limits::TIME.0 {
+        return Err("expected at most a day, because no run can last longer".to_owned());
+    }
+    Ok(Time(time.0))
 }
 
 /// The same time in such words.

@@ -110,6 +110,9 @@ fn times_are_exact() {
         ("12345ns", 12_345),
         ("0.000001ms", 1),
         ("2us", 2_000),
+        ("5min", 300_000_000_000),
+        ("1.5h", 5_400_000_000_000),
+        ("1d", 86_400_000_000_000),
     ];
     for (text, ns) in cases {
         assert_eq!(time(text), Ok(Time(ns)));
@@ -119,7 +122,7 @@ fn times_are_exact() {
         assert!(time(text).is_err(), "{text}");
     }
     assert!(time("99999999999999999999s").is_err());
-    assert_eq!(time("86401s"), Err("expected at most a day".to_owned()));
+    assert_eq!(time("86401s"), Err("expected at most a day, because no run can last longer".to_owned()));
 }
 
 #[test]

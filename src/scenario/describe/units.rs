@@ -42,14 +42,17 @@ pub fn span(span: Span) -> String {
     ms(span.as_ms())
 }
 
-/// Reads a span such as `10s`, `1.5s`, `500ms`, `20us` or `12345ns`, exact to the nanosecond.
+/// Reads a span such as `30d`, `1.5h`, `5min`, `10s`, `500ms`, `20us` or `12345ns`, exact to the nanosecond.
 pub fn read_span(text: &str) -> Option<Span> {
     let (digits, unit) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
-    let places: usize = match unit {
-        "s" => 9,
-        "ms" => 6,
-        "us" => 3,
-        "ns" => 0,
+    let (places, factor): (usize, u64) = match unit {
+        "d" => (9, 86_400),
+        "h" => (9, 3_600),
+        "min" => (9, 60),
+        "s" => (9, 1),
+        "ms" => (6, 1),
+        "us" => (3, 1),
+        "ns" => (0, 1),
         _ => return None,
     };
     let (whole, part) = digits.split_once('.').unwrap_or((digits, ""));
@@ -57,7 +60,10 @@ pub fn read_span(text: &str) -> Option<Span> {
         return None;
     }
     let all = format!("{whole}{part:0<places$}");
-    if all.bytes().all(|byte| byte.is_ascii_digit()) { all.parse().ok().map(Span) } else { None }
+    if !all.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    all.parse::<u64>().ok()?.checked_mul(factor).map(Span)
 }
 
 pub fn km(value: f64) -> String {

@@ -110,9 +110,9 @@ fn check_times(from: Time, until: Time) -> Result<(), Problem> {
 }
 
 fn check_span(name: &str, span: Span) -> Result<(), Problem> {
-    if span > limits::SPAN || span == Span::ZERO {
-        let expected = texts::above_zero(limits::SPAN.as_ms());
-        return Err(Problem::at(name, texts::expected(expected, span.as_ms())));
+    if span > limits::MEAN || span == Span::ZERO {
+        let expected = texts::above_zero(limits::MEAN_HOURS);
+        return Err(Problem::at(name, texts::expected(expected, span.as_ms() / 3.6e6)));
     }
     Ok(())
 }

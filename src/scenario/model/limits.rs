@@ -28,6 +28,9 @@ pub const TEXT_BYTES: usize = 1024 * 1024;
 pub const TIME: Time = Time(24 * 3_600 * 1_000_000_000);
 /// A timeout or a pause: an hour.
 pub const SPAN: Span = Span(3_600 * 1_000_000_000);
+/// The mean time between random faults, or their mean duration. It may be far longer than a run, but has to fit in a [`Span`].
+pub const MEAN_HOURS: u64 = 5_000_000;
+pub const MEAN: Span = Span(MEAN_HOURS * 3_600 * 1_000_000_000);
 /// A link's extra delay, or the work on one message: a minute.
 pub const DELAY: Span = Span(60 * 1_000_000_000);
 /// The shortest delay of a link. With no delay at all, infinitely many events could share one instant.

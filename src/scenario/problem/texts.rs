@@ -58,7 +58,7 @@ texts! {
     whole_between(least, most) = "a whole number from {least} to {most}";
     whole_between_in_cluster(least, most, nodes) = "a whole number from {least} to {most} in a cluster of {nodes}";
     parameter_ms_between(least, most) = "a time from {least} to {most} milliseconds, with _ms at the end of its name";
-    above_zero(most) = "more than 0 and at most {most} milliseconds";
+    above_zero(most) = "more than 0 and at most {most} hours";
     a_key(keys) = "a key from 1 to {keys}";
     name_of(what, names) = "the name of a {what} ({names})";
     a_protocol(names) = "a protocol ({names})";

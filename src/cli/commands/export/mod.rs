@@ -17,7 +17,10 @@ use crate::reply::{Reply, did_you_mean, sentences};
 
 pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let source = &options.source;
-    let shared = open(source, read)?;
+    let mut shared = open(source, read)?;
+    if let Some(seed) = options.seed {
+        shared.scenario.seed = seed;
+    }
     let session = Session::new(shared.scenario).map_err(|problems| sentences(source, &problems))?;
     let mut session = history_check::session_for(&options.format, session);
     session.seek(options.until.unwrap_or(shared.until), u64::MAX);
@@ -63,7 +66,7 @@ mod tests {
     use serde_json::Value;
 
     use super::*;
-    use crate::tests::{SCENARIO, json, netsplit, perform};
+    use crate::tests::{SCENARIO, json, netsplit, perform, with_files};
 
     #[test]
     fn a_run_is_exported_and_checked_alike() {
@@ -100,6 +103,17 @@ mod tests {
             wrong(&["--format", "edn", "--key", "k99"])
                 .starts_with("this run has no operations on key \"k99\"; its keys are k1")
         );
+    }
+
+    #[test]
+    fn the_seed_option_replaces_the_seed_of_the_file() {
+        let export = |scenario: &str, more: &[&str]| {
+            let words = [&["export", "a", "--format", "jsonl", "--until", "200ms"], more].concat();
+            with_files(&words, &[("a", scenario)])
+        };
+        let reseeded = export(SCENARIO, &["--seed", "4"]);
+        assert_eq!(reseeded, export(&SCENARIO.replace("seed = 3", "seed = 4"), &[]));
+        assert_ne!(reseeded, export(SCENARIO, &[]));
     }
 
     #[test]

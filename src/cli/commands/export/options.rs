@@ -14,6 +14,9 @@ pub(crate) struct ExportOptions {
     /// The output format (see below).
     #[arg(long, value_parser = PossibleValuesParser::new(Format::WRITTEN.map(Format::name).into_iter().chain([CSV, SHIVIZ])), hide_possible_values = true)]
     pub(crate) format: String,
+    /// Use this random seed.
+    #[arg(long, value_name = "N")]
+    pub(crate) seed: Option<u64>,
     /// End time, such as 3s [default: 10s or the link's].
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub(crate) until: Option<Time>,

@@ -8,8 +8,9 @@ use netsplit_sim::faults::random_failures::{RandomFailures, Reliability};
 use netsplit_sim::time::Span;
 
 use self::options::FaultOptions;
+use crate::arguments::spelled;
 use crate::input::{ReadFile, open};
-use crate::reply::Reply;
+use crate::reply::{Reply, wrapped};
 
 pub(crate) fn faults(options: &FaultOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let file = &options.file;
@@ -29,7 +30,21 @@ pub(crate) fn faults(options: &FaultOptions, read: ReadFile<'_>) -> Result<Reply
         scenario.with_faults(&FaultPlan { seed, faults, lasting, from, until })
     };
     let with = with.map_err(|problem| format!("{file}: {problem}\n"))?;
-    Ok(Reply::good(text::write(&with)))
+    let is_unchanged = with.script.len() == scenario.script.len();
+    let error = if is_unchanged { no_faults(options) } else { String::new() };
+    Ok(Reply { error, ..Reply::good(text::write(&with)) })
+}
+
+/// The warning that the script got no new steps, with what to do about it.
+fn no_faults(options: &FaultOptions) -> String {
+    let advice = if options.kinds.is_empty() {
+        "Raise --until, up to 1d, which is the longest run. Or divide the times between failures and to repair by the \
+         same factor, which keeps the availability the same."
+    } else {
+        "Raise --until or --per-minute."
+    };
+    let (from, until) = (spelled(options.from), spelled(options.until));
+    wrapped(&format!("{}: no fault occurs between {from} and {until}. {advice}", options.file), 0)
 }
 
 #[cfg(test)]
@@ -51,6 +66,39 @@ mod tests {
             "{}",
             many.error
         );
+    }
+
+    #[test]
+    fn mean_times_can_be_hours_or_days() {
+        let faults = |options: &str| {
+            netsplit(&["faults", "a.toml"].into_iter().chain(options.split(' ')).collect::<Vec<_>>())
+        };
+        for (long, in_seconds) in [
+            ("--mtbf 0.25d --mttr 1.5h --until 1d", "--mtbf 21600s --mttr 5400s --until 86400s"),
+            (
+                "--region-mtbf 2h --region-mttr 2d --until 24h",
+                "--region-mtbf 7200s --region-mttr 172800s --until 1d",
+            ),
+            ("--kinds crash --lasting 2d --until 5min", "--kinds crash --lasting 172800s --until 300s"),
+        ] {
+            let reply = faults(long);
+            assert_eq!((reply.code, reply.error.as_str()), (0, ""), "{long}");
+            assert!(reply.out.contains("\"crash\""), "{}", reply.out);
+            assert_eq!(reply, faults(in_seconds));
+        }
+        for rare in ["--mtbf 30d --mttr 4h", "--mtbf 5000000h --mttr 5000000h --until 1d"] {
+            let reply = faults(rare);
+            assert!(reply.code == 0 && !reply.out.contains("\"crash\""), "{reply:?}");
+            assert!(reply.error.contains("no fault occurs"), "{}", reply.error);
+        }
+        for (too_long, limit) in [
+            ("--mtbf 5000001h --mttr 1h", "at most 5000000h"),
+            ("--mtbf 999999999d --mttr 1h", "at most 5000000h"),
+            ("--mtbf 30d --mttr 1h --until 30d", "at most a day"),
+        ] {
+            let reply = faults(too_long);
+            assert!(reply.code == 64 && reply.error.contains(limit), "{}", reply.error);
+        }
     }
 
     #[test]

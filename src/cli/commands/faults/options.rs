@@ -1,10 +1,12 @@
 //! The arguments and help of `netsplit faults`.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser, ValueParser};
+use netsplit_scenario::describe::units;
+use netsplit_scenario::model::limits;
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
 
-use crate::arguments::{nodes, span, time};
+use crate::arguments::{nodes, time};
 use crate::reply::wrapped;
 
 #[derive(Clone, Debug, PartialEq, clap::Args)]
@@ -19,21 +21,21 @@ pub(crate) struct FaultOptions {
     #[arg(long, value_name = "N", default_value = "6")]
     pub(crate) per_minute: f64,
     /// The mean duration of a fault.
-    #[arg(long, value_name = "TIME", default_value = "2s", value_parser = span)]
+    #[arg(long, value_name = "TIME", default_value = "2s", value_parser = mean)]
     pub(crate) lasting: Span,
     /// Mean time from repair to failure; replaces --kinds.
-    #[arg(long, value_name = "TIME", value_parser = span, requires = "mttr")]
+    #[arg(long, value_name = "TIME", value_parser = mean, requires = "mttr")]
     #[arg(conflicts_with_all = ["kinds", "per_minute", "lasting"])]
     pub(crate) mtbf: Option<Span>,
     /// Mean time to repair.
-    #[arg(long, value_name = "TIME", value_parser = span, requires = "mtbf")]
+    #[arg(long, value_name = "TIME", value_parser = mean, requires = "mtbf")]
     pub(crate) mttr: Option<Span>,
     /// Mean time from repair to failure of a region.
-    #[arg(long, value_name = "TIME", value_parser = span, requires = "region_mttr")]
+    #[arg(long, value_name = "TIME", value_parser = mean, requires = "region_mttr")]
     #[arg(conflicts_with_all = ["kinds", "per_minute", "lasting"])]
     pub(crate) region_mtbf: Option<Span>,
     /// Mean time to repair a region.
-    #[arg(long, value_name = "TIME", value_parser = span, requires = "region_mtbf")]
+    #[arg(long, value_name = "TIME", value_parser = mean, requires = "region_mtbf")]
     pub(crate) region_mttr: Option<Span>,
     /// The seed for the random faults.
     #[arg(long, value_name = "N", default_value = "1")]
@@ -59,13 +61,23 @@ fn fault() -> ValueParser {
     ValueParser::new(PossibleValuesParser::new(faults().map(Fault::id)).map(named))
 }
 
+/// A mean time, which may be longer than any run.
+fn mean(text: &str) -> Result<Span, String> {
+    units::read_span(text).filter(|mean| *mean <= limits::MEAN).ok_or_else(|| {
+        format!("expected a time such as 500ms, 90s, 5min, 12h or 30d, of at most {}h", limits::MEAN_HOURS)
+    })
+}
+
 pub(crate) fn help() -> String {
     format!(
         "\
 Examples:
   netsplit faults my.toml --kinds cut,crash > worse.toml
   netsplit faults my.toml --mtbf 90s --mttr 10s
+  netsplit faults my.toml --mtbf 2d --mttr 4h --until 1d
   netsplit faults my.toml --region-mtbf 90s --region-mttr 10s
+
+A mean time may be longer than a day, but a run can't, so neither can --until.
 
 {}",
         wrapped(&format!("Kinds: {}.", faults().map(Fault::id).collect::<Vec<_>>().join(", ")), 0)

@@ -106,7 +106,7 @@ fn a_plan_that_does_not_fit_says_so() {
         (FaultPlan { from: Time(1_300_000_000), ..fine.clone() }, "from: expected no later than until"),
         (
             FaultPlan { lasting: Span::ZERO, ..fine.clone() },
-            "lasting: expected more than 0 and at most 3600000 milliseconds, but found 0",
+            "lasting: expected more than 0 and at most 5000000 hours, but found 0",
         ),
         (plan(1, &[Fault::Crash], f64::NAN), "per_minute: expected a number from 0 to 60000, but found NaN"),
         (plan(1, &[Fault::Crash], -1.0), "per_minute: expected a number from 0 to 60000, but found -1"),

@@ -295,11 +295,11 @@ fn wear_becomes_ordinary_steps_in_one_undo() {
     let at_once = Reliability { mttr: Span::ZERO, ..machines };
     assert_eq!(
         sentence(RandomFailures { machines: at_once, ..wear }),
-        "mttr: expected more than 0 and at most 3600000 milliseconds, but found 0"
+        "mttr: expected more than 0 and at most 5000000 hours, but found 0"
     );
     assert_eq!(
         sentence(RandomFailures { regions: at_once, ..wear }),
-        "region_mttr: expected more than 0 and at most 3600000 milliseconds, but found 0"
+        "region_mttr: expected more than 0 and at most 5000000 hours, but found 0"
     );
     let never = sentence(RandomFailures { machines: Reliability::default(), ..wear });
     assert!(never.starts_with("mtbf: expected more than 0"), "{never}");
