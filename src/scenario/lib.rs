@@ -17,7 +17,7 @@
 //! | [`metrics`] | latency, availability, staleness, queueing, shards and lost writes |
 //! | [`session`] | plays a scenario, with seeking, undo, metrics and check results |
 //! | [`claims`] | conditions about a run, and sentences with measured values |
-//! | [`export`] | the transcript and the ShiViz log |
+//! | [`export`] | the transcript, the ShiViz log, and the timeline with logical timestamps |
 //! | [`message_cost`] | measures the messages per write of a protocol |
 
 pub mod build;

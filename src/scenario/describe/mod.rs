@@ -18,6 +18,7 @@ use netsplit_sim::ids::{EventId, MessageId, Value};
 use netsplit_sim::protocol::{About, Consistency, Contract};
 use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE, Trace};
 
+use crate::export::timeline::{Tick, TickKind};
 pub use crate::model::names::Names;
 pub use step::{Phrasing, step};
 pub(crate) use step::{Skipped, skipped_step, with_leader};
@@ -127,6 +128,22 @@ pub fn event(id: EventId, cluster: &Cluster, about: &About, names: &Names) -> St
     let (trace, history) = (cluster.trace(), cluster.history());
     let event = trace.get(id.index()).map(|event| bare_event(event, trace, history, about, names));
     event.map_or_else(String::new, |event| with_reason(event, id, cluster))
+}
+
+/// An event with its logical timestamps, such as `n2 had a local event: Lamport 3, vector [1,2]`.
+pub fn tick(tick: &Tick<'_>, names: &Names) -> String {
+    let node = names.node(tick.node);
+    let event = match &tick.kind {
+        TickKind::Local => texts::local_event(node),
+        TickKind::Send(receivers) => texts::sent_message(
+            node,
+            list(receivers.iter().map(|to| names.endpoint(*to).to_owned()).collect()),
+        ),
+        TickKind::Receipt(sender) => texts::received_message(node, names.node(*sender)),
+        TickKind::Unknown => texts::advanced_clocks(node),
+    };
+    let vector: Vec<String> = tick.time.vector.iter().map(u64::to_string).collect();
+    texts::timestamps(event, tick.time.lamport, vector.join(","))
 }
 
 /// Adds the reason that the protocol gave for an event, if it gave one.

@@ -114,6 +114,11 @@ texts! {
     UNKNOWN_NOTE = "unknown event";
     on_hold(message) = "held: {message}";
     released(message) = "released: {message}";
+    local_event(node) = "{node} had a local event";
+    sent_message(node, receivers) = "{node} sent a message to {receivers}";
+    received_message(node, sender) = "{node} received a message from {sender}";
+    advanced_clocks(node) = "{node} advanced its logical clocks";
+    timestamps(event, lamport, vector) = "{event}: Lamport {lamport}, vector [{vector}]";
     ACTED = "a script step was applied";
 }
 

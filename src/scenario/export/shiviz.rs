@@ -3,7 +3,8 @@
 //! Each node and each client is a host. Each of their events is two lines: the host with its vector clock (Fidge 1988;
 //! Mattern 1989), and what happened. An event increments its host's own entry, and handling a message merges the sender's
 //! clock. So one clock is below another exactly if the first event can have influenced the second. Events without a host
-//! are left out: messages that are lost, held or released, and steps of the script.
+//! are left out: messages that are lost, held or released, and steps of the script. A local event that a node counts on its
+//! own logical clocks has an entry too.
 //!
 //! The log begins with the regular expression that ShiViz parses it with, and an empty line in place of one that separates
 //! several runs. Names of nodes and clients are letters, digits and hyphens, and need no escaping.
@@ -16,6 +17,7 @@ use netsplit_sim::ids::{Endpoint, MessageId};
 use netsplit_sim::trace::EventKind;
 
 use crate::Session;
+use crate::export::timeline::{Entry, Tick, TickKind, timeline};
 use crate::export::transcript::event_text;
 
 /// The regular expression that ShiViz parses the log with.
@@ -28,24 +30,33 @@ pub fn log(session: &Session) -> String {
     let mut hosts = Hosts::default();
     let mut sent: BTreeMap<MessageId, Vec<u32>> = BTreeMap::new();
     let mut text = format!("{PARSER}\n\n");
-    for event in cluster.trace().kept() {
-        let Some(endpoint) = host(&event.kind, cluster) else { continue };
+    for entry in timeline(cluster) {
+        let (endpoint, at, kind) = match entry {
+            Entry::Event(_, event) => (host(&event.kind, cluster), event.at, Some(event.kind)),
+            Entry::Tick(Tick { node, at, kind: TickKind::Local, .. }) => (Some(node.into()), at, None),
+            // The trace has the sends and the receipts.
+            Entry::Tick(_) => continue,
+        };
+        let Some(endpoint) = endpoint else { continue };
         let index = hosts.index(endpoint, &name);
-        if let EventKind::Delivered { message, .. } = event.kind
+        if let Some(EventKind::Delivered { message, .. }) = kind
             && let Some(known) = sent.get(&message)
         {
             hosts.merge(index, known);
         }
         hosts.tick(index);
         let clock = &hosts.clocks[index];
-        if let EventKind::Sent { message, .. } = event.kind {
+        if let Some(EventKind::Sent { message, .. }) = kind {
             sent.insert(message, clock.clone());
         }
         let known = clock.iter().enumerate().filter(|(_, ticks)| **ticks > 0);
         let places = known.map(|(host, ticks)| format!("\"{}\": {ticks}", hosts.names[host]));
         let clock: Vec<String> = places.collect();
-        let ms = format!("{}.{:06}", event.at.0 / 1_000_000, event.at.0 % 1_000_000);
-        let what = event_text(&event.kind, about, cluster, &name);
+        let ms = format!("{}.{:06}", at.0 / 1_000_000, at.0 % 1_000_000);
+        let what = match kind {
+            Some(kind) => event_text(&kind, about, cluster, &name),
+            None => format!("{}  local event", name(endpoint)),
+        };
         // Writing to a string can't fail.
         let _ = write!(text, "{} {{{}}}\n{what}, at {ms} ms\n", hosts.names[index], clock.join(", "));
     }

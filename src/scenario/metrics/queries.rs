@@ -1,14 +1,15 @@
 //! Measures queries over several keys, and the rounds of clients' jobs.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::history::{History, Many, QueryId};
-use netsplit_sim::ids::{ClientId, EventId, OpId};
+use netsplit_sim::history::{History, Many, Outcome, Query, QueryId};
+use netsplit_sim::ids::{ClientId, EventId, NodeId, OpId};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
 use crate::build::TimedAction;
 use crate::metrics::attribution::{Owner, Owners};
+use crate::metrics::values::PointOutcome;
 
 /// The kinds of queries, as they appear in the names of metrics.
 pub(crate) const KINDS: [&str; 3] = ["scan", "query_all", "pair"];
@@ -27,8 +28,11 @@ pub(crate) fn kind_index(many: Many) -> usize {
 pub struct QueryPoint {
     pub query: QueryId,
     pub client: ClientId,
+    /// The node that it was sent to.
+    pub node: NodeId,
     pub many: Many,
     pub ended: Time,
+    pub outcome: PointOutcome,
     /// From request to response.
     pub latency_ms: f64,
     /// How many keys it asked for.
@@ -87,8 +91,10 @@ impl Queries {
                 self.points.push(QueryPoint {
                     query,
                     client: ended.client,
+                    node: ended.node,
                     many: ended.many,
                     ended: event.at,
+                    outcome: outcome(ended, history),
                     latency_ms: event.at.since(ended.invoked).as_ms(),
                     parts: ended.parts,
                     done: ended.done,
@@ -102,6 +108,18 @@ impl Queries {
 
     pub(crate) fn messages(&self, query: QueryId) -> u32 {
         self.met.get(query.0 as usize).map_or(0, |met| met.messages)
+    }
+}
+
+/// A query succeeds or is refused only as a whole. After a partial response, its outcome counts as unknown.
+fn outcome(query: &Query, history: &History) -> PointOutcome {
+    let mut parts = history.operations.iter().skip(query.first.index()).take(query.parts as usize);
+    if query.done == query.parts {
+        PointOutcome::Success
+    } else if parts.all(|part| matches!(part.outcome, Outcome::Refused(_))) {
+        PointOutcome::Refused
+    } else {
+        PointOutcome::Unknown
     }
 }
 

@@ -50,7 +50,7 @@ texts! {
     THROUGHPUT = "Throughput";
     THROUGHPUT_MEANS = "Successful operations per second of simulated time";
     OPERATIONS = "Operations";
-    OPERATIONS_MEANS = "Finished operations";
+    OPERATIONS_MEANS = "Finished operations; a scan or a transaction counts as one";
     REFUSED = "Refused operations";
     REFUSED_MEANS = "Operations that the cluster refused, so they had no effect";
     UNKNOWN = "Unknown outcomes";

@@ -14,6 +14,8 @@ pub(crate) mod window;
 use netsplit_checkers::{Observations, Verdict};
 use netsplit_scenario::describe::units;
 use netsplit_scenario::describe::{self, Names};
+use netsplit_scenario::export::timeline::{Entry, timeline};
+use netsplit_scenario::metrics::Metrics;
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Revision, StepAction};
 use netsplit_scenario::{Metric, Session};
@@ -48,6 +50,9 @@ const MAIN_METRICS: [&str; 14] = [
     "price_per_hour",
     "price_per_million_operations",
 ];
+/// The kinds of multi-key request, and the metrics that the summary adds for each kind that occurred.
+const QUERY_KINDS: [&str; 3] = ["scan", "query_all", "pair"];
+const QUERY_METRICS: [&str; 4] = ["count", "exact", "p50_ms", "p99_ms"];
 const METERS: [&str; 5] = [
     "meters.write_ms",
     "meters.write_unserved_clients",
@@ -235,7 +240,7 @@ impl Played {
         let rows = if all {
             metrics.list().iter().filter_map(row).collect()
         } else {
-            MAIN_METRICS.iter().filter_map(|name| metrics.get(name)).filter_map(row).collect()
+            main_metrics(metrics).filter_map(row).collect()
         };
         out.push_str(&table(&align_numbers(rows)));
         if let Some(window) = self.window {
@@ -300,13 +305,23 @@ impl Played {
         )
     }
 
-    /// What clients did, what went wrong and what the protocol noted, each with its instant. The messages between are left out.
+    /// What clients did, what went wrong and what the protocol noted, each with its instant. Messages are left out,
+    /// unless the protocol gives them logical timestamps.
     fn story(&self) -> String {
         let (session, cluster) = (&self.session, self.session.cluster());
         let names = Names::of(session.scenario());
         let mut out = self.title();
         out.push('\n');
-        for (id, event) in cluster.trace().numbered(0) {
+        let mut add =
+            |at: Time, words: String| out.push_str(&format!("{:>12}  {words}\n", units::playhead(at)));
+        for entry in timeline(cluster) {
+            let (id, event) = match entry {
+                Entry::Event(id, event) => (id, event),
+                Entry::Tick(tick) => {
+                    add(tick.at, describe::tick(&tick, &names));
+                    continue;
+                }
+            };
             let words = match event.kind {
                 EventKind::Sent { .. }
                 | EventKind::Delivered { .. }
@@ -321,10 +336,17 @@ impl Played {
                 }
                 _ => describe::event(id, cluster, session.about(), &names),
             };
-            out.push_str(&format!("{:>12}  {words}\n", units::playhead(event.at)));
+            add(event.at, words);
         }
         out
     }
+}
+
+/// The metrics of the summary.
+fn main_metrics(metrics: &Metrics) -> impl Iterator<Item = &Metric> {
+    let occurred = QUERY_KINDS.into_iter().filter(|kind| metrics.value(&format!("{kind}.count")) > Some(0.0));
+    let of_queries = occurred.flat_map(|kind| QUERY_METRICS.map(|metric| format!("{kind}.{metric}")));
+    MAIN_METRICS.map(str::to_owned).into_iter().chain(of_queries).filter_map(|name| metrics.get(&name))
 }
 
 /// A heading and what happened when; nothing if nothing did.

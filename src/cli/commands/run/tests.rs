@@ -255,3 +255,72 @@ fn broadcast_and_paxos_have_results_of_their_own() {
     let fails = |on| command(unordered, &format!("run a.toml --until 5s --fail-on {on}")).0;
     assert_eq!(["delivery-order", "guaranteed"].map(fails), [1, 0]);
 }
+
+#[test]
+fn the_event_log_has_the_logical_timestamps() {
+    let scenario = "protocol = { name = 'broadcast' }
+        nodes = [{ name = 'p' }, { name = 'q' }, { name = 'r', x_km = 900 }]
+        clients = [{ name = 'c1', home = 'q', pace = { kind = 'silent' } }]
+        script = [
+            { at = '1ms', action = 'command', node = 'p', command = 'send', target = 'q' },
+            { at = '2ms', action = 'command', node = 'q', command = 'event' },
+            { at = '3ms', action = 'write', client = 'c1' },
+        ]";
+    let out = with_files(&["run", "a", "--events"], &[("a", scenario)]).out;
+    let stamped = out.lines().filter(|line| line.contains("Lamport"));
+    let stamped: Vec<&str> = stamped.filter_map(|line| Some(line.split_once(" ms  ")?.1)).collect();
+    let expected = [
+        "p sent a message to q: Lamport 1, vector [1,0,0]",
+        "q received a message from p: Lamport 2, vector [1,1,0]",
+        "q had a local event: Lamport 3, vector [1,2,0]",
+        "q sent a message to p and r: Lamport 4, vector [1,3,0]",
+        "p received a message from q: Lamport 5, vector [2,3,0]",
+        "r received a message from q: Lamport 5, vector [1,3,1]",
+    ];
+    assert_eq!(stamped, expected, "{out}");
+}
+
+/// The number in the summary's row with this title.
+fn summary_value(summary: &str, title: &str) -> Option<f64> {
+    let row = summary.lines().find_map(|line| line.strip_prefix(&format!("  {title}  ")))?;
+    row.split_whitespace().next()?.parse().ok()
+}
+
+#[test]
+fn the_summary_counts_and_lists_scans() {
+    let scenario = "keys = 30
+        protocol = { name = 'quorum' }
+        partitioning = { scheme = 'range' }
+        nodes = [{ name = 'n1' }, { name = 'n2' }, { name = 'n3' }]
+        clients = [{ name = 'c1', mix = { scan = 1 } }]";
+    let out = with_files(&["run", "a"], &[("a", scenario)]).out;
+    let scans = summary_value(&out, "Range scans").expect("a row");
+    assert!(scans > 50.0, "{out}");
+    let totals = ["Operations", "Throughput", "Success rate"].map(|title| summary_value(&out, title));
+    assert_eq!(totals, [scans, scans / 10.0, 100.0].map(Some), "{out}");
+    assert_eq!(summary_value(&out, "Two-key writes"), None);
+}
+
+#[test]
+fn the_totals_count_transactions_that_commit_abort_or_time_out() {
+    let scenario = "keys = 3
+        protocol = { name = 'two-phase-commit' }
+        nodes = [{ name = 'n1' }, { name = 'n2' }, { name = 'n3' }]
+        network = { base_ms = 10 }
+        clients = [{ name = 'c1', home = 'n1', pace = { kind = 'silent' } }]
+        script = [
+            { at_ms = 10, action = 'pair', client = 'c1', first = 2, second = 3 },
+            { at_ms = 900, action = 'crash', node = 'n3' },
+            { at_ms = 1000, action = 'pair', client = 'c1', first = 2, second = 3 },
+            { at_ms = 2000, action = 'pair', client = 'c1', first = 2, second = 3 },
+            { at_ms = 2025, action = 'crash', node = 'n1' },
+        ]";
+    let metrics = &json(&with_files(&["run", "a", "--json"], &[("a", scenario)]))["metrics"];
+    let counts = ["operations", "refused", "unknown_outcomes"].map(|name| metrics[name].as_u64());
+    assert_eq!(counts, [3, 1, 1].map(Some));
+    for rate in ["availability", "availability.c1", "availability.n1"] {
+        assert!(metrics[rate].as_f64().is_some_and(|rate| (rate - 1.0 / 3.0).abs() < 1e-3), "{rate}");
+    }
+    let out = with_files(&["run", "a"], &[("a", scenario)]).out;
+    assert_eq!(summary_value(&out, "Unknown outcomes"), Some(1.0), "{out}");
+}

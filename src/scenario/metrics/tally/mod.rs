@@ -6,7 +6,7 @@ mod work;
 use std::collections::BTreeMap;
 
 use netsplit_sim::history::CallKind;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::time::{Span, Time};
 
 use crate::metrics::availability::{MedianLatencies, Uptime};
@@ -115,16 +115,10 @@ impl Tally {
         // A latency is a whole number of nanoseconds, and comes back from milliseconds exactly.
         let latency = Span::from_ms_f64(point.latency_ms);
         let success = point.outcome == PointOutcome::Success;
-        self.all.add(success);
+        self.add_outcome(point.client, point.node, point.outcome);
         self.of_kind[kind_index(point.kind)].add(success);
-        self.of_client[point.client.index()].add(success);
-        if let Some(node) = point.node {
-            self.of_node[node.index()].add(success);
-        }
         // Every other acknowledgement is counted with its write.
         self.acknowledged += usize::from(success && point.kind == CallKind::Remove);
-        self.refused += usize::from(point.outcome == PointOutcome::Refused);
-        self.unknown += usize::from(point.outcome == PointOutcome::Unknown);
         if success {
             if point.kind == CallKind::Read {
                 self.cached.add(point.node.is_none());
@@ -141,6 +135,18 @@ impl Tally {
                 self.behind.add(behind);
             }
         }
+    }
+
+    /// Counts a finished request in the totals, once, however many keys it has.
+    fn add_outcome(&mut self, client: ClientId, node: Option<NodeId>, outcome: PointOutcome) {
+        let success = outcome == PointOutcome::Success;
+        self.all.add(success);
+        self.of_client[client.index()].add(success);
+        if let Some(node) = node {
+            self.of_node[node.index()].add(success);
+        }
+        self.refused += usize::from(outcome == PointOutcome::Refused);
+        self.unknown += usize::from(outcome == PointOutcome::Unknown);
     }
 
     pub(crate) fn add_visible(&mut self, strip: &WriteVisibility, node: NodeId, at: Time) {

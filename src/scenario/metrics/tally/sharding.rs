@@ -31,6 +31,7 @@ pub(crate) struct ShardedTally {
 
 impl Tally {
     pub(crate) fn add_query(&mut self, point: &QueryPoint) {
+        self.add_outcome(point.client, Some(point.node), point.outcome);
         let tally = &mut self.sharded.queries[kind_index(point.many)];
         tally.ended += 1;
         tally.exact += usize::from(point.done == point.parts);

@@ -516,8 +516,9 @@ fn queries_are_measured_by_themselves() {
     assert_eq!(ended[..3], [(60, 60), (10, 10), (2, 2)]);
     assert!(0 < ended[3].1 && ended[3].1 < 60, "{ended:?}");
     let metrics = session.metrics();
-    // Parts are no operations of their own.
-    assert_eq!((metrics.value("operations"), metrics.value("read.count")), (Some(60.0), Some(0.0)));
+    // Each of the four queries is one operation, and its parts aren't counted as reads.
+    assert_eq!((metrics.value("operations"), metrics.value("read.count")), (Some(64.0), Some(0.0)));
+    assert_eq!(metrics.value("unknown_outcomes"), Some(1.0), "the partial response");
     let value = |name: &str| metrics.value(name).unwrap_or_else(|| panic!("{name} has no value"));
     assert_eq!(
         (value("query_all.count"), value("query_all.exact"), value("query_all.partial")),
@@ -539,7 +540,7 @@ fn queries_are_measured_by_themselves() {
         (of("query_all.count"), of("scan.count"), of("pair.count")),
         (Some(0.0), Some(1.0), Some(1.0))
     );
-    assert_eq!(of("pair.messages_mean"), Some(sent));
+    assert_eq!((of("pair.messages_mean"), of("operations")), (Some(sent), Some(2.0)));
     // What was answered is judged, and what was not is unknown.
     for name in ["linearizable", "no-lost-writes"] {
         let verdict = &session.check_results().iter().find(|(known, _)| *known == name).expect("a checker").1;

@@ -92,3 +92,44 @@ fn a_clock_is_below_another_exactly_if_word_can_have_come() {
         }
     }
 }
+
+/// The entries of node q after its start: its own counter, and the kind of event. `node` has q's settings.
+fn entries_of_q(node: &str, script: &str) -> Vec<(u64, String)> {
+    let scenario = format!(
+        "protocol = {{ name = 'broadcast' }}\nnodes = [{{ name = 'p' }}, {{ name = 'q', {node} }}]\nscript = [{script}]"
+    );
+    let scenario = text::parse(&scenario).unwrap_or_else(|problems| panic!("{problems:?}"));
+    let mut session = Session::new(scenario).expect("a scenario");
+    session.advance(Time(1_000_000_000), u64::MAX);
+    let own = entries(&shiviz::log(&session)).into_iter().filter(|(host, ..)| host == "q").skip(1);
+    let kind = |event: &str| {
+        let kind = ["handled", "local event", "sent"].into_iter().find(|kind| event.contains(kind));
+        kind.unwrap_or(event).to_owned()
+    };
+    own.map(|(_, clock, event)| (clock["q"], kind(&event))).collect()
+}
+
+#[test]
+fn a_local_event_has_its_own_entry_between_a_receipt_and_a_reply() {
+    let commands = |[send, event, reply]: [u32; 3]| {
+        format!(
+            "{{ at_ms = {send}, action = 'command', node = 'p', command = 'send', target = 'q' }},
+             {{ at_ms = {event}, action = 'command', node = 'q', command = 'event' }},
+             {{ at_ms = {reply}, action = 'command', node = 'q', command = 'send', target = 'p' }},"
+        )
+    };
+    let paused = format!(
+        "{{ at_ms = 1, action = 'pause', node = 'q' }}, {} {{ at_ms = 9, action = 'resume', node = 'q' }}",
+        commands([2, 3, 4])
+    );
+    let expected =
+        [(2, "handled"), (3, "local event"), (4, "sent")].map(|(count, kind)| (count, kind.to_owned()));
+    for (node, script) in [
+        ("x_km = 0", commands([1, 2, 3])),
+        ("x_km = 0", commands([1, 2, 2])),
+        ("fsync_ms = 5", commands([1, 2, 3])),
+        ("x_km = 0", paused),
+    ] {
+        assert_eq!(entries_of_q(node, &script), expected, "{node}: {script}");
+    }
+}
