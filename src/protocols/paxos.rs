@@ -231,6 +231,12 @@ impl Protocol for Paxos {
         self.fill_inspection(inspection);
     }
 
+    /// A node that is only an acceptor stores no chosen values, unless proposers announce them or a client has asked it.
+    fn keeps_key(&self, _key: Key) -> bool {
+        let is_proposer = self.me.0 >= self.first_proposer();
+        is_proposer || self.settings.announces || self.disk.learned.iter().next().is_some()
+    }
+
     fn keeps(&self, written: &Written) -> bool {
         let accepted = self.instance(written.key).accepted.map(|(_, cell)| cell);
         [accepted, self.disk.learned.get(written.key)].iter().flatten().any(|cell| cell.op == written.op)

@@ -43,6 +43,9 @@ pub struct Profile {
     /// guarantee is violated, and is only called for one that the contract lacks. `None` gives a generic sentence.
     pub why_not_guaranteed: fn(&[u64], u16, Promise) -> Option<&'static str>,
     pub purpose: Purpose,
+    /// Whether, with these parameters, a write replaces the key's value. If it has another effect, such as keeping the
+    /// maximum, the checks for registers don't apply.
+    pub has_registers: fn(&[u64]) -> bool,
     /// Its deliberate flaws, in the order of the choices of the parameter `flaw`.
     pub flaws: &'static [crate::flaws::Description],
 }
@@ -69,6 +72,7 @@ impl Profile {
         propagation_delay: None,
         why_not_guaranteed: |_, _, _| None,
         purpose: Purpose::Store,
+        has_registers: |_| true,
         flaws: &[],
     };
 }

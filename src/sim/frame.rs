@@ -129,6 +129,11 @@ pub struct ReplicaView {
     pub sharding: Option<ShardingView>,
     /// The keys that it is there for, where the protocol splits them by itself; `None`: see `sharding`.
     pub part: Option<Part>,
+    /// The keys of which it isn't a replica, in order. The kernel fills this in from
+    /// [`crate::protocol::Protocol::keeps_key`]. With sharding, it lists only keys of the node's own shards.
+    pub foreign_keys: Vec<Key>,
+    /// On a leader: the nodes that aren't members of its cluster. A removed node may not know that itself.
+    pub non_members: Vec<NodeId>,
     /// The keys that it has locked for a transaction.
     pub locks: Vec<Key>,
 }

@@ -98,7 +98,8 @@ pub trait Protocol: Clone + Sized + 'static {
     /// What the inspector shows: fields, log and tables.
     fn inspect(&self, inspection: &mut Inspection);
 
-    /// Whether this replica is one of those that keep a key, once it is written.
+    /// Whether this replica is one of those that keep a key, once it is written. The convergence checker compares
+    /// only those.
     fn keeps_key(&self, _key: Key) -> bool {
         true
     }

@@ -67,8 +67,8 @@ pub(crate) trait Replicas: Any {
     /// Drops a message that will not be handled.
     fn discard(&mut self, slot: MessageSlot);
     /// Describes a node's replica. For a crashed node, it describes the replica that would boot from its
-    /// disk.
-    fn view(&self, node: NodeId, parameters: &[u64], view: &mut ReplicaView);
+    /// disk. Only the first `keys` keys are considered for [`ReplicaView::foreign_keys`].
+    fn view(&self, node: NodeId, parameters: &[u64], keys: u32, view: &mut ReplicaView);
     fn inspect(&self, node: NodeId, parameters: &[u64], inspection: &mut Inspection);
     fn lane(&self, node: NodeId, parameters: &[u64], key: Key) -> Lane;
     /// The reason why no replica leads a majority. `works` says whether a node is up, and `carries` says
@@ -268,8 +268,13 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         self.messages.take(slot);
     }
 
-    fn view(&self, node: NodeId, parameters: &[u64], view: &mut ReplicaView) {
-        self.with_replica(node, parameters, |replica| replica.view(view));
+    fn view(&self, node: NodeId, parameters: &[u64], keys: u32, view: &mut ReplicaView) {
+        self.with_replica(node, parameters, |replica| {
+            replica.view(view);
+            if view.sharding.is_none() {
+                view.foreign_keys.extend((0..keys).map(Key).filter(|&key| !replica.keeps_key(key)));
+            }
+        });
     }
 
     fn inspect(&self, node: NodeId, parameters: &[u64], inspection: &mut Inspection) {

@@ -1,5 +1,6 @@
 //! Tests of the replication protocols: one module per protocol, and the randomised tests that cover all of them.
 
+mod applicable_checks;
 mod broadcast;
 mod broadcast_recovery;
 mod broadcast_settings;

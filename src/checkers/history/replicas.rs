@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::frame::{Frame, Status};
+use netsplit_sim::frame::{Frame, NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId, Value};
 use netsplit_sim::sharding::{ShardMap, ShardState, ShardingView};
 
@@ -15,6 +15,9 @@ pub struct Replicas {
     /// Whether the cluster is healthy (no link is cut, and no node is down or paused) and has been idle long
     /// enough for replication to finish. The caller decides how long that is.
     pub settled: bool,
+    /// Whether the protocol guarantees convergence. If so, quiescent replicas have nothing left to exchange,
+    /// so an update that they haven't merged is lost.
+    pub should_converge: bool,
     /// For each [`netsplit_sim::ids::OpId`], whether any replica has ever held the value that the operation
     /// wrote. It is empty if that isn't known.
     pub shown: Vec<bool>,
@@ -31,8 +34,8 @@ pub struct Replica {
     /// Each key's values, in ascending order. Several values are siblings or the elements of a set. A key
     /// with no value, or with only tombstones, is omitted.
     pub values: BTreeMap<Key, Vec<Value>>,
-    /// In a sharded cluster, whether this replica is responsible for each key. It may still store other keys.
-    /// `None` means that it is responsible for every key.
+    /// Whether this node is a replica of each key. It may still store other keys, as a removed node does.
+    /// `None` means that it is a replica of every key.
     pub holds: Option<Vec<bool>>,
 }
 
@@ -41,8 +44,12 @@ impl Replicas {
     /// show it.
     pub fn from_frame(frame: &Frame, settled: bool) -> Self {
         let map = current_shard_map(frame);
-        let last = frame.nodes.iter().filter_map(|node| node.replica.keys.last());
-        let keys = last.map(|view| view.key.0 + 1).max().unwrap_or(0);
+        let non_members =
+            frame.leader().map_or(&[][..], |node| &frame.nodes[node.index()].replica.non_members);
+        let last_key = |node: &NodeFrame| {
+            node.replica.keys.last().map(|view| view.key).max(node.replica.foreign_keys.last().copied())
+        };
+        let keys = frame.nodes.iter().filter_map(last_key).max().map_or(0, |key| key.0 + 1);
         let replicas = frame.nodes.iter().map(|node| {
             let mut values: BTreeMap<Key, Vec<Value>> = BTreeMap::new();
             for view in &node.replica.keys {
@@ -50,14 +57,20 @@ impl Replicas {
             }
             values.values_mut().for_each(|several| *several = distinct(several));
             values.retain(|_, several| several[..] != [Value::TOMBSTONE]);
-            let part = node.replica.part;
-            let holds = match map {
+            let foreign = &node.replica.foreign_keys;
+            let mut holds = match map {
+                _ if non_members.contains(&node.id) => Some(Vec::new()),
                 Some(map) => Some(served_keys(map, node.replica.sharding.as_ref())),
-                None => part.map(|part| (0..keys).map(|key| part.has(Key(key))).collect()),
+                None => (!foreign.is_empty()).then(|| vec![true; keys as usize]),
             };
+            for key in foreign {
+                if let Some(is_holder) = holds.as_mut().and_then(|holds| holds.get_mut(key.0 as usize)) {
+                    *is_holder = false;
+                }
+            }
             Replica { node: node.id, name: String::new(), live: node.status != Status::Down, values, holds }
         });
-        Self { replicas: replicas.collect(), settled, shown: Vec::new() }
+        Self { replicas: replicas.collect(), settled, ..Self::default() }
     }
 }
 

@@ -3,8 +3,9 @@
 //!
 //! *Eventually* has no deadline, so [`Replicas::settled`] says whether the cluster is quiescent. Replicas
 //! that agree satisfy the guarantee at any time, but replicas that differ violate it only in a quiescent
-//! cluster. If a key has several values (siblings, or the elements of a set), all of them are compared. In a
-//! sharded cluster, each key is compared among the replicas that are responsible for it.
+//! cluster. If a key has several values (siblings, or the elements of a set), all of them are compared. Each
+//! key is compared only among its own replicas ([`Replica::holds`]), so proxies, spares, removed nodes and the
+//! nodes of other shards don't count.
 
 use std::collections::BTreeSet;
 

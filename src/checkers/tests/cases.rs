@@ -22,7 +22,7 @@ fn replicas(settled: bool, held: &[&[(u32, u64)]]) -> Replicas {
         values: values.iter().map(|&(key, value)| (Key(key), vec![Value(value)])).collect::<BTreeMap<_, _>>(),
         holds: None,
     };
-    Replicas { replicas: held.iter().enumerate().map(replica).collect(), settled, shown: Vec::new() }
+    Replicas { replicas: held.iter().enumerate().map(replica).collect(), settled, ..Replicas::default() }
 }
 
 #[test]

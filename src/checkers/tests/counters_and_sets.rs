@@ -155,7 +155,7 @@ fn at_rest(states: &[Held]) -> Replicas {
         values: values.clone(),
         holds: None,
     };
-    Replicas { replicas: vec![replica(0), replica(1)], settled: true, shown: Vec::new() }
+    Replicas { replicas: vec![replica(0), replica(1)], settled: true, ..Replicas::default() }
 }
 
 proptest! {

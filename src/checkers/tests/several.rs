@@ -17,7 +17,11 @@ fn at_rest(held: &[&[u64]]) -> Replicas {
         values: [(Key(0), values.iter().map(|&value| Value(value)).collect())].into(),
         holds: None,
     };
-    Replicas { replicas: held.iter().enumerate().map(replica).collect(), settled: true, shown: Vec::new() }
+    Replicas {
+        replicas: held.iter().enumerate().map(replica).collect(),
+        settled: true,
+        ..Replicas::default()
+    }
 }
 
 fn rests(name: &str, text: &str, held: &[&[u64]]) -> String {
@@ -221,6 +225,16 @@ fn additions_that_are_lost_or_counted_twice_are_told_apart() {
     );
     assert_eq!(lost("c1 a-2 0 10", &[&[], &[]]).split(": ").last(), Some("-2 is missing"));
     assert_eq!(lost(two, &[&[3], &[2]]), "holds", "they have not converged, which is another promise");
+    let merged = |held| {
+        let replicas = Replicas { should_converge: true, ..at_rest(held) };
+        crate::testing::in_words(&judge_with("no-lost-writes", &history(two), Some(&replicas)))
+    };
+    assert_eq!(
+        merged(&[&[3], &[2]]),
+        "broken: The acknowledged additions to k1 add up to 5, but no replica has all of them exactly once: \
+         n1 holds 3 and n2 holds 2"
+    );
+    assert_eq!(merged(&[&[3], &[2], &[5]]), "holds", "one replica has the sum");
     let open = "c1 a2 0 10; c2 a3? 5 12; c2 a3 20 -";
     assert_eq!(lost(open, &[&[2]]), "holds");
     assert_eq!(lost(open, &[&[8]]), "holds");

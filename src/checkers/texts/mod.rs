@@ -229,6 +229,8 @@ texts! {
     removed(removal, when) = "{removal} was acknowledged {when}";
     back_at_rest(inserted, removed, node) = "{inserted}, and {removed}, but {node} holds it again: it was resurrected";
     wrong_at_rest(key, sum, node, number, what) = "The acknowledged additions to {key} add up to {sum}, but {node} holds {number}: {what}";
+    sum_nowhere(key, sum, one, number, other, number_there) = "The acknowledged additions to {key} add up to {sum}, but no replica has all of them exactly once: \
+        {one} holds {number} and {other} holds {number_there}";
     is_missing(amount) = "{amount} is missing";
     counted_twice(amount) = "{amount} was counted more than once";
     MISSING_OR_TWICE = "some of it is missing, or was counted more than once";

@@ -289,7 +289,10 @@ impl Worker {
             return Vec::new();
         }
         let seen = netsplit_checkers::Observations::from_history(session.cluster().history());
-        let models = models::judge(&Input::of(&seen), STEPS);
+        let models = match session.skipped_register_check() {
+            Some(skipped) => MODELS.iter().map(|model| (model.checker, skipped.clone())).collect(),
+            None => models::judge(&Input::of(&seen), STEPS),
+        };
         let models = models.iter().map(|(name, verdict)| CheckerResult::of(name, verdict)).collect();
         // Check the example histories here too, so that the page doesn't need the slow checkers.
         let small = MODELS.iter().filter_map(|model| {

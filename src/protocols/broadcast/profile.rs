@@ -76,6 +76,7 @@ pub(crate) static PROFILE: Profile = Profile {
     ],
     why_not_guaranteed: super::contract::why_not_guaranteed,
     purpose: Purpose::Broadcast,
+    has_registers: |parameters| super::apply(parameters) == super::Apply::Overwrite,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT
 };

@@ -10,9 +10,6 @@ use crate::describe::tolerance as of;
 pub(super) fn why_not_guaranteed(parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
     Some(match promise {
         Promise::ReadAtomic => return None,
-        Promise::Converges => {
-            "Some nodes start as spares, and a node that isn’t a member doesn’t get the data."
-        }
         _ if Settings::read(parameters).reads == ReadMode::Any => {
             "Any replica can serve reads, and a follower may not have applied the latest write yet."
         }
@@ -40,11 +37,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     if !stale {
         promises.extend([Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
     }
-    promises.push(Promise::NoLostWrites);
-    if members == u64::from(nodes) {
-        // A spare node doesn't get the data, so the nodes converge only if there are no spares.
-        promises.push(Promise::Converges);
-    }
+    promises.extend([Promise::NoLostWrites, Promise::Converges]);
     Contract {
         consistency: if stale { Consistency::Eventual } else { Consistency::Linearizable },
         durability: "An acknowledged write is on the disks of a majority.",

@@ -17,6 +17,10 @@ impl Raft {
             Role::Follower => "spare",
         };
         view.leads = self.role == Role::Leader;
+        if view.leads {
+            let members = self.members();
+            view.non_members.extend((0..self.nodes).map(NodeId).filter(|&node| !members.contains(node)));
+        }
         view.term = Some(self.term());
         let is_candidate = matches!(self.role, Role::Candidate | Role::PreCandidate);
         view.ballot = Some(Ballot {

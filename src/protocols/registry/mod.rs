@@ -10,7 +10,7 @@ use netsplit_sim::setup::Setup;
 
 use crate::portable::Portable;
 use crate::profile::{Profile, Purpose};
-use crate::{ALL, HAVE_LEADERS, PROFILES, PURPOSES, sharded};
+use crate::{ALL, HAVE_LEADERS, HAVE_REGISTERS, PROFILES, PURPOSES, sharded};
 
 /// Everything that is needed to run a protocol without knowing its type.
 #[derive(Clone, Copy)]
@@ -55,6 +55,11 @@ impl Entry {
     /// Whether the protocol has a leader, a primary or a single replica. Every page needs this, so it links no profiles.
     pub fn has_leader(&self) -> bool {
         HAVE_LEADERS.get(usize::from(self.index)) == Some(&true)
+    }
+
+    /// See [`Profile::has_registers`]. Every page needs this, so it links no profiles.
+    pub fn has_registers(&self, parameters: &[u64]) -> bool {
+        HAVE_REGISTERS.get(usize::from(self.index)).is_none_or(|has_registers| has_registers(parameters))
     }
 
     /// The purpose in the protocol's profile. Every page needs this, so it links no profiles.
@@ -119,6 +124,9 @@ macro_rules! register {
 
         /// By [`Entry::index`].
         static HAVE_LEADERS: &[bool] = &[$($module::profile::PROFILE.coordinator.is_one_node()),*];
+
+        /// By [`Entry::index`].
+        static HAVE_REGISTERS: &[fn(&[u64]) -> bool] = &[$($module::profile::PROFILE.has_registers),*];
 
         /// By [`Entry::index`].
         static PURPOSES: &[profile::Purpose] = &[$($module::profile::PROFILE.purpose),*];

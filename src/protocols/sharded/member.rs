@@ -106,6 +106,8 @@ pub trait Member {
     fn pack(&self, part: Part) -> Option<Parcel>;
     /// See [`Portable::rank`].
     fn rank(&self) -> (u64, u64);
+    /// See [`Protocol::keeps_key`].
+    fn keeps_key(&self, key: Key) -> bool;
     /// See [`Protocol::keeps`].
     fn keeps(&self, written: &Written) -> bool;
     /// See [`Protocol::remembers`].
@@ -226,6 +228,10 @@ impl<P: Portable> Member for Live<P> {
 
     fn rank(&self) -> (u64, u64) {
         self.replica.rank()
+    }
+
+    fn keeps_key(&self, key: Key) -> bool {
+        self.replica.keeps_key(key)
     }
 
     fn keeps(&self, written: &Written) -> bool {

@@ -24,10 +24,12 @@ impl Sharded {
         let mut copies = Vec::new();
         for (&id, copy) in &self.disk.records.copies {
             let mut inner = ReplicaView::default();
+            let owned = |key| map.owner(key).is_some_and(|shard| shard.id == id);
             if let Some(member) = self.disk.members.get(&id) {
                 member.view(&mut inner);
+                let keys = copy.shard.keys.iter().copied();
+                view.foreign_keys.extend(keys.filter(|&key| !member.keeps_key(key) && owned(key)));
             }
-            let owned = |key| map.owner(key).is_some_and(|shard| shard.id == id);
             let keys = inner.keys.len() as u64;
             copies.push(ShardView {
                 id,
@@ -42,6 +44,7 @@ impl Sharded {
             view.keys.extend(inner.keys.into_iter().filter(|shown| owned(shown.key)));
         }
         view.keys.put_in_order_by_key(|shown| (shown.key, shown.version));
+        view.foreign_keys.put_in_order();
         view.sharding = Some(ShardingView {
             map: Rc::clone(map),
             keeps_map: self.me == KEEPER,

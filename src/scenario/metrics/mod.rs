@@ -67,6 +67,8 @@ pub struct Metrics {
     acknowledged: BTreeMap<Key, AcknowledgedWrites>,
     /// Keys that hold counters or sets.
     gathering: BTreeSet<Key>,
+    /// The time from which a write doesn't replace the key's value, so that versions don't show which writes a value has.
+    pub(crate) no_registers_since: Option<Time>,
     tally: Tally,
     /// Only if the data is sharded.
     queries: Option<Queries>,
@@ -334,7 +336,8 @@ impl Metrics {
     /// `None` if the staleness can't be determined.
     fn staleness(&self, read: &Operation, found_nothing: bool) -> Option<Staleness> {
         let key = read.call.key();
-        if self.gathering.contains(&key) || (read.version.is_none() && !found_nothing) {
+        let is_register = self.no_registers_since.is_none_or(|since| read.returned < Some(since));
+        if !is_register || self.gathering.contains(&key) || (read.version.is_none() && !found_nothing) {
             return None;
         }
         let of = |writes: &AcknowledgedWrites| writes.staleness(read);
@@ -343,6 +346,9 @@ impl Metrics {
 
     /// Keys with several values on some running node; sets don't count.
     fn siblings(&self, frame: &Frame) -> usize {
+        if self.no_registers_since.is_some() {
+            return 0;
+        }
         let mut keys = BTreeSet::new();
         for node in frame.nodes.iter().filter(|node| node.status != Status::Down) {
             let views = node.replica.keys.windows(2).filter(|pair| pair[0].key == pair[1].key);
@@ -353,6 +359,9 @@ impl Metrics {
 
     /// Counts the acknowledged writes that are newer than every replica, including those that are down.
     fn unseen_writes(&self, frame: &Frame) -> usize {
+        if self.no_registers_since.is_some() {
+            return 0;
+        }
         let mut newest: BTreeMap<Key, Version> = BTreeMap::new();
         for view in frame.nodes.iter().flat_map(|node| &node.replica.keys) {
             let known = newest.entry(view.key).or_insert(view.version);
@@ -401,7 +410,7 @@ impl Metrics {
     }
 }
 
-/// How many keys the running replicas disagree on. With sharding, only replicas that hold the key count. The order of
+/// How many keys the running replicas disagree on. Only a key's own replicas count. The order of
 /// several values does not matter.
 fn diverged_keys(frame: &Frame) -> usize {
     let replicas = Replicas::from_frame(frame, false).replicas;

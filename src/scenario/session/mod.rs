@@ -8,6 +8,7 @@ pub mod code_trace;
 mod excess_faults;
 mod guarantees;
 pub(crate) mod quiescence;
+mod registers;
 mod replay;
 mod roles;
 pub mod runner;
@@ -428,14 +429,19 @@ impl Session {
             let mut frame = std::mem::take(&mut self.measured.frame);
             self.runner.cluster.frame(&mut frame);
             let sharding = self.sharding_in(&frame);
+            self.observe_metrics();
             let measured = &mut self.measured;
-            measured.metrics.observe(&self.runner.cluster, &self.runner.built.script);
             measured.lost_writes.update(&self.runner.cluster);
             measured.metrics.refresh(&frame, &self.runner.cluster, sharding, &measured.lost_writes);
             measured.frame = frame;
             measured.metrics_of = Some(state);
         }
         &self.measured.metrics
+    }
+
+    fn observe_metrics(&mut self) {
+        self.measured.metrics.no_registers_since = self.no_registers_since();
+        self.measured.metrics.observe(&self.runner.cluster, &self.runner.built.script);
     }
 
     /// Every metric that this scenario can produce at any time, without values. It plays nothing.
@@ -445,7 +451,7 @@ impl Session {
 
     /// The requests that overlap a window. This is much cheaper than [`Session::metrics`].
     pub fn requests(&mut self, window: Window) -> Vec<Request> {
-        self.measured.metrics.observe(&self.runner.cluster, &self.runner.built.script);
+        self.observe_metrics();
         meters::requests(self.runner.cluster.history(), self.measured.metrics.points(), window)
     }
 
@@ -464,13 +470,18 @@ impl Session {
 
     pub fn check_results(&mut self) -> &CheckResults {
         let state = (self.runner.cluster.trace().len(), self.runner.cluster.now());
-        let measured = &mut self.measured;
-        if measured.results_of != Some(state) {
+        if self.measured.results_of != Some(state) {
+            self.runner.cluster.frame(&mut self.measured.frame);
+            let settled = is_quiescent(
+                &self.runner.built.about,
+                &self.measured.frame,
+                self.runner.cluster.trace().kept(),
+            );
+            let should_converge = settled && self.guarantees().contains(&Promise::Converges);
+            let skipped = self.skipped_register_check();
+            let measured = &mut self.measured;
             measured.live.observe(self.runner.cluster.history());
-            self.runner.cluster.frame(&mut measured.frame);
-            let settled =
-                is_quiescent(&self.runner.built.about, &measured.frame, self.runner.cluster.trace().kept());
-            let mut replicas = Replicas::from_frame(&measured.frame, settled);
+            let mut replicas = Replicas { should_converge, ..Replicas::from_frame(&measured.frame, settled) };
             for replica in &mut replicas.replicas {
                 replica.name = self.runner.built.names.node(replica.node).to_owned();
             }
@@ -479,6 +490,9 @@ impl Session {
             replicas.shown = std::mem::take(&mut measured.shown);
             measured.results = measured.live.verdicts(Some(&replicas));
             measured.shown = replicas.shown;
+            if let Some(skipped) = skipped {
+                registers::skip_checks(&mut measured.results, &skipped);
+            }
             measured.lost_writes.update(&self.runner.cluster);
             apply_known_losses(
                 &mut measured.results,
@@ -524,7 +538,7 @@ impl Session {
     /// history is not linearizable, or that is not known.
     pub fn linearization_points(&mut self) -> Vec<Point> {
         let _ = self.check_results();
-        self.measured.live.points()
+        if self.has_registers() { self.measured.live.points() } else { Vec::new() }
     }
 
     fn run(&mut self, until: Time, budget: u64) -> Progress {

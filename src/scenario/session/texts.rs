@@ -11,6 +11,8 @@ texts! {
     has_a_flaw(guarantee, flaw) = "This is expected: the run has a deliberate flaw ({flaw}). Without it, the protocol guarantees {guarantee}.";
     also_has_a_flaw(expectation, flaw) = "{expectation} The run also has a deliberate flaw ({flaw}).";
 
+    ONLY_FOR_REGISTERS = "This check applies only to registers, but in this run a write doesn’t replace the key’s value";
+
     LINEARIZABILITY = "linearizability";
     READ_YOUR_WRITES = "read-your-writes";
     MONOTONIC_READS = "monotonic reads";

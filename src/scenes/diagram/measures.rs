@@ -182,10 +182,10 @@ impl<'a> Measurer<'a> {
 pub(super) fn check(session: &mut Session, checker: &str) -> Option<Verdict> {
     match checker {
         "" => None,
-        _ if checker == sequential::CHECKER.name => {
+        _ if checker == sequential::CHECKER.name => session.skipped_register_check().or_else(|| {
             let observations = Observations::from_history(session.cluster().history());
             Some((sequential::CHECKER.check)(&Input::of(&observations), CHECKER_STEPS))
-        }
+        }),
         _ => session
             .check_results()
             .iter()

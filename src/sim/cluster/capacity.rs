@@ -64,7 +64,7 @@ impl Cluster {
                 continue;
             }
             view.keys.clear();
-            self.state.replicas.view(other, &node.parameters, &mut view);
+            self.state.replicas.view(other, &node.parameters, 0, &mut view);
             if view.keys.iter().any(|held| held.key == key) {
                 return true;
             }

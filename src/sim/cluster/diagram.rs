@@ -64,7 +64,7 @@ impl Cluster {
     /// One node's part of a [`crate::frame::Frame`].
     pub fn view(&self, node: NodeId) -> ReplicaView {
         let mut view = ReplicaView::default();
-        self.state.replicas.view(node, &self.state.nodes[node.index()].parameters, &mut view);
+        self.state.replicas.view(node, &self.state.nodes[node.index()].parameters, 0, &mut view);
         view
     }
 

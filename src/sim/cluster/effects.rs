@@ -211,7 +211,7 @@ impl Cluster {
         let (mut view, mut counter) = (ReplicaView::default(), 0);
         for (id, node) in (0..).map(NodeId).zip(&self.state.nodes) {
             view.keys.clear();
-            self.state.replicas.view(id, &node.parameters, &mut view);
+            self.state.replicas.view(id, &node.parameters, 0, &mut view);
             counter = view
                 .keys
                 .iter()

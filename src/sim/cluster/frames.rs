@@ -64,7 +64,7 @@ impl State {
             let known = known.map(|known| (take(&mut known.parameters), take(&mut known.replica)));
             let (parameters, replica) = known.unwrap_or_else(|| {
                 let mut replica = ReplicaView::default();
-                self.replicas.view(id, &node.parameters, &mut replica);
+                self.replicas.view(id, &node.parameters, self.keys, &mut replica);
                 (node.parameters.clone(), replica)
             });
             let seen = NodeFrame {

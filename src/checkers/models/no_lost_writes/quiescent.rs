@@ -62,24 +62,39 @@ impl QuiescentCluster<'_> {
         Some(self.witness(key, vec![write.id], sentence))
     }
 
-    /// Finds a counter that differs from the sum of the acknowledged additions, whichever of the others took
-    /// effect. Replicas that disagree are left to the convergence checker.
+    /// Finds a counter that differs from the sum of the acknowledged additions on every replica, whichever of
+    /// the others took effect. Without a guarantee of convergence, replicas that disagree may each keep some
+    /// of the additions, so they are left to the convergence checker.
     pub(super) fn wrong_number(&self, key: Key, sums: &Sums) -> Option<Witness> {
-        let first = self.holders(key).next()?;
-        let values = first.values_of(key);
-        if !self.holders(key).all(|replica| replica.values_of(key) == values) {
-            return None;
-        }
-        let number = match values {
-            [] => 0,
-            [value] => self.observations.number(*value)?,
-            _ => return None,
-        };
         let parts: Vec<i64> = sums.open.values().copied().collect();
-        let over = i128::from(number) - sums.acknowledged;
-        if is_subset_sum(over, &parts) {
-            return None;
+        let wrong_number_of = |replica: &Replica| {
+            let number = match replica.values_of(key) {
+                [] => 0,
+                [value] => self.observations.number(*value)?,
+                _ => return None,
+            };
+            (!is_subset_sum(i128::from(number) - sums.acknowledged, &parts)).then_some(number)
+        };
+        let first = self.holders(key).next()?;
+        let number = wrong_number_of(first)?;
+        let key_name = self.wording().key(key);
+        let mut others = self.holders(key).filter(|replica| replica.values_of(key) != first.values_of(key));
+        if let Some(other) = others.next() {
+            let other_number = wrong_number_of(other).filter(|_| self.replicas.should_converge)?;
+            if others.any(|replica| wrong_number_of(replica).is_none()) {
+                return None;
+            }
+            let sentence = texts::sum_nowhere(
+                key_name,
+                sums.acknowledged,
+                first.name(),
+                number,
+                other.name(),
+                other_number,
+            );
+            return Some(self.witness(key, sums.sure.clone(), sentence));
         }
+        let over = i128::from(number) - sums.acknowledged;
         let (most, least) = (
             parts.iter().filter(|&&part| part > 0).map(|&part| i128::from(part)).sum::<i128>(),
             parts.iter().filter(|&&part| part < 0).map(|&part| i128::from(part)).sum::<i128>(),
@@ -93,7 +108,6 @@ impl QuiescentCluster<'_> {
             (_, true, 0, _) => texts::counted_twice(over - least),
             _ => texts::MISSING_OR_TWICE.into(),
         };
-        let key_name = self.wording().key(key);
         let sentence = texts::wrong_at_rest(key_name, sums.acknowledged, first.name(), number, what);
         let sentence = if parts.is_empty() { sentence } else { texts::whichever_counted(sentence) };
         Some(self.witness(key, sums.sure.clone(), sentence))

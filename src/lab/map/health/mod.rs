@@ -48,6 +48,9 @@ impl Health {
             *self = Self::default();
         }
         self.writes.follow(run.session.cluster(), run.frame.clients.len());
+        if !run.session.has_registers() {
+            self.writes.clients.iter_mut().for_each(|latest| latest.stale = None);
+        }
         self.divergence.follow(run, &self.writes);
         if self.updated.is_none() || !is_recent(self.uncommitted.1, log_interval) {
             self.uncommitted = (replica::uncommitted(run, &self.writes), now);

@@ -2,7 +2,9 @@
 
 use netsplit_diagram::Canvas;
 use netsplit_diagram::edit::Choice;
+use netsplit_scenario::Session;
 use netsplit_scenario::claims::condition::Condition;
+use netsplit_scenario::model::ParameterValue;
 use netsplit_sim::time::{Span, Time};
 
 use super::{at_beat, scenes};
@@ -110,6 +112,28 @@ fn the_scenes_have_the_outcomes_that_they_teach() {
     check(CHAPTER_3);
     check(CHAPTER_4);
     check(BEYOND_THE_BOOK);
+}
+
+#[test]
+fn scenes_with_transfers_maxima_or_non_replicas_report_no_false_violation() {
+    let scenes = scenes();
+    for id in ["snapshots", "break-snapshot", "operation-order", "break-hint", "staleness", "fencing-tokens"]
+    {
+        let scene = scenes.iter().find(|scene| scene.slug == id).expect(id).clone();
+        // The other beats of `operation-order` append in different orders, so their replicas do differ.
+        let beat = if id == "operation-order" { scene.beats.len() } else { 1 };
+        let mut scenario = at_beat(scene, beat).scenario().clone();
+        if id == "operation-order" {
+            scenario.protocol.parameters.insert("apply".to_owned(), ParameterValue::Choice("max".to_owned()));
+        }
+        let mut session = Session::new(scenario).expect(id);
+        session.seek(Time::ZERO + Span::from_s(30), u64::MAX);
+        for (name, verdict) in session.check_results() {
+            if ["no-lost-writes", "converges"].contains(name) {
+                assert_eq!(verdict.name(), "holds", "{id}, {name}: {}", verdict.sentence());
+            }
+        }
+    }
 }
 
 #[test]
