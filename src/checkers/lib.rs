@@ -78,7 +78,7 @@ pub static LIVE: &[Checker] = &[
     linearizability::CHECKER,
     by_clock::READ_YOUR_WRITES,
     by_clock::MONOTONIC_READS,
-    no_lost_writes::CHECKER,
+    no_lost_writes::OF_RUNS,
     converges::CHECKER,
     read_atomic::CHECKER,
 ];

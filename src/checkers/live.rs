@@ -86,7 +86,7 @@ impl Live {
     }
 
     /// The name and verdict of each checker in [`crate::LIVE`], in that order. Without `replicas`, the
-    /// checkers that are about replicas use the clients' operations alone, or report an unknown result.
+    /// checkers that are about replicas report an unknown result.
     pub fn verdicts(&self, replicas: Option<&Replicas>) -> Vec<(&'static str, Verdict)> {
         let seen = &self.observations;
         let atomic = self.read_atomic.verdict(seen).map(|verdict| (read_atomic::CHECKER.name, verdict));
@@ -94,7 +94,7 @@ impl Live {
             (linearizability::CHECKER.name, self.linearizability.verdict(seen)),
             (by_clock::READ_YOUR_WRITES.name, self.read_your_writes.verdict(seen)),
             (by_clock::MONOTONIC_READS.name, self.monotonic_reads.verdict(seen)),
-            (no_lost_writes::CHECKER.name, self.no_lost_writes.verdict(seen, &self.writes, replicas)),
+            (no_lost_writes::OF_RUNS.name, self.no_lost_writes.verdict(seen, &self.writes, replicas)),
             (converges::CHECKER.name, converges::verdict(seen, replicas)),
         ];
         verdicts.extend(atomic);

@@ -67,6 +67,16 @@ const STEPS_PER_OPERATION: u64 = 50;
 
 /// Runs one checker on a recording. If it can't decide, a linearizable history still satisfies it.
 pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
+    judge_knowing(checker, input, budget, None)
+}
+
+/// `is_linearizable` is the result of an earlier search, if there was one.
+fn judge_knowing(
+    checker: &Checker,
+    input: &Input<'_>,
+    budget: u64,
+    is_linearizable: Option<bool>,
+) -> Verdict {
     if let Some(nothing) =
         nothing_to_check(input.observations).or_else(|| lacks_times(checker, input.observations))
     {
@@ -76,7 +86,12 @@ pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
     let follows = checkers().any(|other| other.name == checker.name);
     let is_open =
         matches!(verdict, Verdict::Unknown(_)) && follows && checker.name != linearizability::CHECKER.name;
-    if is_open && (linearizability::CHECKER.check)(input, budget) == Verdict::Holds {
+    let search = || {
+        let is_ruled_out = checker.name == no_lost_writes::CHECKER.name
+            && no_lost_writes::rules_out_linearizability(input.observations);
+        !is_ruled_out && (linearizability::CHECKER.check)(input, budget) == Verdict::Holds
+    };
+    if is_open && is_linearizable.unwrap_or_else(search) {
         return Verdict::Holds;
     }
     verdict
@@ -98,6 +113,26 @@ pub fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, S
         _ => verdict.sentence().to_owned(),
     };
     (verdict, sentence)
+}
+
+/// Like [`explain`] for each of several checkers. If linearizability comes first, the others reuse its result.
+pub fn explain_each(
+    checkers: &[&'static Checker],
+    input: &Input<'_>,
+    budget: u64,
+) -> Vec<(&'static Checker, Verdict, String)> {
+    let mut is_linearizable = None;
+    let explained = checkers.iter().map(|&checker| {
+        if checker.name == linearizability::CHECKER.name {
+            let (verdict, sentence) = explain(checker, input, budget);
+            is_linearizable = Some(verdict == Verdict::Holds);
+            return (checker, verdict, sentence);
+        }
+        let verdict = judge_knowing(checker, input, budget, is_linearizable);
+        let sentence = verdict.sentence().to_owned();
+        (checker, verdict, sentence)
+    });
+    explained.collect()
 }
 
 /// The verdicts of all [`checkers`], each with the sentence to show. Each checker gets the whole budget.

@@ -461,9 +461,10 @@ pub(crate) fn any_shape() -> impl Strategy<Value = Shape> {
     )
 }
 
-/// The verdicts of the live checkers on a whole history.
+/// The verdicts of the live checkers on a whole history, in a run whose replicas show nothing.
 pub(crate) fn whole(observations: &Observations) -> Vec<(&'static str, Verdict)> {
-    let input = Input::of(observations);
+    let replicas = Replicas::default();
+    let input = Input { replicas: Some(&replicas), ..Input::of(observations) };
     LIVE.iter().map(|checker| (checker.name, (checker.check)(&input, DEFAULT_BUDGET))).collect()
 }
 
@@ -488,7 +489,7 @@ pub(crate) fn follows(observations: &Observations, seed: u64) -> Result<(), Test
         let seen = until(observations, now);
         live.observe(&as_run(&seen));
         prop_assert_eq!(live.observations(), &seen);
-        for (live, whole) in live.verdicts(None).into_iter().zip(whole(&seen)) {
+        for (live, whole) in live.verdicts(Some(&Replicas::default())).into_iter().zip(whole(&seen)) {
             prop_assert_eq!(live, whole, "at {} of {:#?}", now, seen);
         }
         // Key by key, but the keys may be found in another order.

@@ -56,7 +56,8 @@ pub(crate) fn no_lost_writes(observations: &Observations) -> Option<Verdict> {
         for read in &summary.reads {
             let loss = match written.kind() {
                 KeyKind::Number => wrong_sum(wording, written, read),
-                KeyKind::Set => missing_elements(wording, written, read),
+                KeyKind::Set => missing_elements(wording, written, read)
+                    .or_else(|| removed_element(wording, written, read)),
                 KeyKind::Register => summary.older_value(wording, written, read),
                 KeyKind::Text | KeyKind::Mixed => None,
             };
@@ -198,6 +199,23 @@ fn missing_elements(wording: WitnessText<'_>, written: &KeyWrites, read: &Observ
     let sentence = texts::final_read_misses(final_read(wording, read), insertion);
     let sentence = if missing.len() > 1 { texts::missing_in_all(sentence, missing.len()) } else { sentence };
     Some((vec![first], sentence))
+}
+
+/// Finds an element that is still there, although it was inserted only once and then removed.
+fn removed_element(wording: WitnessText<'_>, written: &KeyWrites, read: &Observation) -> Loss {
+    wording.observations.values_read(read).flatten().find_map(|value| {
+        let element = written.element(value)?;
+        let [insertion] = element.insertions[..] else { return None };
+        let mut removals = element.removals.iter();
+        let removal =
+            removals.find(|removal| removal.is_done() && insertion.is_done_before(removal.invoked))?;
+        let words = wording.operation(&wording.observations.operations[removal.operation.index()]);
+        let element = wording.value(read.key, Some(value));
+        Some((
+            vec![removal.operation],
+            texts::final_read_has_removed(final_read(wording, read), element, words),
+        ))
+    })
 }
 
 /// `p1's final read of x`

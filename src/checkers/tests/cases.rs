@@ -236,8 +236,8 @@ fn values_that_do_not_name_their_write_are_not_guessed_at() {
 }
 
 #[test]
-fn a_write_is_lost_when_nobody_finds_it_any_more() {
-    let lost = |text| says("no-lost-writes", text);
+fn in_a_run_a_write_is_lost_when_no_client_or_replica_has_it_any_more() {
+    let lost = |text| says_with("no-lost-writes", text, &Replicas::default());
     assert_eq!(
         lost("c1 w3 0 10; c1 w7 20 30; c2 r3 70 80"),
         "broken: c2's read of k1 began 40.0 ms after c1's write of v7 was acknowledged, and returned the older value v3; no client has seen it since"

@@ -151,7 +151,10 @@ fn names_are_used_and_survive_a_reset() {
 fn an_empty_run_has_no_violation() {
     let live = Live::new();
     let names: Vec<_> = live.verdicts(None).iter().map(|(_, verdict)| verdict.name()).collect();
-    assert_eq!(names, ["holds", "holds", "holds", "holds", "unknown"]);
+    assert_eq!(names, ["holds", "holds", "holds", "unknown", "unknown"], "two checks need the replicas");
+    assert!(
+        live.verdicts(Some(&crate::Replicas::default())).iter().all(|(_, verdict)| verdict.name() == "holds")
+    );
     assert!(live.points().is_empty());
     assert_eq!(live.observations().operations, Seen::default().operations);
 }

@@ -11,6 +11,7 @@ mod foreign;
 mod formats;
 mod guarantees;
 mod lattice;
+mod lost_writes;
 mod oracle;
 mod orders;
 mod planted;

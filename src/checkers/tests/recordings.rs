@@ -149,8 +149,7 @@ fn implied_models_are_not_checked_again() {
     let lattice = crate::models::judge(&Input::of(&stale), 0);
     assert_eq!((lattice[0].0, lattice[0].1.name()), ("linearizable", "broken"));
     for (checker, verdict) in recording::judge_all(&Input::of(&stale), 0) {
-        let is_above =
-            ["linearizable", "read-your-writes-by-clock", "no-lost-writes"].contains(&checker.name);
+        let is_above = ["linearizable", "read-your-writes-by-clock"].contains(&checker.name);
         assert!(!is_above || verdict.name() == "broken", "{} {verdict:?}", checker.name);
     }
 }

@@ -29,6 +29,7 @@ texts! {
     not_explained_by_unknown(sentence) = "{sentence}, and the additions with an unknown outcome can't explain the difference";
     final_read_misses(read, insertion) = "{read} is missing {insertion}, which was acknowledged";
     missing_in_all(sentence, count) = "{sentence}. In all, it is missing {count} acknowledged elements";
+    final_read_has_removed(read, element, removal) = "{read} still has {element}, even though {removal} was acknowledged";
     final_read_is_old(read, found, write) = "{read} returned {found}, even though {write} was acknowledged";
 
     // The names of the formats.

@@ -271,6 +271,17 @@ texts! {
     late_or_lost(sentence) = "{sentence}. The history doesn't show whether it is delayed or lost";
     missed_and_replaced(read, write) = "{read} missed {write}, which was overwritten before any later read saw it";
     missed_and_removed(read, insertion) = "{read} missed {insertion}, and the element was removed before any client saw it";
+    but_also(first, second) = "{first}. But {second}";
+    missed_removal(read, removal) = "{read} missed {removal}";
+    needs_final_reads(sentence) = "{sentence}. To find out, let the system recover, and then end the test with final reads";
+    needs_a_set(sentence) = "{sentence}. To find out, record each write as the insertion of a unique element into a set, and end the test \
+        with final reads";
+    overwritten_or_lost(sentence) = "{sentence}. A register keeps only its last value, so the history doesn't show whether a write was lost \
+        or just overwritten";
+    siblings_lack_a_write(read) = "{read} lacks an acknowledged write";
+    only_if_linearizable(key) = "{key} has deletes, compare-and-sets or repeated values, so only a linearizable history would show that \
+        none of its writes was lost";
+    NEEDS_REPLICAS = "During a run, this check needs the replicas' state";
     only_down(sentence, node) = "{sentence}; only {node}, which is down, still holds it";
     lost_or_twice(sentence) = "{sentence}: something was lost, or counted more than once";
     too_often(value, key) = "{value} was inserted into {key} and removed too often to check";

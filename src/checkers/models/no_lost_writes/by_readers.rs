@@ -1,6 +1,6 @@
 //! Finds lost updates to counters, sets and texts from the reads alone. A read should reflect every update
 //! that was acknowledged before it began, unless the update was undone. If all later reads miss it too, it is
-//! lost.
+//! lost. So the last read of such a key counts as final, even if it isn't marked.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use netsplit_sim::ids::{Key, OpId, Value};
 
 use crate::explain::witness_text::WitnessText;
 use crate::history::observation::{Call, Observation, Observations, Outcome};
-use crate::history::writes::{KeyKind, KeyWrites, Sums, Writes};
+use crate::history::writes::{Element, KeyKind, KeyWrites, Sums, Writes};
 use crate::linearizability::subset_sum::is_subset_sum;
 use crate::texts;
 use crate::verdict::Witness;
@@ -31,7 +31,11 @@ const BYTES_LIMIT: usize = 1 << 28;
 const READS_LIMIT: usize = 1_000;
 
 /// Looks for lost updates on every key that isn't a register.
-pub(super) fn finding(observations: &Observations, writes: &Writes) -> Finding {
+pub(super) fn finding(observations: &Observations) -> Finding {
+    if !observations.operations.iter().any(|operation| operation.call.builds()) {
+        return Finding::Kept;
+    }
+    let writes = Writes::follow(observations, |_, _| {});
     let mut reads: BTreeMap<Key, Vec<&Observation>> = BTreeMap::new();
     for read in &observations.operations {
         if matches!(read.outcome, Outcome::Read(_) | Outcome::Values(_)) && read.returned.is_some() {
@@ -120,11 +124,31 @@ impl Readers<'_> {
                     texts::late_or_lost(texts::missed_and_removed(read, insertion))
                 });
             }
+            if unclear.is_none() {
+                unclear = self.missed_removal(value, element);
+            }
         }
         match lost.iter().min_by_key(|(read, insertion)| (read.returned, insertion.id)) {
             Some((read, insertion)) => self.lost(read, insertion, lost.len() - 1),
             None => unclear.map_or(Finding::Kept, Finding::Unclear),
         }
+    }
+
+    /// Describes an acknowledged removal that the last read before any further insertion doesn't reflect.
+    fn missed_removal(&self, value: Value, element: &Element) -> Option<String> {
+        let (wording, observations) = (self.wording, self.wording.observations);
+        element.removals.iter().filter(|removal| removal.is_done()).find_map(|removal| {
+            let again =
+                element.insertions.iter().find(|insertion| !insertion.is_done_before(removal.invoked));
+            let until = again.map_or(NEVER, |insertion| insertion.invoked);
+            let removal = &observations.operations[removal.operation.index()];
+            let before = &self.reads[..self.reads.partition_point(|read| read.returned < Some(until))];
+            let mut after = before.iter().rev().take_while(|read| read.returned > removal.returned);
+            let read = after.find(|read| removal.precedes(read))?;
+            observations.elements_read(read)?.binary_search(&value).ok()?;
+            let missed = texts::missed_removal(wording.short_on_key(read), wording.operation(removal));
+            Some(texts::late_or_lost(missed))
+        })
     }
 
     fn text(&self) -> Finding {

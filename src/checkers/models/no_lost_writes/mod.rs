@@ -1,7 +1,7 @@
 //! No acknowledged write is lost (durability, as clients experience it).
 //!
-//! A read that misses a write proves little, because the write may only be late. So a write to a register
-//! counts as lost in only two cases.
+//! This file checks a run, in which the replicas' state is known. A read that misses a write proves little,
+//! because the write may only be late. So a write to a register counts as lost in only two cases.
 //!
 //! **The replicas prove it.** The cluster is healthy and quiescent ([`Replicas::settled`]), a write was
 //! acknowledged, and every replica has only definitely older values (see `history::writes`), or none. If the
@@ -24,11 +24,12 @@
 //! have been removed since must be present. An element that was inserted only once and then removed must be
 //! absent.
 //!
-//! **If the replicas' state is unknown**, counters, sets and texts with appends are checked from the reads
-//! alone (`by_readers`). An acknowledged update is lost if a read and all later reads miss it.
+//! **If the replicas' state is unknown**, the history is checked from the reads alone: `registers` checks the
+//! registers, and `by_readers` the counters, sets and texts with appends.
 
 mod by_readers;
 mod quiescent;
+mod registers;
 
 use std::collections::BTreeMap;
 
@@ -45,14 +46,36 @@ use crate::{Checker, Input};
 use by_readers::Finding;
 use quiescent::QuiescentCluster;
 
-pub const CHECKER: Checker = Checker {
+pub const CHECKER: Checker = Checker { check, ..OF_RUNS };
+
+/// [`CHECKER`] without the code for histories that lack the replicas' state, which a page that only plays
+/// runs shouldn't download.
+pub(crate) const OF_RUNS: Checker = Checker {
     name: "no-lost-writes",
     title: texts::NO_LOST_WRITES,
     explanation: texts::NO_LOST_WRITES_MEANS,
-    check,
+    check: check_run,
 };
 
-fn check(input: &Input<'_>, _budget: u64) -> Verdict {
+fn check(input: &Input<'_>, budget: u64) -> Verdict {
+    if input.replicas.is_some() {
+        return check_run(input, budget);
+    }
+    let unclear = match by_readers::finding(input.observations) {
+        Finding::Lost(witness) => return Verdict::Broken(witness),
+        Finding::Unclear(reason) => Some(reason),
+        Finding::Kept => registers::doubt(input.observations).map(|doubt| doubt.reason),
+    };
+    unclear.map_or(Verdict::Holds, Verdict::unknown)
+}
+
+/// Whether the reason for an unknown result already proves that the history isn't linearizable. This is much
+/// cheaper than the search for a linearization.
+pub(crate) fn rules_out_linearizability(observations: &Observations) -> bool {
+    registers::doubt(observations).is_some_and(|doubt| !doubt.may_be_linearizable)
+}
+
+fn check_run(input: &Input<'_>, _budget: u64) -> Verdict {
     let mut whole = NoLostWrites::default();
     let writes = Writes::follow(input.observations, |writes, event| {
         whole.event(input.observations, writes, event);
@@ -135,9 +158,9 @@ impl NoLostWrites {
         writes: &Writes,
         replicas: Option<&Replicas>,
     ) -> Verdict {
+        let Some(replicas) = replicas else { return Verdict::unknown(texts::NEEDS_REPLICAS) };
         let wording = WitnessText::of(observations);
-        let settled = replicas.filter(|replicas| replicas.settled && !replicas.replicas.is_empty());
-        let cluster = settled.map(|replicas| QuiescentCluster { observations, writes, replicas });
+        let cluster = replicas.settled.then_some(QuiescentCluster { observations, writes, replicas });
         if let Some(lost) = cluster.and_then(|cluster| self.lost_when_quiescent(writes, cluster)) {
             return Verdict::Broken(lost);
         }
@@ -151,24 +174,17 @@ impl NoLostWrites {
                 };
                 replica.live == live && write.call.writes().is_some_and(has)
             };
-            replicas.and_then(|replicas| replicas.replicas.iter().find(held))
+            replicas.replicas.iter().find(held)
         };
         let lasts = self.registers(writes).filter_map(|(_, updates)| updates.recent.last()?.missed);
         let missing = lasts.filter(|miss| holds(miss, true).is_none()).min_by_key(|miss| miss.event);
         let Some(miss) = missing else {
-            let finding =
-                if replicas.is_none() { by_readers::finding(observations, writes) } else { Finding::Kept };
-            if let Finding::Lost(witness) = finding {
-                return Verdict::Broken(witness);
-            }
-            let shown =
-                |op: OpId| replicas.is_some_and(|r| r.shown.get(op.index()).copied().unwrap_or(false));
-            let unclear =
-                self.unclear(wording, writes, |miss| holds(miss, true).is_some() || shown(miss.write));
-            return match (unclear, finding) {
-                (Verdict::Holds, Finding::Unclear(why)) => Verdict::unknown(why),
-                (Verdict::Holds, _) if replicas.is_some() => unsupported_keys(wording, writes),
-                (unclear, _) => unclear,
+            let shown = |op: OpId| replicas.shown.get(op.index()).copied().unwrap_or(false);
+            return match self
+                .unclear(wording, writes, |miss| holds(miss, true).is_some() || shown(miss.write))
+            {
+                Verdict::Holds => unsupported_keys(wording, writes),
+                unclear => unclear,
             };
         };
         let (write, read) = miss.operations(observations);

@@ -76,11 +76,7 @@ fn check_models(observations: &Observations, options: &CheckOptions) -> Vec<Chec
     } else {
         checkers(options.model())
     };
-    let explain = |checker| {
-        let (verdict, sentence) = recording::explain(checker, &input, budget);
-        (checker, verdict, sentence)
-    };
-    chosen.into_iter().map(explain).collect()
+    recording::explain_each(&chosen, &input, budget)
 }
 
 /// The results that decide the exit code. Models that the user didn't ask for are only for information, except the strongest.
