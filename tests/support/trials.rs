@@ -281,8 +281,6 @@ impl Trial {
             for command in 0..about.commands.len() as u8 {
                 contract.after(command);
             }
-            // A server that was removed from the cluster keeps what it had.
-            contract.promises.retain(|&promise| promise != Promise::Converges);
         }
         script.sort_by_key(|(at, _)| *at);
         script.push((active, TrialStep::RestartAll));

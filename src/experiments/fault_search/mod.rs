@@ -173,11 +173,7 @@ impl FaultSearcher {
 
     /// A checker's verdict, or `None` if the verdict would say nothing about the protocol in this run.
     fn verdict(&self, session: &mut Session, promise: &str) -> Option<Verdict> {
-        // A node that was removed from the cluster keeps its old data, so the replicas need not converge.
-        let names_a_node = |step: &Step| matches!(step.action, StepAction::Command { target: Some(_), .. });
-        let may_differ =
-            promise == Promise::Converges.checker() && session.scenario().script.iter().any(names_a_node);
-        if may_differ || self.options.within_contract && !session.guarantee_status()(promise).0 {
+        if self.options.within_contract && !session.guarantee_status()(promise).0 {
             return None;
         }
         session.check_results().iter().find(|(name, _)| *name == promise).map(|(_, verdict)| verdict.clone())

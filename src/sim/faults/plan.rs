@@ -43,7 +43,7 @@ pub struct FaultRate {
 }
 
 /// The maximum number of faults of one kind in a plan. It is far more than a person could follow.
-const MOST_FAULTS: usize = 500;
+pub const MOST_FAULTS: usize = 500;
 
 impl FaultPlan {
     /// The plan's actions, sorted by time. Every fault ends by `until`.

@@ -3,7 +3,7 @@
 pub(crate) mod options;
 
 use netsplit_scenario::format::text;
-use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate, MOST_FAULTS};
 use netsplit_sim::faults::random_failures::{RandomFailures, Reliability};
 use netsplit_sim::time::Span;
 
@@ -31,7 +31,16 @@ pub(crate) fn faults(options: &FaultOptions, read: ReadFile<'_>) -> Result<Reply
     };
     let with = with.map_err(|problem| format!("{file}: {problem}\n"))?;
     let is_unchanged = with.script.len() == scenario.script.len();
-    let error = if is_unchanged { no_faults(options) } else { String::new() };
+    let expected = per_minute * until.since(from).as_ms() / 60_000.0;
+    let error = if is_unchanged {
+        no_faults(options)
+    } else if !options.kinds.is_empty() && expected > MOST_FAULTS as f64 {
+        format!(
+            "{file}: each kind of fault stops after {MOST_FAULTS} occurrences. Lower --until or --per-minute.\n"
+        )
+    } else {
+        String::new()
+    };
     Ok(Reply { error, ..Reply::good(text::write(&with)) })
 }
 
@@ -66,6 +75,12 @@ mod tests {
             "{}",
             many.error
         );
+    }
+
+    #[test]
+    fn faults_that_stop_early_get_a_warning() {
+        let reply = netsplit(&["faults", "a.toml", "--kinds", "crash", "--until", "1d"]);
+        assert!(reply.code == 0 && reply.error.contains("stops after 500"), "{}", reply.error);
     }
 
     #[test]
