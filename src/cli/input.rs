@@ -19,7 +19,7 @@ pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<SharedRun, String
     let is_history = |text: &String| {
         formats::open(text, Reading::default()).is_ok_and(|(_, history)| !history.operations.is_empty())
     };
-    scenario(source, text.clone()).map_err(|error| match text {
+    scenario(source, text.as_deref()).map_err(|error| match text {
         Some(text) if is_history(&text) => {
             format!("{source}: this is a history, not a scenario; use netsplit check for it\n")
         }
@@ -27,13 +27,13 @@ pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<SharedRun, String
     })
 }
 
-fn scenario(source: &str, text: Option<String>) -> Result<SharedRun, String> {
+fn scenario(source: &str, text: Option<&str>) -> Result<SharedRun, String> {
     match text {
-        Some(text) if looks_like_a_link(&text) => {
-            decode(&text).map_err(|problems| sentences(source, &problems))
+        Some(text) if looks_like_a_link(text) => {
+            decode(text).map_err(|problems| sentences(source, &problems))
         }
         Some(text) if text.trim_start().starts_with('{') => {
-            from_json(&text).map_err(|error| match error.classify() {
+            from_json(text).map_err(|error| match error.classify() {
                 Category::Syntax | Category::Eof => {
                     let (line, column) = (error.line(), error.column());
                     format!("{source}: line {line}, column {column}: {}\n", formats::json_mistake(&error))
@@ -41,7 +41,7 @@ fn scenario(source: &str, text: Option<String>) -> Result<SharedRun, String> {
                 Category::Data | Category::Io => format!("{source}: {error}\n"),
             })
         }
-        Some(text) => match text::parse(&text) {
+        Some(text) => match text::parse(text) {
             Ok(scenario) => Ok(SharedRun { scenario, until: UNTIL, hash: None }),
             Err(problems) => Err(sentences(source, &problems)),
         },

@@ -9,12 +9,14 @@ use std::process::ExitCode;
 
 mod arguments;
 mod commands;
+mod files;
 mod input;
 mod json;
 mod reply;
 mod threads;
 mod verdict;
 
+use files::read_file;
 use input::ReadFile;
 use reply::Reply;
 
@@ -86,24 +88,6 @@ fn perform(arguments: &[String], read: ReadFile<'_>, watcher: Watcher<'_>) -> Re
         }
     };
     commands::execute(command, read, watcher).unwrap_or_else(Reply::bad)
-}
-
-fn read_file(name: &str) -> Result<Option<String>, String> {
-    let text = if name == "-" {
-        std::io::read_to_string(std::io::stdin())
-    } else if std::fs::metadata(name).map_or(true, |file| file.is_dir()) {
-        return Ok(None);
-    } else {
-        std::fs::read_to_string(name)
-    };
-    text.map(Some).map_err(|error| match error.kind() {
-        ErrorKind::InvalidData => {
-            format!(
-                "{name} can't be read: it isn't UTF-8 text. Save it as UTF-8 (in Excel, as “CSV UTF-8”)\n"
-            )
-        }
-        _ => format!("{name} can't be read: {error}\n"),
-    })
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ use netsplit_scenario::problem::one_of;
 use serde_json::{Value, json};
 
 use super::options::CheckOptions;
+use crate::files::is_too_large;
 use crate::input::{ReadFile, missing};
 use crate::reply::{BAD_INPUT, Reply, heading};
 use crate::{json, verdict};
@@ -185,8 +186,9 @@ fn listing(folder: &str, read: ReadFile<'_>) -> Vec<String> {
     let is_history = |name: &String| {
         let ends = |endings: &[&str]| endings.iter().any(|ending| name.ends_with(ending));
         let looks_like_it = || {
-            let text = read(&format!("{folder}/{name}")).ok().flatten();
-            text.is_some_and(|text| formats::is_history(&text))
+            let path = format!("{folder}/{name}");
+            // It might be a history, so it is reported rather than skipped.
+            is_too_large(&path) || read(&path).ok().flatten().is_some_and(|text| formats::is_history(&text))
         };
         ends(&ENDINGS[1..]) && (!ends(&OFTEN_OTHERS) || looks_like_it())
     };

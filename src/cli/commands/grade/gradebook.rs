@@ -1,6 +1,5 @@
 //! `netsplit grade --gradebook`: prints the file for the course site, and accounts for every student on the standard error.
 
-use std::io::Read;
 use std::path::Path;
 
 use netsplit_gradebook::assignment::marks::{Mark, Marker};
@@ -8,6 +7,7 @@ use netsplit_gradebook::files::{self, Document};
 use netsplit_gradebook::{Class, Counted, Gradebook, Options, Row, Status};
 
 use super::options::GradeOptions;
+use crate::files::read_bytes;
 use crate::input::missing;
 use crate::reply::{BAD_INPUT, Reply};
 
@@ -58,7 +58,8 @@ fn add(documents: &mut Vec<Document>, path: &Path, name: &str, depth: usize) {
     let failed =
         |error: std::io::Error| vec![Document { name: name.to_owned(), text: Err(error.to_string()) }];
     if !path.is_dir() || depth == 0 {
-        return documents.extend(bytes(path).map_or_else(failed, |bytes| files::documents(name, &bytes)));
+        return documents
+            .extend(read_bytes(path).map_or_else(failed, |bytes| files::documents(name, &bytes)));
     }
     let entries = match std::fs::read_dir(path) {
         Ok(entries) => entries,
@@ -72,12 +73,4 @@ fn add(documents: &mut Vec<Document>, path: &Path, name: &str, depth: usize) {
             add(documents, &path, &name, depth - 1);
         }
     }
-}
-
-fn bytes(path: &Path) -> std::io::Result<Vec<u8>> {
-    if path != "-" {
-        return std::fs::read(path);
-    }
-    let mut bytes = Vec::new();
-    std::io::stdin().read_to_end(&mut bytes).map(|_| bytes)
 }
