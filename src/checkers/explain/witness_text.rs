@@ -291,6 +291,13 @@ impl<'a> WitnessText<'a> {
                 ms => texts::ms_after(ms),
             };
         }
+        if let Some(decimals) = self.observations.time_decimals {
+            return match decimal(Time(called.invoked_at.since(returned.returned_at).0), decimals).as_str() {
+                "0" => texts::JUST_AFTER.into(),
+                "1" => texts::ONE_UNIT_AFTER.into(),
+                units => texts::units_after(units),
+            };
+        }
         match called.invoked.saturating_sub(returned.returned.unwrap_or(called.invoked)) {
             1 => texts::ONE_EVENT_AFTER.into(),
             events => texts::events_after(events),
@@ -302,7 +309,11 @@ impl<'a> WitnessText<'a> {
         if self.observations.clock {
             return texts::at_ms(milliseconds(operation.returned_at));
         }
-        operation.returned.map_or_else(String::new, texts::at_event)
+        match (operation.returned, self.observations.time_decimals) {
+            (None, _) => String::new(),
+            (Some(_), Some(decimals)) => texts::at_time(decimal(operation.returned_at, decimals)),
+            (Some(event), None) => texts::at_event(event),
+        }
     }
 
     /// `10.0 to 12.0 ms`, from the call to the return of an operation.
@@ -312,6 +323,13 @@ impl<'a> WitnessText<'a> {
                 milliseconds(operation.invoked_at),
                 milliseconds(operation.returned_at),
             );
+        }
+        if let Some(decimals) = self.observations.time_decimals {
+            let called = decimal(operation.invoked_at, decimals);
+            return match operation.returned {
+                Some(_) => texts::from_to_times(called, decimal(operation.returned_at, decimals)),
+                None => texts::from_time(called),
+            };
         }
         match operation.returned {
             Some(returned) => texts::from_to_events(operation.invoked, returned),
@@ -333,6 +351,21 @@ pub(crate) fn forged_name(value: Value) -> String {
     } else {
         texts::forged(value.0 - Value::forged(NodeId(0)).0 + 1)
     }
+}
+
+/// A time in a file's own unit, without trailing zeros.
+fn decimal(time: Time, decimals: u32) -> String {
+    let mut unit = 10_u64.pow(decimals);
+    let (mut text, mut rest) = ((time.0 / unit).to_string(), time.0 % unit);
+    if rest > 0 {
+        text.push('.');
+    }
+    while rest > 0 {
+        unit /= 10;
+        text.push(char::from(b'0' + (rest / unit) as u8));
+        rest %= unit;
+    }
+    text
 }
 
 #[cfg(test)]

@@ -7,8 +7,9 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::time::Time;
 
-use super::{absent, instants, untimed};
-use crate::formats::jsonl::{BYTES_LIMIT, OPERATIONS_LIMIT, Problem};
+use super::spelling::exact_number;
+use super::{absent, full_width, instants, limits, untimed};
+use crate::formats::jsonl::{OPERATIONS_LIMIT, Problem};
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::texts::files as texts;
 
@@ -42,16 +43,15 @@ pub(crate) struct Builder {
     data_types: BTreeMap<Key, (&'static str, usize)>,
     /// The first value that a read returned twice, its line, and the number of reads with duplicates.
     twice: Option<(Value, usize, usize)>,
+    /// Whether any key or value has a character that isn't ASCII.
+    has_unicode: bool,
 }
 
 impl Builder {
     /// Starts an empty history, or fails if the text is too long.
     pub(crate) fn new(text: &str) -> Result<Self, Problem> {
-        let builder = Self { line: 1, ..Self::default() };
-        if text.len() > BYTES_LIMIT {
-            return builder.expected("", texts::at_most_mb(BYTES_LIMIT >> 20));
-        }
-        Ok(builder)
+        limits::check(text)?;
+        Ok(Self { line: 1, ..Self::default() })
     }
 
     /// An error that says what was expected in the current line.
@@ -115,7 +115,9 @@ impl Builder {
             return Some(value);
         }
         let value = Value(self.observations.values.len() as u64);
-        self.observations.values.push(name.clone().into_text());
+        let text = name.clone().into_text();
+        self.has_unicode |= !text.is_ascii();
+        self.observations.values.push(text);
         self.values.insert(name, value);
         Some(value)
     }
@@ -125,7 +127,9 @@ impl Builder {
             return key;
         }
         let key = Key(self.keys.len() as u32);
-        self.observations.keys.push(name.clone().into_text());
+        let text = name.clone().into_text();
+        self.has_unicode |= !text.is_ascii();
+        self.observations.keys.push(text);
         self.keys.insert(name, key);
         key
     }
@@ -158,7 +162,7 @@ impl Builder {
     pub(crate) fn finish(self, clock: bool) -> Observations {
         let mut all = self.observations;
         all.clock = clock && !all.operations.is_empty();
-        if !all.clock {
+        if !all.clock && all.time_decimals.is_none() {
             for operation in &mut all.operations {
                 (operation.invoked_at, operation.returned_at) = (Time::ZERO, Time::ZERO);
             }
@@ -171,6 +175,9 @@ impl Builder {
         let texts =
             self.values.iter().filter(|(name, _)| matches!(name, Name::Text(text) if others.contains(text)));
         all.texts = texts.map(|(_, &value)| value).collect();
+        if self.has_unicode {
+            all.notes.extend(lookalike(&self.keys).into_iter().chain(lookalike(&self.values)));
+        }
         if let Some((value, line, reads)) = self.twice {
             let shown = all.shown(value).into_owned();
             all.notes.push(match reads {
@@ -180,4 +187,15 @@ impl Builder {
         }
         all
     }
+}
+
+/// A note about two names that differ only in the width of their characters.
+fn lookalike<T>(names: &BTreeMap<Name, T>) -> Option<String> {
+    names.keys().find_map(|name| {
+        let Name::Text(wide) = name else { return None };
+        let narrow = full_width::narrowed(wide)?;
+        let mut others =
+            exact_number(&narrow).map(Name::Number).into_iter().chain([Name::Text(narrow.clone())]);
+        others.any(|other| names.contains_key(&other)).then(|| texts::full_width(wide, narrow))
+    })
 }

@@ -11,7 +11,7 @@ use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
 
 use super::jepsen::{self, Event};
-use super::{clojure, items};
+use super::{clojure, items, limits};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
 use crate::texts::files as texts;
@@ -21,14 +21,21 @@ pub(super) fn read(text: &str) -> Result<Observations, Problem> {
     clojure::read(text, |text| {
         let mut events = Vec::new();
         items::each(text, |line, rest| {
-            let (form, after) =
-                edn::read(rest).map_err(|error| mistake(text, text.len() - rest.len(), &error))?;
+            let entry = limits::entry(rest);
+            let (form, after) = edn::read(entry).map_err(|error| {
+                let is_cut_off = entry.len() < rest.len() && error.ptr.is_none_or(|at| at >= entry.len());
+                if is_cut_off {
+                    limits::long_entry(line)
+                } else {
+                    mistake(text, text.len() - rest.len(), &error)
+                }
+            })?;
             let mut form = jepsen::untagged(form);
             let Edn::Map(fields) = &mut form else {
                 return Err(Problem { line, field: "", expected: texts::EDN_MAP.to_owned() });
             };
             jepsen::push(&mut events, Event::of(line, std::mem::take(fields))?)?;
-            Ok(after)
+            Ok(&rest[entry.len() - after.len()..])
         })?;
         jepsen::history(text, events, jepsen::ONLY_KEY)
     })

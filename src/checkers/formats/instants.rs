@@ -5,9 +5,49 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::OpId;
+use netsplit_sim::time::Time;
 
+use super::decimal::{DECIMALS, PARTS};
 use crate::history::events::{self, Event};
 use crate::history::observation::{Observation, Observations, Session};
+
+/// When an operation was called and when it returned, as [fixed-point numbers](super::decimal).
+pub(super) type Interval = (i128, Option<i128>);
+
+/// What the intervals of [`number_events`] say besides the order of the events.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Unit {
+    Nanoseconds,
+    Unknown,
+    /// The operations already have their times from other fields.
+    Ignored,
+}
+
+/// Numbers the events in time order, and gives the operations their times.
+pub(super) fn number_events(observations: &mut Observations, intervals: &[Interval], unit: Unit) {
+    let mut all: Vec<i128> =
+        intervals.iter().flat_map(|&(called, ended)| [Some(called), ended]).flatten().collect();
+    all.put_in_order();
+    all.dedup();
+    let (Some(&first), Some(&last)) = (all.first(), all.last()) else { return };
+    let (mut origin, mut step) = (first, PARTS);
+    // A `Time` can't be negative, so sentences about such a file count events instead.
+    if unit == Unit::Unknown && first >= 0 {
+        let dropped = (0..DECIMALS).find(|&dropped| u64::try_from(last / 10_i128.pow(dropped)).is_ok());
+        let dropped = dropped.unwrap_or(DECIMALS);
+        (origin, step) = (0, 10_i128.pow(dropped));
+        observations.time_decimals = Some(DECIMALS - dropped);
+    }
+    let number = |instant: i128| all.partition_point(|other| *other < instant) as u64;
+    let time = |instant: i128| Time(((instant - origin) / step) as u64);
+    for (operation, &(called, ended)) in observations.operations.iter_mut().zip(intervals) {
+        (operation.invoked, operation.returned) = (number(called), ended.map(number));
+        if unit != Unit::Ignored {
+            (operation.invoked_at, operation.returned_at) =
+                (time(called), ended.map(time).unwrap_or_default());
+        }
+    }
+}
 
 /// Sorts the operations by call. If two events have the same number, all events are renumbered.
 pub(super) fn put_in_order(observations: &mut Observations) {

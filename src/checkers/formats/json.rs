@@ -6,21 +6,23 @@ use std::collections::BTreeMap;
 use clojure_reader::edn::Edn;
 use serde_json::{Map, Value as Json};
 
-use super::items;
 use super::jepsen::{self, Event};
+use super::{items, limits};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
 use crate::texts::files as texts;
 
 /// Parses the object at the start of a text, and returns it with the rest of the text.
 pub(crate) fn object(line: usize, text: &str) -> Result<(Map<String, Json>, &str), Problem> {
-    let mut values = serde_json::Deserializer::from_str(text).into_iter();
+    let entry = limits::entry(text);
+    let mut values = serde_json::Deserializer::from_str(entry).into_iter();
     let expected = |line, expected| Err(Problem { line, field: "", expected });
     match values.next() {
         Some(Ok(Json::Object(mut object))) => {
             object.values_mut().for_each(floats_to_integers);
             Ok((object, &text[values.byte_offset()..]))
         }
+        Some(Err(error)) if error.is_eof() && entry.len() < text.len() => Err(limits::long_entry(line)),
         Some(Err(error)) if error.is_eof() => expected(line, texts::json_object_at(1, texts::NEVER_CLOSED)),
         Some(Err(error)) => expected(
             line + error.line().max(1) - 1,

@@ -5,16 +5,16 @@
 //! {"process":0, "f":"write", "key":"x", "value":3, "out":null, "call":0, "return":4, "ok":true}
 //! ```
 //!
-//! - `process` is the session, an integer. `key` is a string.
+//! - `process` is the session, and `key` the key. Each is an integer or a string, and `"7"` is the same as `7`.
 //! - `f` is `read`, `write`, `delete` or `cas`. It may also be `append` for a text, `add` for a counter, or
 //!   `insert` and `remove` for a set. A key can have only one of these three types.
 //! - `value` is the argument: an integer or a string, `[from, to]` for a compare-and-set, or `null` for a
 //!   read. A write may also have `null`, which is the same as the empty string and is every key's initial
 //!   value. A key with no value counts as 0 for a counter, and as empty for a set.
-//! - `call` and `return` are event numbers or times. `return` is `null` if the operation never returned. The
-//!   operations may be in any order, and two events with the same number are unordered.
+//! - `call` and `return` are times in any unit, and may have decimals. `return` is `null` if the operation
+//!   never returned. The operations may be in any order, and two events with the same time are unordered.
 //! - `ok` is `true` if the operation succeeded. For a read, `out` is then the result: a value, or a list of
-//!   distinct values, which are siblings or the elements of a set. An update needs no `out`. `false` means
+//!   distinct values, which are siblings or the elements of a set. Nothing else needs `out`. `false` means
 //!   that a compare-and-set found another value, or that any other operation definitely had no effect. `null`
 //!   means that the operation may have taken effect, or still may.
 //! - `call_ns` and `return_ns` are optional times in nanoseconds. If every operation has them, the history
@@ -31,6 +31,9 @@ use netsplit_sim::ids::Value;
 use netsplit_sim::time::Time;
 use serde_json::{Map, Value as Json, json};
 
+use crate::formats::decimal::{self, PARTS};
+use crate::formats::instants::{self, Interval, Unit};
+use crate::formats::spelling::exact_number;
 use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unsayable, unsupported};
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
@@ -60,14 +63,14 @@ impl std::error::Error for Problem {}
 
 pub fn read(text: &str) -> Result<Observations, Problem> {
     json::read_leniently(text, |text| {
-        let mut reader = Reader { builder: Builder::new(text)?, clock: true };
+        let mut reader = Reader { builder: Builder::new(text)?, clock: true, intervals: Vec::new() };
         items::each(text, |line, rest| {
             let (object, after) = json::object(line, rest)?;
             reader.builder.line = line;
             reader.operation(&object)?;
             Ok(after)
         })?;
-        Ok(reader.builder.finish(reader.clock))
+        Ok(reader.finish())
     })
 }
 
@@ -139,8 +142,24 @@ type Field<T> = Result<T, Problem>;
 
 struct Reader {
     builder: Builder,
-    /// Whether every operation so far has had times.
+    /// Whether every operation so far has had times in nanoseconds.
     clock: bool,
+    /// Each operation's times. It stays empty as long as all are whole numbers, which serve as event numbers.
+    intervals: Vec<Interval>,
+}
+
+/// A time of 0 or more, as a [fixed-point number](decimal). It may be in quotes, because JavaScript's numbers
+/// are too small for nanoseconds.
+fn time(json: &Json) -> Option<i128> {
+    let time = match json {
+        Json::Number(number) => match number.as_u64() {
+            Some(whole) => Some(i128::from(whole) * PARTS),
+            None => decimal::number(&number.to_string()),
+        },
+        Json::String(text) if !text.contains(',') => decimal::number(text),
+        _ => None,
+    };
+    time.filter(|time| *time >= 0)
 }
 
 impl Reader {
@@ -148,33 +167,79 @@ impl Reader {
         self.builder.expected(field, expected)
     }
 
+    fn finish(mut self) -> Observations {
+        let all = &mut self.builder.observations;
+        if !self.intervals.is_empty() {
+            instants::number_events(
+                all,
+                &self.intervals,
+                if self.clock { Unit::Ignored } else { Unit::Unknown },
+            );
+        } else if !self.clock {
+            all.time_decimals = Some(0);
+            for operation in &mut all.operations {
+                operation.invoked_at = Time(operation.invoked);
+                operation.returned_at = Time(operation.returned.unwrap_or_default());
+            }
+        }
+        self.builder.finish(self.clock)
+    }
+
+    /// The event numbers of the next operation. If they are placeholders, [`Self::finish`] replaces them.
+    fn events(&mut self, call: &Json, returned: &Json) -> Field<(u64, Option<u64>)> {
+        let Some(called) = time(call) else { return self.expected("call", texts::FROM_0) };
+        let ended = time(returned);
+        if ended.is_none() && !returned.is_null() {
+            return self.expected("return", texts::FROM_0_OR_NULL);
+        }
+        if ended.is_some_and(|ended| ended < called) {
+            return self.expected("return", texts::after_the_call(call));
+        }
+        if let Some(invoked) = call.as_u64()
+            && (returned.is_u64() || returned.is_null())
+            && self.intervals.is_empty()
+        {
+            return Ok((invoked, returned.as_u64()));
+        }
+        let fixed = |event: u64| i128::from(event) * PARTS;
+        let earlier = &self.builder.observations.operations[self.intervals.len()..];
+        self.intervals.extend(earlier.iter().map(|one| (fixed(one.invoked), one.returned.map(fixed))));
+        self.intervals.push((called, ended));
+        Ok((0, ended.map(|_| 0)))
+    }
+
     fn operation(&mut self, object: &Map<String, Json>) -> Field<()> {
         let field = |name: &'static str| match object.get(name) {
             Some(value) => Ok(value),
             None => self.expected(name, texts::MISSING_FIELD),
         };
+        let optional = |name: &str| object.get(name).unwrap_or(&Json::Null);
         self.refuse_other_kinds(object)?;
-        let Some(process) = field("process")?.as_i64() else {
-            return self.expected("process", texts::WHOLE_NUMBER);
+        let process = match field("process")? {
+            Json::String(name) if !name.is_empty() => {
+                Some(exact_number(name).map_or_else(|| Name::Text(name.clone()), Name::Number))
+            }
+            other => other.as_i64().map(Name::Number),
         };
-        let Some(key) = field("key")?.as_str() else { return self.expected("key", texts::TEXT) };
+        let Some(process) = process else { return self.expected("process", texts::NUMBER_OR_NAME) };
+        let key = match field("key")? {
+            Json::String(key) => key.clone(),
+            Json::Number(key) if !key.is_f64() => key.to_string(),
+            _ => return self.expected("key", texts::NUMBER_OR_NAME),
+        };
         let f = field("f")?.as_str().unwrap_or_default().trim().to_lowercase();
-        let value = if matches!(&*f, "delete" | "del") { &Json::Null } else { field("value")? };
         let is_read = f == "read";
-        let out = if is_read { field("out")? } else { &Json::Null };
-        let (call, returned, ok) = (field("call")?, field("return")?, field("ok")?);
-        let Some(invoked) = call.as_u64() else { return self.expected("call", texts::WHOLE_FROM_0) };
-        let returned = match returned {
-            Json::Null => None,
-            number if number.is_u64() => number.as_u64(),
-            _ => return self.expected("return", texts::WHOLE_FROM_0_OR_NULL),
+        let value = match &*f {
+            "delete" | "del" => &Json::Null,
+            "read" => optional("value"),
+            _ => field("value")?,
         };
-        if returned.is_some_and(|returned| returned < invoked) {
-            return self.expected("return", texts::after_the_call(invoked));
-        }
+        let (call, returned, ok) = (field("call")?, field("return")?, field("ok")?);
+        let out = if is_read && ok.as_bool() == Some(true) { field("out")? } else { &Json::Null };
+        let (invoked, returned) = self.events(call, returned)?;
         let call = self.call(&f, value)?;
-        let key = self.builder.key(Name::Text(key.to_owned()));
-        let mut operation = *self.builder.call(Name::Number(process), key, call, invoked)?;
+        let key = self.builder.key(Name::Text(key));
+        let mut operation = *self.builder.call(process, key, call, invoked)?;
         operation.outcome = self.outcome(call, returned, ok, out)?;
         operation.returned = returned;
         operation.query = match object.get("query") {
@@ -189,12 +254,14 @@ impl Reader {
             Some(Json::Bool(is_final)) => *is_final && is_read,
             Some(_) => return self.expected("final", texts::OK_VALUES),
         };
-        let time = |name: &'static str| match object.get(name) {
-            None | Some(Json::Null) => Ok(None),
-            Some(time) if time.is_u64() => Ok(time.as_u64().map(Time)),
-            Some(_) => self.expected(name, texts::NANOSECONDS),
+        let nanoseconds = |name: &'static str| match optional(name) {
+            Json::Null => Ok(None),
+            json => match json.as_u64().or_else(|| Some((time(json)? / PARTS) as u64)) {
+                Some(time) => Ok(Some(Time(time))),
+                None => self.expected(name, texts::NANOSECONDS),
+            },
         };
-        let (called_at, returned_at) = (time("call_ns")?, time("return_ns")?);
+        let (called_at, returned_at) = (nanoseconds("call_ns")?, nanoseconds("return_ns")?);
         self.clock &= called_at.is_some() && (returned_at.is_some() || returned.is_none());
         operation.invoked_at = called_at.unwrap_or_default();
         operation.returned_at = returned_at.filter(|_| returned.is_some()).unwrap_or_default();

@@ -18,8 +18,10 @@ mod absent;
 mod builder;
 mod clojure;
 mod console;
+mod decimal;
 mod edn;
 mod fit;
+mod full_width;
 mod instants;
 mod invisible;
 pub(crate) mod items;
@@ -27,6 +29,7 @@ mod jepsen;
 pub(crate) mod json;
 pub mod jsonl;
 mod kv;
+mod limits;
 mod log;
 mod spelling;
 mod table;
@@ -142,6 +145,7 @@ pub struct Reading<'a> {
 
 /// Parses a history in any of the formats.
 pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
+    limits::check(text)?;
     let told = reading.format.or_else(|| (!reading.columns.is_empty()).then_some(Format::Table));
     let Some(format) = told.or_else(|| detect(text)) else {
         let known = Format::ALL.map(Format::title).join(", ");
@@ -188,7 +192,7 @@ pub fn columns(text: &str, told: &str) -> Option<Columns> {
 
 /// Whether a text in JSON, a table or textbook notation looks like a history rather than unrelated data.
 pub fn is_history(text: &str) -> bool {
-    match detect(text) {
+    match limits::check(text).ok().and_then(|()| detect(text)) {
         Some(Format::Table) => columns(text, "").is_some_and(|columns| columns.missing().is_none()),
         Some(Format::JsonLines | Format::JepsenJson) => json::names_an_operation(&tidy(text)),
         Some(Format::Textbook) => true,

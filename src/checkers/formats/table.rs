@@ -2,24 +2,25 @@
 //!
 //! - The columns may be in any order. They are recognised by their usual names ([`columns()`]), or the user
 //!   assigns them.
-//! - Times are dates, or numbers in any unit ([`times`]), and the rows may be in any order. Without times,
-//!   each client's rows must be in the order of its operations.
+//! - Times are dates, or numbers in any unit ([`times`], [`separators`]), and the rows may be in any order.
+//!   Without times, each client's rows must be in the order of its operations.
 //! - A read's result is in the value column, or in a column of its own. An empty cell means no value.
 //! - An operation with an end time succeeded, unless its result says otherwise. One that timed out may or may
 //!   not have taken effect.
 
 mod columns;
 mod rows;
+mod separators;
 mod times;
 
-use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, Value};
-use netsplit_sim::time::Time;
 
 use self::columns::Column;
 pub use self::columns::{Columns, Sought};
 use self::rows::{Row, rows};
+use self::separators::Separators;
 use self::times::Clock;
+use super::instants::{self, Interval, Unit};
 use super::spelling::{exact_number, letters};
 use super::{Builder, Name, absent, unsupported};
 use crate::formats::jsonl::Problem;
@@ -83,7 +84,7 @@ pub(super) fn read(text: &str, mapping: &str) -> Result<Observations, Problem> {
     }
     let columns = columns.whole()?;
     builder.observations.notes.extend(columns.of_transactions().map(texts::transactions_ignored));
-    let mut table = Table { clock: None, columns, instants: Vec::new() };
+    let mut table = Table { clock: None, columns, separators: Separators::of(text), intervals: Vec::new() };
     for row in body() {
         builder.line = row.line;
         table.operation(&mut builder, &row)?;
@@ -92,7 +93,9 @@ pub(super) fn read(text: &str, mapping: &str) -> Result<Observations, Problem> {
     if !table.columns.has(Column::Start) {
         return Ok(builder.finish_untimed());
     }
-    let has_clock = table.number(&mut builder.observations);
+    let has_clock = table.clock.is_some_and(Clock::has_unit);
+    let unit = if has_clock { Unit::Nanoseconds } else { Unit::Unknown };
+    instants::number_events(&mut builder.observations, &table.intervals, unit);
     Ok(builder.finish(has_clock))
 }
 
@@ -106,23 +109,28 @@ fn other_kind(columns: &Columns, row: &Row<'_>) -> Option<&'static str> {
     is_event.then_some(texts::ROW_PER_OPERATION)
 }
 
-struct Table {
+struct Table<'t> {
     columns: Columns,
     /// The format of the times, which the first row determines.
     clock: Option<Clock>,
-    /// By operation, when it was called and when it returned.
-    instants: Vec<(i128, Option<i128>)>,
+    separators: Separators<'t>,
+    intervals: Vec<Interval>,
 }
 
-impl Table {
-    /// When the operation of a row was called, and when it returned.
-    fn times(&mut self, builder: &Builder, row: &Row<'_>) -> Result<(i128, Option<i128>), Problem> {
+impl Table<'_> {
+    fn times(&mut self, builder: &mut Builder, row: &Row<'_>) -> Result<Interval, Problem> {
         let cell = |column| self.columns.cell(row, column);
         let clock = *self.clock.get_or_insert_with(|| Clock::of(cell(Column::Start), self.columns.unit));
-        let instant = |field, text: &str| match clock.instant(text) {
-            Some(instant) => Ok(instant),
-            None if text.contains("E+") => builder.expected(field, texts::rounded(text)),
-            None => builder.expected(field, texts::and_found(clock.expected(), text)),
+        let mut instant = |field, text: &str| {
+            let plain = match clock {
+                Clock::Dates => None,
+                Clock::Numbers(_) => self.separators.remove(builder, &self.columns, field, text)?,
+            };
+            match clock.instant(plain.as_deref().unwrap_or(text)) {
+                Some(instant) => Ok(instant),
+                None if text.contains("E+") => builder.expected(field, texts::rounded(text)),
+                None => builder.expected(field, texts::and_found(clock.expected(), text)),
+            }
         };
         let called = instant("start", cell(Column::Start))?;
         let ended = Some(cell(Column::End)).filter(|end| !end.is_empty());
@@ -192,26 +200,8 @@ impl Table {
         };
         let key: Key = builder.key(Name::Text(key.to_owned()));
         builder.call(client, key, call, row.line as u64)?.outcome = outcome;
-        self.instants.push((called, ended));
+        self.intervals.push((called, ended));
         Ok(())
-    }
-
-    /// Numbers the events in time order. Returns whether the times have a unit, so that the history has a
-    /// clock.
-    fn number(&self, observations: &mut Observations) -> bool {
-        let mut all: Vec<i128> =
-            self.instants.iter().flat_map(|(called, ended)| [Some(*called), *ended]).flatten().collect();
-        all.put_in_order();
-        all.dedup();
-        let Some(&first) = all.first() else { return false };
-        let number = |instant: i128| all.partition_point(|other| *other < instant) as u64;
-        let time = |instant: i128| Time(((instant - first) / times::PARTS) as u64);
-        for (operation, &(called, ended)) in observations.operations.iter_mut().zip(&self.instants) {
-            (operation.invoked, operation.invoked_at) = (number(called), time(called));
-            (operation.returned, operation.returned_at) =
-                (ended.map(number), ended.map(time).unwrap_or_default());
-        }
-        self.clock.is_some_and(Clock::has_unit)
     }
 }
 

@@ -7,7 +7,7 @@
 
 use super::invisible::has_no_width;
 use super::spelling::{exact_number, letters};
-use super::{Builder, Name, absent, jepsen};
+use super::{Builder, Name, absent, full_width, jepsen};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
@@ -48,12 +48,13 @@ pub(super) fn starts_at_zero(seen: &Observations) -> bool {
         && all().any(|read| read.found().is_some_and(is_zero) && !is_written(read.key))
 }
 
-/// A line without its comment, its invisible characters and the marks of Markdown and LaTeX, and with ordinary digits for subscripts.
+/// A line without its comment, its invisible characters and the marks of Markdown and LaTeX, and with ASCII for subscripts
+/// and full-width characters.
 fn plain(line: &str) -> String {
     let line = ["#", "//"].iter().fold(line, |line, mark| line.split(mark).next().unwrap_or(line));
     let digit = |c: char| (c as u32).checked_sub('₀' as u32).and_then(|digit| char::from_digit(digit, 10));
     let kept = line.chars().filter(|&c| !has_no_width(c) && !matches!(c, '*' | '`' | '$'));
-    kept.map(|c| digit(c).unwrap_or(c)).collect()
+    kept.map(|c| digit(c).unwrap_or_else(|| full_width::to_ascii(c))).collect()
 }
 
 fn has_operations(line: &str) -> bool {

@@ -74,9 +74,9 @@ pub struct Observation {
     pub invoked: u64,
     /// The event of the return; `None` while it is pending.
     pub returned: Option<u64>,
-    /// When it was called; zero in a history without a clock.
+    /// When it was called. Without a clock, see [`Observations::time_decimals`].
     pub invoked_at: Time,
-    /// When it returned; zero in a history without a clock.
+    /// When it returned, on the same scale as `invoked_at`.
     pub returned_at: Time,
 }
 
@@ -97,8 +97,12 @@ pub struct Observations {
     pub keys: Vec<String>,
     /// The values as texts; a value without one is `v` and its number.
     pub values: Vec<String>,
-    /// Whether the operations have real times. If not, sentences use event numbers.
+    /// Whether the operations have times in nanoseconds.
     pub clock: bool,
+    /// Set if a file has times in an unknown unit. The operations then have those times, multiplied by 10 to
+    /// this power, so that sentences can quote them. With neither this nor a clock, the operations' times are
+    /// zero, and sentences use event numbers.
+    pub time_decimals: Option<u32>,
     /// Whether only the order within each session is known. The event numbers are then just one possible interleaving.
     pub untimed: bool,
     /// The initial value of registers, if they have one. `None` then stands for this value in the operations

@@ -48,7 +48,7 @@ fn a_text_is_read_as_it_is_meant() {
     let verdict = judge("linearizable", &jsonl::read(&stale).expect("a history"));
     assert_eq!(
         verdict.sentence(),
-        "p3's read of r began 4 events after p7's compare-and-set from 3 to 4 was acknowledged, and still returned the older value 3"
+        "p3's read of r began 4 time units after p7's compare-and-set from 3 to 4 was acknowledged, and still returned the older value 3"
     );
 }
 
@@ -62,7 +62,7 @@ fn texts_that_grow_are_judged_by_all_that_was_appended() {
     assert_eq!(
         judge_text(&TEXTS.replace("\"bac\"", "\"bc\"")).sentence(),
         "No order of the operations on key `0` explains all of these results: p2's read returned “ba” \
-         (events 6 to 7); p2's read returned “bc” (events 10 to 11)"
+         (time 6 to 7); p2's read returned “bc” (time 10 to 11)"
     );
     let sessions = judge("monotonic-reads-by-clock", &jsonl::read(TEXTS).expect("a history"));
     assert_eq!(
@@ -101,8 +101,8 @@ fn a_problem_names_its_line_its_field_and_what_was_expected() {
         "line 8, field `out`: expected a whole number, a string or null"
     );
     assert_eq!(
-        problem(r#""process": 3"#, r#""process": "3""#),
-        "line 8, field `process`: expected a whole number"
+        problem(r#""process": 3"#, r#""process": 3.5"#),
+        "line 8, field `process`: expected a whole number or a name in quotes"
     );
     assert_eq!(
         problem(r#""return": 13"#, r#""return": 11"#),

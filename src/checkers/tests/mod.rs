@@ -17,6 +17,7 @@ mod orders;
 mod planted;
 mod read_atomic;
 mod recordings;
+mod saved_files;
 mod sequential;
 mod several;
 mod shards;

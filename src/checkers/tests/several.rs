@@ -335,7 +335,7 @@ fn numbers_and_sets_are_read_from_text() {
     let removed = set.clone() + &line(0, "remove", "\"a\"", "null", 4);
     assert_eq!(
         judged(&(removed + &line(1, "read", "null", "[\"a\",\"b\"]", 6))),
-        "broken: p1's read of x began one event after p0's removal of “a” was acknowledged, and “a” was still in it"
+        "broken: p1's read of x began 1 time unit after p0's removal of “a” was acknowledged, and “a” was still in it"
     );
     let problem = |text: String| jsonl::read(&text).expect_err("a problem").to_string();
     assert_eq!(

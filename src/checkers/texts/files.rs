@@ -46,6 +46,8 @@ texts! {
     in_field(line, field, expected) = "line {line}, field `{field}`: expected {expected}";
     a_history(forms) = "a history in one of these formats: {forms}";
     at_most_mb(megabytes) = "a file of at most {megabytes} MB";
+    shorter_line(megabytes) = "a line of at most {megabytes} MB";
+    shorter_entry(megabytes) = "an entry of at most {megabytes} MB; the entry that starts here is longer, or a closing bracket or quote is missing";
     at_most_operations(count) = "at most {count} operations";
     JSON_OBJECT = "a JSON object";
     json_object_at(column, error) = "a JSON object; at column {column}: {error}";
@@ -64,10 +66,11 @@ texts! {
     MISSING_FIELD = "a value (the field is missing)";
     WHOLE_NUMBER = "a whole number";
     WHOLE_FROM_0 = "a whole number, 0 or more";
-    WHOLE_FROM_0_OR_NULL = "a whole number, 0 or more, or null";
+    FROM_0 = "a number, 0 or more";
+    FROM_0_OR_NULL = "a number, 0 or more, or null";
     WHOLE_63_BITS = "a whole number of at most 63 bits";
-    NANOSECONDS = "a whole number of nanoseconds";
-    TEXT = "a string";
+    NANOSECONDS = "a number of nanoseconds, 0 or more";
+    NUMBER_OR_NAME = "a whole number or a name in quotes";
     NUMBER_TEXT_OR_NULL = "a whole number, a string or null";
     NUMBERS_AND_TEXTS = "a list of whole numbers and non-empty strings";
     OK_VALUES = "true, false or null";
@@ -149,6 +152,10 @@ texts! {
     rounded(cell) = "a value, and found `{cell}`: a spreadsheet has rounded it, so store this column as text";
     DATE = "a date such as 2026-12-14T09:30:00.100Z, as in the rows above";
     NUMBER_OR_DATE = "a number, or a date in every row, such as 2026-12-14T09:30:00.100Z";
+    ambiguous_time(cell, thousands, decimal) = "an unambiguous time, but `{cell}` could mean {thousands} or {decimal}. Remove the thousands \
+        separators from the times, or write `{cell}0` here if these are decimals";
+    mixed_marks(mark, cell) = "the same number format in every row, but the `{mark}` in `{cell}` doesn't mean what it was taken to mean \
+        above. Remove the thousands separators from the times";
     NOT_BEFORE_START = "a time that is not before the start";
     TIME_IF_ANSWERED = "a time, because the operation got a response";
     NAME_IN_EVERY_ROW = "a name or a number in every row";
@@ -194,6 +201,11 @@ texts! {
     STARTS_AT_ZERO = "Every key is assumed to start at 0, because a read returns a 0 that no process writes";
     line_skipped(line, text) = "Line {line} was skipped, because it doesn't start with an operation: “{text}”";
     read_as_no_value(text) = "“{text}” is taken to mean that the key has no value, because no operation writes it";
+    read_as_thousands(cell, line, thousands) = "The time `{cell}` in line {line} is ambiguous. It was read as {thousands}, and similar times likewise. \
+        If these are decimals, write `{cell}0` there";
+    read_as_decimal(cell, line, thousands) = "The time `{cell}` in line {line} is ambiguous. It was read as having three decimals, and similar times \
+        likewise. If it means {thousands}, remove the thousands separators from the times";
+    full_width(wide, narrow) = "“{wide}” has full-width characters, so it is treated as different from “{narrow}”";
     transactions_ignored(column) = "The column `{column}` is ignored, and each row is checked as a single operation. Transactions are not supported";
     UNMARKED_FINAL_READS = "The reads after the last pause of 10 s are treated as final reads, as in Maelstrom's g-set workload";
     shown_twice(line, value) = "Line {line} shows {value} twice; it was counted once";

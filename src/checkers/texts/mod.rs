@@ -142,6 +142,11 @@ texts! {
     from_to_ms(from, to) = "{from} to {to} ms";
     from_to_events(from, to) = "events {from} to {to}";
     from_event(event) = "from event {event}";
+    ONE_UNIT_AFTER = "1 time unit after";
+    units_after(units) = "{units} time units after";
+    at_time(time) = "at time {time}";
+    from_to_times(from, to) = "time {from} to {to}";
+    from_time(time) = "from time {time}";
 
     // Stale reads.
     own(session, what) = "{session}'s own {what}";

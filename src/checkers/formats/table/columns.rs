@@ -89,7 +89,9 @@ impl Columns {
             Self { offered, line: row.line, places, unit: None, is_untimed: false, has_unnamed_times: false };
         for pair in mapping.split(',').filter(|pair| !pair.trim().is_empty()) {
             let (column, name) = pair.split_once('=').unwrap_or((pair, ""));
-            let Some(column) = USUAL.iter().position(|(_, _, usual)| usual[0] == column.trim()) else {
+            let Some(column) =
+                USUAL.iter().position(|(_, _, usual)| usual[0].eq_ignore_ascii_case(column.trim()))
+            else {
                 let known = USUAL.map(|(_, _, usual)| usual[0]).join(", ");
                 return columns.expected(texts::known_columns(known, pair));
             };
@@ -97,9 +99,9 @@ impl Columns {
             let number = name.strip_prefix('#').and_then(|number| number.parse::<usize>().ok());
             let numbered =
                 number.and_then(|number| number.checked_sub(1)).filter(|&place| place < names.len());
-            let named = row.cells.iter().position(|cell| cell.eq_ignore_ascii_case(name));
+            let named = row.cells.iter().position(|cell| cell.to_lowercase() == name.to_lowercase());
             let place = named.or(numbered);
-            if place.is_none() && name != NONE {
+            if place.is_none() && !name.eq_ignore_ascii_case(NONE) {
                 return columns.expected(texts::column_called(name, columns.all()));
             }
             columns.places[column] = place;
@@ -178,11 +180,13 @@ impl Columns {
 
 /// A column's name without punctuation and suffixes, and its time unit if it has one.
 fn plain(name: &str) -> (String, Option<i128>) {
+    let name = name.to_lowercase();
     let words: Vec<&str> =
         name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
     let unit = words.last().filter(|_| words.len() > 1).and_then(|unit| match *unit {
         "ns" => Some(1),
-        "us" | "µs" => Some(1_000),
+        // The second is the micro sign, and the third is the Greek letter, which its capital becomes.
+        "us" | "\u{b5}s" | "\u{3bc}s" => Some(1_000),
         "ms" => Some(1_000_000),
         "s" | "sec" | "seconds" => Some(1_000_000_000),
         _ => None,

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use crate::formats::full_width;
 use crate::formats::invisible::has_no_width;
 
 /// A row that is neither empty nor a comment.
@@ -17,7 +18,7 @@ pub(super) fn rows(text: &str) -> impl Iterator<Item = Row<'_>> {
 }
 
 /// The column separator: whichever candidate is most frequent in the first lines.
-fn separator(text: &str) -> char {
+pub(super) fn separator(text: &str) -> char {
     let count = |separator: &char| {
         text.lines().take(super::HEADER_ROWS).flat_map(str::chars).filter(|c| c == separator).count()
     };
@@ -39,7 +40,8 @@ impl<'t> Iterator for Rows<'t> {
         }
         let (line, mut cells) = (self.line, Vec::new());
         loop {
-            cells.push(self.cell());
+            let cell = self.cell();
+            cells.push(full_width::numbers(&cell).map_or(cell, Cow::Owned));
             let next = self.rest.chars().next();
             self.rest = &self.rest[next.map_or(0, char::len_utf8)..];
             if next != Some(self.separator) {

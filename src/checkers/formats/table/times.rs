@@ -1,9 +1,7 @@
 //! The times of a table: dates such as `2026-12-14T09:30:00.100Z`, or numbers of any unit.
 
+use crate::formats::decimal::{PARTS, digits, number};
 use crate::texts::files as texts;
-
-/// Times are fixed-point numbers, with this many parts per nanosecond or per unknown unit.
-pub(super) const PARTS: i128 = 1_000_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Clock {
@@ -23,6 +21,7 @@ impl Clock {
         self != Self::Numbers(None)
     }
 
+    /// A time as a fixed-point number of nanoseconds, or of the unknown unit.
     pub(super) fn instant(self, text: &str) -> Option<i128> {
         match self {
             Self::Dates => date(text),
@@ -36,39 +35,6 @@ impl Clock {
             Self::Numbers(_) => texts::NUMBER_OR_DATE,
         }
     }
-}
-
-/// Parses a number with a decimal point or comma, in units of 1 / [`PARTS`].
-fn number(text: &str) -> Option<i128> {
-    if let Some((digits, power)) = text.split_once(['e', 'E']) {
-        let (digits, power): (_, i32) = (number(digits)?, power.parse().ok()?);
-        // Programs write `5e-05` with all its digits. Spreadsheets write `1.73E+12` and keep as few as three.
-        if text.contains('E') && power > 2 {
-            return None;
-        }
-        let factor = 10_i128.checked_pow(power.unsigned_abs())?;
-        let number = if power < 0 { digits / factor } else { digits.checked_mul(factor)? };
-        return (number.abs() < 10_i128.pow(19) * PARTS).then_some(number);
-    }
-    let (whole, fraction) = text.split_once(['.', ',']).unwrap_or((text, ""));
-    let is_negative = whole.starts_with('-');
-    let parts = digits(whole.trim_start_matches('-'))?.checked_mul(PARTS)? + parts(fraction)?;
-    Some(if is_negative { -parts } else { parts })
-}
-
-fn digits(text: &str) -> Option<i128> {
-    // A longer number isn't a time, and would overflow when scaled.
-    let is_number = text.len() < 20 && text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|_| is_number)
-}
-
-/// Parses the digits after the decimal point. Digits beyond the ninth are dropped.
-fn parts(fraction: &str) -> Option<i128> {
-    if fraction.is_empty() {
-        return Some(0);
-    }
-    digits(fraction)?;
-    digits(&format!("{fraction:0<9}")[..9])
 }
 
 /// Parses a date and time, as nanoseconds since 1970 multiplied by [`PARTS`].
