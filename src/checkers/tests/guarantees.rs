@@ -294,16 +294,16 @@ fn a_compare_and_set_is_a_read_and_a_write() {
 }
 
 #[test]
-fn only_registers_are_checked() {
+fn counters_and_siblings_are_not_checked() {
     let judge = |text: &str| judge("causal", &history(text));
-    assert_eq!(
-        judge("c1 i1 0 1; c2 m1 2 3").sentence(),
-        "This model applies only to registers: c2's read of k1 returned v1, and that doesn't say which write it saw"
-    );
-    assert_eq!(
-        judge("c1 w1 0 1; c1 w2 0 1; c2 m1,2 2 3").sentence(),
-        "This model applies only to registers: c2's read of k1 returned v1 and v2, and that doesn't say which write it saw"
-    );
+    let reason = |answer: &str| {
+        format!(
+            "This model applies only to registers, and to sets whose elements are inserted once and never removed: \
+             c2's read of k1 returned {answer}, and that doesn't say which writes it saw"
+        )
+    };
+    assert_eq!(judge("c1 a1 0 1; c2 r1 2 3").sentence(), reason("1"));
+    assert_eq!(judge("c1 w1 0 1; c1 w2 0 1; c2 m1,2 2 3").sentence(), reason("v1 and v2"));
     assert_eq!(judge("c1 a1 0 1; c2 w1 2 3").name(), "holds", "nobody read it");
     assert_eq!(judge("c1 a1 0 1; c2 r1 2 3; c1 k2:w1 4 5; c1 k2:r- 6 7").name(), "broken", "another key is");
 }

@@ -11,7 +11,7 @@ use crate::testing::{Numbers, Shape, correct, judge, spoil};
 use crate::{ALL, DEFAULT_BUDGET, Input, Verdict, models};
 
 /// Asserts every implication of the lattice on one history.
-fn follow(seen: &Observations) {
+pub(super) fn follow(seen: &Observations) {
     let verdicts: Vec<(&Model, Verdict)> =
         MODELS.iter().map(|model| (model, judge(model.checker, seen))).collect();
     for (model, verdict) in &verdicts {

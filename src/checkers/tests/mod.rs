@@ -3,7 +3,9 @@
 mod brute_force;
 mod cases;
 mod causal;
+mod causal_sets;
 mod counters_and_sets;
+mod explanations;
 mod files;
 mod final_reads;
 mod following;

@@ -211,6 +211,7 @@ texts! {
     comma(sentence, more) = "{sentence}, {more}";
     which(operation, found) = "{operation}, which {found}";
     effect_before_cause(operations) = "An effect came before its cause. These operations form a cycle, in which each came after the one before it: {operations}";
+    before_own_write(answered, write) = "{answered}, even though it came before {write}";
     AND_SO_ON = ", and so on";
     came_after(one, other) = "{one} came after {other}";
     wrote_after(session, value) = "which {session} wrote after {value}";
@@ -222,6 +223,14 @@ texts! {
     FAILED_AS_IF_OLDER = "failed, as if it had found something older";
     no_shared_order(reads) = "The sessions saw the writes in different orders, and no single order explains them all: {reads}";
     no_order_for(session, reads) = "No order of the writes explains everything that {session} saw: {reads}";
+    included(element) = "included {element}";
+    never_inserted(read, element) = "{read} includes {element}, which no client inserted";
+    misses_own_insertion(read, element, session) = "{read} is missing {element}, even though {session} had inserted it";
+    misses_element_read(read, element, session) = "{read} is missing {element}, even though an earlier read by {session} included it";
+    misses_earlier_insertion(read, later, element, writer) = "{read} includes {later} but not {element}, even though {writer} inserted {element} first";
+    misses_cause(read, later, element, writer) = "{read} includes {later} but not {element}, even though {writer} had read {element} before inserting {later}";
+    misses_dependency(read, element, operations) = "{read} is missing {element}, even though each of these operations must come before the next: {operations}";
+    in_any_order_of_reads(sentence) = "A client had several reads in flight at once, and no order of them explains their results. In one order, {sentence}";
     THEN = ", then ";
     no_single_order(operations) = "No single order of all operations that keeps each session's own order explains this: {operations}";
 
@@ -265,7 +274,8 @@ texts! {
     too_many_choices(steps) = "No result after {steps} search steps: too many values may come from more than one write, or a session had \
         too many operations in flight";
     TOO_LONG = "The history is too long to check within the step budget";
-    only_registers(answered) = "This model applies only to registers: {answered}, and that doesn't say which write it saw";
+    only_registers_and_sets(answered) = "This model applies only to registers, and to sets whose elements are inserted once and never removed: \
+        {answered}, and that doesn't say which writes it saw";
     not_a_register(key, read) = "{key} is not a register, and {read} doesn't show which version it saw";
     several_writers(read, value) = "{read} returned {value}, which may come from more than one write";
     text_hides_writes(key, read) = "{key} is append-only text, and {read} doesn’t show which writes it saw";

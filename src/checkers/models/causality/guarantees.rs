@@ -25,13 +25,16 @@
 //! violate the first two guarantees. A compare-and-set that failed or has an unknown outcome constrains
 //! nothing here. Neither does a read that returned before any write of its value was called. So a history
 //! that satisfies the real-time guarantees also satisfies these.
+//!
+//! A read of a set that lacks an element counts as a read of an older value. Within one set, clients can tell
+//! the four guarantees apart, and [`set_guarantees`] does that first.
 
 use std::collections::BTreeMap;
 
 use crate::models::causality::order::{Edges, Order};
 use crate::models::causality::origins::{Answer, Origin, Steps, assign};
 use crate::models::causality::patterns::{BadPattern, StaleRead};
-use crate::models::causality::{Graph, NEVER, NodeIndex, Sees};
+use crate::models::causality::{Graph, NEVER, NodeIndex, Sees, set_guarantees};
 use netsplit_sim::collections::sorting::InOrder;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +47,10 @@ pub(crate) enum Guarantee {
 
 /// Checks one guarantee, using only the responses up to the event `until`.
 pub(crate) fn ask(graph: &Graph<'_>, guarantee: Guarantee, until: u64, steps: &mut Steps) -> Answer {
+    let within_sets = set_guarantees::ask(graph, guarantee, until, steps);
+    if !matches!(within_sets, Answer::Holds) {
+        return within_sets;
+    }
     if guarantee == Guarantee::WritesFollowReads {
         let readers = 0..graph.nodes.len() as NodeIndex;
         return assign(graph, readers, until, choices, steps, |origins, steps| {
@@ -72,7 +79,11 @@ pub(crate) fn ask(graph: &Graph<'_>, guarantee: Guarantee, until: u64, steps: &m
 /// The possible origins of the value that a node observed, for the purposes of these guarantees.
 fn choices(graph: &Graph<'_>, index: NodeIndex) -> Vec<Origin> {
     let node = graph.node(index);
-    let Sees::Value(value) = node.sees else { return vec![Origin::Unassigned] };
+    let value = match node.sees {
+        Sees::Value(value) => value,
+        Sees::Elements => return vec![Origin::EarlyInsertions],
+        Sees::Nothing | Sees::Not(_) => return vec![Origin::Unassigned],
+    };
     if !node.has_known_outcome() {
         return vec![Origin::Unassigned];
     }
@@ -97,6 +108,8 @@ struct Knowledge<'a> {
     /// How many nodes of each lane precede, in session order, a write of another session that this session
     /// has read.
     told: Vec<u32>,
+    /// For each lane, the key of the write that last raised `told`, and what `told` would be without that key.
+    told_by: Vec<(u32, u32)>,
     /// By key and lane: the last write that it has read.
     seen: BTreeMap<u32, BTreeMap<u32, u32>>,
     /// By key and lane: its own last write.
@@ -120,6 +133,7 @@ impl<'a> Knowledge<'a> {
             session,
             knows: vec![0; lanes],
             told: vec![0; lanes],
+            told_by: vec![(0, 0); lanes],
             seen: BTreeMap::new(),
             own: BTreeMap::new(),
             at_call: BTreeMap::new(),
@@ -142,7 +156,8 @@ impl<'a> Knowledge<'a> {
             if graph.node(index).writes.is_some() {
                 knowledge.at_call.insert(index, knowledge.knows.clone());
             }
-            if matches!(origins[index as usize], Origin::Initial | Origin::Write(_)) {
+            if matches!(origins[index as usize], Origin::Initial | Origin::Write(_) | Origin::EarlyInsertions)
+            {
                 on_read(&knowledge, index);
             }
         }
@@ -152,25 +167,73 @@ impl<'a> Knowledge<'a> {
         let (graph, node) = (self.graph, self.graph.node(index));
         raise(&mut self.knows, graph, index);
         if let Origin::Write(from) = self.origins[index as usize] {
-            let from_node = graph.node(from);
-            raise(&mut self.knows, graph, from);
-            for &earlier in graph.previous(from) {
-                raise(&mut self.knows, graph, earlier);
-                if from_node.session != self.session {
-                    raise(&mut self.told, graph, earlier);
-                }
-            }
+            self.learn(from);
             if node.is_read {
                 note(&mut self.seen, graph, from);
             }
+        }
+        for &insertion in graph.set_edges(index, self.origins[index as usize]) {
+            self.learn(insertion);
         }
         if node.writes.is_some() {
             note(&mut self.own, graph, index);
         }
     }
 
+    /// Adds a write that the session has read, and the operations before it in the writer's session.
+    fn learn(&mut self, write: NodeIndex) {
+        let (graph, node) = (self.graph, self.graph.node(write));
+        raise(&mut self.knows, graph, write);
+        for &earlier in graph.previous(write) {
+            raise(&mut self.knows, graph, earlier);
+            if node.session == self.session {
+                continue;
+            }
+            let (lane, count) = (graph.node(earlier).lane as usize, graph.node(earlier).position + 1);
+            let (key, without_key) = &mut self.told_by[lane];
+            if *key != node.key {
+                *without_key = count.min(self.told[lane]).max(*without_key);
+                if count > self.told[lane] {
+                    *key = node.key;
+                }
+            }
+            raise(&mut self.told, graph, earlier);
+        }
+    }
+
+    /// Finds an insertion that a read of a set lacks, even though the session has read a later write by the
+    /// same client to another key. If that write was to the same set, the read shows whether its server had it.
+    fn missed_earlier_insertion(&self, read: NodeIndex) -> Option<BadPattern> {
+        let (graph, key) = (self.graph, self.graph.node(read).key);
+        let lanes = self.told.iter().zip(&self.told_by);
+        let told: Vec<u32> =
+            lanes.map(|(&all, &(by, without))| if by == key { without } else { all }).collect();
+        let missed = graph.last_writes(key, &told).find(|&insertion| !graph.includes(read, insertion))?;
+        Some(BadPattern::missed_insertion(graph, &self.edges(), missed, read))
+    }
+
+    /// Finds an insertion that precedes a read of a set only through the reads of other sessions, and that the
+    /// read lacks.
+    fn missed_cause(&self, read: NodeIndex, order: &Order) -> Option<NodeIndex> {
+        let graph = self.graph;
+        let seen = graph.set_edges(read, Origin::EarlyInsertions);
+        graph.last_writes(graph.node(read).key, order.clock(read)).find(|&insertion| {
+            !counts(&self.knows, graph, insertion)
+                && !graph.includes(read, insertion)
+                && !seen.iter().any(|&later| graph.is_in_session_before(insertion, later))
+        })
+    }
+
+    /// Session order, and reads-from into this session.
+    fn edges(&self) -> Edges {
+        Edges::of(self.graph, self.origins, |index| self.graph.node(index).session == self.session)
+    }
+
     fn broken(&self, guarantee: Guarantee, read: NodeIndex) -> Option<BadPattern> {
         let (graph, node) = (self.graph, self.graph.node(read));
+        if node.sees == Sees::Elements {
+            return (guarantee == Guarantee::MonotonicWrites).then(|| self.missed_earlier_insertion(read))?;
+        }
         let from = match self.origins[read as usize] {
             Origin::Write(from) => Some(from),
             _ => None,
@@ -190,9 +253,7 @@ impl<'a> Knowledge<'a> {
     }
 
     fn bad(&self, read: NodeIndex, from: Option<NodeIndex>, newer: NodeIndex) -> BadPattern {
-        let graph = self.graph;
-        let edges = Edges::of(self.origins, |index| graph.node(index).session == self.session);
-        BadPattern::StaleRead(StaleRead { read, from, newer, edges: Box::new(edges) })
+        BadPattern::StaleRead(StaleRead { read, from, newer, edges: Box::new(self.edges()) })
     }
 
     /// Whether the session knows that `from` is older than `newer`, a write to the same key. If `found` is
@@ -214,13 +275,18 @@ impl<'a> Knowledge<'a> {
 }
 
 fn writes_follow_reads(graph: &Graph<'_>, origins: &[Origin], steps: &mut Steps) -> Option<BadPattern> {
-    let edges = Edges::of(origins, |_| true);
+    let edges = Edges::of(graph, origins, |_| true);
     // A cycle violates causal consistency, but not this guarantee, because it involves no older value.
     let order = Order::of(graph, &edges, steps).ok()?;
     let mut bad = None;
     for session in 0..graph.sessions.len() as u32 {
         Knowledge::follow(graph, origins, session, &mut |knowledge, read| {
             if bad.is_some() {
+                return;
+            }
+            if graph.node(read).sees == Sees::Elements {
+                let missed = knowledge.missed_cause(read, &order);
+                bad = missed.map(|missed| BadPattern::missed_insertion(graph, &edges, missed, read));
                 return;
             }
             let from = match origins[read as usize] {

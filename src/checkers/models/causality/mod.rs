@@ -19,12 +19,15 @@
 //! Read this file first, for the nodes. Then read [`order`] (edges and clocks), [`origins`] (which write a
 //! read saw, if several wrote the same value), [`patterns`] and [`views`] (the bad patterns of Bouajjani,
 //! Enea, Guerraoui and Hamza 2017), [`guarantees`] (the four session guarantees of Terry et al. 1994),
-//! `verdict.rs` (the shared driver) and [`witness`] (the sentences).
+//! [`sets`] and [`set_guarantees`] (reads that see many writes), `verdict.rs` (the shared driver) and
+//! [`witness`] (the sentences).
 
 pub(crate) mod guarantees;
 pub(crate) mod order;
 pub(crate) mod origins;
 pub(crate) mod patterns;
+mod set_guarantees;
+mod sets;
 mod verdict;
 pub(crate) mod views;
 mod witness;
@@ -35,6 +38,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId, Value};
 
 use crate::history::observation::{Call, Observation, Observations, Outcome};
+use crate::models::causality::sets::Sets;
 pub(crate) use crate::models::causality::verdict::verdict;
 
 /// An index into [`Graph::nodes`].
@@ -51,9 +55,11 @@ pub(crate) enum Sees {
     Value(Option<Value>),
     /// The key had some other value, because a compare-and-set failed.
     Not(Option<Value>),
+    /// The key was a set with exactly the elements that the read returned.
+    Elements,
 }
 
-/// An operation on a register that returned a result, took effect, or may have taken effect.
+/// An operation on a register or a set that returned a result, took effect, or may have taken effect.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Node {
     pub(crate) operation: OpId,
@@ -64,7 +70,7 @@ pub(crate) struct Node {
     /// The event of its return; [`NEVER`] if its outcome is not known.
     pub(crate) returned: u64,
     pub(crate) sees: Sees,
-    /// The value that it writes, if it is an update.
+    /// The value that it writes, if it updates a register.
     pub(crate) writes: Option<Option<Value>>,
     pub(crate) is_read: bool,
     /// Its lane, and its position there.
@@ -73,15 +79,40 @@ pub(crate) struct Node {
 }
 
 impl Node {
+    /// A node whose session, key and lane are still to be filled in.
+    fn new(operation: &Observation, returned: u64, sees: Sees) -> Self {
+        Self {
+            operation: operation.id,
+            session: 0,
+            key: 0,
+            invoked: operation.invoked,
+            returned,
+            sees,
+            writes: operation.call.writes().filter(|_| !matches!(sees, Sees::Not(_))),
+            is_read: operation.call == Call::Read,
+            lane: 0,
+            position: 0,
+        }
+    }
+
     pub(crate) fn has_known_outcome(&self) -> bool {
         self.returned != NEVER
     }
 }
 
-/// The writes of one key, lane by lane, in the order of their positions.
+/// The writes of one key, lane by lane, in the order of their positions. A set has its permanent insertions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KeyWrites {
     lanes: Vec<(u32, Vec<NodeIndex>)>,
+}
+
+impl KeyWrites {
+    fn push(&mut self, lane: u32, write: NodeIndex) {
+        match self.lanes.binary_search_by_key(&lane, |&(lane, _)| lane) {
+            Ok(known) => self.lanes[known].1.push(write),
+            Err(next) => self.lanes.insert(next, (lane, vec![write])),
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -101,8 +132,9 @@ pub(crate) struct Graph<'a> {
     /// which each node's entries begin.
     previous: Vec<NodeIndex>,
     previous_of: Vec<u32>,
-    /// The first operation whose result can't be checked, because its key isn't a register or it returned
-    /// siblings.
+    sets: Sets,
+    /// The first operation whose result doesn't show which updates it saw, such as a read of a counter or a
+    /// read that returned siblings.
     unclear: Option<OpId>,
 }
 
@@ -128,6 +160,7 @@ impl<'a> Graph<'a> {
             writers: BTreeMap::new(),
             previous: Vec::new(),
             previous_of: Vec::new(),
+            sets: Sets::of(observations, &built),
             unclear: None,
         };
         let (mut sessions, mut keys) = (BTreeMap::new(), BTreeMap::new());
@@ -136,13 +169,15 @@ impl<'a> Graph<'a> {
                 Outcome::Values(id) => observations.values_of(id).len() > 1,
                 _ => false,
             };
-            if several || built.contains(&operation.key) {
-                if observes_state(operation) {
+            let node = if several || built.contains(&operation.key) {
+                if observes_state(operation) && !graph.sets.is_clear(observations, operation) {
                     graph.unclear.get_or_insert(operation.id);
                 }
-                continue;
-            }
-            if let Some(mut node) = node(observations, operation) {
+                graph.sets.node(observations, operation)
+            } else {
+                register_node(observations, operation)
+            };
+            if let Some(mut node) = node {
                 node.session = number(&mut sessions, operation.session);
                 node.key = number(&mut keys, operation.key);
                 graph.nodes.push(node);
@@ -152,11 +187,12 @@ impl<'a> Graph<'a> {
         graph.sessions = vec![Vec::new(); sessions.len()];
         graph.writes = vec![KeyWrites::default(); keys.len()];
         graph.lay_out();
+        graph.link_sets();
         graph
     }
 
     /// Drops the writes of unknown outcome that no operation can have observed, since they need not have
-    /// taken effect.
+    /// taken effect. Such insertions never got a node.
     fn drop_unobserved_writes(&mut self) {
         let seen: BTreeSet<(u32, Option<Value>)> = self
             .nodes
@@ -172,7 +208,7 @@ impl<'a> Graph<'a> {
             let wrote = node.writes.map(|value| (node.key, value));
             node.has_known_outcome()
                 || failed.contains(&node.key)
-                || wrote.is_some_and(|wrote| seen.contains(&wrote))
+                || wrote.is_none_or(|wrote| seen.contains(&wrote))
         });
     }
 
@@ -208,11 +244,7 @@ impl<'a> Graph<'a> {
             self.sessions[session].push(index);
             if let Some(value) = node.writes {
                 self.writers.entry((node.key, value)).or_default().push(index);
-                let lanes = &mut self.writes[node.key as usize].lanes;
-                match lanes.binary_search_by_key(&lane, |&(lane, _)| lane) {
-                    Ok(known) => lanes[known].1.push(index),
-                    Err(next) => lanes.insert(next, (lane, vec![index])),
-                }
+                self.writes[node.key as usize].push(lane, index);
             }
         }
         let mut by_return: Vec<NodeIndex> = self.all().collect();
@@ -243,7 +275,7 @@ impl<'a> Graph<'a> {
         let is_unclear = |index: NodeIndex| {
             let node = self.node(index);
             match node.sees {
-                Sees::Nothing => false,
+                Sees::Nothing | Sees::Elements => false,
                 Sees::Value(value) => self.writers(node.key, value).len() + usize::from(value.is_none()) > 1,
                 Sees::Not(_) => true,
             }
@@ -288,8 +320,8 @@ fn observes_state(operation: &Observation) -> bool {
     }
 }
 
-/// The node for an operation on a register. Its session, key and lane are filled in later.
-fn node(observations: &Observations, operation: &Observation) -> Option<Node> {
+/// The node for an operation on a register.
+fn register_node(observations: &Observations, operation: &Observation) -> Option<Node> {
     let returned = operation.returned.unwrap_or(NEVER);
     let (returned, sees) = match (operation.call, operation.outcome) {
         (Call::Read, Outcome::Read(value)) => (returned, Sees::Value(value)),
@@ -303,18 +335,7 @@ fn node(observations: &Observations, operation: &Observation) -> Option<Node> {
         (Call::Cas { from, .. }, Outcome::Unknown | Outcome::Pending) => (NEVER, Sees::Value(from)),
         _ => return None,
     };
-    Some(Node {
-        operation: operation.id,
-        session: 0,
-        key: 0,
-        invoked: operation.invoked,
-        returned,
-        sees,
-        writes: operation.call.writes().filter(|_| !matches!(sees, Sees::Not(_))),
-        is_read: operation.call == Call::Read,
-        lane: 0,
-        position: 0,
-    })
+    Some(Node::new(operation, returned, sees))
 }
 
 /// Numbers items from zero in order of first appearance, and returns this item's number.

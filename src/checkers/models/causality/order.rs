@@ -14,7 +14,8 @@ pub(crate) struct Edges {
     from: Vec<NodeIndex>,
     /// The last inferred edge into each node, as an index into `inferred`.
     last: Vec<u32>,
-    /// The inferred edges. Backtracking removes them in reverse order.
+    /// The reads-from edges of sets, which have many for each read, and then the inferred edges. Backtracking
+    /// removes the inferred edges in reverse order.
     inferred: Vec<Inferred>,
 }
 
@@ -22,7 +23,7 @@ pub(crate) struct Edges {
 pub(crate) struct Inferred {
     pub(crate) earlier: NodeIndex,
     pub(crate) later: NodeIndex,
-    /// The read that the edge was inferred from, or `None` if the search guessed it.
+    /// The read that the edge was inferred from, or `None` if the search guessed it or it is reads-from.
     pub(crate) read: Option<NodeIndex>,
     /// The inferred edge before this one into the same node.
     next: u32,
@@ -30,16 +31,22 @@ pub(crate) struct Inferred {
 
 impl Edges {
     /// Session order, and reads-from into the nodes that `counts` chooses.
-    pub(crate) fn of(origins: &[Origin], counts: impl Fn(NodeIndex) -> bool) -> Self {
+    pub(crate) fn of(graph: &Graph<'_>, origins: &[Origin], counts: impl Fn(NodeIndex) -> bool) -> Self {
         let from = |(index, origin): (usize, &Origin)| match origin {
             Origin::Write(write) if counts(index as NodeIndex) => *write,
             _ => NONE,
         };
-        Self {
+        let mut edges = Self {
             from: origins.iter().enumerate().map(from).collect(),
             last: vec![NONE; origins.len()],
             inferred: Vec::new(),
+        };
+        for read in graph.set_reads().filter(|&read| counts(read)) {
+            for &insertion in graph.set_edges(read, origins[read as usize]) {
+                edges.infer(insertion, read, None);
+            }
         }
+        edges
     }
 
     pub(crate) fn from(&self, index: NodeIndex) -> Option<NodeIndex> {
@@ -142,7 +149,7 @@ pub(crate) fn shorten(graph: &Graph<'_>, path: &mut Vec<NodeIndex>) {
 /// of clocks. In a long history each timeout ends a session, so the clocks grow faster than the history.
 pub(crate) fn cost(graph: &Graph<'_>) -> u64 {
     let (nodes, lanes) = (graph.nodes.len() as u64, graph.lanes.len() as u64);
-    nodes / 4 + nodes * lanes / 4 + 1
+    nodes / 4 + graph.sets.edges + (nodes + graph.sets.edges) * lanes / 4 + 1
 }
 
 /// A partial order, as a vector clock for each node: how many nodes of each lane precede it.

@@ -17,6 +17,10 @@ pub(crate) enum Origin {
     /// The key's initial value.
     Initial,
     Write(NodeIndex),
+    /// The insertions of the elements that a read of a set returned.
+    Insertions,
+    /// Like `Insertions`, but only those that were called before the read returned.
+    EarlyInsertions,
     /// No operation wrote the value.
     ThinAir,
 }
@@ -71,6 +75,8 @@ pub(crate) fn any(graph: &Graph<'_>, index: NodeIndex) -> Vec<Origin> {
     let node = graph.node(index);
     let mut choices: Vec<Origin> = match node.sees {
         Sees::Nothing => return vec![Origin::Unassigned],
+        Sees::Elements if graph.thin_air_element(index).is_some() => return vec![Origin::ThinAir],
+        Sees::Elements => return vec![Origin::Insertions],
         Sees::Value(value) => {
             let writers = graph.writers(node.key, value).iter().map(|&writer| Origin::Write(writer));
             writers.chain(value.is_none().then_some(Origin::Initial)).collect()
@@ -195,6 +201,6 @@ fn prefer(graph: &Graph<'_>, index: NodeIndex, choices: &mut [Origin], origins: 
             invoked => (3, invoked),
         },
         Origin::Initial => (2, 0),
-        Origin::Unassigned | Origin::ThinAir => (4, 0),
+        _ => (4, 0),
     });
 }

@@ -11,11 +11,14 @@
 //! - **CyclicCF**: the reads disagree about the order of concurrent writes. If a read returns one write and
 //!   follows another, the other must be older. The pattern is a cycle of such edges and the causal order.
 //!
+//! A read of a set counts as a read of one register for each element, so a missing element is a
+//! WriteCOInitRead. Insertions commute, so their order never matters.
+//!
 //! The patterns of one session's view, **WriteHBInitRead** and **CyclicHB**, are in `views`.
 
 use crate::models::causality::order::{Edges, Order};
 use crate::models::causality::origins::{Origin, Steps};
-use crate::models::causality::{Graph, NodeIndex};
+use crate::models::causality::{Graph, NodeIndex, sets};
 
 #[derive(Clone, Debug)]
 pub(crate) enum BadPattern {
@@ -24,6 +27,8 @@ pub(crate) enum BadPattern {
     Cycle(Vec<NodeIndex>),
     /// A read returned a value although it follows a newer write.
     StaleRead(StaleRead),
+    /// A path from an insertion to a read that lacks its element.
+    MissedInsertion(Vec<NodeIndex>),
     /// No order of the writes explains all reads: a cycle of edges, some of them inferred.
     NoOrder {
         /// The session whose view has the cycle, or `None` if the cycle is in the order that all sessions
@@ -34,6 +39,18 @@ pub(crate) enum BadPattern {
     },
     /// Two operations of one session were concurrent, and each of their two orders leads to a bad pattern.
     Either(Box<Self>, Box<Self>),
+}
+
+impl BadPattern {
+    pub(super) fn missed_insertion(
+        graph: &Graph<'_>,
+        edges: &Edges,
+        insertion: NodeIndex,
+        read: NodeIndex,
+    ) -> Self {
+        let path = edges.path(graph, insertion, read, edges.len());
+        Self::MissedInsertion(path.expect("the insertion precedes the read"))
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -71,13 +88,17 @@ pub(crate) fn causal(
     if let Some(index) = thin_air_read(origins, &active) {
         return Err(BadPattern::ThinAirRead(index));
     }
-    let edges = Edges::of(origins, |index| active[index as usize]);
+    let edges = Edges::of(graph, origins, |index| active[index as usize]);
     let order = Order::of(graph, &edges, steps).map_err(BadPattern::Cycle)?;
     for index in (0..graph.nodes.len() as NodeIndex).filter(|&index| active[index as usize]) {
         let from = match origins[index as usize] {
             Origin::Initial => None,
             Origin::Write(write) => Some(write),
-            Origin::Unassigned | Origin::ThinAir => continue,
+            Origin::Insertions => match sets::missed_insertion(graph, &edges, &order, index) {
+                Some(bad) => return Err(bad),
+                None => continue,
+            },
+            Origin::EarlyInsertions | Origin::Unassigned | Origin::ThinAir => continue,
         };
         let newer = graph.last_writes(graph.node(index).key, order.clock(index)).find(|&newer| {
             Some(newer) != from && from.is_none_or(|from| order.is_before(graph, from, newer))

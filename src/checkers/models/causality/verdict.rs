@@ -43,7 +43,10 @@ pub(crate) fn verdict(
                 let wording = WitnessText::of(input.observations);
                 let operation = &input.observations.operations[operation.index()];
                 let answered = format!("{} {}", wording.short_on_key(operation), wording.answer(operation));
-                Verdict::Unknown(Unknown { spent: steps.spent, reason: texts::only_registers(answered) })
+                Verdict::Unknown(Unknown {
+                    spent: steps.spent,
+                    reason: texts::only_registers_and_sets(answered),
+                })
             }
         },
     }

@@ -14,7 +14,7 @@
 use crate::models::causality::order::{Edges, Order};
 use crate::models::causality::origins::{Origin, Steps};
 use crate::models::causality::patterns::{self, BadPattern, StaleRead};
-use crate::models::causality::{Graph, NodeIndex};
+use crate::models::causality::{Graph, NodeIndex, sets};
 
 /// Finds a bad pattern in a session's view, starting from these edges.
 pub(crate) fn view(
@@ -32,7 +32,7 @@ pub(crate) fn view(
         .copied()
         .filter(|&index| {
             graph.node(index).has_known_outcome()
-                && matches!(origins[index as usize], Origin::Initial | Origin::Write(_))
+                && matches!(origins[index as usize], Origin::Initial | Origin::Write(_) | Origin::Insertions)
         })
         .collect();
     let view = View { graph, origins, reads: &reads, session };
@@ -74,6 +74,12 @@ impl View<'_> {
             })?;
             let known = edges.len();
             for &read in self.reads {
+                if self.origins[read as usize] == Origin::Insertions {
+                    match sets::missed_insertion(graph, edges, &order, read) {
+                        Some(bad) => return Err(bad),
+                        None => continue,
+                    }
+                }
                 let mut writes = graph.last_writes(graph.node(read).key, order.clock(read));
                 if let Origin::Write(from) = self.origins[read as usize] {
                     for older in writes {
@@ -150,5 +156,5 @@ pub(crate) fn pram(
     if let Some(index) = patterns::thin_air_read(origins, &active) {
         return Some(BadPattern::ThinAirRead(index));
     }
-    view(graph, origins, Edges::of(origins, own), session, steps)
+    view(graph, origins, Edges::of(graph, origins, own), session, steps)
 }

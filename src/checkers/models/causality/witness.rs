@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::explain::witness_text::WitnessText;
-use crate::history::observation::Outcome;
+use crate::history::observation::{Call, Outcome};
 use crate::models::causality::order::{Edges, shorten};
 use crate::models::causality::origins::{Origin, Violation};
 use crate::models::causality::patterns::{self, BadPattern, StaleRead};
@@ -43,11 +43,17 @@ impl Explainer<'_> {
             BadPattern::ThinAirRead(index) => (BTreeSet::from([*index]), self.thin_air_read(*index)),
             BadPattern::Cycle(cycle) => self.cycle(cycle),
             BadPattern::StaleRead(older) => self.older(older),
+            BadPattern::MissedInsertion(path) => {
+                (path.iter().copied().collect(), self.missed_insertion(path))
+            }
             BadPattern::NoOrder { session, cycle, edges } => self.no_order(*session, cycle, edges),
             BadPattern::Either(first, second) => {
                 let (mut involved, sentence) = self.explain(first);
                 involved.extend(self.explain(second).0);
-                (involved, sentence)
+                match **first {
+                    BadPattern::MissedInsertion(_) => (involved, texts::in_any_order_of_reads(sentence)),
+                    _ => (involved, sentence),
+                }
             }
         }
     }
@@ -98,7 +104,7 @@ impl Explainer<'_> {
             Sees::Value(value) if operation.outcome == Outcome::Done => {
                 texts::found(self.wording.value(operation.key, value))
             }
-            Sees::Value(_) | Sees::Not(_) if self.graph.node(index).has_known_outcome() => {
+            Sees::Value(_) | Sees::Not(_) | Sees::Elements if self.graph.node(index).has_known_outcome() => {
                 self.wording.answer(operation)
             }
             _ => texts::TOOK_EFFECT.into(),
@@ -110,9 +116,12 @@ impl Explainer<'_> {
         format!("{} {}", self.short(index), self.found(index))
     }
 
-    /// `v1`, the value of a write
+    /// `v1`, the value of a write or the element of an insertion
     fn value(&self, write: NodeIndex) -> String {
-        let value = self.graph.node(write).writes.flatten();
+        let value = match self.graph.operation(write).call {
+            Call::Insert(element) => Some(element),
+            _ => self.graph.node(write).writes.flatten(),
+        };
         self.wording.value(self.graph.operation(write).key, value)
     }
 
@@ -130,6 +139,10 @@ impl Explainer<'_> {
             let reader = reader.map_or_else(|| texts::SOMEBODY.into(), |reader| self.short(reader));
             return texts::impossible_effect(reader, self.operation(index));
         }
+        if let Some(element) = self.graph.thin_air_element(index) {
+            let element = self.wording.value(self.graph.operation(index).key, Some(element));
+            return texts::never_inserted(self.short(index), element);
+        }
         match node.sees {
             Sees::Not(_) => texts::failed_alone(self.operation(index)),
             _ => {
@@ -142,17 +155,46 @@ impl Explainer<'_> {
     fn cycle(&self, cycle: &[NodeIndex]) -> Explained {
         let cycle = &self.shortened(cycle)[..];
         let first = (0..cycle.len()).min_by_key(|&step| cycle[step]).unwrap_or(0);
-        let operation = |step: usize| {
-            let index = cycle[(first + step) % cycle.len()];
-            match self.graph.node(index).sees {
-                Sees::Nothing => self.operation(index),
-                _ => texts::which(self.operation(index), self.found(index)),
+        let sentence = match [&cycle[first..], &cycle[..first]].concat()[..] {
+            [read, write]
+                if self.graph.node(read).is_read && self.graph.is_in_session_before(read, write) =>
+            {
+                let write = texts::own(self.session(write), self.wording.call(self.graph.operation(write)));
+                texts::before_own_write(self.answered(read), write)
             }
+            ref cycle => texts::effect_before_cause(self.list(cycle)),
         };
-        let operations: Vec<String> = (0..cycle.len().min(MAX_NAMED)).map(operation).collect();
-        let more = if cycle.len() > MAX_NAMED { texts::AND_SO_ON } else { "" };
-        let sentence = texts::effect_before_cause(operations.join("; ")) + more;
         (cycle.iter().copied().collect(), sentence)
+    }
+
+    /// `c1's write of v1 to x; c2's read of x, which returned v1`
+    fn list(&self, nodes: &[NodeIndex]) -> String {
+        let operation = |&index: &NodeIndex| match self.graph.node(index).sees {
+            Sees::Nothing => self.operation(index),
+            _ => texts::which(self.operation(index), self.found(index)),
+        };
+        let operations: Vec<String> = nodes.iter().take(MAX_NAMED).map(operation).collect();
+        operations.join("; ") + if nodes.len() > MAX_NAMED { texts::AND_SO_ON } else { "" }
+    }
+
+    fn missed_insertion(&self, path: &[NodeIndex]) -> String {
+        let (graph, insertion, read) = (self.graph, path[0], path[path.len() - 1]);
+        let (reader, element, session) = (self.short(read), self.value(insertion), self.session(read));
+        let is_seen_after =
+            |earlier, later| graph.is_in_session_before(earlier, later) && graph.includes(read, later);
+        match *path {
+            [_, _] => texts::misses_own_insertion(reader, element, session),
+            [_, earlier, _] if graph.includes(earlier, insertion) => {
+                texts::misses_element_read(reader, element, session)
+            }
+            [_, later, _] if is_seen_after(insertion, later) => {
+                texts::misses_earlier_insertion(reader, self.value(later), element, self.session(later))
+            }
+            [_, saw, later, _] if graph.includes(saw, insertion) && is_seen_after(saw, later) => {
+                texts::misses_cause(reader, self.value(later), element, self.session(later))
+            }
+            _ => texts::misses_dependency(reader, element, self.list(path)),
+        }
     }
 
     /// The cycle without the nodes whose two neighbours are already in session order.
@@ -220,7 +262,9 @@ impl Explainer<'_> {
             }
             path => came_after(value, path),
         };
-        let found = if self.graph.node(saw).has_known_outcome() {
+        let found = if self.graph.includes(saw, write) {
+            texts::included(self.value(write))
+        } else if self.graph.node(saw).has_known_outcome() {
             self.found(saw)
         } else {
             texts::found(self.value(write))
@@ -302,6 +346,10 @@ impl Explainer<'_> {
             if let Some(path) = edges.path(graph, earlier, read, first) {
                 open.extend(path.windows(2).map(|pair| (pair[0], pair[1])));
             }
+        }
+        // No edge was inferred, so session order and reads-from form the cycle by themselves.
+        if reads.is_empty() {
+            return self.cycle(cycle);
         }
         let told: Vec<String> = reads.iter().take(MAX_NAMED).map(|&read| self.answered(read)).collect();
         let told = match reads.len().saturating_sub(MAX_NAMED) {
