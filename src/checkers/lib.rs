@@ -30,6 +30,7 @@ pub mod recording;
 mod texts;
 pub mod verdict;
 
+pub use explain::witness_text::interval_text;
 pub use history::observation::Observations;
 pub use history::replicas::Replicas;
 pub use live::Live;

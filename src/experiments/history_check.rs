@@ -79,6 +79,8 @@ pub struct DrawnOperation {
     pub text: String,
     /// A compact label: `x = 3` for a write, or `x: 3` for a read.
     pub short: String,
+    /// The time from the call to the return, in the history's own unit.
+    pub interval: String,
     pub is_read: bool,
     pub known: bool,
     pub call: u64,
@@ -282,6 +284,7 @@ fn draw(seen: &Observations, operation: &Observation) -> DrawnOperation {
         Outcome::Unknown => texts::unknown(asked),
     };
     DrawnOperation {
+        interval: netsplit_checkers::interval_text(seen, operation),
         session: operation.session.0,
         key,
         short: short(seen, operation),

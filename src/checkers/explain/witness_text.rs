@@ -344,6 +344,11 @@ pub(crate) fn milliseconds(time: Time) -> String {
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
+/// The time from an operation's call to its return, in the history's own unit: `10.0 to 12.0 ms`.
+pub fn interval_text(observations: &Observations, operation: &Observation) -> String {
+    WitnessText::of(observations).interval(operation)
+}
+
 /// Names a forged value after the nodes that made it up.
 pub(crate) fn forged_name(value: Value) -> String {
     if value == Value::FORGED_TOGETHER {

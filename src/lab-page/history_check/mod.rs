@@ -196,11 +196,7 @@ fn operations_of(opened: &CheckedHistory, history: &History) -> Html {
 
 fn bar(timeline: &Timeline<'_>, drawn: &DrawnOperation, lit: bool) -> Html {
     let [from, to, y] = timeline.bar(drawn);
-    let when = match drawn.end {
-        Some(end) => texts::events_to(drawn.call, end),
-        None => texts::events_from(drawn.call),
-    };
-    let spoken = format!("{}: {} ({when})", timeline.name(drawn.session), drawn.text);
+    let spoken = format!("{}: {} ({})", timeline.name(drawn.session), drawn.text, drawn.interval);
     // Text that does not fit is in the title.
     let fits = |text: &&String| text.chars().count() as f64 * 5.6 < to - from - 6.0;
     let label = [&drawn.text, &drawn.short].into_iter().find(fits);

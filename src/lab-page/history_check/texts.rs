@@ -31,6 +31,4 @@ texts! {
     SATISFIED = "Satisfied";
     some_drawn(some, all) = "{some} of {all} operations are drawn, but all were checked.";
     first_drawn(count) = "Only the first {count} operations are drawn, but all were checked.";
-    events_to(first, last) = "events {first} to {last}";
-    events_from(first) = "from event {first} on";
 }
