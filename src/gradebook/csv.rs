@@ -70,17 +70,28 @@ pub(crate) fn line<'c>(cells: impl IntoIterator<Item = &'c str>, separator: char
 }
 
 /// A file for spreadsheets and importers. Excel reads it as UTF-8 only if it has a byte order mark.
-pub(crate) fn file(rows: &[Vec<String>], separator: char) -> String {
-    let one = |row: &Vec<String>| {
-        let cells: Vec<String> = row.iter().map(|cell| harmless(cell)).collect();
-        line(cells.iter().map(String::as_str), separator)
-    };
-    std::iter::once("\u{feff}".to_owned()).chain(rows.iter().map(one)).collect()
+///
+/// `is_verbatim` takes a cell's row and column. It exempts the lecturer's own text from [`without_formulas`] where an
+/// importer would store the apostrophe.
+pub(crate) fn file(
+    rows: &[Vec<String>],
+    separator: char,
+    is_verbatim: &dyn Fn(usize, usize) -> bool,
+) -> String {
+    let mut text = "\u{feff}".to_owned();
+    for (row, cells) in rows.iter().enumerate() {
+        let guarded = |(column, cell): (usize, &String)| {
+            without_escapes(&if is_verbatim(row, column) { cell.clone() } else { without_formulas(cell) })
+        };
+        let cells: Vec<String> = cells.iter().enumerate().map(guarded).collect();
+        text += &line(cells.iter().map(String::as_str), separator);
+    }
+    text
 }
 
 /// Puts an apostrophe before anything that could begin a formula. A spreadsheet that splits the file at the wrong separator
 /// ignores the quotes, so a cell can also begin after any separator or line break inside this one.
-fn harmless(cell: &str) -> String {
+pub(crate) fn without_formulas(cell: &str) -> String {
     // Moodle writes a dash for “nothing”, and reads it back.
     if cell == "-" {
         return cell.to_owned();
@@ -95,7 +106,11 @@ fn harmless(cell: &str) -> String {
             || matches!(letter, '\r' | '\n')
             || may_begin && (letter.is_whitespace() || letter == '"');
     }
-    // Moodle's reader takes a backslash before a quote as an escape, and would then join two rows.
+    text
+}
+
+/// Moodle's reader takes a backslash before a quote as an escape, and would then join two rows.
+pub(crate) fn without_escapes(text: &str) -> String {
     let padding = if text.ends_with('\\') { " " } else { "" };
     text.replace("\\\"", "\\ \"") + padding
 }

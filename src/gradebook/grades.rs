@@ -5,16 +5,19 @@ use std::collections::BTreeMap;
 use crate::assignment::marks::Mark;
 
 use crate::class::{Class, Entry, Student};
-use crate::sites::{Key, Site};
-use crate::texts;
+use crate::entered::CanvasAssignment;
+use crate::sites::Key;
+use crate::{entered, texts};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Options {
-    /// For a solution. By default it is the maximum in Moodle's worksheet, or else 1.
+    /// For a solution. By default it is the maximum in Moodle's worksheet or Canvas's gradebook, or else 1.
     pub points: Option<f64>,
     pub counted: Counted,
     /// The title of the column of grades, by which Canvas finds the assignment. It may be empty.
     pub column: String,
+    /// Whether a result replaces a different grade that the export already has.
+    pub replaces_grades: bool,
 }
 
 impl Options {
@@ -64,6 +67,12 @@ pub struct Row {
     pub status: Status,
     /// `None` without an intact token, so that the lecturer decides.
     pub grade: Option<f64>,
+    /// The grade that the export already has, if it stays in place of [`Self::grade`].
+    pub kept_grade: Option<String>,
+    /// Whether the export already has a grade that differs from [`Self::grade`].
+    pub has_other_grade: bool,
+    /// The new feedback comment for Moodle's worksheet.
+    pub(crate) comment: Option<String>,
     /// The design and the goals that it misses, or why it doesn't count.
     pub details: String,
     /// The attempt that counts, and signs of copying.
@@ -76,12 +85,28 @@ pub struct Row {
     pub same_token_as: Option<usize>,
 }
 
+impl Row {
+    /// The grade that the student ends up with. It may be empty.
+    pub fn final_grade(&self) -> String {
+        // With a decimal point, which Moodle and Canvas accept in every language.
+        self.kept_grade.clone().or(self.grade.map(|grade| grade.to_string())).unwrap_or_default()
+    }
+
+    pub(crate) fn remark(&mut self, sentence: &str) {
+        self.remarks.extend([if self.remarks.is_empty() { "" } else { " " }, sentence]);
+    }
+}
+
 pub struct Gradebook<'a> {
     pub(crate) class: &'a Class,
     pub(crate) options: &'a Options,
     /// In the order of the class's students.
     pub rows: Vec<Row>,
     pub points: f64,
+    /// The assignment's maximum grade, if the export has it.
+    pub(crate) maximum: Option<f64>,
+    /// The assignments in Canvas's gradebook that have the chosen title.
+    pub(crate) assignments: Vec<CanvasAssignment<'a>>,
 }
 
 impl<'a> Gradebook<'a> {
@@ -90,50 +115,88 @@ impl<'a> Gradebook<'a> {
         if marks.len() != class.tokens().len() {
             return None;
         }
-        let points = options.points.or(maximum(class)).unwrap_or(1.0);
-        let mut book = Self { class, options, rows: Vec::new(), points };
+        let assignments = entered::canvas_assignments(class, options.title());
+        let maximum = entered::maximum(class, &assignments);
+        let points = options.points.or(maximum).unwrap_or(1.0);
+        let mut book = Self { class, options, rows: Vec::new(), points, maximum, assignments };
         book.rows = class.students.iter().map(|student| book.row(student, marks)).collect();
         book.compare_rows();
         Some(book)
     }
 
     fn row(&self, student: &Student, marks: &[Mark]) -> Row {
-        let attempts: Vec<usize> = student.entries.iter().flat_map(|entry| entry.tokens.clone()).collect();
+        let attempts = attempts(student);
         let is_best = self.options.counted == Counted::Best;
         let rank = |mark: &Mark| (!mark.is_damaged(), if is_best { mark.reached() } else { 0 });
         // Of several with the same rank, this is the last.
         let counted = (1..).zip(&attempts).max_by_key(|(_, token)| rank(&marks[**token]));
-        let remarks = counted.filter(|_| attempts.len() > 1).map(|(number, _)| {
-            let last = if number == attempts.len() { texts::THE_LAST } else { texts::THE_LAST_INTACT };
-            texts::counts(number, attempts.len(), if is_best { texts::THE_BEST } else { last })
-        });
         let token = counted.map(|(_, token)| *token);
         let (status, grade, details) = match token.map(|token| &marks[token]) {
             None => {
-                (Status::NoToken, None, student.entries.iter().find_map(without_token).unwrap_or_default())
+                // An unreadable file may have the token, so it matters more than a file that has none.
+                let unreadable = student.entries.iter().filter(|entry| entry.problem.is_some());
+                let details = unreadable.chain(&student.entries).find_map(without_token);
+                (Status::NoToken, None, details.unwrap_or_default())
             }
             Some(mark) if mark.is_damaged() => (Status::Damaged, None, texts::IS_DAMAGED.to_owned()),
             Some(mark) if mark.is_solved() => (Status::Solved, Some(self.points), details(mark)),
             Some(mark) => (Status::NotSolved, Some(0.0), details(mark)),
         };
         let submitted = token.map(|token| self.class.tokens()[token].clone()).unwrap_or_default();
-        Row {
+        let mut row = Row {
             name: student.name.clone(),
             identity: Some(self.identity(student)).filter(|text| *text != student.name).unwrap_or_default(),
             status,
             grade,
             details,
-            remarks: remarks.unwrap_or_default(),
+            kept_grade: None,
+            has_other_grade: false,
+            comment: None,
+            remarks: String::new(),
             typed_name: submitted.name,
             explanation: submitted.explanation,
             token,
             same_token_as: None,
+        };
+        if let Some((number, _)) = counted.filter(|_| attempts.len() > 1) {
+            let last = if number == attempts.len() { texts::THE_LAST } else { texts::THE_LAST_INTACT };
+            row.remark(&texts::counts(number, attempts.len(), if is_best { texts::THE_BEST } else { last }));
+            if !is_best && !student.has_ordered_attempts() {
+                row.remark(texts::ORDER_IS_UNKNOWN);
+            }
         }
+        let own_row = self.own_row(student, token).filter(|_| token.is_some());
+        if let Some(status) = own_row.and_then(|(table, cells)| table.unfinished(cells)) {
+            row.remark(&texts::unfinished(status));
+        }
+        let names = self.names(student, marks);
+        if names.len() > 1 {
+            row.remark(&texts::several_names(names.join(", ")));
+        }
+        entered::reconcile(self, student, &mut row);
+        row
+    }
+
+    /// The different names in submissions that only a typed address or a file's name has joined.
+    fn names(&self, student: &Student, marks: &[Mark]) -> Vec<String> {
+        let mut all: Vec<String> = self.class.rows(student).map(|(table, cells)| table.name(cells)).collect();
+        if all.is_empty() {
+            let intact = attempts(student).into_iter().filter(|token| !marks[*token].is_damaged());
+            all.extend(intact.map(|token| self.class.tokens()[token].name.clone()));
+        } else if !matches!(student.key, Some(Key::Account(_))) {
+            all.clear();
+        }
+        let mut names: Vec<String> = Vec::new();
+        for name in all {
+            if !name.is_empty() && !names.iter().any(|known| known.to_lowercase() == name.to_lowercase()) {
+                names.push(name);
+            }
+        }
+        names
     }
 
     fn identity(&self, student: &Student) -> String {
-        let mut rows = student.entries.iter().filter_map(|entry| entry.row.as_ref());
-        let email = rows.find_map(|(table, cells)| self.class.tables[*table].email(cells));
+        let email = self.class.rows(student).find_map(|(table, cells)| table.email(cells));
         let file = student.entries.first().filter(|entry| entry.row.is_none()).map(|entry| &*entry.source.0);
         email.or(student.key.as_ref().map(Key::text)).or(file).unwrap_or_default().to_owned()
     }
@@ -149,9 +212,19 @@ impl<'a> Gradebook<'a> {
             }
         }
         let has_namesake = |row: &Row| names[&row.name] > 1;
-        for (index, student) in self.class.students.iter().enumerate() {
+        let class = self.class;
+        let group = |student| {
+            let latest = class.rows(student).rev().find_map(|(table, cells)| table.participant(cells));
+            latest.map(|participant| participant.group).filter(|group| !group.is_empty())
+        };
+        let groups: Vec<Option<&str>> = class.students.iter().map(group).collect();
+        for (index, student) in class.students.iter().enumerate() {
             let row = &self.rows[index];
-            let other = owners.get(&row.token).into_iter().flatten().copied().find(|other| *other != index);
+            // A group's members have one submission.
+            let is_outsider = |other: &usize| {
+                *other != index && (groups[index].is_none() || groups[*other] != groups[index])
+            };
+            let other = owners.get(&row.token).into_iter().flatten().copied().find(is_outsider);
             let copy = other.map(|other| &self.rows[other]).map(|other| {
                 if has_namesake(other) && !other.identity.is_empty() {
                     texts::same_token(format!("{} ({})", other.name, other.identity))
@@ -160,8 +233,9 @@ impl<'a> Gradebook<'a> {
                 }
             });
             let unsure = (student.key.is_none() && has_namesake(row)).then(|| texts::SAME_NAME.to_owned());
-            let all: Vec<String> = [row.remarks.clone()].into_iter().chain(copy).chain(unsure).collect();
-            self.rows[index].remarks = all.join(" ").trim().to_owned();
+            for sentence in copy.into_iter().chain(unsure) {
+                self.rows[index].remark(&sentence);
+            }
             self.rows[index].same_token_as = other;
         }
     }
@@ -169,30 +243,16 @@ impl<'a> Gradebook<'a> {
     pub fn count(&self, status: Status) -> usize {
         self.rows.iter().filter(|row| row.status == status).count()
     }
-
-    /// Sentences about input that wasn't graded, and about grades that the course site won't get.
-    pub fn warnings(&self) -> Vec<String> {
-        let (class, mut all) = (self.class, self.class.problems.clone());
-        let has_moodle_files = class.students.iter().any(|one| matches!(one.key, Some(Key::Moodle(..))));
-        match (class.site() == Site::MoodleWorksheet, maximum(class)) {
-            (true, None) => all.push(texts::USES_A_SCALE.to_owned()),
-            (true, Some(maximum)) if self.points > maximum => all.push(texts::above_maximum(maximum)),
-            (false, _) if has_moodle_files => all.push(texts::NEEDS_WORKSHEET.to_owned()),
-            _ => {}
-        }
-        let left_out = class.students.iter().filter(|student| !self.is_importable(student));
-        all.extend(left_out.map(|student| texts::not_in_export(&student.name)));
-        all
-    }
 }
 
-/// The maximum grade in Moodle's worksheet.
-fn maximum(class: &Class) -> Option<f64> {
-    let mut rows = class.students.iter().flat_map(|one| &one.entries).filter_map(|entry| entry.row.as_ref());
-    rows.find_map(|(table, cells)| {
-        let cell = cells.get(class.tables[*table].worksheet()?.maximum?)?;
-        Options::points(&cell.replace(',', "."))
-    })
+/// A student's tokens, the oldest first. One that is in two files, such as Moodle's worksheet and its zip, is one attempt.
+fn attempts(student: &Student) -> Vec<usize> {
+    let mut all: Vec<(usize, usize)> = Vec::new();
+    for entry in &student.entries {
+        all.retain(|(document, token)| *document == entry.source.1 || !entry.tokens.contains(token));
+        all.extend(entry.tokens.iter().map(|token| (entry.source.1, *token)));
+    }
+    all.into_iter().map(|(_, token)| token).collect()
 }
 
 /// Why a submitted file gave no token. `None` for a row of an export, which doesn't mean that anything was submitted.

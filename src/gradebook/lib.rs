@@ -1,16 +1,17 @@
 //! Defines and grades an [`assignment`], reads a class's submissions,
 //! and writes a gradebook file for the course site that they came from.
 //!
-//! 1. [`files::documents`] turns a file's bytes into texts.
+//! 1. [`files::read`] turns a file's bytes into texts.
 //! 2. [`Class::read`] finds the students in those texts, and each student's tokens.
 //! 3. The caller grades [`Class::tokens`], on a worker or on its own thread.
 //! 4. [`Gradebook::new`] gives each student a result, and [`Gradebook::file`] writes the table.
 //!
-//! `docs/develop/gradebook.md` lists the rules of each site's importer, with their sources.
+//! `docs/develop/gradebook.md` has the three rules that grading keeps, and those of each site's importer.
 
 pub mod assignment;
 mod class;
 mod csv;
+mod entered;
 pub mod files;
 mod grades;
 pub mod lines;
@@ -18,6 +19,7 @@ mod output;
 mod sites;
 mod texts;
 mod unwrapping;
+mod warnings;
 
 pub use class::Class;
 pub use grades::{Counted, Gradebook, Options, Row, Status};

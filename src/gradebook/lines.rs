@@ -7,11 +7,12 @@ use netsplit_sim::collections::sorting::InOrder;
 
 use crate::csv::{Record, SEPARATORS, records};
 use crate::texts;
+use crate::unwrapping::has_token;
 
 /// How many characters of a line are quoted.
 const EXCERPT: usize = 60;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Submissions {
     pub tokens: Vec<Token>,
     /// Sentences about the lines that have no token.
@@ -31,10 +32,10 @@ impl Submissions {
                 (colons, has_begun) = (lacking, true);
             } else if colons > 0 && is_rest_of_token(row) {
                 colons = colons.saturating_sub(row.matches(':').count());
+            } else if !has_begun && !has_header && is_header(row) && !has_token(row) {
+                has_header = true;
             } else if row.to_ascii_lowercase().contains(BEGINS) {
                 ungraded.push((line, texts::damaged_token(line, excerpt(row))));
-            } else if !has_begun && !has_header && is_header(row) {
-                has_header = true;
             } else if row.contains(char::is_alphanumeric) {
                 colons = 0;
                 others.push((line, row));
@@ -139,6 +140,11 @@ mod tests {
         assert!(
             found[0].starts_with("line 4 has no token") && found[2].starts_with("line 6 has a damaged token")
         );
+    }
+
+    #[test]
+    fn a_question_that_mentions_the_prefix_is_not_a_damaged_token() {
+        assert_eq!(ungraded(&format!("name,Netsplit: paste your token\nMina,{}\n", token("Mina"))), [""; 0]);
     }
 
     #[test]

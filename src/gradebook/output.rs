@@ -1,24 +1,25 @@
 //! Writes the grades as a file for the course site, and as a report with every student.
 
-use crate::class::{Entry, Student};
+use crate::class::Student;
+use crate::entered::number;
 use crate::grades::{Gradebook, Row};
+use crate::sites::moodle::as_moodle_spells;
 use crate::sites::table::Table;
 use crate::sites::{Key, Site};
 use crate::{csv, texts};
 
 /// Canvas requires these titles in this order, and takes every further column as an assignment.
 const CANVAS: [&str; 5] = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"];
-/// Begins the comments that grading has written, which a later grading may replace.
-const OWN_FEEDBACK: &str = "Netsplit:";
 
-impl Gradebook<'_> {
-    /// One row for each student, in the form that [`crate::Class::site`] imports. Without such a site, it is the report.
+impl<'a> Gradebook<'a> {
+    /// The grades in the form that [`crate::Class::site`] imports. Without such a site, it is the report.
     pub fn file(&self) -> String {
         match self.class.site() {
             Site::Canvas => self.for_canvas(),
+            Site::MoodleWorksheet => self.for_worksheet(),
             // Moodle's import forms expect commas unless the lecturer changes them.
-            Site::MoodleWorksheet | Site::MoodleQuiz => {
-                self.rows_with_grades(&|one| self.is_importable(one), ',')
+            Site::MoodleQuiz => {
+                csv::file(&self.table(&|one, row| self.is_sent(one, row)), ',', &|_, _| false)
             }
             Site::Table | Site::None => self.report(),
         }
@@ -28,7 +29,7 @@ impl Gradebook<'_> {
     pub fn report(&self) -> String {
         // A file with semicolons came from a spreadsheet that expects them.
         let has_semicolons = self.main_table().is_some_and(|table| table.separator == ';');
-        self.rows_with_grades(&|_| true, if has_semicolons { ';' } else { ',' })
+        csv::file(&self.table(&|_, _| true), if has_semicolons { ';' } else { ',' }, &|_, _| false)
     }
 
     /// Moodle's gradebook refuses a whole file for one unknown student, so the site's file has only students from the site.
@@ -42,83 +43,122 @@ impl Gradebook<'_> {
         }
     }
 
-    fn main_table(&self) -> Option<&Table> {
-        self.class.tables.iter().rfind(|table| table.site == self.class.site())
+    /// Whether a gradebook's import gets this row. An empty cell would delete the grade that the gradebook has, and a copy of
+    /// that grade would undo any change since the export.
+    fn is_sent(&self, student: &Student, row: &Row) -> bool {
+        let is_unchanged = row.kept_grade.is_some() && self.class.site() == Site::Canvas;
+        self.is_importable(student) && !row.final_grade().is_empty() && !is_unchanged
     }
 
-    /// The student's row in the site's export: the one with this token, or else the last.
-    fn own_row<'s>(&self, student: &'s Student, token: Option<usize>) -> Option<(&Table, &'s [String])> {
+    fn main_table(&self) -> Option<&'a Table> {
         let site = self.class.site();
-        let row = |entry: &'s Entry| {
-            let (table, cells) = entry.row.as_ref()?;
-            Some((&self.class.tables[*table], &cells[..])).filter(|(table, _)| table.site == site)
-        };
+        self.class.tables.iter().rfind(|table| table.site == site)
+    }
+
+    /// The student's row in the site's export: the one with this token, or else the last. In a worksheet it is always the
+    /// last, which has the lecturer's latest entries.
+    pub(crate) fn own_row<'s>(
+        &'s self,
+        student: &'s Student,
+        token: Option<usize>,
+    ) -> Option<(&'s Table, &'s [String])> {
+        let site = self.class.site();
+        let token = token.filter(|_| site != Site::MoodleWorksheet);
         let latest = || student.entries.iter().rev();
         let with_token = latest().filter(|entry| token.is_some_and(|token| entry.tokens.contains(&token)));
-        with_token.chain(latest()).find_map(row)
+        with_token
+            .chain(latest())
+            .filter_map(|entry| self.class.row(entry))
+            .find(|(table, _)| table.site == site)
     }
 
     fn for_canvas(&self) -> String {
         let owned =
             |cells: [&str; 5], last: String| cells.map(str::to_owned).into_iter().chain([last]).collect();
-        let mut rows: Vec<Vec<String>> = vec![
-            owned(CANVAS, self.options.title().to_owned()),
-            owned(["Points Possible", "", "", "", ""], self.points.to_string()),
-        ];
-        for (student, row) in self.class.students.iter().zip(&self.rows) {
+        let (title, maximum) = match &self.assignments[..] {
+            [assignment] => (assignment.title, assignment.points_possible.to_owned()),
+            _ => (self.options.title(), self.points.to_string()),
+        };
+        let mut rows: Vec<Vec<String>> =
+            vec![owned(CANVAS, title.to_owned()), owned(["Points Possible", "", "", "", ""], maximum)];
+        // Of several assignments with one title, Canvas would pick any.
+        let students = self.class.students.iter().zip(&self.rows).filter(|_| self.assignments.len() < 2);
+        for (student, row) in students.filter(|(student, row)| self.is_sent(student, row)) {
             let Some(Key::Canvas(id)) = &student.key else { continue };
-            let own = self.own_row(student, None).map(|(table, cells)| table.canvas_cells(cells));
-            let [sis_id, login, section] = own.unwrap_or_default();
-            rows.push(owned([&row.name, id, sis_id, login, section], grade(row)));
+            let own: Vec<[&str; 3]> =
+                self.class.rows(student).map(|(table, cells)| table.canvas_cells(cells)).collect();
+            // A quiz's export has fewer of these than the gradebook's.
+            let [sis_id, login, section] = [0, 1, 2].map(|at| {
+                own.iter().map(|cells| cells[at]).rfind(|cell| !cell.is_empty()).unwrap_or_default()
+            });
+            rows.push(owned([&row.name, id, sis_id, login, section], row.final_grade()));
         }
-        csv::file(&rows, ',')
+        // Canvas finds the assignment by its title.
+        csv::file(&rows, ',', &|row, _| row == 0)
     }
 
-    fn rows_with_grades(&self, is_included: &dyn Fn(&Student) -> bool, separator: char) -> String {
+    /// Moodle skips an empty grade here, so every participant has a row.
+    fn for_worksheet(&self) -> String {
+        let mut rows = self.table(&|student, _| self.is_importable(student));
+        for title in &mut rows[0] {
+            *title = as_moodle_spells(title).to_owned();
+        }
+        let (columns, sheet) = (self.copied_columns(), self.main_table().and_then(|table| table.worksheet));
+        let is_imported = |column: &usize| {
+            sheet.is_some_and(|sheet| [Some(sheet.grade), sheet.feedback].contains(&Some(*column)))
+        };
+        csv::file(&rows, ',', &|_, column| columns.get(column).is_some_and(is_imported))
+    }
+
+    /// The main table's columns, without those that an earlier grading added and this one adds again.
+    fn copied_columns(&self) -> Vec<usize> {
+        let Some(table) = self.main_table() else { return vec![0, 1] };
+        let results = table.earlier_results().map_or(0..0, |first| first..first + texts::COLUMNS.len());
+        let grades = table.earlier_grades(self.options.title());
+        (0..table.header.len())
+            .filter(|column| !results.contains(column) && Some(*column) != grades)
+            .collect()
+    }
+
+    /// The header, and each included student's row with the results added.
+    fn table(&self, is_included: &dyn Fn(&Student, &Row) -> bool) -> Vec<Vec<String>> {
         let plain = [texts::NAME, texts::IDENTITY].map(str::to_owned);
         let header = self.main_table().map_or(&plain[..], |table| &table.header);
-        let added = [self.options.title()].into_iter().chain(texts::COLUMNS).map(str::to_owned);
-        // A file that was graded before already has these columns.
-        let kept = header
-            .iter()
-            .position(|title| title == texts::COLUMNS[0])
-            .map_or(header.len(), |at| at.max(1) - 1);
-        let header = &header[..kept];
-        let mut rows = vec![header.iter().cloned().chain(added).collect()];
-        for (student, row) in self.class.students.iter().zip(&self.rows).filter(|(one, _)| is_included(one)) {
-            let mut cells = match self.own_row(student, row.token) {
+        let columns = self.copied_columns();
+        let copied = |cells: &[String]| -> Vec<String> {
+            columns.iter().map(|column| cells.get(*column).cloned().unwrap_or_default()).collect()
+        };
+        let mut rows = vec![copied(header)];
+        rows[0].extend([self.options.title()].into_iter().chain(texts::COLUMNS).map(str::to_owned));
+        for (student, row) in
+            self.class.students.iter().zip(&self.rows).filter(|(one, row)| is_included(one, row))
+        {
+            let mut cells = copied(&match self.own_row(student, row.token) {
                 Some((table, cells)) => rearranged(&filled_in(table, cells, row), &table.header, header),
                 None => vec![row.name.clone(), row.identity.clone()],
-            };
-            cells.resize(header.len(), String::new());
-            cells.extend([grade(row), row.status.words().to_owned()]);
+            });
+            cells.extend([row.final_grade(), row.status.words().to_owned()]);
             cells.extend([&row.details, &row.remarks, &row.typed_name, &row.explanation].map(String::clone));
             rows.push(cells);
         }
-        csv::file(&rows, separator)
+        rows
     }
 }
 
-/// With a decimal point, which Moodle and Canvas accept in every language.
-fn grade(row: &Row) -> String {
-    row.grade.map(|grade| grade.to_string()).unwrap_or_default()
-}
-
-/// A worksheet's row gets the grade, and the result as feedback. Grades and comments that the lecturer has entered stay
-/// where there is nothing to replace them with, because Moodle would delete a comment whose cell is empty.
+/// A worksheet's row with its new grade and its new comment, if it has them.
 fn filled_in(table: &Table, cells: &[String], row: &Row) -> Vec<String> {
     let mut cells = cells.to_vec();
     cells.resize(table.header.len(), String::new());
-    let Some(sheet) = table.worksheet().filter(|_| row.token.is_some()) else { return cells };
-    if row.grade.is_some() && sheet.maximum.is_some() {
-        cells[sheet.grade] = grade(row);
+    let Some(sheet) = table.worksheet else { return cells };
+    if sheet.maximum.is_some()
+        && row.grade.is_some()
+        && row.kept_grade.is_none()
+        && number(&cells[sheet.grade]) != row.grade
+    {
+        cells[sheet.grade] = row.final_grade();
     }
-    let is_free =
-        |column: &usize| cells[*column].trim().is_empty() || cells[*column].starts_with(OWN_FEEDBACK);
-    if let Some(column) = sheet.feedback.filter(is_free) {
-        // Moodle shows it as HTML, and a student chooses the names of sites.
-        let details = row.details.replace('&', "&amp;").replace('<', "&lt;");
-        cells[column] = format!("{OWN_FEEDBACK} {}. {details}", row.status.words());
+    if let Some((column, comment)) = sheet.feedback.zip(row.comment.clone()) {
+        cells[column] = comment;
     }
     cells
 }

@@ -35,6 +35,10 @@ pub(crate) fn tokens(text: &str) -> Vec<Token> {
     all
 }
 
+pub(crate) fn has_token(text: &str) -> bool {
+    !tokens(text).is_empty()
+}
+
 /// Removes HTML tags, and decodes the character references that can occur in or around a token.
 pub(crate) fn without_markup(text: &str) -> String {
     let mut parts = text.split('<');

@@ -16,6 +16,7 @@ use super::judge::{Reached, admitted, judge, solves};
 use super::texts;
 use super::token::Token;
 use super::{Assignment, Terms, open, puzzles};
+use crate::csv::without_formulas;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Mark {
@@ -190,10 +191,7 @@ pub fn most_different(marks: &[Mark]) -> Vec<&Mark> {
 
 pub fn csv(marks: &[Mark]) -> String {
     // Names are untrusted input, so keep a spreadsheet from running them as formulas.
-    let cell = |text: &str| {
-        let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
-        quoted(&format!("{guard}{text}"))
-    };
+    let cell = |text: &str| quoted(&without_formulas(text));
     let mut out = "name,solved,goals_reached,how,same_run_as,link\n".to_owned();
     for (place, mark) in marks.iter().enumerate() {
         let reached = mark.reached();

@@ -13,7 +13,9 @@ pub(super) fn text(bytes: &[u8]) -> Option<String> {
         _ => eight_bit(bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes)),
     };
     let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\0', '\u{1a}']);
-    (!text.contains('\0')).then(|| text.to_owned())
+    // A stray NUL doesn't make a file binary, but a tenth of a compressed file's bytes are control characters.
+    let controls = || text.bytes().filter(|byte| *byte < b' ' && !byte.is_ascii_whitespace()).count();
+    (!text.contains('\0') || controls() <= 1 + text.len() / 100).then(|| text.replace('\0', ""))
 }
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {

@@ -1,17 +1,28 @@
 //! Turns a file into texts. It may be text in any usual encoding, an office document, or a zip of these.
+//!
+//! A class's zip is read one upload at a time, and each upload has its own limits, so one that is too large costs only its own
+//! student a grade.
 
 mod encoding;
 mod office;
+mod zip;
 
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
-use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord, ZipSliceArchive};
+use std::ops::Range;
+use std::pin::pin;
+use std::task::{Context, Poll, Waker};
 
-use crate::texts;
+use crate::sites::{file_names, table};
+use crate::{texts, unwrapping};
 
-/// The most that one file may have, and may unpack to.
-pub const MOST_BYTES: usize = 256 << 20;
-/// A student's own zip may be inside the course site's, and hold a Word document, which is a zip too.
-const NESTING: usize = 3;
+/// The most bytes that one upload may unpack to, with all the zips inside it.
+const MOST_BYTES: u64 = 256 << 20;
+const MOST_FILES: usize = 5_000;
+/// Searching a text for tokens takes several times its size in memory.
+const MOST_TEXT_BYTES: u64 = 32 << 20;
+/// A text without a token that is longer than this isn't a class list.
+const MOST_LIST_BYTES: usize = 4 << 20;
+/// A student's own zip may be inside the course site's, which the lecturer may have zipped again.
+const NESTING: usize = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
@@ -21,72 +32,143 @@ pub struct Document {
     pub text: Result<String, String>,
 }
 
-/// One document for a file, or one for each file in a zip.
-pub fn documents(name: &str, bytes: &[u8]) -> Vec<Document> {
-    let (mut all, mut budget) = (Vec::new(), MOST_BYTES);
-    add(&mut all, name, bytes, NESTING, &mut budget);
+/// The bytes in a range of a file, or the reason why they can't be read.
+pub type Slice = Result<Vec<u8>, String>;
+
+/// One document for a file, or one for each file in a zip. `source` reads a range of the file, so that a large zip is never
+/// in memory as a whole.
+pub async fn read(name: &str, length: u64, source: impl AsyncFn(Range<u64>) -> Slice) -> Vec<Document> {
+    let mut all = Vec::new();
+    match content(length, &source, &mut Budget::default()).await {
+        Ok(Content::Text(text)) => all.push(document(name, Ok(text))),
+        Err(why) => all.push(document(name, Err(why))),
+        Ok(Content::Archive(entries)) => {
+            for entry in entries {
+                let bytes = entry.read(&source).await;
+                add(&mut all, &format!("{name}/{}", entry.path), bytes, NESTING, &mut Budget::default());
+            }
+        }
+    }
     all
 }
 
-/// Whether an operating system has added this file to a folder.
-pub fn is_clutter(path: &str) -> bool {
-    let name = path.rsplit('/').next().unwrap_or(path);
-    name.starts_with('.') || matches!(name, "Thumbs.db" | "desktop.ini") || path.contains("__MACOSX/")
+/// Like [`read`], for a source that doesn't have to be awaited.
+pub fn read_blocking(name: &str, length: u64, source: impl Fn(Range<u64>) -> Slice) -> Vec<Document> {
+    finished(read(name, length, async |range| source(range)))
 }
 
-fn add(all: &mut Vec<Document>, name: &str, bytes: &[u8], nesting: usize, budget: &mut usize) {
-    let is_zip = bytes.starts_with(b"PK\x03\x04") && nesting > 0;
-    let text = match is_zip.then(|| unzip(bytes, budget)) {
-        None => encoding::text(bytes).ok_or_else(|| texts::NOT_TEXT.to_owned()),
-        Some(Err(why)) => Err(why),
-        Some(Ok(entries)) => match office::text(&entries) {
-            Some(text) => text,
-            None => {
-                for (path, content) in entries.into_iter().filter(|(path, _)| !is_clutter(path)) {
-                    let name = format!("{name}/{path}");
-                    match content {
-                        Ok(bytes) => add(all, &name, &bytes, nesting - 1, budget),
-                        Err(why) => all.push(Document { name, text: Err(why) }),
-                    }
+/// Like [`read`], for a file that is in memory.
+pub fn documents(name: &str, bytes: &[u8]) -> Vec<Document> {
+    finished(read(name, bytes.len() as u64, in_memory(bytes)))
+}
+
+/// Whether an operating system or a program has added this file to a folder.
+pub fn is_clutter(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let is_document =
+        [".txt", ".html", ".docx", ".odt", ".eml", ".pdf"].iter().any(|end| name.ends_with(end));
+    name.starts_with('.') && (name.starts_with("._") || !is_document)
+        || matches!(name, "Thumbs.db" | "desktop.ini")
+        || path.contains("__MACOSX/")
+}
+
+enum Content {
+    Text(String),
+    Archive(Vec<zip::Entry>),
+}
+
+/// How much one upload has unpacked to so far.
+#[derive(Default)]
+struct Budget {
+    bytes: u64,
+    files: usize,
+}
+
+impl Budget {
+    /// Takes the declared sizes, so that nothing has to be unpacked to find that it is too large.
+    fn charge<'e>(&mut self, entries: impl IntoIterator<Item = &'e zip::Entry>) -> Result<(), String> {
+        for entry in entries {
+            (self.bytes, self.files) = (self.bytes.saturating_add(entry.size), self.files + 1);
+        }
+        if self.bytes > MOST_BYTES || self.files > MOST_FILES {
+            return Err(texts::zip_too_large(MOST_BYTES >> 20, MOST_FILES));
+        }
+        Ok(())
+    }
+}
+
+async fn content(
+    length: u64,
+    source: &impl AsyncFn(Range<u64>) -> Slice,
+    budget: &mut Budget,
+) -> Result<Content, String> {
+    if source(0..length.min(4)).await? != zip::SIGNATURE {
+        if length > MOST_TEXT_BYTES {
+            return Err(texts::too_large(MOST_TEXT_BYTES >> 20));
+        }
+        let text = encoding::text(&source(0..length).await?);
+        return text.map(Content::Text).ok_or_else(|| texts::NOT_TEXT.to_owned());
+    }
+    let mut entries = zip::entries(length, source).await?;
+    if office::is_document(&entries) {
+        entries.retain(|entry| office::PARTS.contains(&&*entry.path));
+        budget.charge(&entries)?;
+        return office::text(&entries, source).await.map(Content::Text);
+    }
+    entries.retain(|entry| !is_clutter(&entry.path));
+    // A zip with nothing in it is still someone's submission.
+    Ok(if entries.is_empty() { Content::Text(String::new()) } else { Content::Archive(entries) })
+}
+
+/// Adds a file that was in a zip.
+fn add(all: &mut Vec<Document>, name: &str, bytes: Slice, nesting: usize, budget: &mut Budget) {
+    let bytes = match bytes {
+        Ok(bytes) => bytes,
+        Err(why) => return all.push(document(name, Err(why))),
+    };
+    let source = in_memory(&bytes);
+    let text = match finished(content(bytes.len() as u64, &source, budget)) {
+        Ok(Content::Text(text)) => Ok(text),
+        Err(why) => Err(why),
+        Ok(Content::Archive(_)) if nesting == 0 => Err(texts::NESTED_TOO_DEEPLY.to_owned()),
+        Ok(Content::Archive(entries)) => match budget.charge(&entries) {
+            Err(why) => Err(why),
+            Ok(()) => {
+                for entry in entries {
+                    let bytes = finished(entry.read(&source));
+                    add(all, &format!("{name}/{}", entry.path), bytes, nesting - 1, budget);
                 }
                 return;
             }
         },
     };
-    all.push(Document { name: name.to_owned(), text });
+    all.push(document(name, text));
 }
 
-/// A file's path in a zip, and its content.
-type Entry = (String, Result<Vec<u8>, String>);
-
-fn unzip(bytes: &[u8], budget: &mut usize) -> Result<Vec<Entry>, String> {
-    let archive = ZipArchive::from_slice(bytes).map_err(|_| texts::DAMAGED_ZIP)?;
-    let mut entries = Vec::new();
-    for record in archive.entries() {
-        let record = record.map_err(|_| texts::DAMAGED_ZIP)?;
-        if record.is_dir() {
-            continue;
-        }
-        // The size is charged before unpacking, so that entries that fail use up the budget too.
-        let size = usize::try_from(record.uncompressed_size_hint()).unwrap_or(usize::MAX);
-        *budget = budget.checked_sub(size).ok_or_else(|| texts::too_large(MOST_BYTES >> 20))?;
-        let path = encoding::eight_bit(record.file_path().as_bytes()).replace('\\', "/");
-        entries
-            .push((path, content(&archive, &record, size).ok_or_else(|| texts::UNREADABLE_ENTRY.to_owned())));
-    }
-    Ok(entries)
-}
-
-fn content(
-    archive: &ZipSliceArchive<&[u8]>,
-    record: &ZipFileHeaderRecord<'_>,
-    size: usize,
-) -> Option<Vec<u8>> {
-    let data = archive.get_entry(record.wayfinder()).ok()?.data();
-    let bytes = match record.compression_method() {
-        CompressionMethod::STORE if data.len() == size => data.to_vec(),
-        CompressionMethod::DEFLATE => decompress_to_vec_with_limit(data, size.max(1)).ok()?,
-        _ => return None,
+/// Drops a long text that grading has no use for, such as a log, so that it doesn't fill the memory or the browser's storage.
+fn document(name: &str, text: Result<String, String>) -> Document {
+    let names_students = |text: &str| {
+        text.len() <= MOST_LIST_BYTES
+            && (file_names::sender(text).is_some() || table::read(name, text, None).is_some())
     };
-    (rawzip::crc32(&bytes) == record.crc32()).then_some(bytes)
+    let is_needed = |text: &str| text.len() <= 1 << 10 || unwrapping::has_token(text) || names_students(text);
+    Document {
+        name: name.to_owned(),
+        text: text.map(|text| if is_needed(&text) { text } else { String::new() }),
+    }
+}
+
+fn in_memory(bytes: &[u8]) -> impl AsyncFn(Range<u64>) -> Slice {
+    async move |range: Range<u64>| {
+        let [start, end] = [range.start, range.end].map(|at| usize::try_from(at).unwrap_or(usize::MAX));
+        bytes.get(start..end).map(<[u8]>::to_vec).ok_or_else(|| texts::DAMAGED_ZIP.to_owned())
+    }
+}
+
+/// The result of a future that never waits.
+fn finished<T>(future: impl Future<Output = T>) -> T {
+    match pin!(future).poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(result) => result,
+        Poll::Pending => unreachable!("the source doesn't wait"),
+    }
 }

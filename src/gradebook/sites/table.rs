@@ -1,15 +1,21 @@
-//! An exported table: its header, the site that wrote it, and the meaning of each row's cells.
+//! An exported table: its header, and the meaning of each row's cells.
 
 use std::cmp::Reverse;
 
-use crate::assignment::token::BEGINS;
-
+use super::moodle::{Participant, Worksheet};
 use super::titles::{self, Titles, normal};
-use super::{Key, Site, dates};
+use super::{Key, Site, dates, is_number, recognition};
+use crate::assignment::token::BEGINS;
 use crate::csv::{self, Record, SEPARATORS};
+use crate::texts;
+use crate::unwrapping::has_token;
 
 /// How many lines a spreadsheet's user may have put above the header.
 const ABOVE: usize = 10;
+/// What forms and students write in place of a user name or a student number.
+const NO_ACCOUNT: [&str; 8] = ["anonymous", "anonym", "anonyme", "anónimo", "n/a", "na", "none", "unknown"];
+/// How Moodle's status of an unfinished submission or attempt begins.
+const UNFINISHED: [&str; 6] = ["draft", "entwurf", "brouillon", "borrador", "in progress", "never submitted"];
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Table {
@@ -17,61 +23,100 @@ pub(crate) struct Table {
     pub(crate) separator: char,
     pub(crate) header: Vec<String>,
     /// The header in the form of [`titles`].
-    titles: Vec<String>,
+    pub(super) titles: Vec<String>,
+    pub(crate) worksheet: Option<Worksheet>,
+    /// The row “Points Possible” of Canvas's gradebook. Other tables have none.
+    pub(crate) points_possible: Vec<String>,
 }
 
-/// The columns of Moodle's grading worksheet that grading reads or fills.
-pub(crate) struct Worksheet {
-    pub(crate) grade: usize,
-    /// It is missing if the assignment is graded on a scale.
-    pub(crate) maximum: Option<usize>,
-    pub(crate) feedback: Option<usize>,
-}
-
-/// The table and its students' rows. `None` if the text has no header.
-pub(crate) fn read<'t>(name: &str, text: &'t str) -> Option<(Table, Vec<Record<'t>>)> {
-    let is_sheet = [".csv", ".tsv", ".xlsx"].iter().any(|ending| name.to_lowercase().ends_with(ending));
-    let candidates = SEPARATORS.iter().flat_map(|separator| {
-        let top = csv::records(text, std::slice::from_ref(separator)).take(ABOVE);
-        let top = top.take_while(|row| !row.text.to_ascii_lowercase().contains(BEGINS));
-        top.map(|row| (Table::new(row.cells, *separator), row.line))
-    });
-    // A form in another language has no known title, but its first row is still its header.
-    let is_header = |(table, line): &(Table, usize)| {
-        table.titles.iter().filter(|title| !title.is_empty()).count() > 1
-            && (table.known() > 0 || is_sheet && *line == 1 && table.looks_like_titles())
-    };
-    let (table, line) = candidates
-        .filter(is_header)
-        .min_by_key(|(table, line)| (Reverse(table.known()), Reverse(table.header.len()), *line))?;
+/// The table and its students' rows. `None` if the text has no header or no students.
+pub(crate) fn read<'t>(name: &str, text: &'t str, chosen: Option<Site>) -> Option<(Table, Vec<Record<'t>>)> {
+    let (mut table, line) = header(name, text)?;
     let separator = SEPARATORS.iter().find(|own| **own == table.separator)?;
-    let rows = csv::records(text, std::slice::from_ref(separator));
-    let rows = rows.filter(|row| row.line > line && table.is_student(&row.cells)).collect();
+    let has_text = |cell: &String| cell.contains(char::is_alphanumeric);
+    // Joined exports repeat the header.
+    let mut rows: Vec<Record<'_>> = csv::records(text, std::slice::from_ref(separator))
+        .filter(|row| {
+            row.line > line && row.cells.iter().any(has_text) && !row.cells.starts_with(&table.header)
+        })
+        .collect();
+    // A letter with the line “Name, Kim” isn't a table.
+    if !is_sheet(name) && rows.iter().filter(|row| row.cells.len() > 1).count() * 2 < rows.len() {
+        return None;
+    }
+    table.site = recognition::site(&table, &rows, chosen);
+    match table.site {
+        Site::MoodleWorksheet => {
+            table.worksheet =
+                Worksheet::by_titles(&table, &rows).or_else(|| Worksheet::by_layout(&table, &rows));
+        }
+        Site::Canvas => {
+            let points =
+                rows.iter().find(|row| table.is_setting(row) && recognition::is_points_row(&row.cells));
+            table.points_possible = points.map(|row| row.cells.clone()).unwrap_or_default();
+            rows.retain(|row| !table.is_setting(row));
+        }
+        _ => {}
+    }
+    // The lecturer may have put notes in a column without a title.
+    let width = rows.iter().map(|row| width(&row.cells)).max()?.max(table.header.len());
+    table.header.resize(width, String::new());
+    table.titles.resize(width, String::new());
     Some((table, rows))
+}
+
+pub(super) fn is_sheet(name: &str) -> bool {
+    [".csv", ".tsv", ".xlsx"].iter().any(|ending| name.to_lowercase().ends_with(ending))
+}
+
+/// The row near the top that is most like a header, and its line.
+fn header(name: &str, text: &str) -> Option<(Table, usize)> {
+    // A form in another language has no known title, but its first row is still its header. A student's own data isn't a form.
+    let may_be_form = is_sheet(name) && (!name.contains('/') || text.contains(BEGINS));
+    let mut candidates = Vec::new();
+    for separator in &SEPARATORS {
+        for row in csv::records(text, std::slice::from_ref(separator)).take(ABOVE) {
+            let (has_token, table) = (has_token(row.text), Table::new(row.cells, *separator));
+            let is_header = match table.known() {
+                0 => may_be_form && row.line == 1 && !has_token && table.looks_like_titles(),
+                // A question may show a token as an example, but a student's answer begins with it.
+                1 if has_token => !table.titles.iter().any(|title| title.starts_with(BEGINS)),
+                _ => true,
+            };
+            if is_header && table.header.iter().filter(|title| !title.is_empty()).count() > 1 {
+                candidates.push((table, row.line));
+            }
+            // A header further down would hide this student.
+            if has_token {
+                break;
+            }
+        }
+    }
+    candidates
+        .into_iter()
+        .min_by_key(|(table, line)| (Reverse(table.known()), Reverse(table.header.len()), *line))
+}
+
+/// Without the empty cells at the end.
+fn width(cells: &[String]) -> usize {
+    cells.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1)
+}
+
+fn is_address(cell: &str) -> bool {
+    cell.contains('@') && cell.contains('.') && !cell.contains([' ', ':'])
 }
 
 impl Table {
     fn new(mut header: Vec<String>, separator: char) -> Self {
-        header.truncate(header.iter().rposition(|title| !title.is_empty()).map_or(0, |last| last + 1));
+        header.truncate(width(&header));
         let titles = header.iter().map(|title| normal(title)).collect();
-        let mut table = Self { site: Site::Table, separator, header, titles };
-        let has = |all: &[Titles]| all.iter().all(|titles| table.column(titles).is_some());
-        table.site = if has(&[titles::IDENTIFIER, titles::GRADE, titles::GRADED_AT]) {
-            Site::MoodleWorksheet
-        } else if has(&[titles::ID, titles::SECTION]) {
-            Site::Canvas
-        } else if has(&[titles::FIRST_NAME, titles::LAST_NAME, titles::QUIZ_STATE]) {
-            Site::MoodleQuiz
-        } else {
-            Site::Table
-        };
-        table
+        Self { site: Site::Table, separator, header, titles, worksheet: None, points_possible: Vec::new() }
     }
 
     /// How many kinds of identity it has a column for.
     fn known(&self) -> usize {
-        use titles::{ACCOUNT, EMAIL, FIRST_NAME, IDENTIFIER, LAST_NAME, NAME, TIME};
-        let kinds = [NAME, FIRST_NAME, LAST_NAME, EMAIL, ACCOUNT, IDENTIFIER, TIME];
+        use titles::{ACCOUNT, EMAIL, FIRST_NAME, FORM_TIME, IDENTIFIER, LAST_NAME, NAME, QUIZ_TIME};
+        let kinds = [NAME, FIRST_NAME, LAST_NAME, EMAIL, ACCOUNT, IDENTIFIER, FORM_TIME, QUIZ_TIME];
         kinds.into_iter().filter(|titles| self.column(titles).is_some()).count()
     }
 
@@ -81,21 +126,31 @@ impl Table {
             && !self.titles.iter().any(|title| title.contains('@') || title.starts_with(char::is_numeric))
     }
 
-    fn is_student(&self, cells: &[String]) -> bool {
-        let has_text = cells.iter().any(|cell| cell.contains(char::is_alphanumeric));
-        // Canvas's gradebook has rows for the points and the posting policy. Joined exports repeat the header.
-        let is_setting = self.site == Site::Canvas
-            && self.cell(cells, titles::ID).is_empty()
-            && matches!(cells[0].trim(), "" | "Points Possible");
-        has_text && !is_setting && !cells.starts_with(&self.header)
+    /// Canvas's gradebook has rows for the points and the posting policy.
+    fn is_setting(&self, row: &Record<'_>) -> bool {
+        self.cell(&row.cells, titles::ID).is_empty()
+            && (self.name(&row.cells).is_empty() || recognition::is_points_row(&row.cells))
+            && !has_token(row.text)
     }
 
-    fn column(&self, titles: Titles) -> Option<usize> {
-        titles.iter().find_map(|title| self.titles.iter().position(|own| own == title))
+    fn columns(&self, titles: Titles) -> impl Iterator<Item = usize> {
+        titles
+            .iter()
+            .flat_map(move |title| (0..self.titles.len()).filter(move |at| self.titles[*at] == *title))
     }
 
-    fn cell<'c>(&self, cells: &'c [String], titles: Titles) -> &'c str {
-        self.column(titles).and_then(|column| cells.get(column)).map_or("", |cell| cell.trim())
+    pub(super) fn column(&self, titles: Titles) -> Option<usize> {
+        self.columns(titles).next()
+    }
+
+    /// The cells under these titles that aren't empty. A token identifies no one, whatever its question is called.
+    fn cells<'c>(&self, cells: &'c [String], titles: Titles) -> impl Iterator<Item = &'c str> {
+        let all = self.columns(titles).filter_map(move |column| cells.get(column)).map(|cell| cell.trim());
+        all.filter(|cell| !cell.is_empty() && !cell.to_ascii_lowercase().contains(BEGINS))
+    }
+
+    pub(super) fn cell<'c>(&self, cells: &'c [String], titles: Titles) -> &'c str {
+        self.cells(cells, titles).next().unwrap_or_default()
     }
 
     /// Empty if the table has no names.
@@ -106,59 +161,104 @@ impl Table {
         }
     }
 
-    /// The student's address. A table with no known title for it may still have one.
+    /// The student's address. An address under any other title may be a tutor's or a partner's.
     pub(crate) fn email<'c>(&self, cells: &'c [String]) -> Option<&'c str> {
-        let is_address = |cell: &&str| cell.contains('@') && cell.contains('.') && !cell.contains([' ', ':']);
-        match self.column(titles::EMAIL).or(self.column(titles::ACCOUNT)) {
-            Some(column) => Some(cells.get(column)?.trim()).filter(is_address),
-            None => cells.iter().map(|cell| cell.trim()).find(is_address),
-        }
+        self.cells(cells, titles::EMAIL)
+            .chain(self.cells(cells, titles::ACCOUNT))
+            .find(|cell| is_address(cell))
+    }
+
+    /// The title of a column with an address, in a row that has no key.
+    pub(crate) fn unknown_address(&self, cells: &[String]) -> Option<&str> {
+        let column = cells.iter().position(|cell| is_address(cell.trim()))?;
+        self.header.get(column).filter(|_| self.key(cells).is_none()).map(String::as_str)
     }
 
     pub(crate) fn key(&self, cells: &[String]) -> Option<Key> {
-        let key = match self.site {
-            Site::MoodleWorksheet => {
-                let number =
-                    self.cell(cells, titles::IDENTIFIER).trim_start_matches(|c: char| !c.is_ascii_digit());
-                Key::moodle(number, &self.name(cells))
-            }
-            Site::Canvas => Key::Canvas(self.cell(cells, titles::ID).to_owned()),
-            // A plain “ID” isn't used, because Microsoft Forms numbers its responses in that column.
-            _ => Key::Account(self.email(cells).unwrap_or(self.cell(cells, titles::ACCOUNT)).to_lowercase()),
+        let is_account = |cell: &&str| {
+            cell.contains(char::is_alphanumeric)
+                && (!cell.contains(' ') || is_number(&cell.replace(' ', "")))
+                && !NO_ACCOUNT.contains(&&*cell.to_lowercase())
         };
-        key.text().contains(char::is_alphanumeric).then_some(key)
+        match self.site {
+            Site::MoodleWorksheet => Some(Key::Moodle(self.worksheet?.identifier(cells)?.1.to_owned())),
+            Site::Canvas => {
+                self.cells(cells, titles::ID).find(|id| is_number(id)).map(|id| Key::Canvas(id.to_owned()))
+            }
+            // A plain “ID” isn't used, because Microsoft Forms numbers its responses in that column.
+            _ => {
+                let account =
+                    self.email(cells).or_else(|| self.cells(cells, titles::ACCOUNT).find(is_account));
+                account.map(|account| Key::Account(account.to_lowercase()))
+            }
+        }
+    }
+
+    pub(crate) fn participant<'c>(&self, cells: &'c [String]) -> Option<Participant<'c>> {
+        let identifier = self.worksheet?.identifier(cells)?;
+        Some(Participant { identifier, name: self.name(cells), group: self.cell(cells, titles::GROUP) })
     }
 
     /// Orders a student's attempts: by their numbers, or else by their times.
     pub(crate) fn order(&self, cells: &[String]) -> Option<[u32; 6]> {
         let number = self.cell(cells, titles::ATTEMPT).parse().ok().map(|number| [0, 0, 0, 0, 0, number]);
-        number.or_else(|| dates::sortable(self.cell(cells, titles::TIME)))
+        // Canvas writes its times in one form, in every language.
+        let in_utc = cells
+            .iter()
+            .map(String::as_str)
+            .filter(|cell| self.site == Site::Canvas && cell.ends_with(" UTC"));
+        let times = self.cells(cells, titles::FORM_TIME).chain(self.cells(cells, titles::QUIZ_TIME));
+        number.or_else(|| times.chain(in_utc).find_map(dates::sortable))
+    }
+
+    /// Moodle's status, if it says that the student hasn't submitted this yet.
+    pub(crate) fn unfinished<'c>(&self, cells: &'c [String]) -> Option<&'c str> {
+        let status = self.cell(cells, titles::STATUS);
+        let is_unfinished = UNFINISHED.iter().any(|word| status.to_lowercase().starts_with(word));
+        (is_unfinished && matches!(self.site, Site::MoodleWorksheet | Site::MoodleQuiz)).then_some(status)
     }
 
     /// The cells in which the student may have pasted a token.
     pub(crate) fn responses<'c>(&self, cells: &'c [String]) -> impl Iterator<Item = &'c str> {
-        let is_response = |title: &String| {
-            let word = title.trim_end_matches(|c: char| c.is_ascii_digit() || c == ' ');
-            !(self.site == Site::MoodleQuiz && titles::NOT_A_RESPONSE.contains(&word)
-                || titles::FEEDBACK.contains(&word))
+        let is_question = move |title: &String| {
+            self.site == Site::MoodleQuiz && titles::NOT_A_RESPONSE.contains(&titles::without_number(title))
         };
+        let feedback = self.worksheet.and_then(|sheet| sheet.feedback);
         let cells = cells.iter().enumerate();
         cells
-            .filter(move |(column, _)| self.titles.get(*column).is_none_or(is_response))
+            .filter(move |(column, _)| {
+                Some(*column) != feedback && !self.titles.get(*column).is_some_and(is_question)
+            })
             .map(|(_, cell)| &**cell)
-    }
-
-    pub(crate) fn worksheet(&self) -> Option<Worksheet> {
-        let grade = self.column(titles::GRADE).filter(|_| self.site == Site::MoodleWorksheet)?;
-        Some(Worksheet {
-            grade,
-            maximum: self.column(titles::MAXIMUM),
-            feedback: self.column(titles::FEEDBACK),
-        })
     }
 
     /// The student's SIS id, SIS login and section.
     pub(crate) fn canvas_cells<'c>(&self, cells: &'c [String]) -> [&'c str; 3] {
         [titles::SIS_ID, titles::SIS_LOGIN, titles::SECTION].map(|titles| self.cell(cells, titles))
+    }
+
+    /// The columns of Canvas's gradebook for assignments with this title. The export adds each one's id, as in “Lab 2 (412)”.
+    pub(crate) fn canvas_assignments(&self, title: &str) -> Vec<usize> {
+        let words = |text: &str| text.to_lowercase().split_whitespace().collect::<Vec<_>>().join(" ");
+        let is_it = |column: &usize| {
+            let own = &self.header[*column];
+            let named =
+                own.strip_suffix(')').and_then(|own| own.rsplit_once('(')).filter(|(_, id)| is_number(id));
+            let has_points =
+                self.points_possible.get(*column).is_some_and(|cell| cell.starts_with(char::is_numeric));
+            named.is_some_and(|(name, _)| words(name) == words(title))
+                || (named.is_some() || has_points) && words(own) == words(title)
+        };
+        (0..self.header.len()).filter(|_| self.site == Site::Canvas).filter(is_it).collect()
+    }
+
+    /// The first of the [`texts::COLUMNS`] that an earlier grading added.
+    pub(crate) fn earlier_results(&self) -> Option<usize> {
+        self.header.windows(texts::COLUMNS.len()).rposition(|titles| titles == texts::COLUMNS)
+    }
+
+    /// The column of grades that an earlier grading added under this title.
+    pub(crate) fn earlier_grades(&self, title: &str) -> Option<usize> {
+        self.header[..self.earlier_results()?].iter().rposition(|own| own == title)
     }
 }

@@ -56,15 +56,74 @@ fn a_zip_gives_its_files_and_names_those_that_are_unreadable() {
 }
 
 #[test]
+fn a_picture_is_not_text_and_an_empty_zip_is_still_a_submission() {
+    assert!(documents("a.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR")[0].text.is_err());
+    let class = zip(&[("kim.zip", &zip(&[(".DS_Store", b"")])), (".jo.txt", b"Sorry")]);
+    assert_eq!(
+        documents("a.zip", &class),
+        [document("a.zip/kim.zip", ""), document("a.zip/.jo.txt", "Sorry")]
+    );
+}
+
+#[test]
+fn a_long_text_is_kept_only_if_grading_needs_it() {
+    let log = "Compiling\n".repeat(200);
+    let answer = format!("{log}{}", token("Kim", GOOD));
+    let found = documents("a.zip", &zip(&[("build.log", log.as_bytes()), ("answer.txt", answer.as_bytes())]));
+    assert_eq!(found, [document("a.zip/build.log", ""), document("a.zip/answer.txt", &answer)]);
+}
+
+#[test]
+fn a_document_with_too_many_elements_is_refused() {
+    let xml = format!("<d>{}</d>", "<p/>".repeat(1_000_000));
+    let found = documents("a.docx", &zip(&[("word/document.xml", xml.as_bytes())]));
+    assert_eq!(found[0].text, Err(crate::texts::DOCUMENT_TOO_LARGE.to_owned()));
+}
+
+#[test]
+fn a_gigabyte_in_a_class_zip_is_neither_read_nor_charged_to_other_students() {
+    const GAP: u64 = 1 << 30;
+    let mut bytes = zip(&[("ana.txt", token("Ana", GOOD).as_bytes()), ("bo.mp4", b"")]);
+    // Makes the last file a gigabyte long, which moves the list of files by as much.
+    let find = |signature: &[u8]| bytes.windows(4).rposition(|window| window == signature).expect("a record");
+    let (record, end) = (find(b"PK\x01\x02"), find(b"PK\x05\x06"));
+    let field =
+        |bytes: &[u8], at: usize| u32::from_le_bytes(bytes[at..at + 4].try_into().expect("four bytes"));
+    let list = field(&bytes, end + 16) as usize;
+    for at in [record + 20, record + 24, end + 16] {
+        let larger = field(&bytes, at) + GAP as u32;
+        bytes[at..at + 4].copy_from_slice(&larger.to_le_bytes());
+    }
+    let found = crate::files::read_blocking("a.zip", bytes.len() as u64 + GAP, |range| {
+        assert!(range.end - range.start <= 16 << 20, "{range:?} is read at once");
+        let mut part = vec![0; (range.end - range.start) as usize];
+        for (index, byte) in bytes.iter().enumerate() {
+            let at = index as u64 + if index < list { 0 } else { GAP };
+            if range.contains(&at) {
+                part[(at - range.start) as usize] = *byte;
+            }
+        }
+        Ok(part)
+    });
+    let graded = grade(&found);
+    assert_eq!(graded.statuses(), [("Ana", Status::Solved), ("a.zip/bo.mp4", Status::NoToken)]);
+    assert!(graded.rows[1].details.contains("too large"));
+}
+
+#[test]
 fn a_workbook_of_microsoft_forms_is_read_with_its_dates_and_gaps() {
     let strings = format!(
         "<sst><si><t>Start time</t></si><si><t>Email</t></si><si><r><t>kim@</t></r><r><t>uni.example</t></r></si><si><t>{}</t></si></sst>",
         token("Kim", GOOD)
     );
     let sheet = "<worksheet><row><c r='A1' t='s'><v>0</v></c><c r='B1' t='s'><v>1</v></c><c r='C1' t='inlineStr'><is><t>Name</t></is></c>\
-        <c r='D1' t='str'><v>Token</v></c></row><row><c r='A2'><v>46357.5</v></c><c r='B2' t='s'><v>2</v></c><c r='D2' t='s'><v>3</v></c></row></worksheet>";
+        <c r='D1' t='str'><v>Token</v></c></row><row><c r='A2' s='1'><v>46357.5</v></c><c r='B2' t='s'><v>2</v></c><c r='D2' t='s'><v>3</v></c></row></worksheet>";
     let parts = [
         ("xl/workbook.xml", "<w/>"),
+        (
+            "xl/styles.xml",
+            "<styleSheet><cellXfs><xf numFmtId='0'/><xf numFmtId='22'/></cellXfs></styleSheet>",
+        ),
         ("xl/sharedStrings.xml", &strings),
         ("xl/worksheets/sheet1.xml", sheet),
     ];

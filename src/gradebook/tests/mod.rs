@@ -1,6 +1,8 @@
 //! Tests with made-up runs, so that no simulation is needed: a link says what its mark is.
 
 mod files;
+mod rules;
+mod samples;
 mod sites;
 
 use crate::assignment::judge::Reached;
@@ -10,10 +12,13 @@ use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::files::Document;
-use crate::{Class, Counted, Gradebook, Options, Row, Status, csv};
+use crate::{Class, Counted, Gradebook, Options, Row, Site, Status, csv};
 
 const GOOD: &str = "3.good--_abcdefghijklmnopqrstuvwxyz";
 const BAD: &str = "3.bad_abcdefghijklmnopqrstuvwxyz";
+/// The runs in the sample exports.
+const ANAS_RUN: &str = "3.isW9oQDdG_6GPwiKkjM177a5MA";
+const BOS_RUN: &str = "3.At5DUgDdHAzMpTRaKCrZbm6n1w";
 
 fn token(name: &str, link: &str) -> String {
     Token::new(name, link).to_string()
@@ -21,10 +26,16 @@ fn token(name: &str, link: &str) -> String {
 
 fn mark(token: &Token) -> Mark {
     let is_intact = *token == Token::new(&token.name, &token.link).explained(&token.explanation);
-    let link =
-        if is_intact && [GOOD, BAD].contains(&&*token.link) { token.link.clone() } else { String::new() };
-    let judged =
-        Ok(vec![Reached { holds: link == GOOD, measured: "lost writes: 2".to_owned(), value: None }]);
+    let link = if is_intact && [GOOD, BAD, ANAS_RUN, BOS_RUN].contains(&&*token.link) {
+        token.link.clone()
+    } else {
+        String::new()
+    };
+    let judged = Ok(vec![Reached {
+        holds: link == GOOD || link == ANAS_RUN,
+        measured: "lost writes: 2".to_owned(),
+        value: None,
+    }]);
     Mark { name: token.name.clone(), link, way: vec!["Raft <2>".to_owned()], judged }
 }
 
@@ -33,6 +44,8 @@ fn document(name: &str, text: &str) -> Document {
 }
 
 struct Graded {
+    site: Site,
+    recognition: String,
     rows: Vec<Row>,
     file: String,
     report: String,
@@ -40,10 +53,21 @@ struct Graded {
 }
 
 fn grade_with(documents: &[Document], options: &Options) -> Graded {
-    let class = Class::read(documents);
+    grade_as(documents, None, options)
+}
+
+fn grade_as(documents: &[Document], chosen: Option<Site>, options: &Options) -> Graded {
+    let class = Class::read_as(documents, chosen);
     let marks: Vec<Mark> = class.tokens().iter().map(mark).collect();
     let book = Gradebook::new(&class, &marks, options).expect("every token has a mark");
-    Graded { file: book.file(), report: book.report(), warnings: book.warnings(), rows: book.rows }
+    Graded {
+        site: class.site(),
+        recognition: class.recognition(),
+        file: book.file(),
+        report: book.report(),
+        warnings: book.warnings(),
+        rows: book.rows,
+    }
 }
 
 fn grade(documents: &[Document]) -> Graded {
@@ -53,6 +77,13 @@ fn grade(documents: &[Document]) -> Graded {
 impl Graded {
     fn statuses(&self) -> Vec<(&str, Status)> {
         self.rows.iter().map(|row| (&*row.name, row.status)).collect()
+    }
+
+    /// The cells of the site's file under a title, with spaces between them.
+    fn column(&self, title: &str) -> String {
+        let cells = self.cells();
+        let column = cells[0].iter().position(|own| own == title).expect("the file has this column");
+        cells[1..].iter().map(|row| &*row[column]).collect::<Vec<_>>().join(" ")
     }
 
     fn cells(&self) -> Vec<Vec<String>> {
@@ -170,7 +201,8 @@ fn a_newer_export_on_top_of_an_older_one_counts_nothing_twice() {
     let second = format!("{first}Kim,kim@uni.example,{}\n", token("Kim", GOOD));
     let both = grade(&[document("class.csv", &first), document("class.csv", &second)]);
     assert_eq!(both.file, grade(&[document("class.csv", &second)]).file);
-    assert_eq!((both.rows.len(), &*both.rows[0].remarks), (2, "Attempt 2 of 2 counts (the last)."));
+    let remarks = format!("Attempt 2 of 2 counts (the last). {}", crate::texts::ORDER_IS_UNKNOWN);
+    assert_eq!((both.rows.len(), &both.rows[0].remarks), (2, &remarks));
 }
 
 #[test]
@@ -195,7 +227,7 @@ proptest! {
     #[test]
     fn no_cell_begins_a_formula_wherever_the_file_is_split(name in "[=+@＝a1 ;,\t\r\n\"\\\\-]{1,12}", why in "[=+@a ;,\"\\\\-]{0,12}") {
         let token = Token::new(&name, GOOD).explained(&why).to_string();
-        let tables = ["name,id,section,answer\n", "name,email,x,answer\n"];
+        let tables = ["name,id,section,8812: answer\n", "name,email,x,answer\n"];
         for header in tables {
             let graded = grade(&[document("a.csv", &(header.to_owned() + &csv::line([&*name, "7", "A", &token], ',')))]);
             prop_assert_eq!(graded.rows[0].status, Status::Solved);

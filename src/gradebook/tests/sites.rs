@@ -60,9 +60,9 @@ fn moodles_files_join_their_rows_by_number_and_name() {
         document("all.zip/Team Red_18_assignsubmission_onlinetext_onlinetext.html", &token("Red", GOOD)),
     ];
     assert!(grade(&files).warnings[0].contains("Add the assignment’s grading worksheet"));
-    let graded = grade(&[&files[..], &[document("Grades.csv", &worksheet())]].concat());
+    let graded = grade(&[&files[..], &[document("Grades.csv", &worksheet().replace("4.00", ""))]].concat());
     let grades: Vec<_> = graded.cells()[1..].iter().map(|row| format!("{} {}", row[0], row[4])).collect();
-    assert_eq!(grades, ["Participant 19 10", "Participant 17 10", "Participant 18 0"]);
+    assert_eq!(grades, ["Participant 17 10", "Participant 18 0", "Participant 19 10"]);
     assert!(graded.warnings[0].starts_with("Team Red isn’t in") && graded.report.contains("Team Red"));
 }
 
@@ -78,10 +78,8 @@ fn moodles_quiz_gets_one_row_for_each_user_and_ignores_the_question() {
     let graded = grade(&[document("responses.csv", &text), document("", &token("Guest", GOOD))]);
     let picked: Vec<_> =
         graded.cells().iter().map(|row| format!("{} {} {}", row[2], row[8], row[9])).collect();
-    assert_eq!(
-        picked,
-        ["Email address Netsplit Netsplit result", "aho@uni.example 1 Solved", "lind@uni.example  No token"]
-    );
+    assert_eq!(picked, ["Email address Netsplit Netsplit result", "aho@uni.example 1 Solved"]);
+    assert!(graded.report.contains("lind@uni.example"));
     assert!(graded.warnings[0].starts_with("Guest isn’t in"));
 }
 
@@ -102,7 +100,7 @@ fn canvas_gets_its_own_header_and_no_other_columns() {
     ];
     let graded = grade_with(&files, &Options { column: "Lab 2".to_owned(), ..Options::default() });
     let expected = "\u{feff}Student,ID,SIS User ID,SIS Login ID,Section,Lab 2\r\nPoints Possible,,,,,1\r\n\
-        Kim Aho,71,u71,,A,1\r\nKim Aho,72,u72,,B,0\r\n\"Lind, Ola\",73,u73,ola,A,\r\nekeva,74,,,,1\r\n";
+        Kim Aho,71,u71,,A,1\r\nKim Aho,72,u72,,B,0\r\nekeva,74,,,,1\r\n";
     assert_eq!(graded.file, expected);
 }
 

@@ -1,9 +1,11 @@
 //! Reads the submissions that the lecturer has chosen or dropped.
 
+use std::ops::Range;
+
 use js_sys::futures::spawn_local;
 use js_sys::{Reflect, Uint8Array};
-use netsplit_gradebook::files::{Document, MOST_BYTES, documents, is_clutter};
-use web_sys::{File, HtmlInputElement};
+use netsplit_gradebook::files::{self, Slice, is_clutter};
+use web_sys::{Blob, File, HtmlInputElement};
 
 use super::texts;
 use crate::widgets::files::all_of;
@@ -30,20 +32,24 @@ pub(crate) fn read(handle: &Handle, files: Vec<File>) {
             let path =
                 Reflect::get(&file, &"webkitRelativePath".into()).ok().and_then(|path| path.as_string());
             let name = path.filter(|path| !path.is_empty()).unwrap_or_else(|| file.name());
-            match bytes(&file).await {
-                _ if is_clutter(&name) => {}
-                Ok(bytes) => all.extend(documents(&name, &bytes)),
-                Err(why) => all.push(Document { name, text: Err(why) }),
+            if !is_clutter(&name) {
+                all.extend(
+                    files::read(&name, file.size() as u64, async |range| slice(&file, range).await).await,
+                );
             }
         }
         handle.act(move |lab, _| lab.assignments.add_documents(&mut lab.workspace, &all));
     });
 }
 
-async fn bytes(file: &File) -> Result<Vec<u8>, String> {
-    if file.size() > MOST_BYTES as f64 {
-        return Err(texts::too_large(MOST_BYTES >> 20));
-    }
-    let buffer = file.array_buffer().await.map_err(|_| texts::UNREADABLE)?;
+async fn slice(file: &File, range: Range<u64>) -> Slice {
+    let (start, end) = (range.start as f64, range.end as f64);
+    // A dropped folder may have a size of 0, and only reading the file itself shows that it is a folder.
+    let part = if end - start == file.size() {
+        Ok(Blob::from(file.clone()))
+    } else {
+        file.slice_with_f64_and_f64(start, end)
+    };
+    let buffer = part.map_err(|_| texts::UNREADABLE)?.array_buffer().await.map_err(|_| texts::UNREADABLE)?;
     Ok(Uint8Array::new(&buffer).to_vec())
 }

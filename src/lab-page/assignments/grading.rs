@@ -1,5 +1,6 @@
 //! The panel that takes a class's submissions.
 
+use netsplit_gradebook::Site;
 use netsplit_lab::page::job_queue::Batch;
 use web_sys::HtmlInputElement;
 
@@ -7,6 +8,7 @@ use super::files::chooser;
 use super::{goals, results, texts};
 use crate::widgets::buttons::press;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.assignment().is_some() || lab.page().is_open(Panel::GRADING),
@@ -33,6 +35,7 @@ fn Grading(HandleProps { handle }: &HandleProps) -> Html {
                     oninput={handle.enter(|lab, _, text| lab.assignments.paste(&mut lab.workspace, text))} />
                 if has_any { { press("marks-clear", texts::CLEAR_GRADES, handle.press(|lab, _| lab.assignments.clear_submissions(&mut lab.workspace.out))) } }
             </div>
+            if has_any { { kind_of_export(lab, handle) } }
             if !has_any {
                 <p>{ texts::WHAT_TO_OPEN }</p>
                 <dl class="sources">{ for texts::SOURCES.map(|[site, steps]| html! { <><dt>{ site }</dt><dd>{ steps }</dd></> }) }</dl>
@@ -44,6 +47,24 @@ fn Grading(HandleProps { handle }: &HandleProps) -> Html {
                 <p role="status">{ texts::graded_so_far(marks.marks.len(), marks.of) }</p>
             }
         </div>
+    }
+}
+
+/// The select stays while the class is graded again, so that it keeps the focus.
+fn kind_of_export(lab: &Lab, handle: &Handle) -> Html {
+    let class = lab.assignments.class();
+    let kinds = [("automatic", texts::AUTOMATIC)]
+        .into_iter()
+        .chain(Site::ALL.map(Site::id).into_iter().zip(texts::EXPORTS));
+    let onchange =
+        handle.enter(|lab, _, id| lab.assignments.choose_export(&mut lab.workspace.out, Site::from_id(&id)));
+    html! {
+        <p class="exports">
+            <label>{ texts::KIND_OF_EXPORT }
+                <select data-control="export-kind" {onchange}>{ options(kinds, class.chosen().map_or("automatic", Site::id)) }</select>
+            </label>
+            <span role="status" data-control="export-recognised">{ class.recognition() }</span>
+        </p>
     }
 }
 

@@ -104,6 +104,13 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
                 <label>{ texts::WHICH_ATTEMPT }
                     <select data-control="marks-attempt" onchange={count}>{ options(texts::COUNTED.map(|words| (words, words)), texts::COUNTED[chosen.counted as usize]) }</select>
                 </label>
+                if book.rows.iter().any(|row| row.has_other_grade) {
+                    <label>{ texts::EXISTING_GRADES }
+                        <select data-control="marks-existing" onchange={set(|options, words| options.replaces_grades = words == texts::KEEP_OR_REPLACE[1])}>
+                            { options(texts::KEEP_OR_REPLACE.map(|words| (words, words)), texts::KEEP_OR_REPLACE[usize::from(chosen.replaces_grades)]) }
+                        </select>
+                    </label>
+                }
                 if site == Site::Canvas {
                     <label>{ texts::CANVAS_TITLE }
                         <input type="text" data-control="marks-column" placeholder={Options::DEFAULT_COLUMN} value={chosen.column.clone()} oninput={set(|options, text| options.column = text).reform(Event::from)} />
@@ -129,7 +136,7 @@ fn table(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
                     <small>{ row.identity.clone() }</small>
                     if is_other_name { <small>{ texts::typed_name(&row.typed_name) }</small> }
                 </th>
-                <td>{ for row.grade.map(|grade| grade.to_string()) }</td>
+                <td>{ row.final_grade() }</td>
                 <td><b>{ SIGNS[status] }{ " " }{ row.status.words() }</b><small>{ row.details.clone() }</small><small class="remarks">{ row.remarks.clone() }</small></td>
                 <td>{ row.explanation.clone() }</td>
             </tr>

@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use netsplit_gradebook::Site;
 use netsplit_gradebook::assignment::token::Token;
 use netsplit_gradebook::assignment::{Goal, Part};
 use netsplit_gradebook::files::Document;
@@ -51,6 +52,26 @@ fn submissions_survive_a_reload() {
     let again = reloaded(&lab, stored);
     assert!(again.assignments.class() == lab.assignments.class() && again.page().is_open(Panel::GRADING));
     assert_eq!(again.assignments.batch(Batch::Answers).of, 1);
+}
+
+#[test]
+fn the_chosen_kind_of_export_survives_more_files_and_a_reload_but_not_clearing() {
+    let mut lab = with_assignment();
+    let add = |lab: &mut Lab, name: &str| {
+        let documents =
+            [Document { name: name.to_owned(), text: Ok(format!("name,id,section\n{name},7,A\n")) }];
+        lab.dispatch(To::A, &|lab, _| lab.assignments.add_documents(&mut lab.workspace, &documents))
+    };
+    add(&mut lab, "a.csv");
+    assert_eq!(lab.assignments.class().site(), Site::Table);
+    lab.apply(|lab| lab.assignments.choose_export(&mut lab.workspace.out, Some(Site::Canvas)));
+    let stored = add(&mut lab, "b.csv").into_iter().rev().find_map(|effect| match effect {
+        Effect::Store(ANSWERS, text) => Some(text),
+        _ => None,
+    });
+    assert_eq!(reloaded(&lab, stored).assignments.class().site(), Site::Canvas);
+    lab.apply(|lab| lab.assignments.clear_submissions(&mut lab.workspace.out));
+    assert_eq!(lab.assignments.class().chosen(), None);
 }
 
 #[test]

@@ -70,7 +70,8 @@ texts! {
     OPEN_FOLDER = "Open a folder";
     PASTE_SUBMISSIONS = "Or paste tokens here";
     WHAT_TO_OPEN = "Open your course site’s export, and you get a file with the grades that the site can import. Nothing is uploaded.";
-    too_large(mib) = "it is larger than {mib} MiB";
+    KIND_OF_EXPORT = "Kind of export";
+    AUTOMATIC = "Automatic";
     UNREADABLE = "the browser can’t read it. If it is a folder, use “Open a folder”";
     graded_so_far(done, all) = "Grading: {done} of {all} tokens";
     solved_it(solved, all) = "{solved} of {all} solved it";
@@ -85,9 +86,10 @@ texts! {
     CLEAR_GRADES = "Clear";
     PRESENT_SOLUTIONS = "Present contrasting solutions";
     SAVE_REPORT = "Save a full report";
-    EMPTY_GRADES = "A student without an intact token gets an empty grade, not a zero.";
+    EMPTY_GRADES = "A student without an intact token gets no grade, not a zero.";
     POINTS = "Points for a solution";
     WHICH_ATTEMPT = "Attempt that counts";
+    EXISTING_GRADES = "Existing grades that differ";
     CANVAS_TITLE = "Assignment’s title in Canvas";
 }
 
@@ -98,6 +100,10 @@ pub(crate) const GRADING_TAB: PanelTexts =
 
 pub(super) const COLUMNS: [&str; 4] = ["Student", "Grade", "Result", "Explanation"];
 pub(super) const COUNTED: [&str; 2] = ["The last", "The best"];
+pub(super) const KEEP_OR_REPLACE: [&str; 2] = ["Keep", "Replace"];
+/// In the order of [`Site`](netsplit_gradebook::Site).
+pub(super) const EXPORTS: [&str; 5] =
+    ["Moodle assignment", "Canvas", "Moodle quiz", "Form or other table", "Separate files or tokens"];
 
 /// Each course site, and the files to take from it.
 pub(super) const SOURCES: [[&str; 2]; 5] = [
@@ -108,7 +114,7 @@ pub(super) const SOURCES: [[&str; 2]; 5] = [
     ["Moodle quiz", "The Responses report, as CSV."],
     [
         "Canvas",
-        "A quiz’s Student Analysis, or an assignment’s zip of submissions. Add the gradebook’s export to list students who submitted nothing.",
+        "A quiz’s Student Analysis, or an assignment’s zip of submissions. Add the gradebook’s export, so that existing grades are kept.",
     ],
     ["Google or Microsoft Forms", "The responses, as CSV or as an Excel workbook."],
     ["Anything else", "A folder or zip with a file for each student, or saved emails."],

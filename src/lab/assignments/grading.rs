@@ -1,7 +1,7 @@
 //! Collects a class's submissions, and keeps them for a reload. A worker grades their tokens.
 
 use netsplit_gradebook::files::Document;
-use netsplit_gradebook::{Class, Gradebook, Options};
+use netsplit_gradebook::{Class, Gradebook, Options, Site};
 use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
 use super::{Assignments, texts};
@@ -12,11 +12,13 @@ use crate::page::panels::{Panel, PanelHeight};
 use crate::workspace::Workspace;
 
 /// The key under which this tab stores the submissions. The value is the assignment's code, and then a line for each document:
-/// [`READ`] or [`UNREADABLE`], its name, a space, and its text or problem, both percent-encoded. Earlier versions stored a token
-/// on each line, or [`UNGRADED`] and a reason.
+/// [`READ`] or [`UNREADABLE`], its name, a space, and its text or problem, both percent-encoded. A line with
+/// [`CHOSEN`] has the kind of export that the lecturer chose. Earlier versions stored a token on each line,
+/// or [`UNGRADED`] and a reason.
 pub const ANSWERS: &str = "netsplit.answers";
 const READ: &str = "+ ";
 const UNREADABLE: &str = "- ";
+const CHOSEN: &str = "= ";
 const UNGRADED: &str = "! ";
 
 impl Assignments {
@@ -51,7 +53,7 @@ impl Assignments {
     /// isn't part of the lab's first download.
     pub fn recall_submissions(&mut self, workspace: &mut Workspace) {
         let Some(lines) = self.stored_submissions() else { return };
-        let (mut documents, mut tokens) = (Vec::new(), Vec::new());
+        let (mut documents, mut tokens, mut chosen) = (Vec::new(), Vec::new(), None);
         for line in lines.lines() {
             let (mark, rest) = line.split_at_checked(2).unwrap_or_default();
             let (name, text) = rest.split_once(' ').unwrap_or_default();
@@ -59,6 +61,7 @@ impl Assignments {
             match mark {
                 READ => documents.push(Document { name, text: Ok(text) }),
                 UNREADABLE => documents.push(Document { name, text: Err(text) }),
+                CHOSEN => chosen = Site::from_id(rest),
                 UNGRADED => documents.push(Document { name: String::new(), text: Err(rest.to_owned()) }),
                 _ => tokens.push(line),
             }
@@ -66,7 +69,9 @@ impl Assignments {
         documents.extend(
             (!tokens.is_empty()).then(|| Document { name: String::new(), text: Ok(tokens.join("\n")) }),
         );
-        self.add_documents(workspace, &documents);
+        self.documents = documents;
+        show(workspace);
+        self.choose_export(&mut workspace.out, chosen);
     }
 
     pub fn paste(&mut self, workspace: &mut Workspace, text: String) {
@@ -84,13 +89,18 @@ impl Assignments {
                 self.documents.push(document.clone());
             }
         }
-        self.class = Class::read(&self.documents);
         show(workspace);
-        self.grade_class(&mut workspace.out);
+        self.choose_export(&mut workspace.out, self.class.chosen());
+    }
+
+    /// Reads the submissions again as this kind of export. With `None`, the kind is recognised.
+    pub fn choose_export(&mut self, out: &mut Outbox, chosen: Option<Site>) {
+        self.class = Class::read_as(&self.documents, chosen);
+        self.grade_class(out);
     }
 
     pub fn clear_submissions(&mut self, out: &mut Outbox) {
-        (self.documents, self.class) = Default::default();
+        (self.documents, self.class, self.options.replaces_grades) = Default::default();
         self.store(out, String::new());
         self.grade_class(out);
     }
@@ -106,7 +116,9 @@ impl Assignments {
             format!("\n{mark}{} {}", percent_encoded(name), percent_encoded(text))
         };
         if self.has_submissions() {
-            self.store(out, self.assignment.code() + &self.documents.iter().map(line).collect::<String>());
+            let chosen = self.class.chosen().map(|site| format!("\n{CHOSEN}{}", site.id()));
+            let lines: String = self.documents.iter().map(line).chain(chosen).collect();
+            self.store(out, self.assignment.code() + &lines);
         }
         let tokens = self.class.tokens().to_vec();
         self.submit(out, Batch::Answers, tokens.len(), tokens);

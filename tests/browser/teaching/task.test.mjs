@@ -5,6 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, netsplit, settled } from '../support/lab.mjs';
@@ -137,8 +138,14 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   writeFileSync(file, text, 'latin1');
   await control(page, 'panel-grades').click();
   await control(page, 'answers-file').setInputFiles(file);
-  await page.waitForSelector('[data-marked]');
+  await control(page, 'export-recognised').getByText('recognised a Canvas export').waitFor();
+  await control(page, 'export-kind').selectOption('table');
+  await control(page, 'marks-csv').getByText('Save grades as CSV').waitFor();
   await page.reload();
+  await control(page, 'export-recognised').getByText('another table, as you chose').waitFor();
+  assert.equal(await control(page, 'export-kind').inputValue(), 'table');
+  await control(page, 'export-kind').selectOption('automatic');
+  await control(page, 'marks-csv').getByText('Save grades for Canvas').waitFor();
   assert.equal(await page.locator('[data-marked]').innerText(), '76 of 80 solved it');
   assert.match(await control(page, 'class-counts').innerText(), /Not solved: 1[^]*Damaged token: 1[^]*No token: 2/);
   await page.getByText('2 students have the same token as someone else').waitFor();
@@ -153,7 +160,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   const gradebook = await saved(page, 'marks-csv');
   const [header, points, ...rows] = gradebook.trimEnd().split('\r\n');
   assert.deepEqual([header, points], ['\uFEFFStudent,ID,SIS User ID,SIS Login ID,Section,Lab 2', 'Points Possible,,,,,10']);
-  assert.deepEqual(rows.map((line) => line.split(',')).map((cells) => [cells[1], cells[5]]), grades.map((grade, id) => [String(id + 1), grade]));
+  assert.deepEqual(rows.map((line) => line.split(',')).map((cells) => [cells[1], cells[5]]), grades.map((grade, id) => [String(id + 1), grade]).filter(([, grade]) => grade));
   assert.ok(rows[73].startsWith('Kim Åho,') && rows[76].startsWith("'=Copy Cat,"));
   const command = spawnSync(process.env.NETSPLIT_CLI, ['mark', '--gradebook', '--points', '10', '--column', 'Lab 2', link, file], { encoding: 'utf8' });
   assert.deepEqual([command.status, command.stdout], [0, gradebook]);
@@ -214,6 +221,23 @@ test('a puzzle is assigned, solved on its diagram, and graded from a folder', as
   assert.deepEqual(lines(await saved(page, 'marks-csv')), lines(netsplit('mark', '--gradebook', link, folder)));
   await control(page, 'students').getByRole('button', { name: 'Mina' }).click();
   await page.locator('.sd-outcome', { hasText: 'Violated' }).waitFor();
+  assertClean(page);
+  await closePage(page);
+});
+
+journey('a Moodle zip is read one upload at a time, and existing grades are replaced only on request', async () => {
+  const sample = (name) => fileURLToPath(new URL(`../../../src/gradebook/tests/exports/${name}`, import.meta.url));
+  const page = await fromTeach('Grade submissions');
+  await control(page, 'grading-link').fill(readFileSync(sample('task.txt'), 'utf8').trim());
+  await control(page, 'grading-open').click();
+  await control(page, 'answers-file').setInputFiles(['moodle-files.csv', 'one-large-project.zip'].map(sample));
+  await page.locator('tr[data-status="solved"]', { hasText: 'Ana' }).waitFor();
+  await page.locator('tr[data-status="no-token"]', { hasText: 'too large' }).waitFor();
+  await control(page, 'marks-clear').click();
+  await control(page, 'answers-file').setInputFiles(sample('moodle-own-marks.csv'));
+  await page.getByText('The existing grade 8.00 is kept').waitFor();
+  await control(page, 'marks-existing').selectOption('Replace');
+  await page.getByText('The existing grade 8.00 is replaced with 10').waitFor();
   assertClean(page);
   await closePage(page);
 });

@@ -1,5 +1,8 @@
 //! `netsplit grade --gradebook`: prints the file for the course site, and accounts for every student on the standard error.
 
+use std::fs::File;
+use std::io::{Read, Seek, SeekFrom};
+use std::ops::Range;
 use std::path::Path;
 
 use netsplit_gradebook::assignment::marks::{Mark, Marker};
@@ -25,15 +28,21 @@ pub(super) fn gradebook(mut marker: Marker, arguments: &GradeOptions) -> Result<
         let own_name = path.file_name().map_or(name.into(), |own| own.to_string_lossy());
         add(&mut documents, path, &own_name, DEPTH);
     }
-    let class = Class::read(&documents);
+    let class = Class::read_as(&documents, arguments.from);
     let marks: Vec<Mark> = class.tokens().iter().map(|token| marker.mark(token)).collect();
     let options = Options {
         points: arguments.points,
         counted: if arguments.best { Counted::Best } else { Counted::Last },
         column: arguments.column.clone().unwrap_or_default(),
+        replaces_grades: arguments.replace_grades,
     };
     let book = Gradebook::new(&class, &marks, &options).expect("every token has a mark");
-    let lines = book.rows.iter().filter_map(remark).chain(book.warnings());
+    let hint = if arguments.from.is_none() { " Use --from to choose another kind of export." } else { "" };
+    let keeps_others = !arguments.replace_grades && book.rows.iter().any(|row| row.has_other_grade);
+    let replacing =
+        keeps_others.then(|| "Use --replace-grades to replace the existing grades that differ.".to_owned());
+    let remarks = book.rows.iter().filter_map(remark).chain(replacing);
+    let lines = [class.recognition() + hint].into_iter().chain(remarks).chain(book.warnings());
     let mut error: String = lines.map(|line| line.replace(char::is_control, " ") + "\n").collect();
     if book.rows.is_empty() {
         return Err(error + "No students were found.\n");
@@ -58,8 +67,7 @@ fn add(documents: &mut Vec<Document>, path: &Path, name: &str, depth: usize) {
     let failed =
         |error: std::io::Error| vec![Document { name: name.to_owned(), text: Err(error.to_string()) }];
     if !path.is_dir() || depth == 0 {
-        return documents
-            .extend(read_bytes(path).map_or_else(failed, |bytes| files::documents(name, &bytes)));
+        return documents.extend(read(path, name).unwrap_or_else(failed));
     }
     let entries = match std::fs::read_dir(path) {
         Ok(entries) => entries,
@@ -72,5 +80,66 @@ fn add(documents: &mut Vec<Document>, path: &Path, name: &str, depth: usize) {
         if !files::is_clutter(&name) {
             add(documents, &path, &name, depth - 1);
         }
+    }
+}
+
+fn read(path: &Path, name: &str) -> std::io::Result<Vec<Document>> {
+    if path == "-" || !path.is_file() {
+        // A pipe can only be read from start to end.
+        return Ok(files::documents(name, &read_bytes(path)?));
+    }
+    let file = File::open(path)?;
+    let source = |range| slice(&file, range).map_err(|error| error.to_string());
+    Ok(files::read_blocking(name, file.metadata()?.len(), source))
+}
+
+fn slice(mut file: &File, range: Range<u64>) -> std::io::Result<Vec<u8>> {
+    let mut bytes = vec![0; (range.end - range.start) as usize];
+    file.seek(SeekFrom::Start(range.start))?;
+    file.read_exact(&mut bytes).map(|()| bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::reply::Reply;
+    use crate::tests::netsplit;
+
+    /// Grades one of the gradebook's sample exports.
+    fn grade(flags: &[&str], export: &str) -> Reply {
+        let path = format!("{}/../gradebook/tests/exports/{export}", env!("CARGO_MANIFEST_DIR"));
+        let task = include_str!("../../../gradebook/tests/exports/task.txt").trim();
+        netsplit(&[&["grade", "--gradebook"], flags, &[task, &path]].concat())
+    }
+
+    #[test]
+    fn the_kind_of_export_is_named_and_can_be_chosen() {
+        let recognised = grade(&[], "cs_425_2026_fall.zip");
+        assert!(
+            recognised.error.starts_with("Netsplit recognised a Canvas export. Use --from"),
+            "{}",
+            recognised.error
+        );
+        assert!(recognised.out.ends_with("kovačana,71,,,,1\r\ndahlbo,72,,,,0\r\n"), "{}", recognised.out);
+        let chosen = grade(&["--from", "files"], "cs_425_2026_fall.zip");
+        assert!(
+            chosen.error.contains("as you chose") && chosen.out.starts_with("\u{feff}Name,"),
+            "{}",
+            chosen.error
+        );
+        let impossible = grade(&["--from", "canvas"], "forms-tutor.csv");
+        assert!(impossible.code == 64 && impossible.error.contains("can’t be read as a Canvas export"));
+        assert!(grade(&["--from", "paper"], "forms-tutor.csv").error.contains("moodle-quiz"));
+    }
+
+    #[test]
+    fn existing_grades_are_replaced_only_on_request() {
+        let kept = grade(&[], "moodle-own-marks.csv");
+        assert!(
+            kept.out.contains(",8.00,10.00,") && kept.error.contains("--replace-grades"),
+            "{}",
+            kept.error
+        );
+        let replaced = grade(&["--replace-grades"], "moodle-own-marks.csv");
+        assert!(replaced.out.contains(",10,10.00,") && replaced.error.contains("8.00 is replaced with 10."));
     }
 }

@@ -61,6 +61,16 @@ mod tests {
     }
 
     #[test]
+    fn a_name_begins_no_formula_after_a_separator() {
+        let files = [
+            ("task.txt", include_str!("fixtures/old-task.txt")),
+            ("answers.txt", "netsplit:1:x%3B%3D1%2B1%3B:3.At5DUgDdHAzMpTRaKCrZbm6n1w:"),
+        ];
+        let reply = with_files(&["grade", "task.txt", "answers.txt"], &files);
+        assert!(reply.out.contains("\n\"x;'=1+1;\","), "{}", reply.out);
+    }
+
+    #[test]
     fn marking_reports_what_it_cannot_grade_and_continues() {
         let link = netsplit(&["link", "a.toml"]).out.trim().to_owned();
         let task = format!("#/task/{}", Assignment::new(link.clone()).code());

@@ -1,5 +1,8 @@
 //! The arguments of `netsplit grade`.
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use netsplit_gradebook::Site;
+
 #[derive(Clone, Debug, PartialEq, clap::Args)]
 pub(crate) struct GradeOptions {
     /// The assignment’s link, or a file that contains it.
@@ -14,7 +17,11 @@ pub(crate) struct GradeOptions {
     /// Print every student's result and explanation.
     #[arg(long, requires = "gradebook")]
     pub(crate) report: bool,
-    /// Points for a solution [default: Moodle's, or 1].
+    /// The kind of export: moodle-assignment, moodle-quiz,
+    /// canvas, table or files [default: recognise it]
+    #[arg(long, value_name = "KIND", requires = "gradebook", value_parser = kinds(), hide_possible_values = true, verbatim_doc_comment)]
+    pub(crate) from: Option<Site>,
+    /// Points for a solution [default: the site's, or 1].
     #[arg(long, value_name = "N", requires = "gradebook", value_parser = points)]
     pub(crate) points: Option<f64>,
     /// Count the best attempt instead of the last.
@@ -23,6 +30,14 @@ pub(crate) struct GradeOptions {
     /// The grade column's title [default: Netsplit].
     #[arg(long, value_name = "TITLE", requires = "gradebook")]
     pub(crate) column: Option<String>,
+    /// Replace grades that the export already has.
+    #[arg(long, requires = "gradebook")]
+    pub(crate) replace_grades: bool,
+}
+
+fn kinds() -> impl TypedValueParser<Value = Site> {
+    PossibleValuesParser::new(Site::ALL.map(Site::id))
+        .map(|id| Site::from_id(&id).expect("it is one of the ids"))
 }
 
 fn points(text: &str) -> Result<f64, &'static str> {

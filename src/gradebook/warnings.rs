@@ -1,0 +1,61 @@
+//! What the lecturer should know about the whole class before importing its grades.
+
+use crate::grades::Gradebook;
+use crate::sites::Site;
+use crate::{csv, texts};
+
+impl Gradebook<'_> {
+    /// Sentences about input that wasn't graded, and about grades that the course site won't get as expected.
+    pub fn warnings(&self) -> Vec<String> {
+        let (class, mut all) = (self.class, self.class.problems.clone());
+        match class.site() {
+            Site::MoodleWorksheet => all.extend(self.about_worksheet()),
+            Site::Canvas => all.extend(self.about_canvas()),
+            Site::Table => all.extend(self.about_formulas()),
+            Site::MoodleQuiz | Site::None => {}
+        }
+        if class.site() != Site::MoodleWorksheet && class.has_moodle_folders() {
+            all.push(texts::NEEDS_WORKSHEET.to_owned());
+        }
+        if class.is_quiz_without_identities() {
+            all.push(texts::QUIZ_WITHOUT_IDENTITIES.to_owned());
+        } else {
+            let left_out = class.students.iter().filter(|student| !self.is_importable(student));
+            all.extend(left_out.map(|student| texts::not_in_export(&student.name)));
+        }
+        all
+    }
+
+    fn about_worksheet(&self) -> Option<String> {
+        match self.maximum {
+            None => Some(texts::USES_A_SCALE.to_owned()),
+            Some(maximum) => (self.points > maximum).then(|| texts::above_maximum(maximum)),
+        }
+    }
+
+    fn about_canvas(&self) -> Option<String> {
+        let title = self.options.title();
+        let has_gradebook = self.class.tables.iter().any(|table| !table.points_possible.is_empty());
+        match &self.assignments[..] {
+            [] if has_gradebook => Some(texts::assignment_is_new(title)),
+            [] if self.options.column.trim().is_empty() => None,
+            [] => Some(texts::gradebook_is_missing(title, self.points)),
+            [one] => self.options.points.or(self.maximum).is_none().then(|| texts::has_no_maximum(one.title)),
+            several => {
+                let titles: Vec<String> = several.iter().map(|one| format!("“{}”", one.title)).collect();
+                Some(texts::assignment_is_ambiguous(titles.join(", ")))
+            }
+        }
+    }
+
+    /// In a plain table, nothing shows which columns are the lecturer's own, so they are guarded like the students'.
+    fn about_formulas(&self) -> Vec<String> {
+        let rows = self.class.students.iter().flat_map(|student| self.class.rows(student));
+        let mut all = Vec::new();
+        for (title, cell) in rows.flat_map(|(table, cells)| table.header.iter().zip(cells)) {
+            let sentence = (csv::without_formulas(cell) != *cell).then(|| texts::formulas_are_guarded(title));
+            all.extend(sentence.filter(|sentence| !all.contains(sentence)));
+        }
+        all
+    }
+}
