@@ -30,7 +30,7 @@ fn modes(about: &About, nodes: u16) -> Vec<String> {
         let id = parameter.id;
         match &parameter.range {
             Range::Choice { of, .. } => {
-                changes.extend(others.map(|value| (id, format!("'{}'", of[value as usize].id))))
+                changes.extend(others.map(|value| (id, format!("'{}'", of[value as usize].id))));
             }
             Range::Replicas { .. } => changes.extend(others.map(|value| (id, value.to_string()))),
             Range::Count { .. } | Range::Time { .. } => {}

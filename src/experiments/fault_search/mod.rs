@@ -18,7 +18,7 @@ use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::protocol::{Fault, Promise, Survives};
+use netsplit_sim::protocol::{Fault, Survives};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
