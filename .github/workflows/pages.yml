@@ -1,10 +1,15 @@
-# Builds the site and publishes it on GitHub Pages. docs/use/publish.md says how to switch it on.
+# Tests and builds the site, and publishes it on GitHub Pages. docs/use/publish.md says how to switch it on.
 name: Publish the site
 
 on:
   push:
     branches: [main]
   workflow_dispatch:
+    inputs:
+      skip-tests:
+        description: Publish without running the tests
+        type: boolean
+        default: false
 
 permissions: {}
 
@@ -14,6 +19,12 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  test:
+    if: ${{ !inputs.skip-tests }}
+    uses: ./.github/workflows/test.yml
+    permissions:
+      contents: read
+
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 45
@@ -35,7 +46,9 @@ jobs:
           path: dist
 
   deploy:
-    needs: build
+    needs: [test, build]
+    # Without this condition, skipping the tests would skip the deployment too.
+    if: ${{ !cancelled() && needs.build.result == 'success' && (needs.test.result == 'success' || inputs.skip-tests) }}
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:

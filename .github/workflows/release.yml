@@ -1,17 +1,20 @@
-# Attaches the site's archive, the single file and the netsplit command to a release. See docs/use/publish.md.
-name: Attach files to a release
+# Runs the tests, and makes a release with the site's archive, the single file and the netsplit command. See docs/use/publish.md.
+name: Make a release
 
 on:
   push:
     tags: ["v*"]
-  release:
-    types: [published]
+  workflow_dispatch:
+    inputs:
+      tag:
+        description: The new release's tag, such as v1.2.0
+        required: true
 
 permissions: {}
 
-# Publishing a release with a new tag sends both events. The two runs take turns, and the second replaces the files of the first.
+# Two runs for one tag take turns, and the second replaces the files of the first.
 concurrency:
-  group: release-${{ github.ref }}
+  group: release-${{ inputs.tag || github.ref_name }}
   cancel-in-progress: false
 
 defaults:
@@ -19,6 +22,11 @@ defaults:
     shell: bash
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    permissions:
+      contents: read
+
   site:
     runs-on: ubuntu-latest
     timeout-minutes: 45
@@ -57,7 +65,7 @@ jobs:
 
   # The only job that may write. It runs none of the repository's code.
   attach:
-    needs: [site, command]
+    needs: [test, site, command]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -67,14 +75,19 @@ jobs:
         with:
           path: packages
           merge-multiple: true
-      - name: Attach the files, and create the release if there is only a tag
+      # GitHub may lock a release once it is published. `gh release create` therefore uploads to a draft, and publishes it last.
+      - name: Create the release with its files
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-          TAG: ${{ github.event.release.tag_name || github.ref_name }}
+          TAG: ${{ inputs.tag || github.ref_name }}
         run: |
-          if gh release view "$TAG" > /dev/null; then
-            gh release upload "$TAG" packages/* --clobber
-          else
-            gh release create "$TAG" packages/* --verify-tag --generate-notes
+          if tagged=$(gh api "repos/$GH_REPO/commits/tags/$TAG" --jq .sha 2> /dev/null) && [ "$tagged" != "$GITHUB_SHA" ]; then
+            echo "::error::The tag $TAG names another commit than the one that was built. Choose a new tag."
+            exit 1
+          elif ! gh release view "$TAG" > /dev/null; then
+            gh release create "$TAG" packages/* --target "$GITHUB_SHA" --generate-notes
+          elif ! gh release upload "$TAG" packages/* --clobber; then
+            echo "::error::The files couldn't be added to the release $TAG. If it is immutable, run this workflow with a new tag."
+            exit 1
           fi

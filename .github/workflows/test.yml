@@ -2,14 +2,17 @@
 name: Test
 
 on:
+  # pages.yml calls this workflow for main, and release.yml calls it for tags.
   push:
+    branches-ignore: [main]
   pull_request:
+  workflow_call:
 
 permissions: {}
 
 # A new commit makes the run of the previous one pointless.
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
