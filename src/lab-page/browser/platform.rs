@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 
 use gloo::utils::{document, window};
-use js_sys::Promise;
 use js_sys::futures::spawn_local;
+use js_sys::{Function, Promise, Reflect};
 use netsplit_lab::geometry::Size;
 use netsplit_lab::markup::escaped;
 use netsplit_lab::page::announcer::Verbosity;
@@ -172,13 +172,22 @@ pub(crate) fn map_size(map: &Element) -> Size {
     Size { width: f64::from(map.client_width()) / scale, height: f64::from(map.client_height()) / scale }
 }
 
+/// Enters or leaves full screen. Safari before 16.4 has only the names that start with `webkit`.
 pub(crate) fn full_screen() {
+    let member = |object: &JsValue, names: [&str; 2]| {
+        names.into_iter().find_map(|name| Reflect::get(object, &name.into()).ok().filter(JsValue::is_truthy))
+    };
     let document = document();
-    if document.fullscreen_element().is_some() {
-        document.exit_fullscreen();
-    } else if let Some(root) = document.document_element() {
+    let Some(root) = document.document_element() else { return };
+    let is_full = member(&document, ["fullscreenElement", "webkitFullscreenElement"]).is_some();
+    let (object, names): (&JsValue, _) = if is_full {
+        (&document, ["exitFullscreen", "webkitExitFullscreen"])
+    } else {
+        (&root, ["requestFullscreen", "webkitRequestFullscreen"])
+    };
+    if let Some(method) = member(object, names) {
         // If the browser refuses, nothing changes.
-        let _ = root.request_fullscreen();
+        let _ = method.unchecked_into::<Function>().call0(object);
     }
 }
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control } from '../support/lab.mjs';
+import { control, openPresent } from '../support/lab.mjs';
 
 const site = useSite({ page: '' });
 
@@ -54,6 +54,37 @@ test('in an older browser the lab has its menu, and fills the window', async () 
   await menu.waitFor({ state: 'hidden' });
   const { bottom } = await page.locator('.results').evaluate((column) => column.getBoundingClientRect().toJSON());
   assert.equal(Math.round(bottom), 600);
+  await closePage(page);
+});
+
+test('in an older browser a scene on the cluster fills the window', async () => {
+  const page = await openPage(site.browser, `${site.url}lab/#/chapter/1/strong-against-eventual`, { prepare: older, viewport: { width: 1000, height: 600 } });
+  await page.locator('[data-lesson] [data-state]').waitFor();
+  const { height } = await page.locator('main.guided').boundingBox();
+  assert.equal(height, 600 - (await page.locator('.site-header').boundingBox()).height);
+  await closePage(page);
+});
+
+test('a lesson in an older browser hides the map behind another view, and goes full screen', async () => {
+  const page = await openPage(site.browser, `${site.url}lab/`, {
+    prepare: async (page) => {
+      await older(page);
+      await page.addInitScript(() => {
+        delete Element.prototype.requestFullscreen;
+        delete Document.prototype.exitFullscreen;
+        delete Document.prototype.fullscreenElement;
+      });
+    },
+  });
+  await openPresent(page);
+  await control(page, 'course').click();
+  await page.locator('.lesson-rows li:has(b:text-is("Consensus"))').getByRole('link', { name: 'Present' }).click();
+  await page.waitForSelector('main.other-view');
+  assert.equal(await page.locator('.stages').isVisible(), false);
+  for (const isFull of [true, false]) {
+    await control(page, 'present-fullscreen').click();
+    await page.waitForFunction((isFull) => Boolean(document.webkitFullscreenElement) === isFull, isFull);
+  }
   await closePage(page);
 });
 

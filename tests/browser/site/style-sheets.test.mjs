@@ -1,0 +1,76 @@
+// Checks the style sheets' selectors against the oldest browsers that the README names: Safari 16, Chrome 99 and Firefox 102.
+
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+
+import { journey } from '../support/tiers.mjs';
+
+const FOLDER = new URL('../../../static/styles/', import.meta.url);
+
+/** The pseudo-classes and pseudo-elements that all three know. Look up a new one on MDN before you add it. */
+const SUPPORTED = new Set(`::after ::backdrop ::before :active :checked :disabled :empty :enabled :first-child :focus :focus-visible
+  :focus-within :hover :is :last-child :not :nth-child :nth-of-type :only-child :root :target :where`.split(/\s+/));
+
+/** Each use of a newer selector, with what the oldest browsers show instead. */
+const DISPENSABLE = {
+  ':has(main.with-tools)': 'the type doesn’t grow with the window',
+  ':has(main.with-tools:not([hidden]))': 'fallbacks.css gives the lab its height',
+  ':has(> main.with-tools)': 'fallbacks.css gives the lab its height',
+  ':has(> main.with-tools:not([hidden]))': 'fallbacks.css gives the lab its height',
+  ':has(main.guided)': 'fallbacks.css gives the scene its height',
+  ':has(> main.guided)': 'fallbacks.css gives the scene its height',
+  ':has(> section.task)': 'fallbacks.css lets the column scroll',
+  ':has(.findings)': 'the meters keep the size that they have above a chart',
+  ':has(.findings.final)': 'the chart covers the map, instead of replacing it',
+  ':has(.meter-axis > .gesture:nth-of-type(8))': 'every crash has a flag',
+  ':has(.meters-paused)': 'the meters keep their subtitles',
+  ':has(> .membership)': 'a sharded cluster has the usual map',
+  ':has(image)': 'the world map is painted more often',
+  ':has(.share)': 'a notice lies over the share card',
+  ':has(.wall-solutions)': 'the time bar stays below the table',
+  ':has(> .wall-map-before)': 'the two maps are one above the other',
+  ':has(.diagram-stage)': 'a diagram has the room of a drawing',
+  ':has(.swipe:not(.handle))': 'a vertical swipe scrolls the page',
+  ':has(.turns)': 'a button has the usual size',
+  ':has(b)': 'a link is underlined',
+};
+
+/** Every rule, with its file and the selectors in its list. */
+const rules = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css')).flatMap((file) => {
+  const css = readFileSync(new URL(file, FOLDER), 'utf8').replace(/\/\*.*?\*\/|"[^"\n]*"/gs, '');
+  const preludes = [...css.matchAll(/([^{};]*)\{/g)].map(([, prelude]) => prelude.trim());
+  return preludes.filter((prelude) => !prelude.startsWith('@')).map((prelude) => ({ file, prelude, selectors: splitList(prelude) }));
+});
+
+/** Splits at the commas outside parentheses. */
+function splitList(prelude) {
+  const selectors = [''];
+  let depth = 0;
+  for (const letter of prelude) {
+    depth += Number(letter === '(') - Number(letter === ')');
+    if (letter === ',' && depth === 0) selectors.push('');
+    else selectors[selectors.length - 1] += letter;
+  }
+  return selectors;
+}
+
+/** The parts of a selector that one of the oldest browsers doesn't know, such as `:has(b)`, or the `&` of nesting. */
+function newerParts(selector) {
+  const found = [...selector.matchAll(/&|(::?[a-z-]+)(?=(\((?:[^()]|\([^()]*\))*\))?)/g)];
+  return found.filter(([, name]) => !SUPPORTED.has(name)).map(([name, , argument = '']) => name + argument);
+}
+
+/** Which browsers know a part depends on its name, or only on its vendor if it has a prefix. */
+const feature = (part) => /^::?-[a-z]+-|^[^(]+/.exec(part)[0];
+
+journey('no rule is lost in an old browser because of another selector in its list', () => {
+  assert.ok(rules.length > 1000, `only ${rules.length} rules were found`);
+  const needs = (selector) => [...new Set(newerParts(selector).map(feature))].sort().join();
+  const mixed = rules.filter(({ selectors }) => new Set(selectors.map(needs)).size > 1);
+  assert.deepEqual(mixed.map(({ file, prelude }) => `${file}: ${prelude}`), []);
+});
+
+journey('each selector that an old browser lacks is listed with its fallback', () => {
+  const used = new Set(rules.flatMap(({ prelude }) => newerParts(prelude)).filter((part) => !/^::-(webkit|moz)-/.test(part)));
+  assert.deepEqual([...used].sort(), Object.keys(DISPENSABLE).sort(), 'add a fallback if one is needed, and list the selector in DISPENSABLE');
+});
