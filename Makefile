@@ -47,7 +47,7 @@ CODE += static/examples.toml $(RUNS)
 # So are the puzzles, for grading.
 PUZZLES := $(wildcard static/chapters/*/break-*.toml)
 CODE += $(PUZZLES)
-GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim texts watch-macro protocols checkers scenario diagram diagram-page scenes scenes-page site))
+GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim texts watch-macro protocols checkers scenario svg diagram diagram-page scenes scenes-page site))
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
@@ -269,8 +269,8 @@ $(SITE)/netsplit-search.js: $(CODE) | $(WASM32) $(BINDGEN)
 	$(call modules,the modules,$(MODULES),,debug,$(BINDGEN),$(@D))
 	@touch $@
 
-# The lab embeds map-marks.css in saved pictures.
-$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css | $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
+# The lab has these style sheets built in, for saved pictures.
+$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css static/styles/diagram.css | $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
 	@rm -rf $(@D)
 	$(call modules,the release modules,$(MODULES),$(FOR_RELEASE),release,$(CUTTER),$(@D))
 	@$(STAGE) 'wasm-opt' src/tools/site/optimise-modules "$$(cat $(WASM_OPT))" $(@D)

@@ -15,6 +15,10 @@ pub(crate) fn path(scene: &str) -> String {
 }
 
 pub(crate) fn draw(content: &Content, scene: &Scene) -> Result<String, String> {
+    styled_svg(content, scene).map(|svg| netsplit_svg::flatten_with_themes(&svg))
+}
+
+fn styled_svg(content: &Content, scene: &Scene) -> Result<String, String> {
     let styles_of = |names: &mut dyn Iterator<Item = String>| {
         names
             .map(|name| read_file(&content.folder.join(format!("styles/{name}.css"))))

@@ -7,6 +7,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("watch-macro", &[]),
     ("texts", &[]),
     ("sim", &[]),
+    ("svg", &[]),
     ("protocols", &["sim", "texts", "watch-macro"]),
     ("checkers", &["sim", "texts"]),
     ("scenario", &["sim", "texts", "protocols", "checkers"]),
@@ -14,7 +15,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("diagram-page", &["sim", "texts", "diagram"]),
     ("scenes", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
     ("scenes-page", &["texts", "diagram", "diagram-page", "scenes"]),
-    ("site", &["scenario", "scenes", "scenes-page"]),
+    ("site", &["scenario", "scenes", "scenes-page", "svg"]),
     ("experiments", &["sim", "texts", "protocols", "checkers", "scenario"]),
     ("gradebook", &["sim", "texts", "protocols", "checkers", "scenario", "scenes"]),
     (
@@ -29,6 +30,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
             "scenes",
             "experiments",
             "gradebook",
+            "svg",
         ],
     ),
     (

@@ -24,14 +24,15 @@ pub(super) fn link(mark: &LinkMark, prefix: &str) -> Html {
         mark.lit.then_some("lit"),
     );
     // A one-way cut has an arrow head where messages still arrive.
-    let arrow = |side: Cut| (mark.cut == side).then_some("url(#one-way)");
+    let arrows = [(Cut::Forward, "url(#one-way-start)"), (Cut::Back, "url(#one-way-end)")]
+        .map(|(side, marker)| (mark.cut == side).then_some(marker));
     html! {
         <g key={mark.id.clone()} {class} {id} data-link={mark.id.clone()} role="button"
             data-limiting={mark.limit.as_ref().map(|limit| limit.time.clone())}
             tabindex={if mark.tab_stop { "0" } else { "-1" }} aria-label={mark.spoken.clone()}
             aria-pressed={cut.to_string()}>
             { stroke("reach", mark.curve, [None; 2]) }
-            { stroke("wire", mark.curve, [Cut::Forward, Cut::Back].map(arrow)) }
+            { stroke("wire", mark.curve, arrows) }
         </g>
     }
 }

@@ -100,10 +100,12 @@ pub(crate) fn lower_layer(picture: &MapPicture, prefix: &str) -> Html {
             // Both maps of a comparison use these.
             if prefix.is_empty() {
                 <defs>
-                    <marker id="one-way" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="7"
-                        markerHeight="7" orient="auto-start-reverse">
-                        <path d="M0 0 10 5 0 10z" class="arrow" />
-                    </marker>
+                    // Two markers, because saved pictures are SVG 1.1, which has no `auto-start-reverse`.
+                    { for [("one-way-end", "8", "M0 0 10 5 0 10z"), ("one-way-start", "2", "M10 0 0 5 10 10z")].map(|(id, tip, d)| html! {
+                        <marker {id} viewBox="0 0 10 10" refX={tip} refY="5" markerWidth="7" markerHeight="7" orient="auto">
+                            <path {d} class="arrow" />
+                        </marker>
+                    }) }
                     <marker id="moving" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="3" markerHeight="3" orient="auto">
                         <path d="M0 0 10 5 0 10z" class="move-head" />
                     </marker>

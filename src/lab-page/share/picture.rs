@@ -1,5 +1,5 @@
 //! The map as a standalone SVG, for slides and handouts. It has the same drawing as the page, with its own style sheet and a
-//! white background.
+//! white background. The lab flattens it before saving it.
 
 use netsplit_lab::geometry::Size;
 use netsplit_lab::map::flights::Flight;
@@ -16,7 +16,7 @@ use crate::map::{endpoints, lower_layer};
 /// The page's own rules for the map.
 const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");
 /// The rules that the page gets from other style sheets.
-const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,serif}.reach,.halo{display:none}\
+const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,'Times New Roman',serif}.reach,.halo{display:none}\
 .move-arrow{stroke:var(--ink);stroke-width:5;opacity:.5}.move-head{fill:var(--ink)}\
 .area{fill:var(--paper);stroke:var(--ink-3)}.come{fill:var(--ink);opacity:.25}.stage-block text{font-size:11px;font-weight:600}";
 /// The light theme's colours that the messages don't use.
@@ -45,13 +45,9 @@ const MAP_COLOURS: [(&str, &str); 22] = [
     ("--side-2", "#dedcd7"),
 ];
 
-/// The style sheet, without the cascade layer and custom properties, because drawing programs support neither.
 fn style() -> String {
-    let rules = MARKS.split_once('{').map_or("", |(_, rules)| rules.trim_end().trim_end_matches('}'));
-    let colours = COLOURS.iter().chain(&MAP_COLOURS);
-    colours.fold([STYLE, rules, crate::map::keys::PICTURE_STYLE].concat(), |style, (name, light)| {
-        style.replace(&format!("var({name})"), light)
-    })
+    let colours = COLOURS.iter().chain(&MAP_COLOURS).map(|(name, light)| [*name, ":", *light, ";"].concat());
+    ["svg{", &colours.collect::<String>(), "}", STYLE, MARKS, crate::map::keys::PICTURE_STYLE].concat()
 }
 
 pub(super) fn svg(picture: &MapPicture, flights: &[Flight]) -> String {
@@ -118,6 +114,14 @@ mod tests {
     }
 
     #[test]
+    fn every_colour_that_the_rules_use_is_defined() {
+        let style = style();
+        for (name, _) in style.split("var(").skip(1).filter_map(|rest| rest.split_once(')')) {
+            assert!(style.contains(&format!("{name}:#")), "{name}");
+        }
+    }
+
+    #[test]
     fn the_picture_matches_the_map_and_is_self_contained() {
         let mut lab = fresh();
         play(&mut lab, 100);
@@ -132,7 +136,7 @@ mod tests {
         }
         assert_eq!(svg.matches("class=\"wire\"").count(), picture.links.len());
         assert_eq!(svg.matches("<line ").count(), 2 * picture.links.len() + picture.moves.len());
-        for foreign in ["href", "var(", "style=", "<script", "NaN", "inf"] {
+        for foreign in ["href", "style=", "<script", "NaN", "inf"] {
             assert!(!svg.contains(foreign), "{foreign}");
         }
         assert_eq!(svg.matches("url(").count(), svg.matches("url(#").count());
@@ -147,6 +151,6 @@ mod tests {
         let svg = svg(&lab.picture(Side::A), &[]);
         // Each key is on its node and on the ring.
         assert_eq!(svg.matches("class=\"key-dot\"").count(), 2 * 60);
-        assert!(svg.contains(">60 keys</text>") && svg.contains(".ring-arc{") && !svg.contains("var("));
+        assert!(svg.contains(">60 keys</text>") && svg.contains(".ring-arc{"));
     }
 }

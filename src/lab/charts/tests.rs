@@ -233,11 +233,11 @@ fn a_saved_picture_is_self_contained() {
         let figure = show(&mut lab, chart);
         let text = figure.svg();
         assert!(text.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\"") && text.ends_with("</svg>\n"));
-        for outside in ["href", "url(", "var(", "NaN", "inf"] {
+        for outside in ["href", "url(", "var(", "<style", "currentColor", "NaN", "inf"] {
             assert!(!text.contains(outside), "{chart:?} has {outside}");
         }
-        assert_eq!(text.matches("<g").count(), text.matches("</g>").count());
         // Every colour that is used exists.
+        let text = figure.styled_svg();
         for shape in Drawing::new(&figure, 580.0).shapes {
             let (Shape::Path(class, ..) | Shape::Text(class, ..)) = shape;
             let last = class.rsplit(' ').next().unwrap_or_default();

@@ -57,9 +57,9 @@ impl Handout<'_> {
     pub(crate) fn of_run(self, run: &Run, map: &MapPicture, spacetime: &SpaceTime) -> Effect {
         let Self { lines, address, draw, key } = self;
         let words = lines.iter().map(|line| escaped(line)).collect::<Vec<_>>().join("<br>");
-        // As images, so that their style sheets stay separate.
-        let [map_image, diagram] = [draw(map, &[]), spacetime.slide(Vec::new(), super::texts::DIAGRAM).0]
-            .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));
+        let [map_image, diagram] =
+            [netsplit_svg::flatten(&draw(map, &[])), spacetime.slide(Vec::new(), super::texts::DIAGRAM).0]
+                .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));
         let key: String = key.iter().map(|(mark, means)| format!("<b>{mark}:</b> {means}<br>")).collect();
         let squares = code(&address).map(|code| {
             format!("<svg viewBox=\"0 0 {0} {0}\"><path d=\"{1}\"/></svg>", code.side, code.path)

@@ -17,7 +17,7 @@ use crate::units;
 use crate::views::spacetime::SpaceTime;
 use crate::workspace::Workspace;
 
-/// Draws the map and its messages as SVG. The page provides it, because the page has the styles.
+/// Draws the map and its messages as SVG with a style sheet. The page provides it, because the page has the styles.
 pub type DrawMap = fn(&MapPicture, &[Flight]) -> String;
 
 /// The diagram as it was last updated, as a slide. `witness` are the operations to mark.
@@ -46,7 +46,7 @@ impl Picture {
         let title = texts::step_at(run.title(), units::playhead(run.session.now()));
         let caption = run.bookmark_here().map_or_else(|| sentence(run, &workspace.page), str::to_owned);
         let (svg, size) = captioned(svg, size, &title, &caption);
-        Self { svg, size, title, name: file_name(run) }
+        Self { svg: netsplit_svg::flatten(&svg), size, title, name: file_name(run) }
     }
 
     /// `ending` is added to the run's file name, and decides the format.

@@ -105,9 +105,8 @@ journey('a scenario goes out as a file and comes in by choice and by drop', asyn
   await control(page, 'share-close').click();
   await openTool(page, 'metrics');
   const chart = (await saved(page, 'latency-svg')).bytes.toString();
-  assert.ok(chart.includes('<style>') && !chart.includes('var('), 'it has its own colours');
+  assert.ok(chart.includes('stroke="#0b5a8c"') && !chart.includes('var('), 'it has its own colours');
   assert.match((await saved(page, 'latency-csv')).bytes.toString(), /^op/);
-  // Elsewhere: the lab's policy allows no styles of their own, which both have.
   const blank = await page.context().newPage();
   const alone = await blank.evaluate((texts) => texts.map((text) =>
     new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('parsererror')?.textContent ?? ''), [svg, chart]);

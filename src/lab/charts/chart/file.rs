@@ -10,7 +10,7 @@ use crate::charts::texts;
 use crate::markup::escaped;
 
 /// The SVG's style sheet, with the colours of the light theme.
-const STYLE: &str = "text{font:11px Georgia,serif;fill:#55524b}.h{font-size:13px;fill:#1d1c1a}.up,.axis{text-anchor:end}.across,.name{text-anchor:middle}\
+const STYLE: &str = "text{font-size:11px;font-family:Georgia,serif;fill:#55524b}.h{font-size:13px;fill:#1d1c1a}.up,.axis{text-anchor:end}.across,.name{text-anchor:middle}\
 .head,.name,.end{fill:#1d1c1a}path{fill:none;stroke:currentColor;stroke-width:1.6;stroke-linejoin:round;stroke-linecap:round}.tint{stroke:none;fill:currentColor;opacity:.14}\
 .dots{stroke-width:4;opacity:.75}.dots.write,.dots.other-1{stroke-linecap:square}.marks,.names{fill:#fcfbf8}.bars{stroke:none;fill:currentColor;opacity:.7}\
 .line.second,.line.formula,.line.other-1{stroke-dasharray:5 3}.line.other-2,.change{stroke-dasharray:2 3}.line.other-3{stroke-dasharray:8 3 2 3}\
@@ -37,6 +37,10 @@ impl Chart {
     }
 
     pub fn svg(&self) -> String {
+        netsplit_svg::flatten(&self.styled_svg())
+    }
+
+    pub(in crate::charts) fn styled_svg(&self) -> String {
         let drawing = Drawing::new(self, WIDTH);
         let mut drawn = String::new();
         for shape in &drawing.shapes {

@@ -12,10 +12,10 @@ const STRIP_WIDTH: f64 = 330.0;
 const FLAGS_HEIGHT: f64 = 60.0;
 const HEAD_HEIGHT: f64 = 68.0;
 
-const STYLE: &str = ".m text{font:13px Georgia,serif;text-anchor:start;fill:#1d1c1a;stroke:none}.m .end{text-anchor:end}.m .middle{text-anchor:middle}\
+const STYLE: &str = ".m text{font-size:13px;font-family:Georgia,serif;text-anchor:start;fill:#1d1c1a;stroke:none}.m .end{text-anchor:end}.m .middle{text-anchor:middle}\
 .m .title{font-size:20px;font-weight:600}.m .big{font-size:36px;font-weight:600}.m .was{font-size:18px;font-weight:400;fill:#55524b}\
 .m .latency{fill:#0b64a0}.m .good{fill:#00694d}.m text.stale,.m tspan.stale{fill:#8a5700}.m .failed,.m text.outage,.m .unserved{fill:#c22f17}.m .lost{fill:#7b2f9e}.m .kind{fill:#fff;font-size:10px}\
-.m path{vector-effect:non-scaling-stroke;stroke-linecap:round;stroke-linejoin:round}.m path.stale{fill:#f2ac1d}.m .waiting{fill:#ecb9b0}.m .served{fill:#cfe5da}.m path.outage{fill:#f3d5d0}\
+.m path{stroke-linecap:round;stroke-linejoin:round}.m path.stale{fill:#f2ac1d}.m .waiting{fill:#ecb9b0}.m .served{fill:#cfe5da}.m path.outage{fill:#f3d5d0}\
 .m .line{fill:none;stroke:#0b64a0;stroke-width:3}.m .other{fill:none;stroke:#8d897f;stroke-width:2}.m .guide{stroke:#ddd7ca}.m .fresh{stroke:#00694d;stroke-width:4}\
 .m .gesture,.m .election{stroke:#1d1c1a;stroke-width:1.5}.m .election{stroke-dasharray:3 4}";
 
@@ -33,7 +33,7 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
             &text(along(flag.x) - shift, if flag.is_raised { 18.0 } else { 36.0 }, "", &escaped(&flag.label));
     }
     for (x, label) in &view.ticks {
-        out += &text(along(*x), 54.0, "middle", label);
+        out += &text(along(*x), 54.0, "middle", &escaped(label));
     }
     let each = (height - FLAGS_HEIGHT - MARGIN) / 3.0;
     for (index, meter) in view.meters.iter().enumerate() {
@@ -53,6 +53,22 @@ fn along(percent: f64) -> f64 {
     percent / 100.0 * STRIP_WIDTH
 }
 
+/// Converts a strip's path from percent to pixels. A transform would stretch the strokes too, because SVG 1.1 has no
+/// `vector-effect`.
+fn in_pixels(path: &str, height: f64) -> String {
+    let (x_scale, y_scale) = (STRIP_WIDTH / 100.0, height / 100.0);
+    let commands = path.matches(char::is_alphabetic);
+    let arguments = path.split(char::is_alphabetic).skip(1);
+    let convert = |(command, arguments): (&str, &str)| {
+        let scales = if matches!(command, "V" | "v") { [y_scale; 2] } else { [x_scale, y_scale] };
+        let numbers = arguments.split(' ').filter_map(|number| number.parse::<f64>().ok());
+        let scaled: Vec<_> =
+            numbers.zip(scales).map(|(number, scale)| format!("{:.1}", number * scale)).collect();
+        command.to_owned() + &scaled.join(" ")
+    };
+    commands.zip(arguments).map(convert).collect()
+}
+
 fn text(x: f64, y: f64, class: &str, markup: &str) -> String {
     format!("<text x=\"{x:.0}\" y=\"{y:.0}\" class=\"{class}\">{markup}</text>")
 }
@@ -70,33 +86,41 @@ fn draw(
         Some((other, label)) => format!("{label} {}, {}", other.text, headline.status),
         None => headline.status.to_owned(),
     };
+    let unit = format!(" {}", number.unit);
+    let [was, value, unit] = [was.as_str(), &number.text, unit.trim_end()].map(escaped);
     let big = format!(
-        "<tspan class=\"was\">{was} </tspan><tspan class=\"{}\">{}</tspan><tspan class=\"was\"> {}</tspan>",
-        number.tone, number.text, number.unit
+        "<tspan class=\"was\">{was} </tspan><tspan class=\"{}\">{value}</tspan><tspan class=\"was\">{unit}</tspan>",
+        number.tone
     );
-    *out += &text(0.0, top + 36.0, "title", title);
-    *out += &text(0.0, top + 56.0, "", subtitle);
+    *out += &text(0.0, top + 36.0, "title", &escaped(title));
+    *out += &text(0.0, top + 56.0, "", &escaped(subtitle));
     *out += &text(right, top + 40.0, "big end", &big);
     *out += &text(
         right,
         top + 58.0,
         if counts.is_empty() { "failed end" } else { "lost end" },
-        &(headline.warning.clone() + counts),
+        &escaped(&(headline.warning.clone() + counts)),
     );
     let (top, height) = (top + HEAD_HEIGHT, height - HEAD_HEIGHT);
-    *out += &format!(
-        "<svg y=\"{top:.0}\" width=\"{STRIP_WIDTH}\" height=\"{height:.0}\" viewBox=\"0 0 100 100\" preserveAspectRatio=\"none\">"
-    );
+    *out += &format!("<svg y=\"{top:.0}\" width=\"{STRIP_WIDTH}\" height=\"{height:.0}\">");
     for (class, data) in &strip.paths {
-        *out += &format!("<path class=\"{class}\" d=\"{data}\"/>");
+        *out += &format!("<path class=\"{class}\" d=\"{}\"/>", in_pixels(data, height));
     }
     *out += "</svg>";
     let baseline = |percent: f64| top + percent / 100.0 * height + 4.0;
     for (x, y, class, note) in &strip.notes {
-        *out += &text(along(*x) + 3.0, baseline(*y), class, note);
+        *out += &text(along(*x) + 3.0, baseline(*y), class, &escaped(note));
     }
     for label in &strip.labels {
         let value = label.number.as_ref().map_or("", |number| &number.text);
-        *out += &text(STRIP_WIDTH + 6.0, baseline(label.y), "", &format!("{} {value}", escaped(&label.name)));
+        *out += &text(STRIP_WIDTH + 6.0, baseline(label.y), "", &escaped(&format!("{} {value}", label.name)));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_strip_is_stretched_along_each_axis() {
+        assert_eq!(super::in_pixels("M10 50H100V0v-10h0z", 80.0), "M33.0 40.0H330.0V0.0v-8.0h0.0z");
     }
 }

@@ -182,6 +182,7 @@ fn a_saved_picture_says_what_it_shows() {
     });
     let Some(Effect::Save { text, .. }) = effects.last() else { panic!("{effects:?}") };
     assert!(text.contains(">Raft over three continents at 7.700 s: Before &lt;the&gt; cut</text>"));
+    assert!(!text.contains("<style") && !text.contains("var("), "drawing programs would show it in black");
 }
 
 #[test]

@@ -9,11 +9,11 @@ use crate::geometry::{Point, Size};
 use crate::run::Run;
 use crate::run::selection::{Selected, Target};
 
-/// A saved picture is in the light theme, on white.
+/// A saved picture is in the light theme, on white. Linux has a substitute for Times, and its default serif is too wide for the labels.
 const FILE_STYLES: &str = concat!(
     ".sd{--if-light:initial;--if-dark: ;}",
     include_str!("../../../../static/styles/diagram.css"),
-    ".sd{--sd-ground:#fff}"
+    ".sd{--sd-ground:#fff;font-family:'Source Serif 4',Charter,Georgia,'Times New Roman',serif}"
 );
 
 impl SpaceTime {
@@ -57,7 +57,10 @@ impl SpaceTime {
             .shown()
             .map(|(recording, view)| draw(recording, view, &overlay, Canvas::SLIDE))
             .unwrap_or_default();
-        (picture.file(title, FILE_STYLES), Size { width: picture.size.0, height: picture.size.1 })
+        (
+            netsplit_svg::flatten(&picture.file(title, FILE_STYLES)),
+            Size { width: picture.size.0, height: picture.size.1 },
+        )
     }
 }
 
