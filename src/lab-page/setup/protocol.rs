@@ -44,8 +44,7 @@ fn card(entry: &netsplit_protocols::Entry, lab: &Lab, handle: &Handle) -> Html {
     let contract = if is_chosen {
         lab.shown_run().session.contract()
     } else {
-        let usual = about.parameters.iter().map(|parameter| parameter.range.default_value(nodes));
-        (entry.contract)(&usual.collect::<Vec<u64>>(), nodes)
+        (entry.contract)(&entry.lab_parameters(nodes), nodes)
     };
     html! {
         <li key={id}>

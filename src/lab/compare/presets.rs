@@ -86,9 +86,7 @@ fn other_protocol(run: &Run) -> Option<Preset> {
     let nodes = run.session.group_size();
     let found = run.protocols().find_map(|entry| {
         let about = (entry.about)();
-        let parameters: Vec<u64> =
-            about.parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect();
-        let there = (entry.contract)(&parameters, nodes);
+        let there = (entry.contract)(&entry.lab_parameters(nodes), nodes);
         let weak = there.consistency > Consistency::Causal;
         let other = if strong { weak } else { there.consistency == Consistency::Linearizable };
         (other && about.id != run.session.about().id && nodes > 1).then_some((about, there))

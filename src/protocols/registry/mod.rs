@@ -5,7 +5,7 @@ pub mod on_demand;
 
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{About, Contract, Protocol};
+use netsplit_sim::protocol::{About, Contract, Parameter, Protocol, Range};
 use netsplit_sim::setup::Setup;
 
 use crate::portable::Portable;
@@ -50,6 +50,21 @@ impl Entry {
     /// The protocol's profile. It is a lookup and not a field, so that a page that never calls this links no profiles.
     pub fn profile(&self) -> &'static Profile {
         PROFILES[usize::from(self.index)]
+    }
+
+    /// The parameters with which the lab starts it: the defaults, except for its [`Profile::lab_choices`].
+    pub fn lab_parameters(&self, nodes: u16) -> Vec<u64> {
+        let value = |parameter: &Parameter| {
+            let chosen = self.profile().lab_choices.iter().find(|(id, _)| *id == parameter.id);
+            let index = match (chosen, &parameter.range) {
+                (Some((_, chosen)), Range::Choice { of, .. }) => {
+                    of.iter().position(|choice| choice.id == *chosen)
+                }
+                _ => None,
+            };
+            index.map_or_else(|| parameter.range.default_value(nodes), |index| index as u64)
+        };
+        (self.about)().parameters.iter().map(value).collect()
     }
 
     /// Whether the protocol has a leader, a primary or a single replica. Every page needs this, so it links no profiles.

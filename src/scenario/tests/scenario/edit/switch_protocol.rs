@@ -104,8 +104,8 @@ fn a_protocol_keeps_what_its_card_promises_whatever_was_set_for_the_one_before()
         for entry in netsplit_protocols::ALL.iter().filter(|entry| (entry.about)().id != about.id) {
             let id = (entry.about)().id;
             let session = Session::new(scenario.with_protocol(id).0).expect("valid");
-            let alone = Session::new(Scenario { protocol: plain(id), ..Scenario::default() }).expect("valid");
-            assert_eq!(session.contract(), alone.contract(), "{id} after {}", about.id);
+            let card = (entry.contract)(&entry.lab_parameters(3), 3);
+            assert_eq!(session.contract(), card, "{id} after {}", about.id);
         }
     }
 }
