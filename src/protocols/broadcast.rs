@@ -276,6 +276,7 @@ impl Protocol for Broadcast {
     fn keeps(&self, written: &Written) -> bool {
         self.disk.data.past().contains(written.op)
             || self.disk.held().any(|held| held.request.op == written.op)
+            || self.will_resend(written.op)
     }
 
     fn footprint(&self) -> usize {

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::observe::caption::LogicalTime;
 use netsplit_sim::protocol::Context;
 use netsplit_sim::time::Span;
@@ -96,6 +96,13 @@ impl Broadcast {
         let id = self.retransmission.interval.map(|_| time.lamport);
         context.send(to, Message { time: Rc::clone(time), body, id });
         self.schedule_retransmission(context);
+    }
+
+    /// Whether a write is in a message that this node is going to resend.
+    pub(super) fn will_resend(&self, op: OpId) -> bool {
+        let mut messages = self.disk.outbox.0.iter().flat_map(|messages| messages.as_map().values());
+        self.retransmission.is_on()
+            && messages.any(|body| matches!(body, Body::Submit(update) if update.request.op == op))
     }
 
     pub(super) fn on_ack(&mut self, from: NodeId, id: u64) {

@@ -73,8 +73,8 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
 fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
     let current = [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads];
     // Two primaries may depose each other. With manual failover no node then takes over, so the replicas
-    // don't converge.
-    let convergence = (!settings.automatic).then_some(Promise::Converges);
+    // don't converge. Without epochs, neither of them has to give way.
+    let convergence = (!settings.automatic || !settings.epochs).then_some(Promise::Converges);
     let ends = |command, then, loses: bool| {
         let lost = loses.then_some(Promise::NoLostWrites);
         ByHand { command, ends: current.into_iter().chain(lost).chain(convergence).collect(), then }
@@ -85,10 +85,10 @@ fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
     let forced = "A node was promoted by force. It may be missing acknowledged writes, and the old primary may keep serving requests.";
     let promote = (!settings.automatic).then(|| ends(command::PROMOTE, promoted, not_all && !by_vote));
     let force = ends(command::FORCE, forced, not_all);
-    let then = "The primary was demoted, and the backups can’t catch up without one.";
-    let demote =
-        convergence.map(|convergence| ByHand { command: command::DEMOTE, ends: vec![convergence], then });
-    if nodes == 1 { Vec::new() } else { promote.into_iter().chain(demote).chain([force]).collect() }
+    // A demoted node doesn't stand for election, so even automatic failover can run out of candidates.
+    let then = "A node was demoted. If no other node takes over, the backups can’t catch up.";
+    let demote = ByHand { command: command::DEMOTE, ends: vec![Promise::Converges], then };
+    if nodes == 1 { Vec::new() } else { promote.into_iter().chain([demote, force]).collect() }
 }
 
 /// See [`crate::profile::Profile::why_not_guaranteed`].

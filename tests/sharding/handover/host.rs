@@ -294,6 +294,9 @@ impl<P: Portable> Protocol for Handover<P> {
     fn view(&self, view: &mut ReplicaView) {
         if let Some(replica) = &self.disk.replica {
             replica.view(view);
+            view.non_members
+                .iter_mut()
+                .for_each(|member| *member = node_of(*member, self.nodes, self.disk.generation));
         }
     }
 
