@@ -207,3 +207,51 @@ fn random_registers_agree_with_the_definition() {
     }
     assert!(excused > 0 && unknown > 0, "{excused} excused, {unknown} unknown");
 }
+
+#[test]
+fn the_read_that_was_called_last_decides_and_every_final_read_of_a_text_counts() {
+    let update = |f: &str, value: &str, call: u32, ok: &str| {
+        format!(
+            r#"{{"process":0,"f":"{f}","key":"x","value":{value},"call":{call},"return":{},"ok":{ok}}}"#,
+            call + 1
+        )
+    };
+    let read = |process: u32, out: &str, [call, end]: [u32; 2], is_final: bool| {
+        format!(
+            r#"{{"process":{process},"f":"read","key":"x","out":{out},"call":{call},"return":{end},"ok":true,"final":{is_final}}}"#
+        )
+    };
+    let (a, add) = (update("append", r#""a""#, 0, "true"), update("add", "1", 0, "true"));
+    let (empty, just_a) = (r#""""#, r#""a""#);
+    for (lines, expected) in [
+        (vec![a.clone(), read(1, empty, [6, 7], true), read(2, just_a, [8, 9], true)], "broken"),
+        (
+            vec![
+                a.clone(),
+                update("append", r#""b""#, 4, "true"),
+                read(1, just_a, [6, 7], false),
+                read(2, just_a, [2, 9], false),
+            ],
+            "broken",
+        ),
+        (
+            vec![a.clone(), update("append", r#""ab""#, 2, "null"), read(1, r#""ab""#, [4, 5], true)],
+            "unknown",
+        ),
+        (vec![a.clone(), read(2, empty, [2, 9], false), read(1, just_a, [5, 6], true)], "holds"),
+        (vec![a, read(2, just_a, [2, 9], false), read(1, empty, [5, 6], false)], "unknown"),
+        (vec![add.clone(), read(2, "0", [2, 9], false), read(1, "1", [5, 6], false)], "holds"),
+        (vec![add, read(2, "1", [2, 9], false), read(1, "0", [5, 6], false)], "unknown"),
+        (
+            vec![
+                update("insert", "1", 0, "true"),
+                read(2, "[]", [2, 9], false),
+                read(1, "[1]", [5, 6], false),
+            ],
+            "holds",
+        ),
+    ] {
+        let text = lines.join("\n");
+        assert_eq!(checked(&jsonl::read(&text).expect("a history")).name(), expected, "{text}");
+    }
+}

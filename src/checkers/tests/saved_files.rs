@@ -64,6 +64,13 @@ fn the_other_times_decide_what_a_separator_means() {
 }
 
 #[test]
+fn a_later_time_without_a_point_puts_an_earlier_point_in_doubt() {
+    assert!(last_time(",", &["1.100", "1.200", "200", "850"]).1);
+    let problem = refused(&table(",", &["1.100", "1.200", "200", "850", "900", "1.050"]));
+    assert!(problem.starts_with("line 2") && problem.contains("`1.100` could mean 1100"), "{problem}");
+}
+
+#[test]
 fn times_that_stay_ambiguous_are_rejected() {
     assert_eq!(
         refused(&table(",", &["200", "850", "1,451", "1,702"])),

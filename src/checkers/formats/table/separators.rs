@@ -80,6 +80,8 @@ pub(super) struct Separators<'t> {
     roles: [Option<Role>; 2],
     /// Whether a time so far had no decimal point.
     lacked_point: bool,
+    /// The ambiguous time, with its line, that was read as a decimal only because every time before it had a point.
+    assumed: Option<(String, usize)>,
 }
 
 impl<'t> Separators<'t> {
@@ -89,6 +91,7 @@ impl<'t> Separators<'t> {
             has_semicolons: super::rows::separator(text) == ';',
             roles: [None; 2],
             lacked_point: false,
+            assumed: None,
         }
     }
 
@@ -124,12 +127,23 @@ impl<'t> Separators<'t> {
             }
             Shape::Other => None,
         };
+        if self.lacked_point
+            && let Some((earlier, line)) = self.assumed.take()
+        {
+            // The earlier rows have been read already, so a different answer can only reject the table.
+            let current = std::mem::replace(&mut builder.line, line);
+            if self.decide(builder, columns, field, &earlier, '.')? == Role::Thousands {
+                return builder
+                    .expected(field, texts::ambiguous_time(&earlier, earlier.replace('.', ""), &earlier));
+            }
+            builder.line = current;
+        }
         Ok(thousands.map(|mark| cell.replace(mark, "")))
     }
 
     /// Chooses the role of a mark, when `cell` is the first ambiguous number that has it.
     fn decide(
-        &self,
+        &mut self,
         builder: &mut Builder,
         columns: &Columns,
         field: &'static str,
@@ -139,6 +153,7 @@ impl<'t> Separators<'t> {
         let is_usual_point = mark == '.' && !self.has_semicolons;
         // Seconds with three decimals are common, and shouldn't cost a second pass over the file.
         if is_usual_point && !self.lacked_point {
+            self.assumed = Some((cell.to_owned(), builder.line));
             return Ok(Role::Decimal);
         }
         let mut hints = Hints::default();

@@ -1,6 +1,6 @@
 //! Finds lost updates to counters, sets and texts from the reads alone. A read should reflect every update
 //! that was acknowledged before it began, unless the update was undone. If all later reads miss it too, it is
-//! lost. So the last read of such a key counts as final, even if it isn't marked.
+//! lost. So the read of such a key that was called last counts as final, even if it isn't marked.
 
 use std::collections::BTreeMap;
 
@@ -82,10 +82,10 @@ impl Readers<'_> {
         self.wording.observations.operations.iter().filter(|operation| operation.key == self.key)
     }
 
-    /// The first read that began after one event, and returned after a second and before a third.
-    fn first(&self, begun_after: u64, returned_after: u64, returned_before: u64) -> Option<&Observation> {
+    /// The first read that began after one event, and returned before another.
+    fn first(&self, begun_after: u64, returned_before: u64) -> Option<&Observation> {
         // A read that began after an event also returned after it.
-        let after = Some(begun_after.max(returned_after));
+        let after = Some(begun_after);
         let from = self.reads.partition_point(|read| read.returned <= after);
         let mut reads = self.reads[from..].iter().take_while(|read| read.returned < Some(returned_before));
         reads.find(|read| read.invoked > begun_after).copied()
@@ -113,7 +113,7 @@ impl Readers<'_> {
                 let removed = removals.find(|removal| !removal.is_done_before(insertion.invoked));
                 let until = removed.map_or(NEVER, |removal| removal.invoked);
                 let acknowledged = insertion.returned.unwrap_or(NEVER);
-                let Some(read) = self.first(acknowledged, last_shown, until) else { continue };
+                let Some(read) = self.first(acknowledged.max(last_shown), until) else { continue };
                 if removed.is_none() {
                     lost.push((read, insertion));
                     break;
@@ -151,17 +151,45 @@ impl Readers<'_> {
         })
     }
 
+    /// Checks every final read, or else the read that was called last.
     fn text(&self) -> Finding {
-        let Some(last) = self.reads.last() else { return Finding::Kept };
+        let appends = self.operations().filter(|operation| operation.may_update());
+        let last_append = appends.map(|append| append.invoked).max();
+        let mut reads = self.reads.clone();
+        reads.retain(|read| read.is_final && Some(read.invoked) > last_append);
+        if reads.is_empty() {
+            reads.extend(self.reads.iter().max_by_key(|read| read.invoked));
+        }
+        let mut result = Finding::Kept;
+        for read in reads {
+            match self.missed_appends(read) {
+                Finding::Kept => {}
+                unclear @ Finding::Unclear(_) => result = unclear,
+                lost @ Finding::Lost(_) => return lost,
+            }
+        }
+        result
+    }
+
+    /// The other reads that were still in progress when this one began. They may have seen a later state.
+    fn overlapping(&self, last: &Observation) -> impl Iterator<Item = &Observation> {
+        let later = self.reads.iter().rev().take_while(move |read| read.returned > Some(last.invoked));
+        later.copied().filter(move |read| read.id != last.id)
+    }
+
+    fn missed_appends(&self, last: &Observation) -> Finding {
         let observations = self.wording.observations;
         let Outcome::Read(found) = last.outcome else { return Finding::Kept };
         let found = observations.text(found);
         let mut ends: BTreeMap<&str, Vec<&Observation>> = BTreeMap::new();
-        for append in self.operations() {
-            if let (Call::Append(end), Outcome::Done) = (append.call, append.outcome)
-                && append.returned < Some(last.invoked)
-            {
-                ends.entry(observations.text(end)).or_default().push(append);
+        for append in
+            self.operations().filter(|append| append.may_update() && Some(append.invoked) < last.returned)
+        {
+            let Call::Append(end) = append.call else { continue };
+            // The read doesn't have to include the other appends, but their text could be mistaken for these.
+            let required = ends.entry(observations.text(end)).or_default();
+            if append.outcome == Outcome::Done && append.returned < Some(last.invoked) {
+                required.push(append);
             }
         }
         ends.remove("");
@@ -176,7 +204,14 @@ impl Readers<'_> {
             lost.extend(appends.into_iter().skip(places.len() - before));
         }
         if let Some(first) = lost.iter().min_by_key(|append| append.id) {
-            return self.lost(last, first, lost.len() - 1);
+            let has_it = |read: &Observation| match (read.outcome, first.call) {
+                (Outcome::Read(found), Call::Append(end)) => {
+                    observations.text(found).contains(observations.text(end))
+                }
+                _ => false,
+            };
+            let may_be_late = !last.is_final && self.overlapping(last).any(has_it);
+            return if may_be_late { tells_nothing() } else { self.lost(last, first, lost.len() - 1) };
         }
         places.put_in_order();
         let overlap = places.windows(2).any(|pair| pair[1].0 < pair[0].1);
@@ -227,8 +262,11 @@ impl Readers<'_> {
         };
         let goes_both_ways = sums.up != 0 && sums.down != 0;
         let is_short = |over: i128| if sums.down == 0 { over < 0 } else { sums.up == 0 && over > 0 };
-        let numbers: Vec<(&Observation, i128)> =
+        let mut numbers: Vec<(&Observation, i128)> =
             self.reads.iter().filter_map(|&read| Some((read, over(read)?))).collect();
+        if let Some(last) = (0..numbers.len()).max_by_key(|&index| numbers[index].0.invoked) {
+            numbers[last..].rotate_left(1);
+        }
         let Some((&(last, over), before)) = numbers.split_last() else { return Finding::Kept };
         let parts = open(last);
         let makes = |read: &Observation| {
@@ -236,6 +274,13 @@ impl Readers<'_> {
             texts::but(answered, texts::additions_before(so_far[acknowledged(read)]))
         };
         if is_short(over) {
+            let has_all = |read: &Observation| {
+                let number = observations.number_read(read);
+                number.is_some_and(|number| !is_short(i128::from(number) - so_far[acknowledged(last)]))
+            };
+            if self.overlapping(last).any(has_all) {
+                return Finding::Unclear(texts::late_or_lost(makes(last)));
+            }
             let sentence = texts::rest_not_seen(makes(last));
             let mut operations = sums.sure[..acknowledged(last)].to_vec();
             operations.push(last.id);
