@@ -27,7 +27,7 @@ const DEFAULT_FONT_SIZE_PX: f64 = 16.0;
 pub(crate) struct Style<'a> {
     /// The last declaration of a property wins.
     pub(crate) declarations: Vec<Declaration<'a>>,
-    pub(crate) parent: Option<&'a Style<'a>>,
+    pub(crate) parent: Option<&'a Self>,
 }
 
 impl Style<'_> {
