@@ -1,4 +1,4 @@
-//! What the lecturer should know about the whole class before importing its grades.
+//! Warnings about the whole class, which the lecturer should read before importing the grades.
 
 use crate::grades::Gradebook;
 use crate::sites::Site;

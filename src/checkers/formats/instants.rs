@@ -14,7 +14,7 @@ use crate::history::observation::{Observation, Observations, Session};
 /// When an operation was called and when it returned, as [fixed-point numbers](super::decimal).
 pub(super) type Interval = (i128, Option<i128>);
 
-/// What the intervals of [`number_events`] say besides the order of the events.
+/// The unit of the times that [`number_events`] gets.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Unit {
     Nanoseconds,

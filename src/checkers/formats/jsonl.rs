@@ -185,7 +185,7 @@ impl Reader {
         self.builder.finish(self.clock)
     }
 
-    /// The event numbers of the next operation. If they are placeholders, [`Self::finish`] replaces them.
+    /// The event numbers of the next operation. If any time is fractional, [`Self::finish`] renumbers all events.
     fn events(&mut self, call: &Json, returned: &Json) -> Field<(u64, Option<u64>)> {
         let Some(called) = time(call) else { return self.expected("call", texts::FROM_0) };
         let ended = time(returned);

@@ -262,7 +262,7 @@ fn table_in(document: &Document, chosen: Option<Site>) -> TableAndRows<'_> {
     table::read(&document.name, text, chosen)
 }
 
-/// What each document's name says about its owner.
+/// Identifies each document's owner from its name, where that is possible.
 fn namings(documents: &[Document], tables: &[TableAndRows<'_>], chosen: Option<Site>) -> Vec<Naming> {
     let (mut paths, mut roster) = (Vec::new(), Vec::new());
     for (Document { name, .. }, table) in documents.iter().zip(tables) {

@@ -13,7 +13,7 @@ use super::{Key, Site, is_number};
 /// A student's key and name.
 pub(crate) type Owner = (Key, String);
 
-/// What a path says about its file's owner.
+/// The result of looking for a file's owner in its path.
 pub(crate) enum Naming {
     Owned(Owner),
     /// The name is like this site's, but nothing confirms that the site gave it.

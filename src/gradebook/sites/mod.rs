@@ -40,7 +40,7 @@ impl Site {
         texts::EXPORTS[self as usize][0]
     }
 
-    /// What an export must have to be read as this kind.
+    /// Describes the columns or file names that this kind of export requires.
     pub(crate) fn requirement(self) -> &'static str {
         texts::EXPORTS[self as usize][1]
     }

@@ -12,7 +12,7 @@ use crate::unwrapping::has_token;
 
 /// How many lines a spreadsheet's user may have put above the header.
 const ABOVE: usize = 10;
-/// What forms and students write in place of a user name or a student number.
+/// Forms and students enter these words when they have no user name or student number.
 const NO_ACCOUNT: [&str; 8] = ["anonymous", "anonym", "anonyme", "anónimo", "n/a", "na", "none", "unknown"];
 /// How Moodle's status of an unfinished submission or attempt begins.
 const UNFINISHED: [&str; 6] = ["draft", "entwurf", "brouillon", "borrador", "in progress", "never submitted"];

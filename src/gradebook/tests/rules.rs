@@ -9,7 +9,7 @@ use crate::Site;
 
 const MAXIMUM: f64 = 20.0;
 const NAMES: [&str; 5] = ["Kim Aho", "Ana Kovač", "Bo Dahl", "李 明", "Jo O’Neil"];
-/// Without an ending. `#` stands for a number that differs between students.
+/// File names without an extension. Each student gets a different number in place of `#`.
 const FILE_NAMES: [&str; 9] = [
     "submissions",
     "cs_425_2026_fall",
@@ -140,7 +140,7 @@ impl Course {
         }
     }
 
-    /// What tells this person's row from the others.
+    /// The id or email address that identifies this person's row.
     fn identity(&self, id: usize) -> String {
         if self.site() == Site::Canvas { id.to_string() } else { format!("s{id}@uni.example") }
     }

@@ -85,7 +85,7 @@ fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
     let forced = "A node was promoted by force. It may be missing acknowledged writes, and the old primary may keep serving requests.";
     let promote = (!settings.automatic).then(|| ends(command::PROMOTE, promoted, not_all && !by_vote));
     let force = ends(command::FORCE, forced, not_all);
-    // A demoted node doesn't stand for election, so even automatic failover can run out of candidates.
+    // A demoted node never becomes a candidate, so even automatic failover may find no new primary.
     let then = "A node was demoted. If no other node takes over, the backups can’t catch up.";
     let demote = ByHand { command: command::DEMOTE, ends: vec![Promise::Converges], then };
     if nodes == 1 { Vec::new() } else { promote.into_iter().chain([demote, force]).collect() }

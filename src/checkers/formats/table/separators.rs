@@ -174,7 +174,7 @@ impl<'t> Separators<'t> {
     }
 }
 
-/// What the times of a table suggest about the role of one mark.
+/// Evidence from a table's times for whether a mark separates decimals or thousands.
 #[derive(Default)]
 struct Hints {
     /// The only role in which some operation doesn't end before it starts.

@@ -305,7 +305,7 @@ impl Played {
         )
     }
 
-    /// What clients did, what went wrong and what the protocol noted, each with its instant. Messages are left out,
+    /// Lists the clients' operations, the faults and the protocol's notes, each with its time. Messages are left out,
     /// unless the protocol gives them logical timestamps.
     fn story(&self) -> String {
         let (session, cluster) = (&self.session, self.session.cluster());
