@@ -125,9 +125,11 @@ fn links_lead_somewhere() {
 fn paths_exist() {
     let mut missing = Vec::new();
     for page in pages() {
-        // The reader creates a tutorial's files, and the set-up creates `node_modules`.
+        // The reader creates a tutorial's files, the set-up creates `node_modules`, and the browser tests create their output folder.
         let is_created = |path: &str| {
-            path.contains("node_modules") || page.blocks.iter().any(|block| block.says("file") == Some(path))
+            path.contains("node_modules")
+                || path.starts_with("tests/browser/out/")
+                || page.blocks.iter().any(|block| block.says("file") == Some(path))
         };
         for path in page.paths().into_iter().filter(|path| !is_created(path) && !root().join(path).exists()) {
             missing.push(format!("{}: {path}", page.path.display()));
