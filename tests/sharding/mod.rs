@@ -3,3 +3,4 @@
 mod cluster;
 mod handover;
 mod schemes;
+mod stored_runs;
