@@ -194,6 +194,10 @@ impl Protocol for Chain {
         self.settings = Settings::of(parameters);
     }
 
+    fn is_forwarded_request(message: &Message) -> bool {
+        matches!(message, Message::Forward(..))
+    }
+
     fn forge(message: &mut Message, value: Value) {
         match message {
             Message::Update(_, writes) => writes.iter_mut().for_each(|request| request.call.forge(value)),

@@ -356,6 +356,10 @@ impl Protocol for Lock {
         self.settings = Settings::of(parameters);
     }
 
+    fn is_forwarded_request(message: &Message) -> bool {
+        matches!(message, Message::Forward(..))
+    }
+
     fn forge(message: &mut Message, value: Value) {
         if let Message::Write { request, .. } = message {
             request.call.forge(value);

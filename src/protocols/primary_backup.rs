@@ -309,6 +309,15 @@ impl Protocol for PrimaryBackup {
         }
     }
 
+    fn forwards(&self, call: Call) -> bool {
+        self.role == Role::Backup
+            && !(matches!(call, Call::Read { .. }) && self.settings.reads == ReadAt::Any)
+    }
+
+    fn is_forwarded_request(message: &Message) -> bool {
+        matches!(message, Message::Forward { .. })
+    }
+
     fn forge(message: &mut Message, value: Value) {
         message::forge(message, value);
     }

@@ -327,6 +327,10 @@ impl Protocol for Quorum {
         }
     }
 
+    fn is_forwarded_request(message: &Message) -> bool {
+        matches!(message, Message::Forward(..))
+    }
+
     fn forge(message: &mut Message, value: Value) {
         message.forge(value);
     }

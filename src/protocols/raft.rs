@@ -3,7 +3,7 @@
 //!
 //! The algorithm is in this file, `raft/election.rs` and `raft/replication.rs`, with its messages in
 //! `message.rs` and its durable state in `disk.rs`. `clients.rs`, `reads.rs` and `membership.rs` add request
-//! routing, reads that bypass the log, and membership changes.
+//! routing, reads that bypass the log, and membership changes. `decisions.rs` lets another service embed a group.
 //!
 //! The cluster keeps one replicated **log**, and every node applies its entries in order to its own state
 //! machine. Time is divided into **terms**, each with at most one **leader**. Only the leader accepts
@@ -68,6 +68,7 @@ mod about;
 mod captions;
 mod clients;
 mod contract;
+mod decisions;
 mod diagnosis;
 mod disk;
 mod election;
@@ -85,6 +86,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::Caption;
 use netsplit_sim::observe::lost_writes::Written;
@@ -95,6 +97,7 @@ use crate::parts::state_machine::StateMachine;
 
 pub use about::note;
 pub use contract::{calls, contract};
+pub use decisions::Decision;
 pub use disk::{Disk, Entry, Members, Snapshot, What};
 pub use flaws::Flaw;
 pub use message::{Campaign, Message, Outcome, version};
@@ -457,6 +460,15 @@ impl Protocol for Raft {
             Some(target) => self.command(command, target, false, context),
             None => context.note(note::REFUSED),
         }
+    }
+
+    fn forwards(&self, call: Call) -> bool {
+        self.role != Role::Leader
+            && !(matches!(call, Call::Read { .. }) && self.settings.reads == ReadMode::Any)
+    }
+
+    fn is_forwarded_request(message: &Message) -> bool {
+        matches!(message, Message::Forward { .. })
     }
 
     fn forge(message: &mut Message, value: Value) {

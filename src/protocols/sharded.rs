@@ -1,38 +1,39 @@
 //! Partition *and* replicate: a cluster whose keys are split into shards, each of which is a group of replicas that
 //! runs any registered replication protocol. A node holds replicas of several shards.
 //!
-//! **Who knows where a key is.** The first node keeps the map, as a master does in Bigtable (Chang and others, OSDI
-//! 2006, section 5.1); every node has a copy of it with a version, and routes by that. A node that is sent a request by a
-//! stale map answers with the newer one, and the request is sent again (`routing`). Clients learn places from
-//! answers, key by key, as Redis Cluster's clients do from MOVED.
+//! **The shard map** says which nodes hold which keys. A **controller** decides its versions (`controller`), and keeps its
+//! decisions in a small Raft group (`controller_group`). Every node routes by its own copy of the map, and by its own record
+//! of which nodes respond (`routing`, `health`), so requests don't depend on the controller. A node that gets a request by a
+//! stale map responds with the newer one.
 //!
-//! **How a shard changes hands.** A shard never changes its keys or its members: it is replaced. The members
-//! of the new shard copy the keys from the old ones while those serve, a few at a time (`receiving`). When they have
-//! all, the old shard is *sealed*: its members stop for good and say what they hold; one member of the new
-//! shard, the collector, fetches what has changed meanwhile and settles what the new shard starts from (`collecting`).
-//! When a majority has it, the new shard takes over in the next version of the map (`keeping`). This is
-//! how live migration of virtual machines hides its cost (Clark and others, NSDI 2005, section 3: pre-copy, then stop
-//! and copy the rest; for databases: Das, Nishimura, Agrawal and El Abbadi, *Albatross*, VLDB 2011), with the stop
-//! of *Reconfiguring a State Machine* (Lamport, Malkhi and Zhou 2010). Every step is on disk before anybody is told of
-//! it, and every message is sent again until it is answered, so a crash in the middle only delays it.
+//! **A handover** replaces a shard, because a shard's keys and members never change. The new members copy the keys while the old
+//! shard serves (`receiving`). Then the old shard is *sealed*: its members stop and report what they hold. One new member, the
+//! collector, fetches the changes and fixes the new shard's initial data (`handover`). Once a majority has that data, the new shard
+//! takes over in the next version of the map. Live migration of virtual machines hides its cost in the same way (Clark and others,
+//! NSDI 2005, section 3; for databases: Das, Nishimura, Agrawal and El Abbadi, *Albatross*, VLDB 2011), and sealing is the stop of
+//! *Reconfiguring a State Machine* (Lamport, Malkhi and Zhou 2010). Every step is on disk before it is announced, and every message
+//! is resent until it gets a response. If a node that the handover needs fails, the controller aborts it, and the old shard serves again.
 //!
-//! **What holds.** Each key is in one shard at a time, and what the shard's protocol promises about a key holds. An
-//! operation about one key goes to one shard. Queries over several keys ask every shard that has some of them
-//! and give up on the slow ones at a deadline (`asking`): each key is read or written on its own, and nothing holds them
-//! together. For that there is [`crate::two_phase_commit`].
+//! **Guarantees.** Each key is in one shard at a time, so it has the guarantees of that shard's protocol. A query over several keys
+//! asks every shard that has some of them, and gives up on the slow ones at a deadline (`scatter_gather`). It isn't atomic: for that
+//! there is [`crate::two_phase_commit`].
 
 mod about;
-mod asking;
-mod collecting;
 mod contract;
+mod controller;
+mod controller_group;
 mod disk;
 mod flaws;
-mod keeping;
+mod handover;
+mod health;
 mod labels;
 mod member;
 mod message;
 mod receiving;
+mod replicas;
 mod routing;
+mod scatter_gather;
+mod shard_map;
 mod view;
 
 use netsplit_watch_macro::watched;
@@ -42,32 +43,35 @@ use netsplit_sim::action::Reshape;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::history::QueryId;
+use netsplit_sim::history::{Call, QueryId};
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
-    About, Answer, Ask, Context, Environment, Fault, Label, Protocol, Request, Survives, TimerId,
+    About, Answer, Ask, Context, Environment, Fault, Label, Load, Protocol, Request, Survives, TimerId,
 };
+use netsplit_sim::revision::Fix;
 use netsplit_sim::setup::Setup;
-use netsplit_sim::sharding::{ShardId, Traffic};
+use netsplit_sim::sharding::{ControllerStatus, ShardId, ShardMap, Traffic};
 use netsplit_sim::time::Span;
 
 use crate::partitioning::Layout;
 use crate::portable::Portable;
+use crate::raft;
 pub use about::{about, note, with_layer};
-use asking::Query;
 pub use contract::contract;
 pub use flaws::Flaw;
 pub(crate) use member::Family;
 
-use collecting::{Collecting, Sealing};
+use about::LaterKinds;
+use controller::Observations;
 use disk::{Disk, State};
+use handover::{Collecting, Sealing};
+use health::Health;
 use member::{Member, MemberEffects};
-use message::{Job, Message};
+use message::{Control, Job, Message};
+use scatter_gather::Query;
 
-/// The node that keeps the shard map.
-const KEEPER: NodeId = NodeId(0);
-/// How often nodes report to the keeper.
+/// How often nodes report to the controller.
 const REPORT: Span = Span::from_ms(250);
 /// After how many reports in a row that did not come a node is believed to be down.
 const SILENT: u32 = 4;
@@ -81,7 +85,7 @@ const RUNNING: usize = 1_024;
 #[derive(Clone)]
 pub struct Sharded {
     me: NodeId,
-    /// This node's settings. The keeper decides where the shards go.
+    /// This node's settings. The controller decides where the shards go.
     layout: Layout,
     inner: Vec<u64>,
     family: &'static Family,
@@ -109,12 +113,14 @@ pub struct Sharded {
     came: bool,
     /// Nodes believed to be running.
     up: Rc<[NodeId]>,
-    /// On the keeper, by node: reports in a row that did not come. On the others: the keeper's silence.
+    /// By node, the report intervals without a report from it. On other nodes than the controller's leader, only the leader's
+    /// entry is used: it counts the reports without a response.
     silent: Vec<u32>,
-    /// On the keeper: which nodes have copied which new shard.
-    copied: OrderedMap<ShardId, Vec<NodeId>>,
-    /// On the keeper, by key: recent load.
-    load: Vec<u64>,
+    /// The highest known term of the controller, and its leader.
+    leader: (u64, NodeId),
+    observed: Observations,
+    health: Health,
+    later: LaterKinds,
     /// Operations served since the last report.
     served: OrderedMap<Key, u32>,
     /// Operations served since the start, by shard.
@@ -131,12 +137,17 @@ pub enum Timer {
         id: TimerId,
         label: u8,
     },
-    /// Report to the keeper. On the keeper: check which nodes are silent.
+    /// Report to the controller. On its leader: check which nodes are silent.
     Report,
     Step,
     Retry,
     Linger,
     Deadline(QueryId),
+    /// A timer of the controller's Raft group.
+    Controller {
+        timer: raft::Timer,
+        label: u8,
+    },
 }
 
 /// A message of a move that must not be repeated yet.
@@ -171,8 +182,13 @@ pub(crate) fn cluster(
     parameters: &[u64],
 ) -> Cluster {
     member::register(read(parameters).0.protocol, family);
-    Cluster::with_disks::<Sharded>(setup, parameters, vec![Disk::with_flaw(flaw); setup.nodes.len()])
-        .described(family.about_with_layer)
+    let disks = vec![Disk::with_flaw(flaw); setup.nodes.len()];
+    let cluster = Cluster::with_disks::<Sharded>(setup, parameters, disks).described(family.about_with_layer);
+    if setup.revision.has(Fix::ControllerIsReplicated) {
+        cluster.with_control_kinds(LaterKinds::after(&(family.about)()).control_kinds())
+    } else {
+        cluster
+    }
 }
 
 fn read(words: &[u64]) -> (Layout, Vec<u64>) {
@@ -197,6 +213,16 @@ impl Sharded {
             context.set_timer(linger, Timer::Linger);
         }
         self.outbox.or_default(to).push(message);
+    }
+
+    /// Sends a message that is never batched.
+    fn send_control(&self, to: NodeId, control: Control, context: &mut Context<'_, Self>) {
+        context.send(to, Message::Control { kind: self.later.messages + control.index(), control });
+    }
+
+    fn others(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let me = self.me;
+        (0..self.silent.len() as u16).map(NodeId).filter(move |node| *node != me)
     }
 
     /// Puts the changed records on disk before anything of this handler leaves the node.
@@ -282,14 +308,14 @@ impl Sharded {
                 let map = Rc::clone(&self.disk.records.map);
                 self.send(from, Message::Map(map), context);
             }
-            Message::Report(report) => self.heard(from, &report, context),
-            Message::Alive { version, up } => self.alive(version, up, context),
+            Message::Report(report) => self.on_report(from, &report, context),
+            Message::Alive { version, up } => self.on_alive(from, version, up, context),
             Message::Pull { to, from: old, after } => self.pulled(from, to, old, after, context),
             Message::Parcels { to, from: old, after, parcels, last } => {
                 self.parcels(to, old, after, parcels, last, context);
             }
             Message::Seal { to, from: old } => {
-                if !self.knows_move(to) {
+                if !self.may_seal_for(to, context) {
                     self.send(from, Message::WantMap, context);
                     return;
                 }
@@ -304,7 +330,16 @@ impl Sharded {
             Message::Fetched { to, from: old, parcels } => self.fetched(from, to, old, parcels, context),
             Message::Settled { shard, parts } => self.settled(from, shard, &parts, context),
             Message::Installed { shard } => self.installed(from, shard, context),
-            Message::Finished { shard } => self.finished(shard, context),
+            Message::Finished { shard } => self.on_finished(shard, context),
+            Message::Control { control, .. } => match control {
+                Control::Raft(message) => {
+                    self.with_group(context, &|raft, inner| raft.on_message(from, message.clone(), inner))
+                }
+                Control::Leader(term) => self.on_leader(from, term, context),
+                Control::Ping => self.send_control(from, Control::Pong, context),
+                Control::Pong => {}
+                Control::WantData(shard) => self.on_want_data(from, shard, context),
+            },
             Message::Batch(messages) => {
                 for message in messages {
                     self.handle(from, message, context);
@@ -333,7 +368,6 @@ impl Protocol for Sharded {
         };
         let mut node = Self {
             me,
-            load: vec![0; layout.keys as usize],
             layout,
             inner,
             family,
@@ -351,7 +385,11 @@ impl Protocol for Sharded {
             came: false,
             up: (0..nodes).map(NodeId).collect(),
             silent: vec![0; usize::from(nodes)],
-            copied: OrderedMap::new(),
+            // The first node leads at the start. If it no longer does, the leader will notice the missing reports.
+            leader: (0, NodeId(0)),
+            observed: Observations::default(),
+            health: Health::default(),
+            later: LaterKinds::after(&(family.about)()),
             served: OrderedMap::new(),
             served_in_all: OrderedMap::new(),
             traffic: Traffic::default(),
@@ -359,7 +397,16 @@ impl Protocol for Sharded {
         };
         node.use_parameters();
         if node.resumed {
-            node.reboot_members();
+            node.disk
+                .members
+                .keys()
+                .copied()
+                .collect::<Vec<_>>()
+                .into_iter()
+                .for_each(|id| node.reboot_member(id));
+            if let Some(mut raft) = node.disk.raft.take() {
+                node.boot_group(std::mem::take(raft.stable()));
+            }
         } else {
             node.create_records();
         }
@@ -378,6 +425,7 @@ impl Protocol for Sharded {
             context.note(note::RESUMED);
         }
         self.start_members(context);
+        self.start_group(context);
         context.set_timer(REPORT, Timer::Report);
         self.step_after(Span(1), context);
         self.finish_handler(context);
@@ -394,12 +442,33 @@ impl Protocol for Sharded {
         self.finish_handler(context);
     }
 
-    fn on_reshape(&mut self, change: &Reshape, context: &mut Context<'_, Self>) {
-        self.reshape(change, context);
+    fn on_reshape(&mut self, number: u32, change: &Reshape, context: &mut Context<'_, Self>) {
+        self.reshape(number, change, context);
         self.finish_handler(context);
     }
 
+    fn controller(&self) -> Option<ControllerStatus> {
+        self.controller_status()
+    }
+
+    fn shard_map(&self) -> Option<&Rc<ShardMap>> {
+        Some(&self.disk.records.map)
+    }
+
+    fn forwards(&self, call: Call) -> bool {
+        self.passes_on(call)
+    }
+
+    fn is_forwarded_request(message: &Message) -> bool {
+        message.is_forwarded_request()
+    }
+
+    fn load(&self, message: &Message) -> Load {
+        self.load_of(message)
+    }
+
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
+        self.health.heard(from);
         self.handle(from, message, context);
         self.finish_handler(context);
     }
@@ -415,7 +484,7 @@ impl Protocol for Sharded {
                 }
             }
             Timer::Report => {
-                self.report(context);
+                self.on_report_timer(context);
                 context.set_timer(REPORT, Timer::Report);
             }
             Timer::Step => {
@@ -440,6 +509,9 @@ impl Protocol for Sharded {
                 }
             }
             Timer::Deadline(query) => self.deadline(query, context),
+            Timer::Controller { timer, .. } => {
+                self.with_group(context, &|raft, inner| raft.on_timer(timer, inner))
+            }
         }
         self.finish_handler(context);
     }
@@ -456,7 +528,7 @@ impl Protocol for Sharded {
             self.with_member(id, context, |member, around| member.configure(&fitted, around));
         }
         self.layout = layout;
-        self.relayout(context);
+        self.apply_parameters(context);
         self.finish_handler(context);
     }
 
@@ -493,7 +565,7 @@ impl Protocol for Sharded {
             Timer::Retry => 2,
             Timer::Linger => 3,
             Timer::Deadline(_) => 4,
-            Timer::Member { label, .. } => label,
+            Timer::Member { label, .. } | Timer::Controller { label, .. } => label,
         }
     }
 
@@ -530,6 +602,11 @@ impl Protocol for Sharded {
 
     fn footprint(&self) -> usize {
         let members: usize = self.disk.members.values().map(|member| member.footprint()).sum();
-        members + self.load.len() * 8 + self.disk.records.copies.len() * 400 + size_of::<Self>()
+        let controller = self.disk.raft.as_ref().map_or(0, |raft| raft.footprint());
+        members
+            + controller
+            + self.observed.load.len() * 8
+            + self.disk.records.copies.len() * 400
+            + size_of::<Self>()
     }
 }

@@ -126,6 +126,14 @@ impl Protocol for SingleCopy {
         self.flaw = Flaw::at(parameters, FLAW);
     }
 
+    fn forwards(&self, _call: netsplit_sim::history::Call) -> bool {
+        self.me != SERVER
+    }
+
+    fn is_forwarded_request(_message: &Forward) -> bool {
+        true
+    }
+
     fn forge(Forward(request): &mut Forward, forged: Value) {
         request.call.forge(forged);
     }

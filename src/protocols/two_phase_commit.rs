@@ -217,6 +217,10 @@ impl Protocol for TwoPhaseCommit {
         self.settings = Settings::new(parameters);
     }
 
+    fn is_forwarded_request(message: &Message) -> bool {
+        matches!(message, Message::Forward(..))
+    }
+
     fn forge(message: &mut Message, value: Value) {
         message.forge(value);
     }

@@ -63,7 +63,7 @@ pub enum Action {
     Operate(ClientId, Call),
     /// Make a client ask about several keys at once.
     Ask(ClientId, Many),
-    /// Change the nodes of the cluster, or the sharding. Only the keeper of the shard map is told, if it runs.
+    /// Change the nodes of the cluster, or the sharding. The change waits until the controller has a leader.
     Reshape(Reshape),
     /// Change when a client sends.
     SetPace(ClientId, Pace),

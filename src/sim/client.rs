@@ -1,5 +1,6 @@
 //! Clients: they start operations at their pace, turn to a node, wait, try again, and give up.
 
+use crate::cluster::Routing;
 use crate::collections::ordered::OrderedMap;
 use crate::history::{Call, Many, Operation, Outcome, QueryId};
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
@@ -71,6 +72,7 @@ pub(crate) struct Client {
     pub(crate) asking: Vec<(QueryId, bool)>,
     pub(crate) last: Option<OpId>,
     pub(crate) restraint: RetryPolicy,
+    pub(crate) routing: Routing,
     started: u32,
     turn: u16,
     /// Operations started in this round of a job.
@@ -114,6 +116,7 @@ impl Client {
             asking: Vec::new(),
             last: None,
             restraint: RetryPolicy::new(seed, id),
+            routing: Routing::default(),
             started: 0,
             turn: 0,
             in_round: 0,
@@ -267,10 +270,9 @@ impl Client {
         }
     }
 
-    /// The node for an operation's first attempt.
-    pub(crate) fn target(&self, nearest: NodeId, call: Call) -> NodeId {
-        let told = self.routes.get(&call.key()).copied().or(self.leaders[leader_slot(call)]);
-        told.unwrap_or_else(|| self.home(nearest))
+    /// The node to which the cluster last redirected an operation like this one.
+    pub(crate) fn redirected_to(&self, call: Call) -> Option<NodeId> {
+        self.routes.get(&call.key()).copied().or(self.leaders[leader_slot(call)])
     }
 
     pub(crate) fn begin(&mut self, op: OpId, call: Call, node: NodeId, own: bool) {

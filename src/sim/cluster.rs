@@ -13,12 +13,16 @@ mod diagram;
 mod edits;
 mod effects;
 mod frames;
+mod load;
 mod lost_writes;
 mod messages;
+mod operator;
+mod routing;
 mod thinning;
 
 use std::any::Any;
 use std::hash::{Hash, Hasher};
+use std::rc::Rc;
 
 use crate::action::Lie;
 use crate::client::Client;
@@ -44,6 +48,7 @@ use crate::trace::{DropCause, Event, EventKind, TRACE_LIMIT, Trace};
 use messages::{Flight, Payload};
 
 pub use diagram::Observed;
+pub(crate) use routing::Routing;
 pub use thinning::Extent;
 
 #[derive(Clone)]
@@ -64,6 +69,8 @@ pub struct Cluster {
     /// Whether some node can't hold everything.
     has_limits: bool,
     revision: Revision,
+    /// By label: whether a kind of message only manages a sharded cluster.
+    control_kinds: Rc<[bool]>,
     /// `None` unless a diagram is being recorded.
     observed: Option<Vec<Observed>>,
 }
@@ -85,6 +92,7 @@ struct State {
     edits: Edits,
     messages: u32,
     actions: u32,
+    operator: operator::Operator,
     retried_writes: u32,
     keys: u32,
     /// Writes that met a limit of what nodes hold, and whether there was room for them.
@@ -126,6 +134,10 @@ pub struct Totals {
     pub events: u64,
     pub messages: u64,
     pub bytes: u64,
+    /// The part of `messages` that [manages the cluster](Cluster::is_control).
+    pub control_messages: u64,
+    /// The part of `bytes` that those messages have.
+    pub control_bytes: u64,
     /// Messages that never arrived, or found their node down.
     pub dropped: u64,
 }
@@ -180,6 +192,7 @@ impl Cluster {
                 edits: Edits::default(),
                 messages: 0,
                 actions: 0,
+                operator: operator::Operator::default(),
                 retried_writes: 0,
                 keys: setup.keys,
                 let_in: OrderedMap::new(),
@@ -201,6 +214,7 @@ impl Cluster {
             about,
             has_limits: setup.nodes.iter().any(|node| node.holds > 0),
             revision: setup.revision,
+            control_kinds: Rc::from([]),
             observed: None,
         };
         for n in 0..cluster.state.nodes.len() {
@@ -217,6 +231,16 @@ impl Cluster {
     /// Gives the cluster another description, for protocols whose description depends on how they were built.
     pub fn described(self, about: fn() -> About) -> Self {
         Self { about, ..self }
+    }
+
+    /// Says, by label, which kinds of message manage the cluster rather than serve its clients.
+    pub fn with_control_kinds(self, control_kinds: Rc<[bool]>) -> Self {
+        Self { control_kinds, ..self }
+    }
+
+    /// Whether messages with this label manage the cluster, so that they aren't part of an operation's cost.
+    pub fn is_control(&self, label: u8) -> bool {
+        self.control_kinds.get(usize::from(label)) == Some(&true)
     }
 
     pub fn about(&self) -> About {
@@ -250,6 +274,7 @@ impl Cluster {
             Due::Timer { slot, generation } => self.timer_due(slot, generation),
             Due::Tick { client, generation } => self.tick(client, generation),
             Due::Timeout { op, attempt } => self.timeout(op, attempt),
+            Due::Changes => self.repeat_changes(),
             Due::Retry { op } => self.retry(op),
             Due::Hedge { op } => self.hedge(op),
             Due::Deadline { query } => self.query_timed_out(query),
@@ -410,8 +435,10 @@ impl Cluster {
                 self.handle(id, work);
                 continue;
             };
-            let Flight { ref payload, message, sent_event, .. } = self.state.flights[slot as usize];
-            let (takes, hiccup) = node.service(payload.as_ref().map_or(0, Payload::operations));
+            let Flight { message, sent_event, .. } = self.state.flights[slot as usize];
+            let load = self.load(id, slot);
+            let node = &mut self.state.nodes[id.index()];
+            let (takes, hiccup) = node.service(load);
             node.at_work += 1;
             if takes == Span::ZERO {
                 node.finished.push_back(slot);
@@ -465,7 +492,9 @@ impl Cluster {
             Work::Command { command, target, cause } => {
                 self.command(id, command, target, cause);
             }
-            Work::Reshape { change, cause } => self.handle_task(id, cause, None, Task::Reshape(&change)),
+            Work::Reshape { number, change, cause } => {
+                self.handle_task(id, cause, None, Task::Reshape(number, &change))
+            }
             Work::Timer { id: TimerId { slot, generation } } => {
                 // What the node did since may have cancelled it.
                 if !self.state.timer_slots.release(TimerId { slot, generation }) {
@@ -510,7 +539,10 @@ impl Cluster {
                 self.take_ask(id, cause, ask);
                 self.drain(id, cause);
             }
-            (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(_), _) => {
+            (Payload::HealthCheck, _) => {
+                self.send(cause, to, from, routing::HEALTH_RESPONSE, Payload::HealthCheck)
+            }
+            (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(_) | Payload::Moved(..), _) => {
                 unreachable!("clients send requests only, and only clients get answers")
             }
         }
@@ -528,12 +560,15 @@ impl Cluster {
     /// Lets a replica handle something; what it asks for is left with the effects.
     fn run_handler(&mut self, id: NodeId, cause: EventId, token: Option<Token>, task: Task<'_>) {
         self.touch(id);
+        let client_caches_map = matches!(task, Task::Request(request) if self.state.clients[request.client.index()].setup.caches_map);
         let node = &mut self.state.nodes[id.index()];
         let environment = Environment {
             clock: node.clock.shows(self.state.now),
             monotonic_clock: node.monotonic_clock.shows(self.state.now),
             revision: self.revision,
             token,
+            client_caches_map,
+            has_service_time: node.has_service_time(),
             random: &mut node.random,
             effects: &mut self.effects,
             timer_slots: &mut self.state.timer_slots,

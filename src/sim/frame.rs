@@ -25,6 +25,8 @@ pub struct Frame {
     pub flights: Vec<FlightFrame>,
     /// Why nobody leads, if the protocol has leaders.
     pub leaderless: Option<Leaderless>,
+    /// The number of changes to the sharding that the controller hasn't decided yet.
+    pub waiting_changes: usize,
 }
 
 impl Frame {

@@ -7,7 +7,7 @@ use crate::action::{Lie, Reshape};
 use crate::frame::Status;
 use crate::ids::{EventId, NodeId};
 use crate::observe::stamp::Stamp;
-use crate::protocol::{Effects, TimerId};
+use crate::protocol::{Effects, Load, TimerId};
 use crate::random::{Purpose, Random, stream};
 use crate::setup::{NodeSetup, Setup};
 use crate::time::{Span, Time};
@@ -23,7 +23,7 @@ pub(crate) enum Work {
     /// Waits like `Configuration`.
     Command { command: u8, target: Option<NodeId>, cause: EventId },
     /// Waits like `Configuration`.
-    Reshape { change: Rc<Reshape>, cause: EventId },
+    Reshape { number: u32, change: Rc<Reshape>, cause: EventId },
 }
 
 #[derive(Clone)]
@@ -119,9 +119,18 @@ impl Node {
         self.setup.takes_time() || self.disk_delay.is_some()
     }
 
-    /// How long a message with this many operations takes, and whether that is unusual.
-    pub(crate) fn service(&mut self, operations: u16) -> (Span, bool) {
-        let work = self.setup.service + self.setup.service_per_operation * u64::from(operations);
+    pub(crate) fn has_service_time(&self) -> bool {
+        self.setup.service > Span::ZERO || self.setup.service_per_operation > Span::ZERO
+    }
+
+    /// How long a message with this load takes, and whether that is unusual.
+    pub(crate) fn service(&mut self, load: Load) -> (Span, bool) {
+        let work = match load {
+            Load::Light => Span(self.setup.service.0 / 10),
+            Load::Operations(count) => {
+                self.setup.service + self.setup.service_per_operation * u64::from(count)
+            }
+        };
         let mut usual = work * u64::from(self.slow);
         if self.setup.service_varies && usual > Span::ZERO {
             usual = Span::from_ms_f64(self.hiccups.exponential(usual.as_ms()));

@@ -17,6 +17,7 @@ use crate::random::Random;
 use crate::reasons;
 use crate::replicas::MessageSlot;
 use crate::revision::Revision;
+use crate::sharding::{ControllerStatus, ShardMap};
 use crate::time::{Span, Time};
 
 pub use crate::contract::{ByHand, Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -70,8 +71,34 @@ pub trait Protocol: Clone + Sized + 'static {
         context.tell(ask.told(answers, 0));
     }
 
-    /// A person changes the cluster's nodes or the sharding. Only the keeper of the shard map is told.
-    fn on_reshape(&mut self, _change: &Reshape, _context: &mut Context<'_, Self>) {}
+    /// An operator changes the cluster's nodes or the sharding. Only the controller's leader is told. Changes are numbered
+    /// from 1, and one is repeated until a [`ControllerStatus`] reports it as decided.
+    fn on_reshape(&mut self, _number: u32, _change: &Reshape, _context: &mut Context<'_, Self>) {}
+
+    /// This node's part in the controller of a sharded cluster.
+    fn controller(&self) -> Option<ControllerStatus> {
+        None
+    }
+
+    /// The shard map that this node routes by.
+    fn shard_map(&self) -> Option<&Rc<ShardMap>> {
+        None
+    }
+
+    /// Whether this node would pass a request on to another node, or redirect its client, instead of executing it.
+    fn forwards(&self, _call: Call) -> bool {
+        false
+    }
+
+    /// Whether a message hands clients' requests to its receiver. An overloaded node sheds such a message like a request.
+    fn is_forwarded_request(_message: &Self::Message) -> bool {
+        false
+    }
+
+    /// The work that a message causes on this node. Only a sharded cluster is asked.
+    fn load(&self, _message: &Self::Message) -> Load {
+        Load::Operations(0)
+    }
 
     /// Replaces every value in a message, for a node that lies.
     fn forge(message: &mut Self::Message, value: Value);
@@ -135,6 +162,15 @@ pub trait Protocol: Clone + Sized + 'static {
     fn unfinished(&self) -> Option<&'static str> {
         None
     }
+}
+
+/// The work that a message causes, which determines its service time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Load {
+    /// The node only passes requests on, or keeps track of the cluster. That takes a tenth of its service time.
+    Light,
+    /// The node needs its service time, plus the time for executing this many operations.
+    Operations(u16),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -405,6 +441,8 @@ pub struct Environment<'a> {
     pub(crate) monotonic_clock: Time,
     pub(crate) revision: Revision,
     pub(crate) token: Option<Token>,
+    pub(crate) client_caches_map: bool,
+    pub(crate) has_service_time: bool,
     pub(crate) random: &'a mut Random,
     pub(crate) effects: &'a mut Effects,
     pub(crate) timer_slots: &'a mut TimerSlots,
@@ -513,6 +551,8 @@ impl Environment<'_> {
             monotonic_clock: self.monotonic_clock,
             revision: self.revision,
             token,
+            client_caches_map: self.client_caches_map,
+            has_service_time: self.has_service_time,
             random: self.random,
             effects: &mut effects,
             timer_slots: self.timer_slots,
@@ -530,13 +570,24 @@ impl<'a, P: Protocol> Context<'a, P> {
     where
         Q: Protocol<Message = P::Message, Timer = P::Timer>,
     {
-        let Environment { clock, monotonic_clock, revision, token, random, effects, timer_slots } =
-            &mut self.environment;
+        let Environment {
+            clock,
+            monotonic_clock,
+            revision,
+            token,
+            client_caches_map,
+            has_service_time,
+            random,
+            effects,
+            timer_slots,
+        } = &mut self.environment;
         let environment = Environment {
             clock: *clock,
             monotonic_clock: *monotonic_clock,
             revision: *revision,
             token: token.clone(),
+            client_caches_map: *client_caches_map,
+            has_service_time: *has_service_time,
             random,
             effects,
             timer_slots,
@@ -595,6 +646,17 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// The token that the client sent back with this request. Only in `on_request`.
     pub fn token(&self) -> Option<Token> {
         self.environment.token.clone()
+    }
+
+    /// Whether the client of this request routes by its own copy of the shard map, and so expects a redirect if that copy
+    /// is wrong. Only in `on_request`.
+    pub fn client_caches_map(&self) -> bool {
+        self.environment.client_caches_map
+    }
+
+    /// Whether handling a message takes time on this node.
+    pub fn has_service_time(&self) -> bool {
+        self.environment.has_service_time
     }
 
     /// Mark this moment in the trace: an index into [`About::notes`].

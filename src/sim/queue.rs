@@ -46,6 +46,8 @@ pub(crate) enum Due {
         op: OpId,
         attempt: u8,
     },
+    /// The operator repeats the changes that the controller hasn't decided.
+    Changes,
     /// A client has backed off for long enough.
     Retry {
         op: OpId,

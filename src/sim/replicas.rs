@@ -8,14 +8,19 @@
 use std::any::Any;
 use std::hash::{Hash, Hasher};
 
+use std::rc::Rc;
+
 use crate::action::Reshape;
 use crate::digest::Digest;
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
+use crate::history::Call;
 use crate::ids::{Key, NodeId, Value};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
+use crate::protocol::Load;
 use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
+use crate::sharding::{ControllerStatus, ShardMap};
 
 /// A handle to the content of a message between replicas. It is valid until the message is handled or
 /// discarded.
@@ -35,7 +40,7 @@ pub(crate) enum Task<'a> {
     Timer(u32),
     Configure(&'a [u64]),
     Command(u8, Option<NodeId>),
-    Reshape(&'a Reshape),
+    Reshape(u32, &'a Reshape),
 }
 
 pub(crate) trait Replicas: Any {
@@ -61,6 +66,16 @@ pub(crate) trait Replicas: Any {
     /// Replaces every value in a message, and returns the new label.
     fn forge(&mut self, slot: MessageSlot, value: Value) -> Label;
     fn caption(&self, slot: MessageSlot) -> Option<Caption>;
+
+    /// `None` unless the node is a running member of a sharded cluster's controller.
+    fn controller(&self, node: NodeId) -> Option<ControllerStatus>;
+    /// `None` unless the node is running in a sharded cluster.
+    fn shard_map(&self, node: NodeId) -> Option<&Rc<ShardMap>>;
+    /// See [`Protocol::forwards`]. The node must be running.
+    fn forwards(&self, node: NodeId, call: Call) -> bool;
+    fn is_forwarded_request(&self, slot: MessageSlot) -> bool;
+    /// See [`Protocol::load`]. The node must be running.
+    fn load(&self, node: NodeId, slot: MessageSlot) -> Load;
 
     /// Copies a message.
     fn duplicate(&mut self, slot: MessageSlot) -> MessageSlot;
@@ -200,7 +215,7 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
             }
             Task::Configure(parameters) => replica.on_configure(parameters, &mut context),
             Task::Command(command, target) => replica.on_command(command, target, &mut context),
-            Task::Reshape(change) => replica.on_reshape(change, &mut context),
+            Task::Reshape(number, change) => replica.on_reshape(number, change, &mut context),
         }
         let Context { environment: Environment { effects, .. }, outbox } = context;
         for (to, message) in outbox.sends.drain(..) {
@@ -257,6 +272,26 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
 
     fn caption(&self, slot: MessageSlot) -> Option<Caption> {
         P::caption(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT))
+    }
+
+    fn controller(&self, node: NodeId) -> Option<ControllerStatus> {
+        self.replica(node)?.controller()
+    }
+
+    fn shard_map(&self, node: NodeId) -> Option<&Rc<ShardMap>> {
+        self.replica(node)?.shard_map()
+    }
+
+    fn forwards(&self, node: NodeId, call: Call) -> bool {
+        self.replica(node).expect(RUNS).forwards(call)
+    }
+
+    fn is_forwarded_request(&self, slot: MessageSlot) -> bool {
+        P::is_forwarded_request(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT))
+    }
+
+    fn load(&self, node: NodeId, slot: MessageSlot) -> Load {
+        self.replica(node).expect(RUNS).load(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT))
     }
 
     fn duplicate(&mut self, slot: MessageSlot) -> MessageSlot {

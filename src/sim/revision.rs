@@ -32,12 +32,30 @@ pub enum Fix {
     SaleIsCountedOnce,
     /// A client with `operations = 0` has no limit. Without this fix, it sends nothing.
     ZeroOperationsIsNoLimit,
+    /// A sharded cluster's controller is a Raft group by default, and a change of the layout waits until it has a leader.
+    /// Without this fix, the first node is the only controller, and a change is lost if that node is down.
+    ControllerIsReplicated,
+    /// The controller aborts a handover that can't finish, and the old shards then serve again. Without this fix, a node
+    /// that fails during a handover can make the keys unavailable for as long as it is down.
+    HandoverCanBeAborted,
+    /// Each node of a sharded cluster finds out by itself which replicas respond, and prefers its own site. Without this
+    /// fix, it relies on the controller, and sends a request to the shard's first replica wherever that is.
+    NodesRouteByThemselves,
+    /// An operation costs service time on the node that executes it, and a forwarded request obeys the queue's limit.
+    /// Without this fix, the node that the client asks pays for every operation, and forwarded requests are never shed.
+    WorkIsChargedWhereDone,
+    /// Parameters that count a shard's replicas keep following their defaults when the number of replicas changes. Without
+    /// this fix, replicas that are added to a Raft shard don't vote.
+    AddedReplicasCount,
+    /// A leaderless shard hands over its record of expired tombstones. Without this fix, moving a key that was deleted
+    /// long ago is reported as a lost write.
+    ExpiredTombstonesMove,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(5);
+    pub const CURRENT: Self = Self(6);
 
     pub fn has(self, fix: Fix) -> bool {
         let since = match fix {
@@ -45,6 +63,12 @@ impl Revision {
             Fix::DetectorUsesMonotonicClock => Self(3),
             Fix::CandidateNoticesLostLog => Self(4),
             Fix::GrantIsUsedOnce | Fix::SaleIsCountedOnce | Fix::ZeroOperationsIsNoLimit => Self(5),
+            Fix::ControllerIsReplicated
+            | Fix::HandoverCanBeAborted
+            | Fix::NodesRouteByThemselves
+            | Fix::WorkIsChargedWhereDone
+            | Fix::AddedReplicasCount
+            | Fix::ExpiredTombstonesMove => Self(6),
         };
         self >= since
     }

@@ -222,6 +222,10 @@ pub struct ClientSetup {
     pub breaker_rest: Span,
     /// A read without an answer after this long is also sent to the next node; zero: never.
     pub hedge: Span,
+    /// The nodes that it uses after a timeout, until its own node responds again.
+    pub failover: Failover,
+    /// Whether it keeps a copy of the shard map, and sends each request straight to a replica of the key.
+    pub caches_map: bool,
     /// When its first operation may start.
     pub starts: Time,
     /// `None` for no limit.
@@ -252,6 +256,8 @@ impl Default for ClientSetup {
             breaker: 0,
             breaker_rest: Span::from_s(1),
             hedge: Span::ZERO,
+            failover: Failover::Off,
+            caches_map: false,
             starts: Time::ZERO,
             operations: None,
         }
@@ -269,6 +275,15 @@ impl ClientSetup {
             ..Self::default()
         }
     }
+}
+
+/// The nodes that a client may use while its own node is unresponsive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Failover {
+    Off,
+    OwnSite,
+    /// It tries the nodes of its own site first.
+    AnySite,
 }
 
 /// Which node a client asks.

@@ -82,6 +82,12 @@ impl ShardMap {
         self.shards.iter().find(|shard| shard.id == id)
     }
 
+    /// The size of the map in a message.
+    pub fn bytes(&self) -> u32 {
+        let shards = self.shards.iter().chain(self.moves.iter().map(|moved| &moved.to));
+        shards.map(|shard| 8 + 4 * shard.keys.len() as u32 + 2 * shard.members.len() as u32).sum()
+    }
+
     /// The keys that a shard currently owns.
     pub fn held(&self, id: ShardId) -> impl Iterator<Item = Key> {
         let place = self.shards.iter().position(|shard| shard.id == id);
@@ -140,12 +146,33 @@ pub struct Traffic {
     pub stale: u64,
 }
 
+/// How far a member of the controller has got with the operator's changes, which are numbered from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ControllerStatus {
+    /// The node's term, if it is the leader.
+    pub leads_in: Option<u64>,
+    /// The last change in its log, committed or not.
+    pub proposed: u32,
+    /// The last change that it knows to be applied or refused for good.
+    pub decided: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ControllerRole {
+    /// The node is the only controller.
+    Only,
+    Leader,
+    Follower,
+}
+
 /// A node's view of the shards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShardingView {
     pub map: Rc<ShardMap>,
-    /// Whether this node manages the shard map, and so has the newest version.
+    /// Whether this node is the only controller, and so has the newest version.
     pub keeps_map: bool,
+    /// `None` if this node isn't a member of the controller.
+    pub controller: Option<ControllerRole>,
     /// Nodes believed to be running, in ascending order.
     pub up: Vec<NodeId>,
     pub copies: Vec<ShardView>,

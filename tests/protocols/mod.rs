@@ -10,6 +10,7 @@ mod deletes;
 mod fault_search;
 mod flaws;
 mod gossip;
+mod liveness;
 mod lock;
 mod masking;
 mod no_leader;

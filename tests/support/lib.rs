@@ -7,6 +7,7 @@ pub mod fault_search;
 pub mod invariants;
 pub mod leader_killer;
 pub mod leadership;
+pub mod liveness;
 pub mod mutants;
 pub mod quorum_model;
 pub mod scripted;

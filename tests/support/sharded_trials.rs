@@ -57,6 +57,7 @@ pub fn layout(split: Sharding, nodes: u16, setup: &mut Setup, random: &mut Rando
     set("split", if random.below(3) == 0 { 2 + random.below(4) } else { 0 });
     set("hot", if random.below(3) == 0 { 150 + random.below(300) } else { 0 });
     set("merge", if random.below(3) == 0 { 1 + random.below(3) } else { 0 });
+    set("controllers", [0, 0, 0, 1, 5][setup.seed as usize % 7 % 5]);
     let own = about.parameters.iter().map(|parameter| {
         let (least, most) = parameter.range.bounds(inside);
         match parameter.range {
@@ -160,7 +161,10 @@ pub fn unsettled(machine: &Cluster) -> Option<String> {
     machine.frame(&mut frame);
     let views: Vec<_> =
         frame.nodes.iter().map(|node| node.replica.sharding.as_ref().expect("it has shards")).collect();
-    let map = &views.iter().find(|view| view.keeps_map)?.map;
+    let map = &views.iter().max_by_key(|view| view.map.version)?.map;
+    if frame.waiting_changes > 0 {
+        return Some(format!("the controller hasn't decided {} changes", frame.waiting_changes));
+    }
     if let Some(moved) = map.moves.first() {
         let (to, from) = (moved.to.id.0, &moved.from);
         return Some(format!("the move of {from:?} to shard {to} did not end, sealing: {}", moved.sealing));
@@ -169,6 +173,9 @@ pub fn unsettled(machine: &Cluster) -> Option<String> {
         let node = NodeId(n as u16);
         if view.map.version != map.version {
             return Some(format!("n{} has map {} and not {}", n + 1, view.map.version, map.version));
+        }
+        if view.map != *map {
+            return Some(format!("n{} has another map with version {}", n + 1, map.version));
         }
         for shard in map.shards.iter().filter(|shard| shard.members.contains(&node)) {
             let copy = view.copies.iter().find(|copy| copy.id == shard.id);

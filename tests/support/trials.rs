@@ -291,6 +291,13 @@ impl Trial {
         Self { setup, parameters, layout, script, storm, leader_killer, voter_restarter, contract }
     }
 
+    /// Its cluster at the start.
+    #[must_use]
+    pub fn build(&self, subject: &Subject) -> Cluster {
+        let words = self.layout.as_ref().map_or_else(Vec::new, Layout::to_words);
+        (subject.build)(&self.setup, &[words, self.parameters.clone()].concat())
+    }
+
     /// Runs it to its end.
     #[must_use]
     pub fn run(&self, subject: &Subject) -> Cluster {
@@ -299,9 +306,7 @@ impl Trial {
 
     /// Runs it to its end. Answers too what was seen to be wrong inside on the way, where that is looked at.
     fn run_watched(&self, subject: &Subject) -> (Cluster, Result<(), String>) {
-        let words = self.layout.as_ref().map_or_else(Vec::new, Layout::to_words);
-        let words: Vec<u64> = words.into_iter().chain(self.parameters.iter().copied()).collect();
-        let mut machine = (subject.build)(&self.setup, &words);
+        let mut machine = self.build(subject);
         let mut leader_killer = self.leader_killer.clone();
         let mut voter_restarter = self.voter_restarter.clone();
         let watched = has_terms((subject.about)().id) && self.layout.is_none();

@@ -78,6 +78,7 @@ mod common {
     pub(super) const SPLIT: usize = 9;
     pub(super) const HOT: usize = 10;
     pub(super) const MERGE: usize = 11;
+    pub(super) const CONTROLLERS: usize = 12;
 }
 
 pub fn parameters() -> Vec<Parameter> {
@@ -154,6 +155,13 @@ pub fn parameters() -> Vec<Parameter> {
             "Merge threshold (keys)",
             "Two adjacent ranges are merged if together they have at most this many keys and aren’t hot. 0 turns this off.",
             off_up_to(1_000),
+        ),
+        count(
+            "controllers",
+            "Controller members",
+            "How many nodes keep the shard map, as a Raft group. 0 means three, or one while the cluster has fewer than three \
+             nodes. With 1, the first node is the only controller, and so a single point of failure.",
+            off_up_to(7),
         ),
     ]
 }
@@ -246,6 +254,27 @@ impl Layout {
         Some(self.common(common::MERGE)).filter(|&keys| keys > 0)
     }
 
+    /// Whether the first node is the only controller, for the whole run.
+    pub fn has_one_controller(&self) -> bool {
+        self.common(common::CONTROLLERS) == 1
+    }
+
+    /// The number of members that the controller should have with the current nodes.
+    pub fn controllers(&self) -> usize {
+        match self.common(common::CONTROLLERS) as usize {
+            0 if self.nodes.len() < 3 => 1,
+            0 => 3,
+            count => count.min(self.nodes.len()),
+        }
+    }
+
+    /// Makes the first node the only controller, unless the number of controllers was chosen.
+    pub fn default_to_one_controller(&mut self) {
+        if let Some(count @ 0) = self.common.get_mut(common::CONTROLLERS) {
+            *count = 1;
+        }
+    }
+
     /// The desired shards, with the pins applied.
     pub fn place(&self) -> Vec<Wanted> {
         let mut wanted = (self.partitioner().place)(self);
@@ -284,8 +313,8 @@ impl Layout {
                 if !inside(node) {
                     return Err("the node is not in the cluster");
                 }
-                if *node == NodeId(0) {
-                    return Err("the first node manages the shard map and can't leave");
+                if *node == NodeId(0) && self.has_one_controller() {
+                    return Err("the first node is the only controller, so it can't leave");
                 }
                 if self.rooms.is_empty() && self.nodes.len() <= self.common(common::REPLICAS).max(1) as usize
                 {

@@ -7,10 +7,12 @@
 //! Versions never repeat. The new group's timestamps are higher than all that it inherited, and the actors of
 //! its dots include the group's generation.
 
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{Key, NodeId};
 
 use super::content::{Content, Versions};
 use super::levels::Level;
@@ -24,7 +26,18 @@ pub enum Parcel {
     /// A replica's copy of a key, merged with its hints for that key.
     Content(Content),
     /// The state that isn't tied to a key.
-    Rest { memory: RequestMemory, last_timestamp: u64 },
+    Rest { memory: RequestMemory, last_timestamp: u64, expired: Expired },
+}
+
+/// The tombstones that have expired, by key.
+#[derive(Clone, Debug, Default)]
+pub struct Expired(OrderedMap<Key, Content>);
+
+/// An empty record adds nothing to the hash, so that stored runs keep theirs.
+impl Hash for Expired {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.0.iter().for_each(|entry| entry.hash(state));
+    }
 }
 
 impl Portable for Quorum {
@@ -49,7 +62,13 @@ impl Portable for Quorum {
         let Some(key) = part else {
             let mut memory = self.disk.memory.clone();
             memory.synced();
-            return Some(Parcel::Rest { memory, last_timestamp: self.disk.last_timestamp.get() });
+            let expired =
+                self.disk.hands_over_expired.get().then(|| Expired(self.disk.expired.as_map().clone()));
+            return Some(Parcel::Rest {
+                memory,
+                last_timestamp: self.disk.last_timestamp.get(),
+                expired: expired.unwrap_or_default(),
+            });
         };
         let begun = self.disk.handed_on.get(&key);
         let held = self.local(key);
@@ -75,11 +94,15 @@ impl Portable for Quorum {
                 *mine = mine.merged(theirs, Versions::Vectors, false);
             }
             (
-                Parcel::Rest { memory, last_timestamp },
-                Parcel::Rest { memory: others, last_timestamp: theirs },
+                Parcel::Rest { memory, last_timestamp, expired },
+                Parcel::Rest { memory: others, last_timestamp: theirs, expired: more },
             ) => {
                 memory.merge(others);
                 *last_timestamp = (*last_timestamp).max(*theirs);
+                for (&key, theirs) in more.0.iter() {
+                    let mine = expired.0.or_insert_with(key, || theirs.clone());
+                    *mine = mine.merged(theirs, Versions::Vectors, false);
+                }
             }
             // Two parcels of the same part are always of the same kind.
             _ => {}
@@ -97,7 +120,7 @@ impl Portable for Quorum {
         let mut disk = Disk::default();
         disk.generation.set(generation);
         let mut last = 0;
-        let mut elsewhere = netsplit_sim::collections::ordered::OrderedMap::new();
+        let mut elsewhere = OrderedMap::new();
         for (&part, parcel) in parcels {
             match (part, &**parcel) {
                 (Some(key), Parcel::Content(content)) => {
@@ -109,7 +132,9 @@ impl Portable for Quorum {
                         elsewhere.insert(key, content.clone());
                     }
                 }
-                (None, Parcel::Rest { memory, last_timestamp }) => {
+                (None, Parcel::Rest { memory, last_timestamp, expired }) => {
+                    expired.0.iter().for_each(|(&key, content)| disk.expired.insert(key, content.clone()));
+                    disk.hands_over_expired.set(!expired.0.is_empty());
                     let begun = memory.newest().map_or(0, |version| version.counter);
                     last = last.max(begun).max(*last_timestamp);
                     disk.memory = memory.clone();

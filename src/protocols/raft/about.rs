@@ -185,7 +185,7 @@ pub(super) fn about() -> About {
     }
 }
 
-fn parameters() -> Vec<Parameter> {
+pub(super) fn parameters() -> Vec<Parameter> {
     let range = |least_ms, default_ms| [least_ms, 60_000, default_ms].map(Span::from_ms);
     let off_on = &[("off", "off"), ("on", "on")];
     vec![

@@ -38,7 +38,7 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
 fn append(term: u64, entries: &[Entry]) -> Caption {
     let operations = entries.iter().filter_map(|entry| match entry.what {
         What::Operation { op, call } => Some((op, call)),
-        What::NoOp | What::Members(_) => None,
+        What::NoOp | What::Members(_) | What::Decision(_) => None,
     });
     let caption = match entries {
         [] => Caption::word(Topic::Routine, "heartbeat"),

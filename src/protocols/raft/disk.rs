@@ -8,6 +8,7 @@ use netsplit_sim::durable::{Durable, Kept};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
 
+use super::Decision;
 use crate::parts::log::Log;
 use crate::parts::state_machine::StateMachine;
 
@@ -35,13 +36,13 @@ pub struct Snapshot {
     pub(super) machine: StateMachine,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub term: u64,
     pub what: What,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum What {
     /// The first entry of a leader's term. By committing it, the leader learns which entries are committed
     /// (section 8).
@@ -52,6 +53,8 @@ pub enum What {
     },
     /// A new configuration. A node uses it as soon as it is in its log (thesis, section 4.1).
     Members(Members),
+    /// A decision of the service that embeds this group.
+    Decision(Decision),
 }
 
 #[watched]
@@ -61,8 +64,8 @@ impl Disk {
         let mut disk = Self::default();
         disk.term.set(term);
         disk.voted_for.set(voted_for);
-        for &entry in log {
-            disk.log.push(entry);
+        for entry in log {
+            disk.log.push(entry.clone());
         }
         disk.synced();
         disk

@@ -40,7 +40,7 @@ impl Portable for Raft {
     fn pack(&self, part: Part) -> Option<Piece> {
         let tail = self.disk.log.from(self.committed + 1).filter_map(|(index, entry)| match entry.what {
             What::Operation { op, call } => Some((op, call, version(index))),
-            What::NoOp | What::Members(_) => None,
+            What::NoOp | What::Members(_) | What::Decision(_) => None,
         });
         Piece::after(&self.machine, tail, part, [self.term(), self.disk.log.end()])
     }

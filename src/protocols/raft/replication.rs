@@ -65,7 +65,7 @@ impl Raft {
     /// Adds an entry to the leader's log and sends it.
     pub(super) fn propose(&mut self, what: What, context: Ctx<'_, '_>) -> u64 {
         let term = self.term();
-        let index = self.disk.log.push(Entry { term, what });
+        let index = self.disk.log.push(Entry { term, what: what.clone() });
         context.sync();
         if let What::Members(members) = what {
             self.configurations.push((index, members));
@@ -145,7 +145,7 @@ impl Raft {
             return;
         };
         let entries: Vec<Entry> =
-            self.disk.log.from(peer.next).take(BATCH).map(|(_, entry)| *entry).collect();
+            self.disk.log.from(peer.next).take(BATCH).map(|(_, entry)| entry.clone()).collect();
         if !entries.is_empty() {
             peer.in_flight = peer.in_flight.saturating_add(1);
         }
@@ -337,7 +337,7 @@ impl Raft {
                 Some(_) => self.truncate_after(index - 1, context),
                 None => {}
             }
-            self.disk.log.push(*entry);
+            self.disk.log.push(entry.clone());
             changed = true;
             if let What::Members(members) = entry.what {
                 self.configurations.push((index, members));
@@ -400,10 +400,10 @@ impl Raft {
         let mut changed_members = false;
         while self.committed < index {
             let next = self.committed + 1;
-            let Some(entry) = self.disk.log.get(next).copied() else { break };
+            let Some(entry) = self.disk.log.get(next) else { break };
             self.committed = next;
             match entry.what {
-                What::NoOp => {}
+                What::NoOp | What::Decision(_) => {}
                 What::Members(_) => changed_members = true,
                 What::Operation { op, call } => {
                     let (answer, changed) = self.machine.apply(op, call, version(next));

@@ -85,6 +85,7 @@ impl Raft {
         let entries = log.from(first).map(|(index, entry)| {
             let (op, text) = match entry.what {
                 What::NoOp => (None, "no-op".to_owned()),
+                What::Decision(_) => (None, "decision".to_owned()),
                 What::Members(members) => (None, format!("members {}", names(members))),
                 What::Operation { op, call } => (Some(op), described(call)),
             };

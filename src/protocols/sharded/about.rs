@@ -1,4 +1,9 @@
-//! A cluster with shards in words.
+//! The messages, timers and notes of the sharding layer.
+//!
+//! The numbers of kinds are part of the run hash. The layer's first kinds come before those of the shards' protocol, so kinds
+//! that were added later come after them.
+
+use std::rc::Rc;
 
 use netsplit_sim::protocol::{About, Kind, Protocol};
 
@@ -36,7 +41,7 @@ const NOTES: &[(&str, &str)] = &[
 ];
 
 const TIMERS: &[(&str, &str)] = &[
-    ("Report", "Report to the node that manages the shard map."),
+    ("Report", "Report to the controller."),
     ("Step", "Start the next step of a shard move."),
     ("Retry", "Resend the messages that got no response."),
     ("Linger", "Send the current batch of messages."),
@@ -50,8 +55,8 @@ const MESSAGES: &[(&str, &str)] = &[
     ("Part done", "A shard returns its part of a query."),
     ("Map", "The shard map says which nodes hold which keys."),
     ("Want map", "A node requests a newer shard map."),
-    ("Report", "A node reports its health and load to the node that manages the shard map."),
-    ("Alive", "The node that manages the shard map lists the nodes that seem to be up."),
+    ("Report", "A node reports its health and load to the controller."),
+    ("Alive", "The controller lists the nodes that seem to be up."),
     ("Pull", "A new member of a shard asks an old one for the next keys."),
     ("Parcels", "An old member of a shard sends keys to a new one."),
     ("Seal", "An old member of a shard is asked to stop serving it."),
@@ -64,6 +69,62 @@ const MESSAGES: &[(&str, &str)] = &[
     ("Batch", "Several messages sent as one."),
 ];
 
+/// Indices into [`LATER_NOTES`].
+pub(super) mod later_note {
+    pub(in crate::sharded) const ELECTED: u8 = 0;
+    pub(in crate::sharded) const MEMBERS_CHANGED: u8 = 1;
+    pub(in crate::sharded) const ABORTED: u8 = 2;
+    pub(in crate::sharded) const UNSEALED: u8 = 3;
+}
+
+const LATER_NOTES: &[(&str, &str)] = &[
+    ("leads the controller", "The controller’s members have elected this node."),
+    ("controller changed", "A node has joined or left the controller."),
+    (
+        "aborted a handover",
+        "The handover can’t finish as planned, so the old shards serve again until it is retried.",
+    ),
+    ("unsealed", "This replica serves requests again, because its handover was aborted."),
+];
+
+const LATER_TIMERS: &[(&str, &str)] = &[("Controller", "A timer of the controller’s Raft group expires.")];
+
+/// In the order of [`super::message::Control`].
+const LATER_MESSAGES: &[(&str, &str)] = &[
+    ("Controller", "The controller’s members elect a leader, or replicate its decisions."),
+    ("Controller leader", "The controller’s leader tells a node where to send its reports."),
+    ("Ping", "A node checks whether a replica is responding."),
+    ("Pong", "A node responds to a ping."),
+    ("Want data", "A member that missed its shard’s handover asks the others for the initial data."),
+];
+
+/// The numbers of the first kinds that come after those of the shards' protocol.
+#[derive(Clone, Copy)]
+pub(super) struct LaterKinds {
+    pub(super) messages: u8,
+    pub(super) timers: u8,
+    pub(super) notes: u8,
+}
+
+impl LaterKinds {
+    pub(super) fn after(protocol: &About) -> Self {
+        Self {
+            messages: OWN_MESSAGES + protocol.messages.len() as u8,
+            timers: OWN_TIMERS + protocol.timers.len() as u8,
+            notes: OWN_NOTES + protocol.notes.len() as u8,
+        }
+    }
+
+    /// By label: whether a kind of message belongs to the controller or to failure detection.
+    pub(super) fn control_kinds(self) -> Rc<[bool]> {
+        let own = MESSAGES
+            .iter()
+            .map(|(name, _)| ["Map", "Want map", "Report", "Alive", "Finished"].contains(name));
+        let protocol = (OWN_MESSAGES..self.messages).map(|_| false);
+        own.chain(protocol).chain(LATER_MESSAGES.iter().map(|_| true)).collect()
+    }
+}
+
 // The kinds of the shards' own protocol come behind these.
 pub(super) const OWN_MESSAGES: u8 = MESSAGES.len() as u8;
 pub(super) const OWN_TIMERS: u8 = TIMERS.len() as u8;
@@ -74,11 +135,14 @@ pub fn about<P: Protocol>() -> About {
     with_layer(P::about())
 }
 
-/// A protocol's description, with the sharding layer's kinds before its own.
+/// A protocol's description, with the sharding layer's kinds around its own.
 pub fn with_layer(mut about: About) -> About {
     let before = |own, kinds_of: &mut Vec<Kind>| _ = kinds_of.splice(0..0, kinds(own));
     before(MESSAGES, &mut about.messages);
     before(TIMERS, &mut about.timers);
     before(NOTES, &mut about.notes);
+    about.messages.extend(kinds(LATER_MESSAGES));
+    about.timers.extend(kinds(LATER_TIMERS));
+    about.notes.extend(kinds(LATER_NOTES));
     about
 }

@@ -1,18 +1,20 @@
-//! What a node has on its disk: the map that it knows, its copies of shards, what has arrived of those to come, and, on
-//! the node that keeps the map, how the data is to be split.
+//! A node's disk: its copy of the shard map, its replicas of shards, the data that has arrived for new ones, and its part of the
+//! controller.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
-use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap};
 
 use super::Flaw;
 use super::member::{Image, Member};
-use crate::partitioning::Layout;
+use super::shard_map::ControllerState;
 use crate::portable::Part;
+use crate::raft::Raft;
 
 /// The records, without the copies' data.
 #[derive(Clone, Default)]
@@ -20,7 +22,8 @@ pub struct Records {
     /// Version 0 before the first start.
     pub map: Rc<ShardMap>,
     pub copies: OrderedMap<ShardId, Rc<Copy>>,
-    pub keeper: Option<Rc<Keeper>>,
+    /// On the only controller, this is its state. With a replicated controller, it is the state before the first decision.
+    pub controller: Option<Rc<ControllerState>>,
     /// Every parameter set that this node has served with. Writes acknowledged under earlier ones count too.
     pub used: Rc<Vec<Vec<u64>>>,
 }
@@ -29,7 +32,7 @@ pub struct Records {
 pub struct Copy {
     pub shard: Shard,
     pub state: State,
-    /// On the node that put the shard together: what it starts from, until every member has it.
+    /// The shard's initial data, for members that don't have it yet.
     pub image: Option<Rc<Image>>,
     /// On the node that assembled the shard: members that have it.
     pub installed: Vec<NodeId>,
@@ -63,14 +66,6 @@ pub struct Arrival {
     pub complete: Vec<ShardId>,
 }
 
-#[derive(Clone)]
-pub struct Keeper {
-    pub layout: Layout,
-    pub next: u32,
-    /// Shards whose sealing may have begun: they can't serve on, even if they are wanted again.
-    pub doomed: OrderedSet<ShardId>,
-}
-
 /// The records, their last synced version, and the copies.
 #[derive(Clone, Default)]
 pub struct Disk {
@@ -81,6 +76,8 @@ pub struct Disk {
     pub members: OrderedMap<ShardId, Box<dyn Member>>,
     /// Dropped replicas, kept until the disk has synced.
     leaving: OrderedMap<ShardId, Box<dyn Member>>,
+    /// This node of the controller's Raft group. Every node has one, because any may become a member.
+    pub raft: Option<Box<Raft>>,
     /// A test's planted bug. It is stored here so that it survives a restart without being one of the run's parameters.
     pub flaw: Option<Flaw>,
 }
@@ -128,6 +125,7 @@ impl Durable for Disk {
             self.leaving.clear();
         }
         self.members.values_mut().for_each(|member| member.synced());
+        self.raft.iter_mut().for_each(|raft| raft.stable().synced());
     }
 
     fn lose_unsynced(&mut self) {
@@ -140,5 +138,6 @@ impl Durable for Disk {
         self.members.extend(std::mem::take(&mut self.leaving));
         self.members.retain(|id, _| had(id));
         self.members.values_mut().for_each(|member| member.lose_unsynced());
+        self.raft.iter_mut().for_each(|raft| raft.stable().lose_unsynced());
     }
 }

@@ -12,4 +12,12 @@ pub enum Flaw {
     SkipsWhenResumed,
     /// Keys that changed while they were copied are not fetched again.
     KeepsStaleKeys,
+    /// The controller's leader publishes a shard map before it is committed.
+    PublishesUncommitted,
+    /// The controller's members elect a leader that may lack committed decisions.
+    ElectsAnyLog,
+    /// The controller waits forever for a handover whose nodes have failed.
+    NeverAborts,
+    /// A sealed replica serves again as soon as it gets a newer shard map, even if the handover is still going on.
+    UnsealsEarly,
 }

@@ -10,6 +10,7 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::frame::{Inspection, ReplicaView};
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
@@ -57,6 +58,7 @@ pub struct Wire {
     content: Rc<dyn Any>,
     digest: u64,
     pub label: Label,
+    pub is_forwarded_request: bool,
     forge: fn(&dyn Any, Value) -> Self,
 }
 
@@ -108,6 +110,8 @@ pub trait Member {
     fn rank(&self) -> (u64, u64);
     /// See [`Protocol::keeps_key`].
     fn keeps_key(&self, key: Key) -> bool;
+    /// See [`Protocol::forwards`].
+    fn forwards(&self, call: Call) -> bool;
     /// See [`Protocol::keeps`].
     fn keeps(&self, written: &Written) -> bool;
     /// See [`Protocol::remembers`].
@@ -234,6 +238,10 @@ impl<P: Portable> Member for Live<P> {
         self.replica.keeps_key(key)
     }
 
+    fn forwards(&self, call: Call) -> bool {
+        self.replica.forwards(call)
+    }
+
     fn keeps(&self, written: &Written) -> bool {
         self.replica.keeps(written)
     }
@@ -282,7 +290,14 @@ fn digest(content: &impl Hash) -> u64 {
 fn wire<P: Protocol>(message: P::Message) -> Wire {
     let label = P::label(&message);
     let label = Label { kind: OWN_MESSAGES + label.kind, ..label };
-    Wire { digest: digest(&message), label, content: Rc::new(message), forge: forge::<P> }
+    let is_forwarded_request = P::is_forwarded_request(&message);
+    Wire {
+        digest: digest(&message),
+        label,
+        is_forwarded_request,
+        content: Rc::new(message),
+        forge: forge::<P>,
+    }
 }
 
 fn forge<P: Protocol>(content: &dyn Any, value: Value) -> Wire {

@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
-use netsplit_sim::protocol::{Answer, Label, Request, Token};
+use netsplit_sim::protocol::{Answer, Label, Protocol, Request, Token};
 use netsplit_sim::sharding::{ShardId, ShardMap};
 
 use super::member::{Parcel, Wire};
 use crate::portable::Part;
+use crate::raft;
 
 /// Work for a node that holds its key.
 #[derive(Clone, Hash)]
@@ -47,9 +48,9 @@ pub enum Message {
     Map(Rc<ShardMap>),
     /// A node's map is older than that of the sender of something: it wants the newer one.
     WantMap,
-    /// A node's report to the keeper.
+    /// A node's report to the controller.
     Report(Report),
-    /// The keeper's answer to a report.
+    /// The controller's answer to a report.
     Alive {
         version: u64,
         up: Rc<[NodeId]>,
@@ -109,6 +110,35 @@ pub enum Message {
         shard: ShardId,
     },
     Batch(Vec<Self>),
+    /// `kind` is its label, which depends on the shards' protocol.
+    Control {
+        kind: u8,
+        control: Control,
+    },
+}
+
+/// The messages of the replicated controller, of failure detection, and of recovery from a missed handover.
+#[derive(Clone, Hash)]
+pub enum Control {
+    Raft(raft::Message),
+    /// The sender leads the controller in this term.
+    Leader(u64),
+    Ping,
+    Pong,
+    /// The sender is a member of this shard, but lacks its initial data.
+    WantData(ShardId),
+}
+
+impl Control {
+    pub(super) fn index(&self) -> u8 {
+        match self {
+            Self::Raft(_) => 0,
+            Self::Leader(_) => 1,
+            Self::Ping => 2,
+            Self::Pong => 3,
+            Self::WantData(_) => 4,
+        }
+    }
 }
 
 /// Parts with their digests.
@@ -121,7 +151,7 @@ pub struct Holds {
     pub parts: Digests,
 }
 
-/// What a node tells the keeper.
+/// What a node tells the controller.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Report {
     pub version: u64,
@@ -155,6 +185,13 @@ impl Job {
         }
     }
 
+    pub(super) fn requests(&self) -> &[Request] {
+        match self {
+            Self::One { request, .. } => std::slice::from_ref(request),
+            Self::Parts(parts) => parts,
+        }
+    }
+
     pub fn key(&self) -> Option<Key> {
         match self {
             Self::One { request, .. } => Some(request.call.key()),
@@ -178,8 +215,7 @@ impl Job {
 }
 
 fn map_bytes(map: &ShardMap) -> u32 {
-    let shards = map.shards.iter().chain(map.moves.iter().map(|moved| &moved.to));
-    SMALL + shards.map(|shard| 8 + 4 * shard.keys.len() as u32 + 2 * shard.members.len() as u32).sum::<u32>()
+    SMALL + map.bytes()
 }
 
 fn parcels_bytes(parcels: &[(Part, Parcel)]) -> u32 {
@@ -210,10 +246,23 @@ impl Message {
             Self::Settled { parts, .. } => own(14, SMALL + 12 * parts.len() as u32, None),
             Self::Installed { .. } => own(15, SMALL, None),
             Self::Finished { .. } => own(16, SMALL, None),
+            Self::Control { kind, control: Control::Raft(message) } => {
+                own(*kind, <raft::Raft as Protocol>::label(message).bytes + message.decision_bytes(), None)
+            }
+            Self::Control { kind, .. } => own(*kind, SMALL, None),
             Self::Batch(messages) => {
                 let labels = messages.iter().map(Self::label);
                 own(17, SMALL + labels.map(|label| label.bytes).sum::<u32>(), None)
             }
+        }
+    }
+
+    pub(super) fn is_forwarded_request(&self) -> bool {
+        match self {
+            Self::Forward { .. } => true,
+            Self::Member { wire, .. } => wire.is_forwarded_request,
+            Self::Batch(messages) => messages.iter().all(Self::is_forwarded_request),
+            _ => false,
         }
     }
 

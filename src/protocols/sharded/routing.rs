@@ -6,7 +6,8 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Answer, Context, Request, Token};
+use netsplit_sim::protocol::{Answer, Context, Load, Request, Token};
+use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::{Shard, ShardId};
 
 use super::message::{Job, Message, asking_node};
@@ -23,7 +24,7 @@ impl Sharded {
     }
 
     /// Splits a job whose keys are in several shards.
-    fn by_shard(&self, job: Job) -> Vec<Job> {
+    pub(super) fn by_shard(&self, job: Job) -> Vec<Job> {
         let Job::Parts(parts) = job else { return vec![job] };
         let mut shards: OrderedMap<Option<ShardId>, Vec<Request>> = OrderedMap::new();
         for part in parts {
@@ -47,20 +48,61 @@ impl Sharded {
             }
             return;
         }
-        let to = self.target(shard);
+        let to = self.target(shard, context);
         self.traffic.passed_on += 1;
         match job {
-            Job::One { request, .. } if from_client && self.layout.redirects() => {
+            Job::One { request, .. }
+                if from_client && (self.layout.redirects() || context.client_caches_map()) =>
+            {
                 context.reply(request, Answer::Moved(to));
             }
             job => self.send(to, Message::Forward { job, version: map.version }, context),
         }
     }
 
-    /// The member of a shard to turn to: the first of those that are believed to run.
-    pub(super) fn target(&self, shard: &Shard) -> NodeId {
-        let running = shard.members.iter().find(|member| self.up.contains(member));
-        *running.unwrap_or(&shard.members[0])
+    /// Chooses the replica for a request: the first that responds, preferably at this node's site.
+    pub(super) fn target(&mut self, shard: &Shard, context: &Context<'_, Self>) -> NodeId {
+        let by_itself = context.revision().has(Fix::NodesRouteByThemselves);
+        let drawbacks = |node: &NodeId| match by_itself {
+            true => {
+                (self.health.is_unresponsive(*node), self.layout.region(*node) != self.layout.region(self.me))
+            }
+            false => (!self.up.contains(node), false),
+        };
+        let to = shard.members.iter().copied().min_by_key(drawbacks).unwrap_or(self.me);
+        self.health.expect(to);
+        to
+    }
+
+    /// Whether this node would pass a request on, either to the key's shard or within it.
+    pub(super) fn passes_on(&self, call: Call) -> bool {
+        let shard = self.disk.records.map.owner(call.key());
+        shard.and_then(|shard| self.disk.members.get(&shard.id)).is_none_or(|member| member.forwards(call))
+    }
+
+    pub(super) fn load_of(&self, message: &Message) -> Load {
+        match message {
+            Message::Forward { job, .. } => {
+                match job.requests().iter().filter(|request| !self.passes_on(request.call)).count() {
+                    0 => Load::Light,
+                    count => Load::Operations(count as u16),
+                }
+            }
+            Message::Member { wire, .. } => Load::Operations(wire.is_forwarded_request.into()),
+            Message::Pull { .. }
+            | Message::Parcels { .. }
+            | Message::Fetch { .. }
+            | Message::Fetched { .. } => Load::Operations(0),
+            Message::Batch(messages) => {
+                messages.iter().fold(Load::Light, |sum, message| match (sum, self.load_of(message)) {
+                    (Load::Operations(sum), Load::Operations(count)) => {
+                        Load::Operations(sum.saturating_add(count))
+                    }
+                    (Load::Light, load) | (load, Load::Light) => load,
+                })
+            }
+            _ => Load::Light,
+        }
     }
 
     /// Handles work from another node.

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{Column, Inspection, ReplicaView, Shape, TableView};
 use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::sharding::{ShardState, ShardView, ShardingView};
+use netsplit_sim::sharding::{ControllerRole, ShardState, ShardView, ShardingView};
 
+use super::Sharded;
 use super::disk::{Copy, State};
-use super::{KEEPER, Sharded};
 
 /// Bytes of a key with its value and version, as the protocols charge them on the wire.
 const BYTES_OF_KEY: u64 = 24;
@@ -16,10 +16,12 @@ const BYTES_OF_KEY: u64 = 24;
 impl Sharded {
     pub(super) fn show(&self, view: &mut ReplicaView) {
         let map = &self.disk.records.map;
-        view.role = match (self.me == KEEPER, map.nodes.contains(&self.me)) {
-            (true, _) => "map keeper",
-            (false, true) => "member",
-            (false, false) => "standing by",
+        let controller = self.controller_role();
+        view.role = match (controller, map.nodes.contains(&self.me)) {
+            (Some(ControllerRole::Only | ControllerRole::Follower), _) => "controller",
+            (Some(ControllerRole::Leader), _) => "controller leader",
+            (None, true) => "member",
+            (None, false) => "standing by",
         };
         let mut copies = Vec::new();
         for (&id, copy) in &self.disk.records.copies {
@@ -47,7 +49,8 @@ impl Sharded {
         view.foreign_keys.put_in_order();
         view.sharding = Some(ShardingView {
             map: Rc::clone(map),
-            keeps_map: self.me == KEEPER,
+            keeps_map: controller == Some(ControllerRole::Only),
+            controller,
             up: self.up.to_vec(),
             copies,
             traffic: self.traffic,

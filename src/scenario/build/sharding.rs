@@ -2,6 +2,7 @@
 
 use netsplit_protocols::partitioning::{self, Block, Layout, Partitioner};
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::revision::Fix;
 
 use super::given_values;
 use crate::build::validate::Validator;
@@ -60,6 +61,9 @@ pub(super) fn checked(check: &mut Validator, scenario: &Scenario, protocol: u16)
         values[index] = value;
     }
     set_values(&mut layout, &values);
+    if !scenario.revision.has(Fix::ControllerIsReplicated) {
+        layout.default_to_one_controller();
+    }
     (!layout.nodes.is_empty()).then_some(layout)
 }
 

@@ -1,7 +1,7 @@
 //! Templates for new scenarios: nodes spread over cities, with a client in each city.
 
 use netsplit_sim::random::Jitter;
-use netsplit_sim::setup::{Mix, Pace, Position};
+use netsplit_sim::setup::{Failover, Mix, Pace, Position};
 use netsplit_sim::time::Span;
 
 use crate::model::cities::City;
@@ -52,7 +52,11 @@ pub fn with_sites(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
             scenario.nodes.push(Node { region, ..Node::new(name, Position::default()) });
         }
         let name = format!("c{}", scenario.clients.len() + 1);
-        scenario.clients.push(Client { region, ..Client::new(name, Position::default()) });
+        scenario.clients.push(Client {
+            region,
+            failover: Failover::OwnSite,
+            ..Client::new(name, Position::default())
+        });
     }
     scenario
 }

@@ -16,13 +16,15 @@ use crate::metrics::queueing::Queueing;
 pub struct Traffic {
     pub messages: u64,
     pub bytes: u64,
+    /// The part of `messages` that manages a sharded cluster.
+    pub control_messages: u64,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Load {
     pub(crate) queueing: Queueing,
-    /// By message: when it was sent, and all bytes up to it.
-    sent: Tail<(Time, u64)>,
+    /// By message: when it was sent, and all bytes and control messages up to it.
+    sent: Tail<(Time, u64, u64)>,
     /// How many events have been processed.
     seen: usize,
     /// Up to here there are only sums.
@@ -41,12 +43,13 @@ impl Load {
     /// Processes the new events in a part of the trace.
     pub(crate) fn observe(&mut self, cluster: &Cluster, until: Extent) {
         self.queueing.observe(cluster.activity(), until.steps);
-        let mut bytes = self.bytes(self.sent.end());
+        let (mut bytes, mut control) = self.sums(self.sent.end());
         for event in &cluster.trace().since(self.seen)[..until.events - self.seen] {
-            if let EventKind::Sent { message, .. } = event.kind {
+            if let EventKind::Sent { message, label, .. } = event.kind {
+                control += u64::from(cluster.is_control(label));
                 bytes +=
                     cluster.activity().bytes.get(message.0 as usize).map_or(0, |bytes| u64::from(*bytes));
-                self.sent.push((event.at, bytes));
+                self.sent.push((event.at, bytes, control));
             }
         }
         self.seen = until.events;
@@ -69,12 +72,17 @@ impl Load {
         let before =
             |time| if time == Time::ZERO { 0 } else { self.sent.partition_point(|sent| sent.0 < time) };
         let (start, end) = (before(from), before(to.max(from)));
-        self.covers(from, to)
-            .then(|| Traffic { messages: (end - start) as u64, bytes: self.bytes(end) - self.bytes(start) })
+        let (first, last) = (self.sums(start), self.sums(end));
+        let messages = (end - start) as u64;
+        self.covers(from, to).then_some(Traffic {
+            messages,
+            bytes: last.0 - first.0,
+            control_messages: last.1 - first.1,
+        })
     }
 
-    /// The total size of the first `messages` messages.
-    fn bytes(&self, messages: usize) -> u64 {
-        messages.checked_sub(1).and_then(|last| self.sent.get(last)).map_or(0, |sent| sent.1)
+    /// The total size of the first `messages` messages, and how many of them are control messages.
+    fn sums(&self, messages: usize) -> (u64, u64) {
+        messages.checked_sub(1).and_then(|last| self.sent.get(last)).map_or((0, 0), |sent| (sent.1, sent.2))
     }
 }

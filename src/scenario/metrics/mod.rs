@@ -136,12 +136,12 @@ impl Metrics {
             unseen: self.unseen_writes(frame),
             thrown_away: lost_writes.discarded.len(),
             overwritten: lost_writes.overwritten.len(),
-            bytes: totals.bytes,
+            bytes: totals.bytes - totals.control_bytes,
             dropped: totals.dropped,
             sharding,
         };
         self.take_ended();
-        self.tally.messages = Some(totals.messages);
+        (self.tally.messages, self.tally.control_messages) = (Some(totals.messages), totals.control_messages);
         (self.tally.elapsed, self.tally.price) = (Span(self.now.0), self.price);
         self.usual = self.tally.median_latencies();
         self.felt = self.outages(history, |_| true);
@@ -198,7 +198,9 @@ impl Metrics {
         self.jobs.done.iter().filter(|(at, ..)| inside(at)).for_each(|(.., took)| tally.add_job(*took));
         tally.by_time = self.felt.between(from, to);
         (tally.works, tally.gathered) = self.work(from, to);
-        tally.messages = self.traffic(from, to).map(|sent| sent.messages);
+        let sent = self.traffic(from, to);
+        (tally.messages, tally.control_messages) =
+            (sent.map(|sent| sent.messages), sent.unwrap_or_default().control_messages);
         (tally.elapsed, tally.price) = (to.min(self.now).since(from), self.price);
         tally.list(&self.nodes, &self.clients, None)
     }

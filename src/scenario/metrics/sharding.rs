@@ -231,10 +231,11 @@ impl Sources<'_> {
             has.map_or(0, |has| has.members.iter().filter(is_new).count() as u64)
         };
         let keys = written(self.frame).into_iter().map(new_copies).sum();
-        // The change may still be waiting at the node that keeps the map.
-        let keeper = self.frame.nodes.first();
-        let idle = self.frame.now > before.at && keeper.is_some_and(|keeper| keeper.queue == 0);
-        let done = map.moves.is_empty() && (map.version > before.map.version || idle);
+        // Before revision 6, a change that is still in the first node's queue isn't listed as waiting.
+        let is_idle =
+            self.frame.now > before.at && self.frame.nodes.first().is_some_and(|first| first.queue == 0);
+        let is_decided = self.frame.waiting_changes == 0 && (map.version > before.map.version || is_idle);
+        let done = map.moves.is_empty() && is_decided;
         Moved { since: Some(before.at), keys, bytes, least_keys: before.least_keys, done }
     }
 

@@ -112,6 +112,8 @@ texts! {
 texts! {
     MESSAGES = "Messages";
     MESSAGES_MEANS = "Messages sent, including those of clients";
+    CONTROL_MESSAGES = "Control messages";
+    CONTROL_MESSAGES_MEANS = "Messages of the controller and of failure detection. They aren’t part of the costs per operation";
     MESSAGES_EACH = "Messages per operation";
     MESSAGES_EACH_MEANS = "Messages sent for each finished operation";
     BYTES_EACH = "Bytes per operation";

@@ -63,7 +63,7 @@ fn is_placed(frame: &Frame, map: &ShardMap) -> bool {
         let mut members = shard.members.iter();
         members.all(|node| frame.nodes.get(node.index()).is_some_and(|node| serves(node, shard.id)))
     };
-    map.moves.is_empty() && map.shards.iter().all(whole)
+    frame.waiting_changes == 0 && map.moves.is_empty() && map.shards.iter().all(whole)
 }
 
 /// Whether there has been no operation, visible write or action for a while.

@@ -1,7 +1,5 @@
 //! Applies an [`Action`] to a running cluster.
 
-use std::rc::Rc;
-
 use super::Cluster;
 use super::clients::fresh_value;
 use super::messages::{Flight, Stage};
@@ -110,14 +108,7 @@ impl Cluster {
                 self.invoke(cause, *client, call, false);
             }
             Action::Ask(client, many) => self.ask(cause, *client, *many, false),
-            Action::Reshape(change) => {
-                let keeper = NodeId(0);
-                let node = &mut self.state.nodes[keeper.index()];
-                if node.runs {
-                    node.line.push_back(Work::Reshape { change: Rc::new(change.clone()), cause });
-                    self.serve(keeper);
-                }
-            }
+            Action::Reshape(change) => self.request_change(change, cause),
             Action::SetPace(id, pace) => {
                 let client = &mut self.state.clients[id.index()];
                 client.pace = *pace;

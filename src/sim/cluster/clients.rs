@@ -69,11 +69,10 @@ impl Cluster {
     pub(super) fn invoke(&mut self, cause: EventId, id: ClientId, call: Call, own: bool) {
         let nodes = self.state.nodes.len() as u16;
         let op = OpId(self.history.operations.len() as u32);
-        let nearest = self.state.network.nearest_node(id);
+        let node = self.first_node(id, Some(call));
         let client = &mut self.state.clients[id.index()];
         let kept = client.recall(call, self.state.now);
         let is_sent = kept.is_none() && client.restraint.admits(&client.setup, self.state.now);
-        let node = client.target(nearest, call);
         client.begin(op, call, node, own);
         let timeout = client.setup.timeout;
         let invoked_event = self.record(cause, EventKind::Invoked { op });
@@ -96,6 +95,7 @@ impl Cluster {
         if !is_sent {
             return self.returned(invoked_event, id, op, Outcome::Refused(reasons::BREAKER_OPEN), None);
         }
+        self.check_health(invoked_event, id);
         let client = &mut self.state.clients[id.index()];
         client.advance_turn(nodes);
         // Only reads are hedged, because a write that is sent twice may be applied twice.
@@ -230,12 +230,15 @@ impl Cluster {
             client.doubt_leader(call);
         }
         let Some(unanswered) = unanswered else { return };
-        let waiting = &mut client.waiting[unanswered];
+        let tried = client.waiting[unanswered].node;
         client.routes.remove(&call.key());
+        let avoided = self.timed_out_at(id, tried).then(|| self.first_node(id, Some(call)));
+        let client = &mut self.state.clients[id.index()];
+        let waiting = &mut client.waiting[unanswered];
         client.restraint.timed_out(&client.setup, self.state.now);
         if attempt < client.setup.retries && client.restraint.try_spend_retry(&client.setup) {
             waiting.attempt += 1;
-            waiting.node = NodeId((waiting.node.0 + 1) % nodes);
+            waiting.node = avoided.unwrap_or(NodeId((tried.0 + 1) % nodes));
             match client.restraint.backoff(&client.setup, attempt) {
                 Span::ZERO => self.retry(op),
                 wait => self.state.queue.push(self.state.now + wait, Due::Retry { op }),
@@ -342,14 +345,14 @@ impl Cluster {
     pub(super) fn ask(&mut self, cause: EventId, id: ClientId, many: Many, own: bool) {
         let query = QueryId(self.history.queries.len() as u32);
         let first = OpId(self.history.operations.len() as u32);
-        let nearest = self.state.network.nearest_node(id);
+        let node = self.first_node(id, None);
         let nodes = self.state.nodes.len() as u16;
         let client = &mut self.state.clients[id.index()];
-        let node = client.home(nearest);
         client.advance_turn(nodes);
         client.asking.push((query, own));
         let timeout = client.setup.timeout;
         let invoked_event = self.record(cause, EventKind::Asked { query });
+        self.check_health(invoked_event, id);
         let invoked = self.state.now;
         let mut parts = Vec::new();
         for key in many.keys(self.state.keys) {
@@ -394,7 +397,10 @@ impl Cluster {
     }
 
     pub(super) fn query_timed_out(&mut self, query: QueryId) {
-        let Query { client, invoked_event, .. } = self.history.queries[query.0 as usize];
+        let Query { client, node, invoked_event, returned, .. } = self.history.queries[query.0 as usize];
+        if returned.is_none() {
+            self.timed_out_at(client, node);
+        }
         self.finish_query(
             invoked_event,
             client,

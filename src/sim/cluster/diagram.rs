@@ -5,7 +5,7 @@ use super::Cluster;
 use super::messages::{Payload, Stage};
 use crate::frame::{ReplicaView, Status};
 use crate::ids::{Key, MessageId, NodeId, OpId};
-use crate::observe::caption::{Caption, Lane};
+use crate::observe::caption::{Caption, Lane, Topic};
 use crate::observe::stamp::Stamp;
 use crate::protocol::{Answer, TimerId};
 use crate::time::Time;
@@ -40,6 +40,8 @@ impl Cluster {
         let (caption, answer) = match payload {
             Payload::Peer(slot) => (self.state.replicas.caption(*slot), None),
             Payload::Answer(_, answer, _) => (None, Some(answer.clone())),
+            Payload::Moved(_, node, _) => (None, Some(Answer::Moved(*node))),
+            Payload::HealthCheck => (Some(Caption::word(Topic::Routine, "health check")), None),
             _ => (None, None),
         };
         if let Some(observed) = &mut self.observed {

@@ -175,8 +175,17 @@ impl Cluster {
                 self.ledger.confirm(request.op, cause);
             }
             let version = answer.version().map(|version| (request.call.key(), version));
-            let label = Label { kind: RESPONSE, bytes: CLIENT_MESSAGE_BYTES, op: Some(request.op), version };
-            let payload = Payload::Answer(request.op, answer, token);
+            let mut label =
+                Label { kind: RESPONSE, bytes: CLIENT_MESSAGE_BYTES, op: Some(request.op), version };
+            let payload = if let Answer::Moved(to) = answer
+                && self.state.clients[request.client.index()].setup.caches_map
+                && let Some(map) = self.state.replicas.shard_map(id)
+            {
+                label.bytes += map.bytes();
+                Payload::Moved(request.op, to, std::rc::Rc::clone(map))
+            } else {
+                Payload::Answer(request.op, answer, token)
+            };
             self.send(cause, id.into(), request.client.into(), label, payload);
         }
         self.effects.replies = replies;

@@ -54,6 +54,7 @@ impl State {
 
     fn frame(&self, frame: &mut Frame) {
         frame.now = self.now;
+        frame.waiting_changes = self.waiting_changes().count();
         frame.sites.clear();
         frame.sites.extend_from_slice(self.network.places());
         frame.nodes.truncate(self.nodes.len());

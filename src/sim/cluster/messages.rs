@@ -1,6 +1,7 @@
 //! Messages in flight: how they are sent, delivered and dropped.
 
 use std::hash::Hash;
+use std::rc::Rc;
 
 use super::Cluster;
 use crate::faults::edit::{CombinedEdit, Messages};
@@ -11,6 +12,8 @@ use crate::observe::activity::ActivityKind;
 use crate::protocol::{Answer, Ask, Label, Request, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;
+use crate::revision::Fix;
+use crate::sharding::ShardMap;
 use crate::time::{Span, Time};
 use crate::trace::{DropCause, EventKind};
 
@@ -53,6 +56,10 @@ pub(super) enum Payload {
     Told(Told),
     /// Several requests of a client in one message.
     Batch(Vec<(Request, Option<Token>)>),
+    /// A redirect to this node, with the shard map for a client that caches it.
+    Moved(OpId, NodeId, Rc<ShardMap>),
+    /// A client asks whether a node is responding, or the node says that it is.
+    HealthCheck,
 }
 
 impl Payload {
@@ -61,7 +68,7 @@ impl Payload {
             Self::Request(..) => 1,
             Self::Batch(requests) => requests.len(),
             Self::Ask(ask) => ask.parts.len(),
-            Self::Peer(_) | Self::Answer(..) | Self::Told(_) => 0,
+            Self::Peer(_) | Self::Answer(..) | Self::Told(_) | Self::Moved(..) | Self::HealthCheck => 0,
         };
         u16::try_from(operations).unwrap_or(u16::MAX)
     }
@@ -80,6 +87,10 @@ impl Cluster {
         self.state.messages += 1;
         self.state.totals.messages += 1;
         self.state.totals.bytes += u64::from(label.bytes);
+        if self.is_control(label.kind) {
+            self.state.totals.control_messages += 1;
+            self.state.totals.control_bytes += u64::from(label.bytes);
+        }
         self.activity.bytes.push(label.bytes);
         if self.observed.is_some() {
             self.observe_message(message, label.op, &payload);
@@ -93,7 +104,12 @@ impl Cluster {
         let now = self.state.now;
         // The link draws its random numbers even for an edited message, so that later messages get the same
         // numbers.
-        let mut passage = self.state.network.send(from, to, label.bytes, now);
+        let mut passage = if from == to && self.revision.has(Fix::WorkIsChargedWhereDone) {
+            // A node queues work for itself without the network.
+            Passage::Arrives { at: now + Span(1), again: None }
+        } else {
+            self.state.network.send(from, to, label.bytes, now)
+        };
         let mut combined = CombinedEdit::default();
         if !self.state.edits.messages.is_empty() {
             combined = self.state.edits.for_message(Messages { from, to, label: label.kind });
@@ -185,8 +201,7 @@ impl Cluster {
         self.record(sent_event, EventKind::Dropped { message, from, to, why });
     }
 
-    /// Whether a node sheds a new request, because its queue is too long or too slow. Only clients' requests
-    /// are shed, because messages between nodes finish work that has already started.
+    /// Whether a node sheds a new request, because its queue is too long or too slow.
     fn is_too_busy(&self, id: NodeId) -> bool {
         let node = &self.state.nodes[id.index()];
         let came = |work: &Work| {
@@ -218,19 +233,30 @@ impl Cluster {
                 let payload = self.land(slot);
                 let delivered = EventKind::Delivered { message, from, to, label: label.kind };
                 let cause = self.record(sent_event, delivered);
+                if let Some(node) = from.node() {
+                    self.heard_from(client, node);
+                }
                 match payload {
+                    Payload::Moved(op, node, map) => {
+                        self.refresh_map(client, map);
+                        self.answered(cause, from, client, op, Answer::Moved(node), None);
+                    }
                     Payload::Answer(op, answer, token) => {
                         self.answered(cause, from, client, op, answer, token);
                     }
                     Payload::Told(told) => self.told(cause, told),
-                    Payload::Peer(_) | Payload::Request(..) | Payload::Ask(_) | Payload::Batch(_) => {}
+                    Payload::Peer(_)
+                    | Payload::Request(..)
+                    | Payload::Ask(_)
+                    | Payload::Batch(_)
+                    | Payload::HealthCheck => {}
                 }
             }
             EndpointKind::Node(node) if !self.state.nodes[node.index()].runs => {
                 self.drop_flight(slot, DropCause::NodeDown);
             }
             EndpointKind::Node(node) => {
-                if flight.from.node().is_none() && self.is_too_busy(node) {
+                if self.is_too_busy(node) && self.may_be_shed(slot) {
                     return self.drop_flight(slot, DropCause::Busy);
                 }
                 let receiver = &self.state.nodes[node.index()];

@@ -27,6 +27,9 @@ pub(super) fn bugs() -> Vec<Bug> {
         bug!(AtomicRegister, SealsTooFew, "one sealed member is enough to start the new shard"),
         bug!(SingleCopy, SkipsWhenResumed, "a transfer that goes on after a crash skips a key"),
         bug!(SingleCopy, KeepsStaleKeys, "what changed while keys were copied is not fetched"),
+        bug!(SingleCopy, UnsealsEarly, "a sealed replica serves again before its handover is aborted"),
+        bug!(SingleCopy, PublishesUncommitted, "the controller publishes a map before it is committed"),
+        bug!(SingleCopy, ElectsAnyLog, "the controller elects a leader that lacks a decision"),
     ]
 }
 

@@ -28,8 +28,10 @@ pub fn workload(client: &mut Client, nodes: &[String], is_sharded: bool, form: &
     let (retries, backs_off, has_breaker) =
         (client.retries > 0, client.backoff > Span::ZERO, client.breaker > 0);
     let resends = retries || client.hedge > Span::ZERO;
+    let fails_over = client.failover != netsplit_sim::setup::Failover::Off;
     let shows = |name: &str| match name {
-        "mix_scan" | "mix_query_all" | "mix_pair" | "scan_keys" | "apart" => is_sharded,
+        "mix_scan" | "mix_query_all" | "mix_pair" | "scan_keys" | "apart" | "caches_map" => is_sharded,
+        "other_sites" => fails_over,
         "batch" | "linger_ms" => can_batch,
         "backoff_ms" => retries,
         "backoff_jitter" => retries && backs_off,

@@ -17,7 +17,8 @@ use netsplit_protocols::sharded::with_layer;
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::protocol::About;
+use netsplit_sim::protocol::{About, Parameter};
+use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::setup::{LinkQuality, Setup};
 use netsplit_sim::time::Time;
 
@@ -45,6 +46,7 @@ pub struct ScriptState {
     /// tracks later changes.
     layout: Option<Layout>,
     has_leader: bool,
+    revision: Revision,
 }
 
 impl ScriptState {
@@ -58,7 +60,15 @@ impl ScriptState {
         let links = gathered(setup.links.iter().map(|link| (ordered(link.a, link.b), link.quality)));
         let parameters = vec![parameters.to_vec(); scenario.nodes.len()];
         let regions = sharding::encoded_regions(scenario);
-        Self { network: scenario.network, links, parameters, regions, layout: layout.cloned(), has_leader }
+        Self {
+            network: scenario.network,
+            links,
+            parameters,
+            regions,
+            layout: layout.cloned(),
+            has_leader,
+            revision: scenario.revision,
+        }
     }
 
     pub(crate) fn of(scenario: &Scenario, built: &Built) -> Self {
@@ -241,6 +251,14 @@ impl ScriptState {
         let changes = given_values(check, &path, about.id, &about.parameters, group, given);
         let changed = |before: &[u64]| {
             let mut values = before.to_vec();
+            // A parameter that counts replicas, such as Raft's voters, keeps following its default.
+            for (value, Parameter { range, .. }) in values.iter_mut().zip(&about.parameters) {
+                if self.revision.has(Fix::AddedReplicasCount)
+                    && *value == range.default_value(self.group_size())
+                {
+                    *value = range.default_value(group);
+                }
+            }
             for &(index, value) in &changes {
                 values[index] = value;
             }

@@ -29,7 +29,9 @@ impl ScriptState {
             Action::Ask(_, Many::Pair { first, second }) if first == second => {
                 check.add(at("second"), texts::TWO_KEYS);
             }
-            Action::Reshape(Reshape::Leave(NodeId(0)) | Reshape::Remove(NodeId(0))) => {
+            Action::Reshape(Reshape::Leave(NodeId(0)) | Reshape::Remove(NodeId(0)))
+                if self.layout.as_ref().is_some_and(Layout::has_one_controller) =>
+            {
                 let name = check.names.node(NodeId(0)).to_owned();
                 check.add(at("node"), texts::keeps_shard_map(name));
             }
@@ -68,7 +70,11 @@ impl ScriptState {
         for (index, value) in given_values(check, &field, (partitioner.about)().id, &known, all, given) {
             values[index] = value;
         }
+        let had_one_controller = layout.has_one_controller();
         sharding::set_values(&mut layout, &values);
+        if layout.has_one_controller() != had_one_controller {
+            check.add(format!("{field}.controllers"), texts::ONE_CONTROLLER_IS_FIXED);
+        }
         Some(layout)
     }
 }

@@ -45,6 +45,8 @@ pub(crate) struct Tally {
     by_versions_behind: BTreeMap<u32, usize>,
     behind: Samples,
     pub(crate) messages: Option<u64>,
+    /// The part of `messages` that manages a sharded cluster.
+    pub(crate) control_messages: u64,
     pub(crate) elapsed: Span,
     /// The price of all nodes per hour.
     pub(crate) price: f64,
@@ -336,7 +338,17 @@ impl Tally {
         let messages = self.messages.map(|messages| messages as f64);
         list.add("messages", texts::MESSAGES, "count", messages, texts::MESSAGES_MEANS);
         let each = |sum: f64| ratio(sum, self.all.whole as f64);
-        let messages = messages.and_then(each);
+        let control = self.control_messages as f64;
+        if self.sharded.is_sharded {
+            list.add(
+                "control_messages",
+                texts::CONTROL_MESSAGES,
+                "count",
+                messages.map(|_| control),
+                texts::CONTROL_MESSAGES_MEANS,
+            );
+        }
+        let messages = messages.and_then(|messages| each(messages - control));
         list.add(
             "messages_per_operation",
             texts::MESSAGES_EACH,

@@ -1,6 +1,6 @@
 //! Declares a client's settings: its pace, its mix of operations, its choice of keys, and its timeouts and retries.
 
-use netsplit_sim::setup::{KeyPick, Mix, Pace};
+use netsplit_sim::setup::{Failover, KeyPick, Mix, Pace};
 use netsplit_sim::time::Span;
 
 use super::{Kind, Setting, Visitor, kind};
@@ -51,9 +51,32 @@ pub fn workload(client: &mut Client, each: &mut dyn Visitor) {
     let scale = ("", 0.0, f64::from(limits::RETRIES), 1.0, 5.0);
     each.number(&Setting::new("retries", texts::RETRIES, texts::RETRIES_HELP, scale), &mut client.retries);
     restraint(client, each);
+    routing(client, each);
     each.number(&Setting::plain("starts_ms", ("ms", 0.0, limits::TIME.as_ms())), &mut client.starts);
     let operations = Setting::plain("operations", ("", 0.0, f64::from(u32::MAX)));
     each.number(&operations, &mut client.operations);
+}
+
+fn routing(client: &mut Client, each: &mut dyn Visitor) {
+    let words = [texts::NO, texts::YES];
+    let (mut fails_over, mut any_site) =
+        (client.failover != Failover::Off, client.failover == Failover::AnySite);
+    each.truth(&Setting::choice("failover", texts::FAILOVER, texts::FAILOVER_HELP), words, &mut fails_over);
+    each.truth(
+        &Setting::choice("other_sites", texts::OTHER_SITES, texts::OTHER_SITES_HELP),
+        words,
+        &mut any_site,
+    );
+    client.failover = match (fails_over, any_site) {
+        (false, _) => Failover::Off,
+        (true, false) => Failover::OwnSite,
+        (true, true) => Failover::AnySite,
+    };
+    each.truth(
+        &Setting::choice("caches_map", texts::CACHES_MAP, texts::CACHES_MAP_HELP),
+        words,
+        &mut client.caches_map,
+    );
 }
 
 fn restraint(client: &mut Client, each: &mut dyn Visitor) {

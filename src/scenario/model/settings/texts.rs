@@ -111,6 +111,14 @@ texts! {
     BUDGET = "Retry budget";
     BUDGET_HELP = "The fraction of operations that the client may retry or hedge. It can save up to ten unused retries. 0 means no limit.";
     BREAKER = "Circuit breaker";
+    NO = "no";
+    YES = "yes";
+    FAILOVER = "Client failover";
+    FAILOVER_HELP = "After a timeout, the client uses another node of its site until its own responds again. It doesn’t resend the operation that timed out.";
+    OTHER_SITES = "Failover to other sites";
+    OTHER_SITES_HELP = "With failover, the client uses another site if no node of its own responds.";
+    CACHES_MAP = "Cached shard map";
+    CACHES_MAP_HELP = "The client keeps a copy of the shard map, and sends each request straight to a replica. It gets a new copy whenever it is redirected.";
     BREAKER_HELP = "After this many timeouts in a row, the client stops sending and its operations fail immediately. 0 turns this off.";
     BREAKER_COOLDOWN = "Breaker cooldown";
     BREAKER_COOLDOWN_HELP = "How long the breaker waits before it lets a trial request through. If that gets a response, normal traffic resumes.";

@@ -8,10 +8,11 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::protocol::{Answer, Ask, Context, Request};
+use netsplit_sim::protocol::{Answer, Ask, Context, Protocol, Request};
+use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::ShardId;
 
-use super::message::{Job, asker};
+use super::message::{Job, Message, asker};
 use super::{Sharded, Timer, note};
 
 /// A query that waits for its parts.
@@ -36,7 +37,15 @@ impl Sharded {
         let shards = parts.iter().filter_map(shard).collect::<OrderedSet<ShardId>>().len() as u32;
         self.queries.insert(query, Query { ask, answers: OrderedMap::new(), shards });
         context.set_timer(self.layout.deadline(), Timer::Deadline(query));
-        self.dispatch(Job::Parts(parts), false, context);
+        // This node's own parts wait in its queue, so that the other shards don't wait for them.
+        let queues_own = context.has_service_time() && context.revision().has(Fix::WorkIsChargedWhereDone);
+        for job in self.by_shard(Job::Parts(parts)) {
+            if queues_own && job.key().is_some_and(|key| self.keeps_key(key)) {
+                context.send(self.me, Message::Forward { job, version: map.version });
+            } else {
+                self.dispatch(job, false, context);
+            }
+        }
         self.tell_if_complete(query, context);
     }
 

@@ -8,13 +8,15 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
+use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::{Move, ShardId, ShardMap};
 
+use super::about::later_note;
 use super::disk::{Arrival, Copy, State};
 use super::member::{Image, Parcel};
-use super::message::{Digests, Holds, Message};
+use super::message::{Control, Digests, Holds, Message};
 use super::receiving::parts;
-use super::{Flaw, KEEPER, Sent, Sharded, note};
+use super::{Flaw, Sent, Sharded, note};
 use crate::portable::Part;
 
 /// A sealed member's answer.
@@ -35,6 +37,10 @@ pub(super) struct Collecting {
     found: OrderedMap<(Part, u64), Parcel>,
     /// For a shard that another node assembled: that node, and what the shard starts with.
     settled: Option<(NodeId, Digests)>,
+}
+
+fn digests(image: &Image) -> Digests {
+    image.iter().map(|(part, parcel)| (*part, parcel.digest)).collect()
 }
 
 #[watched]
@@ -193,6 +199,56 @@ impl Sharded {
         self.disk.records.map.moves.iter().any(|moved| moved.to.id == to)
     }
 
+    /// Whether this node may seal for a move. If it can unseal, its own map must say so, or an older map could undo the seal.
+    pub(super) fn may_seal_for(&self, to: ShardId, context: &Context<'_, Self>) -> bool {
+        let can_unseal = context.revision().has(Fix::HandoverCanBeAborted);
+        self.disk.records.map.moves.iter().any(|moved| moved.to.id == to && (moved.sealing || !can_unseal))
+    }
+
+    /// Restarts the sealed replicas whose handover the controller has aborted. No new shard has served their keys, and none of
+    /// that handover ever will, so to the shard's protocol this is only a crash and a restart.
+    pub(super) fn unseal_aborted(&mut self, context: &mut Context<'_, Self>) {
+        let is_needed = |id: &ShardId| {
+            let mut moves = self.disk.records.map.moves.iter();
+            moves.any(|moved| moved.sealing && moved.from.contains(id)) && !self.has(Flaw::UnsealsEarly)
+        };
+        let copies = self.disk.records.copies.iter();
+        let sealed = copies.filter(|(id, copy)| matches!(copy.state, State::Sealed) && !is_needed(id));
+        for id in sealed.map(|(id, _)| *id).collect::<Vec<_>>() {
+            if !self.disk.members.contains_key(&id) {
+                // It was sealed before it had its initial data, so it has to ask for that.
+                self.disk.drop_copy(id);
+            } else if let Some(copy) = self.disk.copy(id) {
+                copy.state = State::Serving;
+                context.note(self.later.notes + later_note::UNSEALED);
+                self.reboot_member(id);
+                self.with_member(id, context, |member, around| member.start(around));
+            }
+        }
+    }
+
+    /// Asks the other members for the initial data of each shard that took over without this node.
+    pub(super) fn request_missed_data(&self, context: &mut Context<'_, Self>) {
+        let records = &self.disk.records;
+        let is_missing =
+            |id| records.copies.get(&id).is_none_or(|copy| matches!(copy.state, State::Arriving(_)));
+        for shard in
+            records.map.shards.iter().filter(|shard| shard.members.contains(&self.me) && is_missing(shard.id))
+        {
+            for &member in shard.members.iter().filter(|member| **member != self.me) {
+                self.send_control(member, Control::WantData(shard.id), context);
+            }
+        }
+    }
+
+    pub(super) fn on_want_data(&mut self, from: NodeId, shard: ShardId, context: &mut Context<'_, Self>) {
+        if let Some(parts) =
+            self.disk.records.copies.get(&shard).and_then(|copy| copy.image.as_deref()).map(digests)
+        {
+            self.send(from, Message::Settled { shard, parts }, context);
+        }
+    }
+
     pub(super) fn sealed(
         &mut self,
         by: NodeId,
@@ -308,7 +364,9 @@ impl Sharded {
         copy.state = State::Serving;
         copy.installed = vec![me];
         let image = Rc::new(image);
-        copy.image = collector.then(|| Rc::clone(&image));
+        // A member that missed the handover may need the data after the collector has failed.
+        let keeps_image = collector || context.revision().has(Fix::HandoverCanBeAborted);
+        copy.image = keeps_image.then(|| Rc::clone(&image));
         let fitted = self.fitted(&self.inner, &members);
         let member = (self.family.make)(place, members.len() as u16, &fitted, Some((id.0, &image)));
         self.disk.members.insert(id, member);
@@ -330,7 +388,7 @@ impl Sharded {
         }
     }
 
-    /// Tells the members of assembled shards what they start with, until all have it, and the keeper once a shard can
+    /// Tells the members of assembled shards what they start with, until all have it, and the controller once a shard can
     /// take over; `false` if there is nothing to tell.
     pub(super) fn spread(&mut self, context: &mut Context<'_, Self>) -> bool {
         let map = Rc::clone(&self.disk.records.map);
@@ -340,8 +398,10 @@ impl Sharded {
             let Some(copy) = self.disk.records.copies.get(&id).map(Rc::clone) else { continue };
             let (Some(image), State::Serving) = (&copy.image, &copy.state) else { continue };
             let members = &copy.shard.members;
-            let parts: Rc<[(Part, u64)]> =
-                image.iter().map(|(part, parcel)| (*part, parcel.digest)).collect();
+            if members[0] != self.me {
+                continue;
+            }
+            let parts = digests(image);
             for &member in members.iter().filter(|member| !copy.installed.contains(member)) {
                 more = true;
                 if self.sent.insert(Sent::Settled(id, member)) {
@@ -351,10 +411,10 @@ impl Sharded {
             let waits = map.moves.iter().any(|moved| moved.to.id == id);
             if waits && copy.installed.len() > members.len() / 2 {
                 more = true;
-                if self.me == KEEPER {
-                    self.finished(id, context);
-                } else if self.sent.insert(Sent::Finished(id)) {
-                    self.send(KEEPER, Message::Finished { shard: id }, context);
+                if self.is_leader() {
+                    self.on_finished(id, context);
+                } else if self.leader.1 != self.me && self.sent.insert(Sent::Finished(id)) {
+                    self.send(self.leader.1, Message::Finished { shard: id }, context);
                 }
             } else if !waits && copy.installed.len() == members.len() {
                 if let Some(copy) = self.disk.copy(id) {

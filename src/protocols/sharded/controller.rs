@@ -1,0 +1,244 @@
+//! The controller: it detects failed nodes, changes the layout, and takes each handover through its steps.
+//!
+//! Only its leader runs this code. A decision is a new [`ControllerState`], and takes effect once [`super::controller_group`] has
+//! committed it. Everything else that the leader knows comes from the nodes' reports, so a new leader can continue any handover.
+
+use std::rc::Rc;
+
+use netsplit_sim::action::Reshape;
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Context;
+use netsplit_sim::revision::Fix;
+use netsplit_sim::sharding::{Move, ShardId, ShardMap};
+use netsplit_watch_macro::watched;
+
+use super::about::later_note;
+use super::message::{Message, Report};
+use super::shard_map::{self, ControllerState};
+use super::{Flaw, REPORT, SILENT, Sharded, note};
+use crate::partitioning::Layout;
+
+/// What the controller's leader has learned from reports. It isn't on disk.
+#[derive(Clone, Default)]
+pub(super) struct Observations {
+    /// The members that have copied each new shard.
+    copied: OrderedMap<ShardId, Vec<NodeId>>,
+    /// The new shards that are ready to take over.
+    ready: OrderedSet<ShardId>,
+    /// The recent load of each key.
+    pub(super) load: Vec<u64>,
+}
+
+#[watched]
+impl Sharded {
+    /// Adopts a committed map, and sends it to every other node.
+    pub(super) fn publish(&mut self, map: &Rc<ShardMap>, context: &mut Context<'_, Self>) {
+        if map.version <= self.disk.records.map.version {
+            return;
+        }
+        if map.shards != self.disk.records.map.shards {
+            context.note(note::TOOK_OVER);
+        }
+        context.note(note::MAP);
+        let is_moving = |id: &ShardId| map.moves.iter().any(|moved| moved.to.id == *id);
+        self.observed.copied.retain(|id, _| is_moving(id));
+        self.observed.ready.retain(is_moving);
+        self.adopt(Rc::clone(map), context);
+        for node in self.others() {
+            self.send(node, Message::Map(Rc::clone(map)), context);
+        }
+    }
+
+    fn decide_map(&mut self, mut state: ControllerState, map: ShardMap, context: &mut Context<'_, Self>) {
+        state.map = Rc::new(map);
+        self.decide(state, context);
+    }
+
+    pub(super) fn on_report(&mut self, from: NodeId, report: &Report, context: &mut Context<'_, Self>) {
+        if !self.is_leader() {
+            return;
+        }
+        self.silent[from.index()] = 0;
+        self.observed.load.resize(self.layout.keys as usize, 0);
+        for &(key, served) in &report.served {
+            if let Some(load) = self.observed.load.get_mut(key.0 as usize) {
+                *load += u64::from(served);
+            }
+        }
+        for &id in &report.copied {
+            let nodes = self.observed.copied.or_default(id);
+            if !nodes.contains(&from) {
+                nodes.push(from);
+            }
+        }
+        let map = Rc::clone(&self.disk.records.map);
+        if from != self.me {
+            if report.version < map.version {
+                self.send(from, Message::Map(Rc::clone(&map)), context);
+            }
+            self.send(from, Message::Alive { version: map.version, up: Rc::clone(&self.up) }, context);
+        }
+        self.seal_if_ready(context);
+    }
+
+    /// Runs once per report interval: looks for failed nodes, stuck handovers, and ranges to split or merge.
+    pub(super) fn supervise(&mut self, context: &mut Context<'_, Self>) {
+        for node in self.others() {
+            self.silent[node.index()] = self.silent[node.index()].saturating_add(1);
+        }
+        let is_up = |node: &NodeId| *node == self.me || self.silent[node.index()] <= SILENT;
+        self.learn_health((0..self.silent.len() as u16).map(NodeId).filter(is_up).collect());
+        self.maintain_group(context);
+        self.abort_if_stuck(context);
+        self.seal_if_ready(context);
+        let Some(state) = self.leader_state() else { return };
+        // The parameters may have changed while there was no leader.
+        let parameters = |layout: &Layout| (layout.scheme, layout.common.clone(), layout.own.clone());
+        if context.revision().has(Fix::ControllerIsReplicated)
+            && parameters(&state.layout) != parameters(&self.layout)
+        {
+            self.apply_parameters(context);
+        }
+        let after = self.layout.replace().map(|after| (after.0 / REPORT.0).max(SILENT.into()));
+        let is_gone =
+            |node: &&NodeId| after.is_some_and(|after| u64::from(self.silent[node.index()]) > after);
+        if let Some(&node) = state.map.nodes.iter().find(is_gone)
+            && self.change_layout(None, |layout| layout.reshape(&Reshape::Remove(node)), context)
+        {
+            context.note(note::REPLACED);
+        }
+        if let Some(state) = self.leader_state().filter(|state| state.map.moves.is_empty())
+            && let Some(change) = state.layout.automatic(&self.observed.load)
+            && self.change_layout(None, |layout| layout.reshape(&change), context)
+        {
+            context.note(if matches!(change, Reshape::Split(_)) { note::SPLIT } else { note::MERGED });
+        }
+        // The old load halves about every four seconds.
+        self.observed.load.iter_mut().for_each(|load| *load -= load.div_ceil(24));
+    }
+
+    /// Whether the nodes that a handover needs are up: the collector, a majority of the new members, and enough old ones.
+    fn can_hand_over(&self, map: &ShardMap, moved: &Move) -> bool {
+        let running = |members: &[NodeId]| members.iter().filter(|node| self.up.contains(node)).count();
+        let can_seal =
+            |id: &ShardId| map.shard(*id).is_some_and(|old| running(&old.members) >= self.needed(*id).into());
+        let members = &moved.to.members;
+        self.up.contains(&members[0]) && moved.from.iter().all(can_seal)
+    }
+
+    /// Starts sealing the old shards, once their keys are copied and enough nodes are running to finish every move.
+    fn seal_if_ready(&mut self, context: &mut Context<'_, Self>) {
+        let is_published = |state: &Rc<ControllerState>| state.map.version == self.disk.records.map.version;
+        let Some(state) = self.leader_state().filter(is_published) else { return };
+        let is_ready = |moved: &Move| {
+            let copied = self.observed.copied.get(&moved.to.id).map_or(&[][..], Vec::as_slice);
+            let members = &moved.to.members;
+            let has_copied = |member: &&NodeId| copied.contains(member);
+            copied.contains(&members[0])
+                && members.iter().filter(has_copied).count() > members.len() / 2
+                && members.iter().all(|member| has_copied(&member) || !self.up.contains(member))
+                && self.can_hand_over(&state.map, moved)
+        };
+        let mut waiting = state.map.moves.iter().filter(|moved| !moved.sealing).peekable();
+        if waiting.peek().is_some() && waiting.all(is_ready) {
+            let mut map = ShardMap::clone(&state.map);
+            map.version += 1;
+            map.moves.iter_mut().for_each(|moved| moved.sealing = true);
+            self.decide_map(ControllerState::clone(&state), map, context);
+        }
+    }
+
+    /// Aborts the handover if a node that it needs has failed. The sealed shards would otherwise wait for that node.
+    fn abort_if_stuck(&mut self, context: &mut Context<'_, Self>) {
+        let may_abort = context.revision().has(Fix::HandoverCanBeAborted) && !self.has(Flaw::NeverAborts);
+        let Some(state) = self.leader_state().filter(|_| may_abort) else { return };
+        let is_stuck = |moved: &Move| {
+            let members = &moved.to.members;
+            let has_majority =
+                members.iter().filter(|node| self.up.contains(node)).count() > members.len() / 2;
+            let can_finish = has_majority && self.can_hand_over(&state.map, moved);
+            moved.sealing && !can_finish && !self.observed.ready.contains(&moved.to.id)
+        };
+        if state.map.moves.iter().any(is_stuck) {
+            let mut state = ControllerState::clone(&state);
+            let mut map = shard_map::aborted(&mut state);
+            map.version += 1;
+            context.note(self.later.notes + later_note::ABORTED);
+            self.decide_map(state, map, context);
+        }
+    }
+
+    /// A new shard is ready to take over. If handovers can be aborted, all new shards take over together, because an old shard
+    /// that has given away some of its keys can't serve again.
+    pub(super) fn on_finished(&mut self, shard: ShardId, context: &mut Context<'_, Self>) {
+        let Some(state) = self.leader_state() else { return };
+        let mut switching = vec![shard];
+        if context.revision().has(Fix::HandoverCanBeAborted) {
+            self.observed.ready.insert(shard);
+            switching = state.map.moves.iter().map(|moved| moved.to.id).collect();
+            if switching.is_empty() || !switching.iter().all(|id| self.observed.ready.contains(id)) {
+                return;
+            }
+        }
+        let switch = |map: ShardMap, id| shard_map::after(&map, &state.layout, id);
+        if let Some(map) = switching.into_iter().try_fold(ShardMap::clone(&state.map), switch) {
+            let version = state.map.version + 1;
+            self.decide_map(ControllerState::clone(&state), ShardMap { version, ..map }, context);
+        }
+    }
+
+    /// Applies or refuses an operator's change, unless it has already.
+    pub(super) fn reshape(&mut self, number: u32, change: &Reshape, context: &mut Context<'_, Self>) {
+        let Some(state) = self.leader_state().filter(|state| number > state.last_change) else { return };
+        if !self.change_layout(Some(number), |layout| layout.reshape(change), context) {
+            context.note(note::REFUSED);
+            if context.revision().has(Fix::ControllerIsReplicated) {
+                self.decide(
+                    ControllerState { last_change: number, ..ControllerState::clone(&state) },
+                    context,
+                );
+            }
+        }
+    }
+
+    /// Puts this node's parameters into the layout, which may change where shards should be.
+    pub(super) fn apply_parameters(&mut self, context: &mut Context<'_, Self>) {
+        let Layout { scheme, common, own, .. } = self.layout.clone();
+        let change = |layout: &mut Layout| {
+            (layout.scheme, layout.common, layout.own) = (scheme, common, own);
+            Ok(())
+        };
+        self.change_layout(None, change, context);
+    }
+
+    /// Changes the layout, and plans the moves that this takes. Returns `false` if the change is impossible, or if this node isn't
+    /// the leader. `number` is set for an operator's change.
+    fn change_layout(
+        &mut self,
+        number: Option<u32>,
+        change: impl FnOnce(&mut Layout) -> Result<(), &'static str>,
+        context: &mut Context<'_, Self>,
+    ) -> bool {
+        let Some(before) = self.leader_state() else { return false };
+        let (old, mut state) = (&before.map, ControllerState::clone(&before));
+        if change(&mut state.layout).is_err() {
+            return false;
+        }
+        state.last_change = number.unwrap_or(state.last_change);
+        let mut map = shard_map::next(&mut state, old);
+        if context.revision().has(Fix::HandoverCanBeAborted) {
+            state.doomed.clear();
+            if map.moves != old.moves && old.moves.iter().any(|moved| moved.sealing) {
+                context.note(self.later.notes + later_note::ABORTED);
+                let aborted = shard_map::aborted(&mut state);
+                map = shard_map::next(&mut state, &aborted);
+            }
+        }
+        if map.moves != old.moves || map.nodes != old.nodes || map.picture != old.picture {
+            state.map = Rc::new(map);
+        }
+        self.decide(state, context);
+        true
+    }
+}

@@ -1,0 +1,122 @@
+//! A node's reports to the controller, and its own record of which nodes respond.
+//!
+//! Routing must work without the controller, and heartbeats between all pairs of nodes wouldn't scale. So a node only checks on
+//! the nodes that it sends requests to: it pings one that it hasn't heard from since, and avoids it if the pings get no response.
+
+use std::rc::Rc;
+
+use netsplit_sim::collections::ordered::OrderedMap;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Context;
+use netsplit_sim::revision::Fix;
+use netsplit_sim::sharding::Move;
+use netsplit_watch_macro::watched;
+
+use super::disk::Arrival;
+use super::message::{Control, Message, Report};
+use super::{SILENT, Sharded};
+
+/// The first ping follows this many intervals after a request, so that a busy pair of nodes rarely needs one.
+const FIRST_PING: u32 = 2;
+/// A node is unresponsive after this many intervals.
+const UNRESPONSIVE: u32 = FIRST_PING + SILENT;
+
+#[derive(Clone, Default)]
+pub(super) struct Health {
+    /// For each node that owes a sign of life, the number of report intervals for which it has owed one.
+    silent: OrderedMap<NodeId, u32>,
+    /// Unresponsive nodes are pinged in turn, one per interval.
+    turn: usize,
+}
+
+impl Health {
+    pub(super) fn expect(&mut self, node: NodeId) {
+        self.silent.or_default(node);
+    }
+
+    pub(super) fn heard(&mut self, node: NodeId) {
+        self.silent.remove(&node);
+    }
+
+    pub(super) fn is_unresponsive(&self, node: NodeId) -> bool {
+        self.silent.get(&node).is_some_and(|intervals| *intervals >= UNRESPONSIVE)
+    }
+
+    /// Counts an interval, and returns the nodes to ping.
+    fn tick(&mut self) -> Vec<NodeId> {
+        self.silent.values_mut().for_each(|intervals| *intervals = UNRESPONSIVE.min(*intervals + 1));
+        let due =
+            self.silent.iter().filter(|(_, intervals)| **intervals >= FIRST_PING).map(|(node, _)| *node);
+        let (unresponsive, mut doubtful): (Vec<_>, Vec<_>) =
+            due.partition(|node| self.is_unresponsive(*node));
+        self.turn += 1;
+        doubtful.extend(self.turn.checked_rem(unresponsive.len()).map(|turn| unresponsive[turn]));
+        doubtful
+    }
+}
+
+#[watched]
+impl Sharded {
+    pub(super) fn on_report_timer(&mut self, context: &mut Context<'_, Self>) {
+        self.report(context);
+        if context.revision().has(Fix::NodesRouteByThemselves) {
+            for node in self.health.tick() {
+                self.send_control(node, Control::Ping, context);
+            }
+        }
+        if context.revision().has(Fix::HandoverCanBeAborted) {
+            self.request_missed_data(context);
+        }
+    }
+
+    /// Tells the controller what this node has served and copied.
+    pub(super) fn report(&mut self, context: &mut Context<'_, Self>) {
+        let complete = |(moved, arrival): (&Move, &Arrival)| {
+            moved.from.iter().all(|from| arrival.complete.contains(from)).then_some(moved.to.id)
+        };
+        let report = Report {
+            version: self.disk.records.map.version,
+            copied: self.disk.arriving().filter_map(complete).collect(),
+            served: std::mem::take(&mut self.served).into_iter().collect(),
+        };
+        let (_, leader) = self.leader;
+        if self.is_leader() {
+            self.on_report(self.me, &report, context);
+            self.supervise(context);
+        } else if leader != self.me {
+            self.silent[leader.index()] += 1;
+            if self.silent[leader.index()] > SILENT {
+                self.up = self.up.iter().copied().filter(|&node| node != leader).collect();
+            }
+            self.health.expect(leader);
+            self.send(leader, Message::Report(report), context);
+        }
+    }
+
+    /// Handles the controller's response to a report.
+    pub(super) fn on_alive(
+        &mut self,
+        from: NodeId,
+        version: u64,
+        up: Rc<[NodeId]>,
+        context: &mut Context<'_, Self>,
+    ) {
+        if from == self.leader.1 {
+            self.silent[from.index()] = 0;
+            self.learn_health(up);
+        }
+        if version > self.disk.records.map.version {
+            self.send(from, Message::WantMap, context);
+        }
+    }
+
+    /// Takes over the controller's list of running nodes. A node that drops out of it is avoided without losing a request first.
+    pub(super) fn learn_health(&mut self, up: Rc<[NodeId]>) {
+        if self.up != up {
+            for &node in self.up.iter().filter(|node| **node != self.me && up.binary_search(node).is_err()) {
+                self.health.silent.insert(node, UNRESPONSIVE);
+            }
+            self.up = up;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Creates, restarts and drops this node's replicas of shards, as the shard map says.
+
+use std::rc::Rc;
+
+use netsplit_sim::collections::ordered::OrderedMap;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Context;
+use netsplit_sim::revision::Fix;
+use netsplit_sim::sharding::{ShardId, ShardMap};
+use netsplit_sim::time::Span;
+use netsplit_watch_macro::watched;
+
+use super::disk::{Arrival, Copy, State};
+use super::{Sharded, shard_map};
+use crate::parts::regions;
+
+#[watched]
+impl Sharded {
+    /// The very first start: the shards are where they should be, and every copy is empty.
+    pub(super) fn create_records(&mut self) {
+        let (map, next) = shard_map::first(&self.layout);
+        let mut copies = OrderedMap::new();
+        for shard in map.shards.iter().filter(|shard| shard.members.contains(&self.me)) {
+            copies.insert(shard.id, Rc::new(Copy::new(shard.clone(), State::Serving)));
+        }
+        let records = self.disk.change();
+        records.map = Rc::new(map);
+        records.copies = copies;
+        self.create_controller(next);
+        let ids: Vec<ShardId> = self.disk.records.copies.keys().copied().collect();
+        for id in ids {
+            let Some(place) = self.place(id) else { continue };
+            let members = &self.disk.records.copies[&id].shard.members;
+            let (fitted, members) = (self.fitted(&self.inner, members), members.len() as u16);
+            self.disk.members.insert(id, (self.family.make)(place, members, &fitted, None));
+        }
+    }
+
+    /// What the members of a shard are told: parameters that fit their number, and who is in which region.
+    pub(super) fn fitted(&self, parameters: &[u64], members: &[NodeId]) -> Vec<u64> {
+        let regions: Vec<u16> = members.iter().map(|node| self.layout.region(*node)).collect();
+        let mut fitted = self.family.fitted(parameters, members.len() as u16);
+        fitted.extend(regions::words(&regions, &[]));
+        fitted
+    }
+
+    /// Records the current parameters.
+    pub(super) fn use_parameters(&mut self) {
+        if !self.disk.records.used.contains(&self.inner) {
+            let inner = self.inner.clone();
+            Rc::make_mut(&mut self.disk.change().used).push(inner);
+        }
+    }
+
+    /// Restarts a replica from its disk.
+    pub(super) fn reboot_member(&mut self, id: ShardId) {
+        let (Some(place), Some(copy)) = (self.place(id), self.disk.records.copies.get(&id)) else { return };
+        let members = copy.shard.members.len() as u16;
+        let fitted = self.fitted(&self.inner, &copy.shard.members);
+        if let Some(member) = self.disk.members.get_mut(&id) {
+            member.reboot(place, members, &fitted);
+        }
+    }
+
+    /// Adopts a newer map: drops copies that are no longer needed, prepares new ones, and retries waiting requests.
+    pub(super) fn adopt(&mut self, map: Rc<ShardMap>, context: &mut Context<'_, Self>) {
+        if map.version <= self.disk.records.map.version {
+            return;
+        }
+        self.disk.change().map = Rc::clone(&map);
+        let listed = |id: &ShardId| {
+            map.shards.iter().any(|shard| shard.id == *id) || map.moves.iter().any(|moved| moved.to.id == *id)
+        };
+        let gone: Vec<ShardId> = self.disk.records.copies.keys().copied().filter(|id| !listed(id)).collect();
+        if !gone.is_empty() {
+            context.gives_up_a_copy();
+        }
+        for id in gone {
+            self.disk.drop_copy(id);
+            self.collecting.remove(&id);
+        }
+        for moved in &map.moves {
+            let id = moved.to.id;
+            if moved.to.members.contains(&self.me) && !self.disk.records.copies.contains_key(&id) {
+                let copy = Copy::new(moved.to.clone(), State::Arriving(Arrival::default()));
+                self.disk.change().copies.insert(id, Rc::new(copy));
+            }
+        }
+        self.save(context);
+        if context.revision().has(Fix::HandoverCanBeAborted) {
+            self.unseal_aborted(context);
+        }
+        self.try_held(context);
+        self.step_after(Span(1), context);
+    }
+}

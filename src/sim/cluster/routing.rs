@@ -1,0 +1,110 @@
+//! How a client chooses a node: by its copy of the shard map, if it caches one, and around the nodes that have timed out.
+//!
+//! A client never resends an operation here. Failover only changes where its later operations and its own retries go.
+
+use std::rc::Rc;
+
+use super::Cluster;
+use super::messages::Payload;
+use crate::collections::node_set::Nodes;
+use crate::history::Call;
+use crate::ids::{ClientId, EventId, NodeId};
+use crate::protocol::Label;
+use crate::setup::Failover;
+use crate::sharding::ShardMap;
+use crate::time::{Span, Time};
+use crate::trace::{REQUEST, RESPONSE};
+
+/// The shortest time between two rounds of a client's health checks.
+const CHECK_EVERY: Span = Span::from_ms(500);
+const HEALTH_CHECK: Label = Label { kind: REQUEST, bytes: 16, op: None, version: None };
+pub(super) const HEALTH_RESPONSE: Label = Label { kind: RESPONSE, ..HEALTH_CHECK };
+
+/// What a client has learned about the cluster.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Routing {
+    /// The nodes at which a request has timed out, and that haven't responded since.
+    pub(super) unresponsive: Nodes,
+    /// The node that it uses while its own is unresponsive.
+    fallback: Option<NodeId>,
+    next_check: Time,
+    map: Option<Rc<ShardMap>>,
+}
+
+impl Cluster {
+    /// The node for the first attempt of an operation, or of a multi-key query if there is no call.
+    pub(super) fn first_node(&mut self, id: ClientId, call: Option<Call>) -> NodeId {
+        let nearest = self.state.network.nearest_node(id);
+        let client = &self.state.clients[id.index()];
+        let is_unresponsive = |node: NodeId| client.routing.unresponsive.contains(node);
+        let told = call.and_then(|call| client.redirected_to(call)).filter(|node| !is_unresponsive(*node));
+        let by_map = || {
+            let members = client.routing.map.as_ref()?.owner(call?.key())?.members.iter().copied();
+            members.min_by_key(|&node| (is_unresponsive(node), self.is_at_another_site(id, node)))
+        };
+        let home = client.home(nearest);
+        match told.or_else(by_map) {
+            Some(node) => node,
+            None if is_unresponsive(home) => self.fallback(id, home),
+            None => home,
+        }
+    }
+
+    fn is_at_another_site(&self, id: ClientId, node: NodeId) -> bool {
+        self.state.nodes[node.index()].setup.region != self.state.clients[id.index()].setup.region
+    }
+
+    /// The node that a client uses instead of an unresponsive one, or that same node if its setting allows no other.
+    fn fallback(&mut self, id: ClientId, home: NodeId) -> NodeId {
+        let (client, nodes) = (&self.state.clients[id.index()], self.state.nodes.len() as u16);
+        let is_allowed = |node: &NodeId| {
+            !client.routing.unresponsive.contains(*node)
+                && match client.setup.failover {
+                    Failover::Off => false,
+                    Failover::OwnSite => !self.is_at_another_site(id, *node),
+                    Failover::AnySite => true,
+                }
+        };
+        let others = (1..nodes).map(|step| NodeId((home.0 + step) % nodes)).filter(is_allowed);
+        let next = || others.min_by_key(|node| self.is_at_another_site(id, *node));
+        let chosen = client.routing.fallback.filter(is_allowed).or_else(next);
+        self.state.clients[id.index()].routing.fallback = chosen;
+        chosen.unwrap_or(home)
+    }
+
+    /// Records a timeout. Returns whether the client avoids such nodes at all.
+    pub(super) fn timed_out_at(&mut self, id: ClientId, node: NodeId) -> bool {
+        let client = &mut self.state.clients[id.index()];
+        let avoids = (client.setup.failover != Failover::Off || client.setup.caches_map)
+            && !self.state.replicas.asks_all();
+        if avoids {
+            client.routing.unresponsive.insert(node);
+        }
+        avoids
+    }
+
+    pub(super) fn heard_from(&mut self, id: ClientId, node: NodeId) {
+        let routing = &mut self.state.clients[id.index()].routing;
+        routing.unresponsive = routing.unresponsive.without(node);
+    }
+
+    /// Asks the unresponsive nodes whether they have recovered. A real request would be lost if they haven't.
+    pub(super) fn check_health(&mut self, cause: EventId, id: ClientId) {
+        let routing = &mut self.state.clients[id.index()].routing;
+        if !routing.unresponsive.is_empty() && self.state.now >= routing.next_check {
+            routing.next_check = self.state.now + CHECK_EVERY;
+            for node in routing.unresponsive.iter() {
+                self.send(cause, id.into(), node.into(), HEALTH_CHECK, Payload::HealthCheck);
+            }
+        }
+    }
+
+    /// Keeps the shard map that came with a redirect, if it is newer than the client's.
+    pub(super) fn refresh_map(&mut self, id: ClientId, map: Rc<ShardMap>) {
+        let client = &mut self.state.clients[id.index()];
+        if client.routing.map.as_ref().is_none_or(|known| known.version < map.version) {
+            client.routing.map = Some(map);
+            client.routes.clear();
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! Checks liveness, as TigerBeetle's simulator does. After a trial's random faults have ended, some nodes stay down for good, and
+//! every key whose replicas still have their quorum must be served again. After a full heal, every move must finish.
+
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::cluster::Cluster;
+use netsplit_sim::frame::Frame;
+use netsplit_sim::history::{Call, Operation, Outcome};
+use netsplit_sim::ids::{ClientId, Key, NodeId};
+use netsplit_sim::protocol::Needs;
+use netsplit_sim::random::{Purpose, stream};
+use netsplit_sim::setup::{Home, Pace};
+use netsplit_sim::sharding::ShardMap;
+use netsplit_sim::time::Span;
+
+use crate::sharded_trials::unsettled;
+use crate::trials::{Subject, Trial, TrialStep, broken};
+
+/// Every key with a quorum must be served this long after the last failure.
+pub const RECOVERY: Span = Span::from_s(8);
+const OBSERVED: Span = Span::from_s(2);
+
+/// The number of nodes in a seed's cluster.
+#[must_use]
+pub fn nodes(subject: &Subject, seed: u64) -> u16 {
+    Trial::new(subject, seed).setup.nodes.len() as u16
+}
+
+/// Runs a seed's trial, and then crashes `victims` for good, in the middle of a handover if there is one.
+///
+/// # Errors
+/// Describes the first failure of liveness or safety. Otherwise it returns the number of operations that had to be served.
+pub fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, String> {
+    // An operator who demotes every node, or removes members, leaves fewer nodes than the contract counts on.
+    let mut trial = Trial::new(subject, seed);
+    trial
+        .script
+        .retain(|(_, step)| !matches!(step, TrialStep::Act(Action::Command(..) | Action::SetPace(..))));
+    let all = (0..trial.setup.nodes.len() as u16).map(NodeId);
+    let survivors: Vec<NodeId> = all.clone().filter(|node| !victims.contains(node)).collect();
+    for (client, home) in trial.setup.clients.iter_mut().zip(survivors.iter().cycle()) {
+        (client.home, client.retries) = (Home::Node(*home), 0);
+        (client.pace, client.timeout) = (Pace::Open { per_second: 25.0 }, Span::from_ms(700));
+        (client.mix.scan, client.mix.query_all, client.mix.pair) = (0, 0, 0);
+    }
+    let mut cluster = trial.build(subject);
+    for (at, step) in &trial.script {
+        cluster.run_until(*at, u64::MAX);
+        for action in step.actions(&cluster) {
+            cluster.act(&action);
+        }
+    }
+    if let Some(layout) = &trial.layout {
+        start_handover(&mut cluster, seed, layout.keys);
+    }
+    let has_controller = controller_survives(&cluster, victims);
+    for &victim in victims {
+        cluster.act(&Action::Crash(victim));
+    }
+    let recovered = cluster.now() + RECOVERY;
+    cluster.run_until(recovered, u64::MAX);
+    let before = frame(&cluster);
+    cluster.run_until(recovered + OBSERVED, u64::MAX);
+    let after = frame(&cluster);
+    let is_required = |operation: &&Operation| {
+        let needs = if matches!(operation.call, Call::Read { .. }) {
+            trial.contract.reads
+        } else {
+            trial.contract.writes
+        };
+        let group = trial.layout.as_ref().map_or(after.nodes.len(), |layout| layout.copies());
+        operation.invoked > recovered
+            && operation.returned.is_some()
+            && [&before, &after]
+                .iter()
+                .all(|frame| has_quorum(frame, operation.call.key(), needs, group, victims, has_controller))
+    };
+    let required: Vec<&Operation> = cluster.history().operations.iter().filter(is_required).collect();
+    let has_failed = |operation: &&&Operation| match operation.outcome {
+        Outcome::Refused(why) => netsplit_protocols::wording::is_timeout(why),
+        outcome => matches!(outcome, Outcome::Unknown(_)),
+    };
+    if let Some(operation) = required.iter().find(has_failed) {
+        return Err(format!("{operation:?} wasn't served; {:?}, {:?}", trial.parameters, trial.layout));
+    }
+    let served = required.len();
+    all.for_each(|node| _ = cluster.act(&Action::Restart(node)));
+    (0..trial.setup.clients.len() as u16)
+        .for_each(|client| _ = cluster.act(&Action::SetPace(ClientId(client), Pace::Silent)));
+    cluster.run_until(cluster.now() + Span::from_s(15), u64::MAX);
+    let mut promises = trial.contract.promises;
+    promises.retain(|promise| *promise != netsplit_sim::protocol::Promise::ReadLocalWrites);
+    let unsafe_result = broken(&cluster, &promises).pop().map(|(_, sentence)| sentence);
+    unsafe_result.or_else(|| trial.layout.and_then(|_| unsettled(&cluster))).map_or(Ok(served), Err)
+}
+
+fn frame(cluster: &Cluster) -> Frame {
+    let mut frame = Frame::default();
+    cluster.frame(&mut frame);
+    frame
+}
+
+fn newest_map(frame: &Frame) -> Option<&ShardMap> {
+    let maps = frame.nodes.iter().filter_map(|node| Some(&*node.replica.sharding.as_ref()?.map));
+    maps.max_by_key(|map| map.version)
+}
+
+/// Moves a shard to other nodes, and runs on until shortly after its sealing has begun.
+fn start_handover(cluster: &mut Cluster, seed: u64, keys: u32) {
+    let mut random = stream(seed, Purpose::Faults, 8, 0);
+    cluster.run_until(cluster.now() + Span::from_s(4), u64::MAX);
+    let (now, key) = (frame(cluster), Key(random.below(keys.into()) as u32));
+    let map = newest_map(&now).expect("it is sharded");
+    let copies = map.owner(key).expect("every key has a shard").members.len();
+    let owners = map.nodes.iter().cycle().skip(random.below(8) as usize).take(copies).copied().collect();
+    cluster.act(&Action::Reshape(Reshape::Assign(key, owners)));
+    let is_sealing = |cluster: &Cluster| {
+        newest_map(&frame(cluster)).is_some_and(|map| map.moves.iter().any(|moved| moved.sealing))
+    };
+    let end = cluster.now() + Span::from_s(1);
+    while !is_sealing(cluster) && cluster.now() < end {
+        cluster.run_until(cluster.now() + Span::from_ms(5), u64::MAX);
+    }
+    cluster.run_until(cluster.now() + Span::from_ms(random.below(30)), u64::MAX);
+}
+
+/// Whether a majority of the controller's members isn't among the victims.
+fn controller_survives(cluster: &Cluster, victims: &[NodeId]) -> bool {
+    let frame = frame(cluster);
+    let members = frame
+        .nodes
+        .iter()
+        .filter(|node| node.replica.sharding.as_ref().is_some_and(|view| view.controller.is_some()));
+    let (down, up): (Vec<_>, Vec<_>) = members.partition(|node| victims.contains(&node.id));
+    up.len() > down.len()
+}
+
+/// Whether the contract says that the surviving replicas of a key are enough. It is a contract for `group` replicas.
+fn has_quorum(
+    frame: &Frame,
+    key: Key,
+    needs: Needs,
+    group: usize,
+    victims: &[NodeId],
+    has_controller: bool,
+) -> bool {
+    let map = newest_map(frame);
+    let shard = map.and_then(|map| map.owner(key));
+    let members =
+        shard.map_or_else(|| frame.nodes.iter().map(|node| node.id).collect(), |shard| shard.members.clone());
+    let running: Vec<&NodeId> = members.iter().filter(|node| !victims.contains(node)).collect();
+    let leads = |node: &&NodeId| {
+        let replica = &frame.nodes[node.index()].replica;
+        let mut copies = replica.sharding.iter().flat_map(|view| &view.copies);
+        replica.leads || copies.any(|copy| Some(copy.id) == shard.map(|shard| shard.id) && copy.leads)
+    };
+    // Only the controller can finish or abort a handover, or tell every node its outcome.
+    let is_stuck = map.is_some_and(|newest| {
+        let is_behind = |view: &netsplit_sim::sharding::ShardingView| view.map.version < newest.version;
+        let has_stale_map =
+            frame.nodes.iter().any(|node| node.replica.sharding.as_ref().is_some_and(is_behind));
+        !has_controller && (has_stale_map || newest.moves.iter().any(|moved| moved.sealing))
+    });
+    let is_enough = match needs {
+        Needs::Any(count) => running.len() >= count.into(),
+        Needs::Primary(others) => running.len() > others.into() && running.iter().any(leads),
+        Needs::Roles(_) => running.len() == members.len(),
+    };
+    members.len() == group && is_enough && !is_stuck
+}
