@@ -234,8 +234,19 @@ impl Cluster {
     }
 
     /// Says, by label, which kinds of message manage the cluster rather than serve its clients.
-    pub fn with_control_kinds(self, control_kinds: Rc<[bool]>) -> Self {
-        Self { control_kinds, ..self }
+    pub fn with_control_kinds(mut self, control_kinds: Rc<[bool]>) -> Self {
+        self.control_kinds = control_kinds;
+        // The nodes have already started, and may have sent some.
+        for event in self.trace.kept() {
+            if let EventKind::Sent { message, label, .. } = event.kind
+                && self.is_control(label)
+            {
+                self.state.totals.control_messages += 1;
+                self.state.totals.control_bytes +=
+                    self.activity.bytes.get(message.0 as usize).map_or(0, |bytes| u64::from(*bytes));
+            }
+        }
+        self
     }
 
     /// Whether messages with this label manage the cluster, so that they aren't part of an operation's cost.

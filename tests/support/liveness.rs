@@ -114,7 +114,7 @@ fn start_handover(cluster: &mut Cluster, seed: u64, keys: u32) {
     let owners = map.nodes.iter().cycle().skip(random.below(8) as usize).take(copies).copied().collect();
     cluster.act(&Action::Reshape(Reshape::Assign(key, owners)));
     let is_sealing = |cluster: &Cluster| {
-        newest_map(&frame(cluster)).is_some_and(|map| map.moves.iter().any(|moved| moved.sealing))
+        cluster.view(NodeId(0)).sharding.is_some_and(|view| view.map.moves.iter().any(|moved| moved.sealing))
     };
     let end = cluster.now() + Span::from_s(1);
     while !is_sealing(cluster) && cluster.now() < end {

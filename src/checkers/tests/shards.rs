@@ -46,6 +46,7 @@ fn node(id: u16, status: Status, copies: &[(u32, ShardState)], held: &[(u32, u64
     let sharding = ShardingView {
         map,
         keeps_map: id == 0,
+        controller: None,
         up: Vec::new(),
         copies: copies.iter().map(copy).collect(),
         traffic: Traffic::default(),

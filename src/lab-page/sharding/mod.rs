@@ -65,7 +65,7 @@ fn ShardingPanel(HandleProps { handle }: &HandleProps) -> Html {
                 <CheckList handle={handle.clone()} brief=true />
             </div>
             <div>
-                if let Some(why) = lab.sharding.refusal(lab.shown_run(), lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
+                if let Some(why) = lab.sharding.refusal(lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
                 { view.nodes() }
                 { view.moves() }
                 { metrics::table(lab) }

@@ -5,6 +5,7 @@ use netsplit_lab::sharding::actions::toggle_shard_card;
 use netsplit_lab::sharding::space::Shape;
 use netsplit_lab::workspace::editing::Reach;
 use netsplit_sim::frame::{NodeFrame, Status};
+use netsplit_sim::sharding::ControllerRole;
 
 use super::{ShardingView, at, point, texts};
 use crate::widgets::handle::act;
@@ -57,8 +58,12 @@ impl ShardingView<'_> {
             Status::Down => texts::CRASHED,
             Status::Paused => texts::PAUSED,
             Status::Up if !inside => texts::STANDING_BY,
-            Status::Up if keeps_map => texts::KEEPS_THE_MAP,
-            Status::Up => "",
+            Status::Up => match view.and_then(|view| view.controller) {
+                Some(ControllerRole::Only) => texts::ONLY_CONTROLLER,
+                Some(ControllerRole::Leader) => texts::CONTROLLER_LEADER,
+                Some(ControllerRole::Follower) => texts::CONTROLLER,
+                None => "",
+            },
         };
         let (verb, reshape) = match frame.status {
             _ if !inside => (texts::JOIN, "join"),

@@ -38,7 +38,9 @@ texts! {
     CRASHED = "crashed";
     PAUSED = "paused";
     STANDING_BY = "on standby";
-    KEEPS_THE_MAP = "manages the shard map";
+    ONLY_CONTROLLER = "the only controller";
+    CONTROLLER_LEADER = "leads the controller";
+    CONTROLLER = "controller";
     JOIN = "Join";
     REMOVE = "Remove";
     LEAVE = "Leave";

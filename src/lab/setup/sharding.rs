@@ -17,8 +17,8 @@ use crate::workspace::locks::Lock;
 const PREFIX: &str = "partitioning.";
 const SCHEME: &str = "scheme";
 const OFF: &str = "off";
-/// The general parameters that decide where keys are. Like all of a scheme's own, they change the run from its start.
-const FROM_START: [&str; 3] = ["replicas", "placement", "tag"];
+/// The general parameters that decide where keys and the controller are. Like all of a scheme's own, they change the run from its start.
+const FROM_START: [&str; 4] = ["replicas", "placement", "tag", "controllers"];
 /// With fewer keys there is little to shard.
 const KEYS: u32 = 60;
 

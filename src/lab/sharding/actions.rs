@@ -6,6 +6,8 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::revision::Fix;
+use netsplit_sim::sharding::ControllerRole;
 use netsplit_sim::trace::{Event, EventKind};
 
 use super::texts;
@@ -94,7 +96,7 @@ impl Sharding {
             return;
         }
         let run = &workspace.runs[side];
-        if run.frame.nodes.first().is_some_and(|keeper| keeper.status != Status::Up) {
+        if would_lose_a_change(run) {
             return workspace.out.notify(Tone::Bad, texts::shard_map_is_down(run.names.node(NodeId(0))));
         }
         let why = layout_now(run).and_then(|mut layout| layout.reshape(&change).err());
@@ -104,6 +106,14 @@ impl Sharding {
         if workspace.act_in_group(side, reach, Action::Reshape(change)) {
             self.pending[side] = Some(PendingChange { seen, why, refused: false });
             self.check_refusal(workspace, side);
+            let is_leading = |node: &NodeFrame| {
+                let role = node.replica.sharding.as_ref().and_then(|view| view.controller);
+                node.status == Status::Up
+                    && matches!(role, Some(ControllerRole::Only | ControllerRole::Leader))
+            };
+            if !workspace.runs[side].frame.nodes.iter().any(is_leading) {
+                workspace.out.notify(Tone::Plain, texts::WAITS_FOR_CONTROLLER);
+            }
         }
     }
 
@@ -121,14 +131,14 @@ impl Sharding {
         // After a step back in time it may happen again.
         pending.refused = trace.since(pending.seen).iter().any(is_refusal);
         pending.seen = trace.len();
-        if let Some(text) = self.refusal(run, side) {
+        if let Some(text) = self.refusal(side) {
             workspace.out.notify(Tone::Bad, text);
         }
     }
 
-    pub fn refusal(&self, run: &Run, side: Side) -> Option<String> {
+    pub fn refusal(&self, side: Side) -> Option<String> {
         let pending = self.pending[side].as_ref().filter(|pending| pending.refused)?;
-        Some(texts::refused(run.names.node(NodeId(0)), pending.why.unwrap_or(texts::LOOK_INSIDE_IT)))
+        Some(texts::refused(pending.why.unwrap_or(texts::LOOK_INSIDE_IT)))
     }
 
     /// Drags the split point at `from` to another key. With `by_keys`, it takes effect once the key presses stop.
@@ -273,7 +283,7 @@ impl Sharding {
         {
             return;
         }
-        if node == NodeId(0) {
+        if is_only_controller(&workspace.runs[side], node) {
             return workspace
                 .out
                 .notify(Tone::Plain, texts::has_to_stay(workspace.runs[side].names.node(node)));
@@ -291,6 +301,17 @@ impl Sharding {
             },
         );
     }
+}
+
+/// Whether a node has to stay in the cluster, because no other can keep the shard map.
+pub(crate) fn is_only_controller(run: &Run, node: NodeId) -> bool {
+    run.frame.nodes[node.index()].replica.sharding.as_ref().is_some_and(|view| view.keeps_map)
+}
+
+/// In a run from before revision 6, a change doesn't wait for the controller.
+pub(super) fn would_lose_a_change(run: &Run) -> bool {
+    let waits = run.session.scenario().revision.has(Fix::ControllerIsReplicated);
+    !waits && is_only_controller(run, NodeId(0)) && run.frame.nodes[0].status != Status::Up
 }
 
 /// Opens or closes the card of the shard that has a key.

@@ -5,7 +5,7 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{NodeId, SiteId};
 
-use super::actions::Sharding;
+use super::actions::{Sharding, would_lose_a_change};
 use super::texts;
 use crate::page::outbox::Tone;
 use crate::run::side::Side;
@@ -21,8 +21,8 @@ impl Sharding {
         }
         let (members, nodes) = (workspace.runs[side].members(), &workspace.runs[side].frame.nodes);
         let standby = nodes.iter().find(|node| node.status == Status::Up && !members.contains(&node.id));
-        // `change` explains that nothing can join while the node with the shard map is down.
-        let can_join = nodes[0].status == Status::Up;
+        // `change` explains why nothing can join.
+        let can_join = !would_lose_a_change(&workspace.runs[side]);
         match standby.map(|node| node.id) {
             Some(node) => self.change(workspace, side, Reach::ThisRun, Reshape::Join(node)),
             None if !can_join => {

@@ -74,6 +74,7 @@ pub(crate) fn frame(map: &ShardMap, nodes: u16) -> Frame {
         let sharding = ShardingView {
             map: Rc::clone(&map),
             keeps_map: number == 0,
+            controller: None,
             up: Vec::new(),
             copies,
             traffic: Traffic::default(),

@@ -3,14 +3,15 @@
 use netsplit_texts::texts;
 
 texts! {
-    shard_map_is_down(node) = "This change can’t be applied, because {node} manages the shard map and isn’t running.";
+    shard_map_is_down(node) = "This change can’t be applied, because {node} is the only controller and isn’t running.";
     LOOK_INSIDE_IT = "see its node state for details";
-    refused(node, why) = "{node} refused this change: {why}.";
+    WAITS_FOR_CONTROLLER = "This change waits until the controller has a leader.";
+    refused(why) = "The controller refused this change: {why}.";
     shard_starts_at(key) = "starts at {key}";
     is_on_standby(node) = "{node} is on standby. Add it to the cluster first.";
     already_has_shard(node, shard) = "{node} already has shard {shard}";
     only_replica(shard) = "This is the only replica of shard {shard}. Move it instead.";
-    has_to_stay(node) = "{node} manages the shard map, so it can’t leave the cluster.";
+    has_to_stay(node) = "{node} is the only controller, so it can’t leave the cluster.";
 
     node_joins(node) = "{node} joins the cluster.";
     too_many_nodes(most) = "A cluster can have at most {most} nodes.";

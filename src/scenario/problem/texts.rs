@@ -161,8 +161,8 @@ texts! {
     CANT_SHARD = "this protocol doesn't support sharding";
     SPLITS_ITSELF = "this protocol shards the keys itself";
     SPARE_NEEDS_SHARDING = "a standby node needs sharded data: give the scenario a [partitioning]";
-    FIRST_IS_NO_SPARE = "the first node stores the shard map, so it can't be a standby";
-    keeps_shard_map(node) = "{node} stores the shard map, so it can't leave";
+    FIRST_IS_NO_SPARE = "the first node starts as a controller, so it can't be a standby";
+    keeps_shard_map(node) = "{node} is the only controller, so it can't leave";
     no_blocks(scheme) = "{scheme} does not keep keys in order, so it has no blocks";
     FIRST_BLOCK = "the first block has to begin at key 1";
     BLOCK_ORDER = "expected a key that comes after that of the block above";

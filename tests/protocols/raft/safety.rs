@@ -90,8 +90,8 @@ impl Safety {
         for (index, entry) in log.from(same + 1) {
             let prev = raft.disk().term_at(index - 1).unwrap_or(u64::MAX);
             seen.terms[index as usize] = entry.term;
-            let known = *self.entries.entry((index, entry.term)).or_insert((*entry, prev));
-            if known != (*entry, prev) {
+            let known = self.entries.entry((index, entry.term)).or_insert_with(|| (entry.clone(), prev));
+            if (&known.0, known.1) != (entry, prev) {
                 return Err(format!(
                     "log matching: entry {index} of term {} differs at {node:?}",
                     entry.term
@@ -117,14 +117,14 @@ impl Safety {
             let dropped = || {
                 let new = self.committed.len() as u64 == index - 1;
                 let term = *self.nodes[node.index()].terms.get(index as usize).filter(|_| new)?;
-                self.entries.get(&(index, term)).map(|(entry, _)| *entry)
+                self.entries.get(&(index, term)).map(|(entry, _)| entry.clone())
             };
-            let here = raft.disk().log().get(index).copied();
+            let here = raft.disk().log().get(index).cloned();
             if self.committed.len() as u64 == index - 1 {
-                self.committed.push(here.or_else(dropped).map(|entry| (entry, mark.term)));
+                self.committed.push(here.clone().or_else(dropped).map(|entry| (entry, mark.term)));
             }
             let known = match self.committed.get(index as usize - 1) {
-                Some(known) => known.map(|(entry, _)| entry),
+                Some(known) => known.clone().map(|(entry, _)| entry),
                 None => return Err(format!("{node:?} committed {index} and nobody the one before")),
             };
             let (Some(entry), Some(known)) = (here, known) else { continue };

@@ -236,6 +236,7 @@ fn a_hot_range_is_split_and_small_neighbours_are_joined() {
 #[test]
 fn what_can_not_be_done_is_refused_and_changes_nothing() {
     let mut case = Case::new("modulo", "single", 2, 12);
+    case.set("controllers", 1);
     case.client(WRITES, Span::from_ms(5));
     let mut machine = case.build();
     machine.run_until(at(300), u64::MAX);

@@ -50,8 +50,7 @@ impl Map<'_> {
             _ if !shards.map.nodes.contains(&node) => {
                 vec![item("join", texts::JOIN, texts::JOIN_HINT, Reshape::Join(node))]
             }
-            // The node that keeps the shard map has to stay.
-            _ if node == NodeId(0) => Vec::new(),
+            _ if crate::sharding::actions::is_only_controller(self.run, node) => Vec::new(),
             Status::Down => {
                 vec![item("remove", texts::REMOVE, remove, Reshape::Remove(node)), leave()]
             }

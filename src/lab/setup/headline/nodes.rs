@@ -4,6 +4,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::setup::Failover;
 
 use super::{Change, Choice, keep_mode, texts};
 use crate::run::Run;
@@ -45,6 +46,10 @@ pub(super) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize
     let mut scenario = workspace.runs[side].session.scenario().clone();
     forget_membership_changes(&mut scenario);
     scenario.spread_nodes(count);
+    if !scenario.sites.is_empty() && count > scenario.sites.len() {
+        let without = scenario.clients.iter_mut().filter(|client| client.failover == Failover::Off);
+        without.for_each(|client| client.failover = Failover::OwnSite);
+    }
     keep_mode(&workspace.runs[side], &mut scenario);
     workspace.edit_from_start(side, scenario);
 }
