@@ -7,6 +7,7 @@ use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
 use crate::protocol::{Answer, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
 use crate::retry_policy::RetryPolicy;
+use crate::revision::{Fix, Revision};
 use crate::setup::{ClientSetup, Home, KeyPick, Pace, keys_of_tenant, tenant_of_key};
 use crate::time::{Span, Time};
 
@@ -91,11 +92,13 @@ pub(crate) struct Client {
     /// Where the cluster sent this client's reads, and its other operations, the last time.
     leaders: [Option<NodeId>; 2],
     /// Where the cluster said that a key is kept: its own map, right until the cluster says otherwise.
-    pub(crate) routes: OrderedMap<Key, NodeId>,
+    pub(crate) routes: OrderedMap<(Key, usize), NodeId>,
+    /// Whether a key has one route for reads and one for other operations. A primary may be down while a backup serves reads.
+    routes_reads_apart: bool,
 }
 
 impl Client {
-    pub(crate) fn new(seed: u64, id: ClientId, keys: u32, setup: ClientSetup) -> Self {
+    pub(crate) fn new(seed: u64, id: ClientId, keys: u32, setup: ClientSetup, revision: Revision) -> Self {
         let pick = match setup.keys {
             KeyPick::Uniform => Pick::Keys(Zipf::new(keys, 0.0)),
             KeyPick::Zipf { exponent } => Pick::Keys(Zipf::new(keys, exponent)),
@@ -130,6 +133,7 @@ impl Client {
             tokens: OrderedMap::new(),
             leaders: [None; 2],
             routes: OrderedMap::new(),
+            routes_reads_apart: revision.has(Fix::NodesRouteByThemselves),
             setup,
         }
     }
@@ -270,9 +274,14 @@ impl Client {
         }
     }
 
+    /// The entry of [`Self::routes`] for an operation.
+    pub(crate) fn route_of(&self, call: Call) -> (Key, usize) {
+        (call.key(), if self.routes_reads_apart { leader_slot(call) } else { 0 })
+    }
+
     /// The node to which the cluster last redirected an operation like this one.
     pub(crate) fn redirected_to(&self, call: Call) -> Option<NodeId> {
-        self.routes.get(&call.key()).copied().or(self.leaders[leader_slot(call)])
+        self.routes.get(&self.route_of(call)).copied().or(self.leaders[leader_slot(call)])
     }
 
     pub(crate) fn begin(&mut self, op: OpId, call: Call, node: NodeId, own: bool) {
@@ -290,7 +299,7 @@ impl Client {
         waiting.redirects += 1;
         waiting.node = to;
         if this_key {
-            self.routes.insert(call.key(), to);
+            self.routes.insert(self.route_of(call), to);
         } else {
             self.leaders[leader_slot(call)] = Some(to);
         }

@@ -174,7 +174,9 @@ impl Cluster {
     fn of(replicas: Box<dyn Replicas>, about: fn() -> About, setup: &Setup, parameters: &[u64]) -> Self {
         let nodes = (0..setup.nodes.len()).map(|n| Node::new(setup, NodeId(n as u16), parameters)).collect();
         let clients = (setup.clients.iter().enumerate())
-            .map(|(c, client)| Client::new(setup.seed, ClientId(c as u16), setup.keys, client.clone()))
+            .map(|(c, client)| {
+                Client::new(setup.seed, ClientId(c as u16), setup.keys, client.clone(), setup.revision)
+            })
             .collect();
         let mut cluster = Self {
             state: State {

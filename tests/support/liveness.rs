@@ -40,7 +40,16 @@ pub fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, 
     for (client, home) in trial.setup.clients.iter_mut().zip(survivors.iter().cycle()) {
         (client.home, client.retries) = (Home::Node(*home), 0);
         (client.pace, client.timeout) = (Pace::Open { per_second: 25.0 }, Span::from_ms(700));
-        (client.mix.scan, client.mix.query_all, client.mix.pair) = (0, 0, 0);
+    }
+    // Broadcast only recovers with retransmission, which the lab turns on.
+    let about = (subject.about)();
+    if let Some(entry) = netsplit_protocols::find(about.id) {
+        let in_lab = about.parameters.iter().zip(entry.lab_parameters(trial.setup.nodes.len() as u16));
+        for ((parameter, in_lab), value) in in_lab.zip(&mut trial.parameters) {
+            if entry.profile().lab_choices.iter().any(|(id, _)| *id == parameter.id) {
+                *value = in_lab;
+            }
+        }
     }
     let mut cluster = trial.build(subject);
     for (at, step) in &trial.script {
@@ -70,6 +79,7 @@ pub fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, 
         let group = trial.layout.as_ref().map_or(after.nodes.len(), |layout| layout.copies());
         operation.invoked > recovered
             && operation.returned.is_some()
+            && operation.query.is_none()
             && [&before, &after]
                 .iter()
                 .all(|frame| has_quorum(frame, operation.call.key(), needs, group, victims, has_controller))

@@ -65,7 +65,12 @@ impl Sharded {
         let mut enough = true;
         for &from in &moved.from {
             let Some(old) = map.shard(from) else { return };
-            let known = self.collecting.or_default(to).sealed.or_default(from).clone();
+            let known = self.collecting.or_default(to).sealed.or_default(from);
+            if context.revision().has(Fix::HandoverCanBeAborted) {
+                // A member that has failed since it was sealed can't send its data. Any other members will do, if there are enough.
+                known.retain(|member, _| !self.health.is_unresponsive(*member));
+            }
+            let known = known.clone();
             for &member in old.members.iter().filter(|member| !known.contains_key(member)) {
                 if member == self.me {
                     let holds = self.seal(from, to, context);
@@ -152,6 +157,7 @@ impl Sharded {
                 self.find(to, parcels);
             } else if self.sent.insert(Sent::Fetch(to, from, member)) {
                 let parts = parts.into_iter().take(self.layout.chunk()).collect();
+                self.health.expect(member);
                 self.send(member, Message::Fetch { to, from, parts }, context);
             }
         }

@@ -231,7 +231,7 @@ impl Cluster {
         }
         let Some(unanswered) = unanswered else { return };
         let tried = client.waiting[unanswered].node;
-        client.routes.remove(&call.key());
+        client.routes.remove(&client.route_of(call));
         let avoided = self.timed_out_at(id, tried).then(|| self.first_node(id, Some(call)));
         let client = &mut self.state.clients[id.index()];
         let waiting = &mut client.waiting[unanswered];
