@@ -14,7 +14,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, MessageId, NodeId, Value};
 use netsplit_sim::protocol::{About, Parameter};
 use netsplit_sim::random::Jitter;
-use netsplit_sim::setup::{KeyPick, LinkQuality, Mix, Pace, Position};
+use netsplit_sim::setup::{Failover, KeyPick, LinkQuality, Mix, Pace, Position};
 use netsplit_sim::time::{Span, Time};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -271,6 +271,8 @@ fn client(c: usize, nodes: usize, asks: bool) -> impl Strategy<Value = Client> {
             breaker: several.0.2 % 4,
             breaker_rest: timeout,
             hedge: several.1[0],
+            failover: [Failover::Off, Failover::OwnSite, Failover::AnySite][usize::from(retries % 3)],
+            caches_map: retries % 2 == 1,
             starts: Time(starts.0),
             operations,
         },
