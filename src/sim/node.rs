@@ -136,7 +136,9 @@ impl Node {
             usual = Span::from_ms_f64(self.hiccups.exponential(usual.as_ms()));
         }
         // What takes no time takes no longer either, and draws nothing.
-        let hiccup = usual > Span::ZERO && self.hiccups.chance(self.setup.hiccup_share);
+        // A light message stays short even with a hiccup, so it would be reported as slow without being so.
+        let hiccup =
+            usual > Span::ZERO && load != Load::Light && self.hiccups.chance(self.setup.hiccup_share);
         (usual * u64::from(if hiccup { self.setup.hiccup_times } else { 1 }), hiccup)
     }
 

@@ -129,7 +129,7 @@ fn labels(map: &ShardMap) -> Vec<String> {
 }
 
 #[test]
-fn the_keepers_shard_map_is_preferred_if_available() {
+fn the_only_controllers_shard_map_is_preferred_if_available() {
     let mut frame = frame(&chapter(), 2);
     let newer = ShardMap { version: 9, ..chapter() };
     frame.nodes[1].replica.sharding.as_mut().expect("it has one").map = Rc::new(newer);

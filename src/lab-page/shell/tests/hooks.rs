@@ -274,7 +274,7 @@ fn a_change_that_the_cluster_refuses_says_why() {
     });
     play_until(&mut lab, "it is refused", |lab| html(lab, "split").contains("data-refused="));
     let split = html(&mut lab, "split");
-    let refusal = "n1 refused this change: there would be fewer nodes than replicas";
+    let refusal = "The controller refused this change: there would be fewer nodes than replicas";
     assert!(tags(&split, "data-refused=")[0].contains(refusal), "{split}");
     assert!(html(&mut lab, "notices").contains("n1 refused"));
     assert_eq!(zones(&split)[0].len(), 3);

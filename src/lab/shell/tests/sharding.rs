@@ -159,7 +159,7 @@ fn what_the_cluster_refuses_is_explained() {
     play(&mut lab, 300);
     let notice = lab.workspace.out.notices().last().expect("it is told").clone();
     assert_eq!(notice.tone, Tone::Bad);
-    assert!(notice.text.starts_with("n1 refused this change: "), "{}", notice.text);
+    assert!(notice.text.starts_with("The controller refused this change: "), "{}", notice.text);
     assert!(!notice.text.contains("look inside"), "the page knows why: {}", notice.text);
     assert_eq!(lab.sharding.refusal(Side::A), Some(notice.text));
     // The next successful change clears it.
@@ -169,8 +169,26 @@ fn what_the_cluster_refuses_is_explained() {
 }
 
 #[test]
-fn without_the_keeper_of_the_map_nothing_is_even_asked() {
+fn a_change_waits_while_the_controller_has_no_leader() {
     let mut lab = open(RING);
+    lab.act_by_menu(Action::Crash(NodeId(0)));
+    lab.set_membership(NodeId(4), true);
+    assert!(matches!(script(&lab)[..], [_, StepAction::Do(Action::Reshape(..))]));
+    assert!(
+        lab.workspace
+            .out
+            .notices()
+            .last()
+            .is_some_and(|notice| notice.text.contains("waits until the controller"))
+    );
+}
+
+#[test]
+fn before_revision_6_no_change_is_sent_while_the_first_node_is_down() {
+    let mut lab = open(RING);
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
+    scenario.revision = netsplit_sim::revision::Revision(5);
+    lab.workspace.edit(Side::A, scenario);
     lab.act_by_menu(Action::Crash(NodeId(0)));
     lab.set_membership(NodeId(4), true);
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Crash(..))]));
@@ -179,7 +197,7 @@ fn without_the_keeper_of_the_map_nothing_is_even_asked() {
             .out
             .notices()
             .last()
-            .is_some_and(|notice| notice.text.contains("manages the shard map"))
+            .is_some_and(|notice| notice.text.contains("is the only controller"))
     );
 }
 

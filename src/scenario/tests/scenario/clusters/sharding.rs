@@ -280,11 +280,6 @@ fn what_is_wrong_with_a_split_is_said() {
         ("second = 12", "second = 1", "line 99: script[8].second: a pair needs two different keys"),
         (
             "action = \"leave\"\nnode = \"n2\"",
-            "action = \"leave\"\nnode = \"n1\"",
-            "line 104: script[9].node: n1 stores the shard map, so it can't leave",
-        ),
-        (
-            "action = \"leave\"\nnode = \"n2\"",
             "action = \"leave\"",
             "line 101: script[9].node: missing; expected the name of a node",
         ),
@@ -337,13 +332,22 @@ fn without_a_split_all_of_it_is_refused() {
 }
 
 #[test]
-fn the_first_node_keeps_the_map() {
+fn the_first_node_starts_in_the_cluster_and_stays_if_it_is_the_only_controller() {
     let mut scenario = text::parse(TEXT).expect("valid");
     scenario.nodes[0].spare = true;
     let problems = build(&scenario).err().expect("it can't stand by");
     assert_eq!(
         problems[0].to_string(),
-        "nodes[1].spare: the first node stores the shard map, so it can't be a standby"
+        "nodes[1].spare: the first node starts as a controller, so it can't be a standby"
+    );
+    let first_leaves =
+        TEXT.replacen("action = \"leave\"\nnode = \"n2\"", "action = \"leave\"\nnode = \"n1\"", 1);
+    assert!(text::parse(&first_leaves).is_ok());
+    let problems =
+        text::parse(&first_leaves.replacen("[partitioning]", "[partitioning]\ncontrollers = 1", 1));
+    assert_eq!(
+        problems.expect_err("it has to stay")[0].message,
+        "n1 is the only controller, so it can't leave"
     );
 }
 
@@ -609,7 +613,6 @@ fn gestures_on_the_split_become_steps() {
     );
     let problem = session.act(Action::Reshape(Reshape::Split(Key(60)))).expect_err("no such key");
     assert_eq!(problem.message, "expected a key from 1 to 60, but found 61");
-    session.act(Action::Reshape(Reshape::Leave(NodeId(0)))).expect_err("it keeps the map");
     // The parameters of the protocol and of the sharding change independently.
     let mut values = session.parameters(NodeId(0));
     let about = session.about().clone();
