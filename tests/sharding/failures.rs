@@ -142,6 +142,36 @@ fn a_handover_is_aborted_if_its_new_owner_fails_after_the_seal() {
     assert!(aborted > 0);
 }
 
+#[test]
+fn a_handover_across_a_cut_link_is_aborted_and_finishes_after_the_heal() {
+    let mut unsealed = 0;
+    for cut_ms in (1_000..1_200).step_by(10) {
+        let settings = format!(
+            "keys = 4\nprotocol = {{ name = 'single' }}\nnetwork = {{ base_ms = 10 }}
+            partitioning = {{ scheme = 'range', replicas = 1, blocks = [{{ first = 1, owners = ['n4'] }}] }}
+            clients = [{{ name = 'c1', home = 'n4', pace = {{ kind = 'closed', think_ms = 5 }} }}]
+            script = [
+                {{ at = '1s', action = 'assign', key = 1, owners = ['n5'] }},
+                {{ at_ms = {cut_ms}, action = 'cut', between = ['n4', 'n5'] }},
+                {{ at = '6s', action = 'heal-all' }},
+            ]"
+        );
+        let mut session = run(&settings, 5, "", 6);
+        unsealed += notes(&session, "unsealed");
+        seek(&mut session, 12_000);
+        assert_eq!(view(&session, 4).map.shards[0].members, [NodeId(4)], "{cut_ms} ms");
+        assert_eq!(violation(&mut session, "linearizable"), None);
+    }
+    assert!(unsealed > 0);
+}
+
+#[test]
+fn a_shrinking_controller_keeps_a_running_majority() {
+    let settings = "protocol = { name = 'single' }\npartitioning = { scheme = 'modulo', replicas = 1 }
+        script = [{ at = '1s', action = 'crash', node = 'n2' }, { at = '3s', action = 'leave', node = 'n3' }]";
+    assert_eq!(view(&run(settings, 3, "", 10), 1).controller, Some(ControllerRole::Leader));
+}
+
 const TWO_SITES: &str = "keys = 30
     sites = [
         { name = 'sydney', latitude = -33.9, longitude = 151.2, replicas = 2 },

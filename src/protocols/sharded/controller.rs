@@ -28,6 +28,22 @@ pub(super) struct Observations {
     ready: OrderedSet<ShardId>,
     /// The recent load of each key.
     pub(super) load: Vec<u64>,
+    /// The report intervals since sealing began, or since the last handover ran out of time.
+    intervals: u32,
+    /// How many handovers in a row have run out of time.
+    timeouts: u32,
+}
+
+impl Observations {
+    /// The report intervals that a handover may take. It starts at 3 s, and doubles so that a slow handover finishes eventually.
+    fn time_limit(&self) -> u32 {
+        12 << self.timeouts.min(10)
+    }
+
+    /// After a handover has run out of time, the old shards serve for as long as they were sealed.
+    fn is_backing_off(&self) -> bool {
+        self.timeouts > 0 && self.intervals < self.time_limit() / 2
+    }
 }
 
 #[watched]
@@ -39,6 +55,7 @@ impl Sharded {
         }
         if map.shards != self.disk.records.map.shards {
             context.note(note::TOOK_OVER);
+            self.observed.timeouts = 0;
         }
         context.note(note::MAP);
         let is_moving = |id: &ShardId| map.moves.iter().any(|moved| moved.to.id == *id);
@@ -141,7 +158,8 @@ impl Sharded {
                 && self.can_hand_over(&state.map, moved)
         };
         let mut waiting = state.map.moves.iter().filter(|moved| !moved.sealing).peekable();
-        if waiting.peek().is_some() && waiting.all(is_ready) {
+        if waiting.peek().is_some() && waiting.all(is_ready) && !self.observed.is_backing_off() {
+            self.observed.intervals = 0;
             let mut map = ShardMap::clone(&state.map);
             map.version += 1;
             map.moves.iter_mut().for_each(|moved| moved.sealing = true);
@@ -149,7 +167,8 @@ impl Sharded {
         }
     }
 
-    /// Aborts the handover if a node that it needs has failed. The sealed shards would otherwise wait for that node.
+    /// Aborts the handover if a node that it needs has failed, or if it takes too long, as it does when a link between two of
+    /// its nodes is cut. The sealed shards would otherwise wait for the repair.
     fn abort_if_stuck(&mut self, context: &mut Context<'_, Self>) {
         let may_abort = context.revision().has(Fix::HandoverCanBeAborted) && !self.has(Flaw::NeverAborts);
         let Some(state) = self.leader_state().filter(|_| may_abort) else { return };
@@ -160,7 +179,14 @@ impl Sharded {
             let can_finish = has_majority && self.can_hand_over(&state.map, moved);
             moved.sealing && !can_finish && !self.observed.ready.contains(&moved.to.id)
         };
-        if state.map.moves.iter().any(is_stuck) {
+        let has_failed = state.map.moves.iter().any(is_stuck);
+        self.observed.intervals = self.observed.intervals.saturating_add(1);
+        let is_late = state.map.moves.iter().any(|moved| moved.sealing)
+            && self.observed.intervals > self.observed.time_limit();
+        if is_late {
+            (self.observed.timeouts, self.observed.intervals) = (self.observed.timeouts + 1, 0);
+        }
+        if has_failed || is_late {
             let mut state = ControllerState::clone(&state);
             let mut map = shard_map::aborted(&mut state);
             map.version += 1;

@@ -84,12 +84,13 @@ impl Sharded {
     /// the next decision can only be committed after it.
     pub(super) fn leader_state(&self) -> Option<Rc<ControllerState>> {
         let (state, map) = (self.state(false).filter(|_| self.is_leader())?, &self.disk.records.map);
-        // A controller whose disk was wiped may have got a newer map back from another node.
-        Some(if map.version > state.map.version {
-            Rc::new(ControllerState { map: Rc::clone(map), ..ControllerState::clone(state) })
-        } else {
-            Rc::clone(state)
-        })
+        if map.version <= state.map.version {
+            return Some(Rc::clone(state));
+        }
+        // This node's disk was wiped, and it has got a newer map back. The only controller has to continue from that map. In a
+        // group, the other members have the real log.
+        let recovered = || Rc::new(ControllerState { map: Rc::clone(map), ..ControllerState::clone(state) });
+        self.disk.raft.is_none().then(recovered)
     }
 
     pub(super) fn controller_role(&self) -> Option<ControllerRole> {
@@ -192,16 +193,19 @@ impl Sharded {
         self.announce(2, context);
         let (Some(raft), Some(state)) = (&self.disk.raft, self.state(true)) else { return };
         let (members, layout) = (raft.members(), &state.layout);
-        let departed = members.iter().find(|node| !layout.nodes.contains(node));
         let staying =
             members.iter().filter(|node| layout.nodes.contains(node)).fold(Nodes::default(), Nodes::with);
         let is_up = |node: &NodeId| self.up.contains(node);
-        let change = match (staying.count() as usize).cmp(&layout.controllers()) {
-            std::cmp::Ordering::Less => next_member(layout, staying, is_up).map(|node| (node, true)),
-            std::cmp::Ordering::Equal => departed.map(|node| (node, false)),
-            std::cmp::Ordering::Greater => departed
-                .or_else(|| staying.without(self.me).iter().min_by_key(is_up))
-                .map(|node| (node, false)),
+        let change = if (staying.count() as usize) < layout.controllers() {
+            next_member(layout, staying, is_up).map(|node| (node, true))
+        } else {
+            let has_too_many = staying.count() as usize > layout.controllers();
+            let is_surplus = |node: &NodeId| !staying.contains(*node) || has_too_many && *node != self.me;
+            // A new configuration applies immediately, so it must have a running majority to commit itself.
+            let running = members.iter().filter(is_up).fold(Nodes::default(), Nodes::with);
+            let is_dispensable = |node: &NodeId| members.without(*node).majority_in(running);
+            let removable = members.iter().filter(is_surplus).filter(is_dispensable);
+            removable.min_by_key(|node| (is_up(node), staying.contains(*node))).map(|node| (node, false))
         };
         if let Some((node, is_member)) = change {
             self.with_group(context, &|raft, inner| raft.set_member(node, is_member, inner));

@@ -58,7 +58,7 @@ impl Health {
 #[watched]
 impl Sharded {
     pub(super) fn on_report_timer(&mut self, context: &mut Context<'_, Self>) {
-        self.report(context);
+        self.send_report(true, context);
         if context.revision().has(Fix::NodesRouteByThemselves) {
             for node in self.health.tick() {
                 self.send_control(node, Control::Ping, context);
@@ -69,8 +69,14 @@ impl Sharded {
         }
     }
 
-    /// Tells the controller what this node has served and copied.
+    /// Reports without waiting for the timer. Before revision 6 this counted as an interval too, so a fast transfer could make
+    /// healthy nodes look silent.
     pub(super) fn report(&mut self, context: &mut Context<'_, Self>) {
+        self.send_report(!context.revision().has(Fix::ControllerIsReplicated), context);
+    }
+
+    /// Tells the controller what this node has served and copied.
+    fn send_report(&mut self, ends_interval: bool, context: &mut Context<'_, Self>) {
         let complete = |(moved, arrival): (&Move, &Arrival)| {
             moved.from.iter().all(|from| arrival.complete.contains(from)).then_some(moved.to.id)
         };
@@ -82,9 +88,11 @@ impl Sharded {
         let (_, leader) = self.leader;
         if self.is_leader() {
             self.on_report(self.me, &report, context);
-            self.supervise(context);
+            if ends_interval {
+                self.supervise(context);
+            }
         } else if leader != self.me {
-            self.silent[leader.index()] += 1;
+            self.silent[leader.index()] += u32::from(ends_interval);
             if self.silent[leader.index()] > SILENT {
                 self.up = self.up.iter().copied().filter(|&node| node != leader).collect();
             }
