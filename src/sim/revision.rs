@@ -50,6 +50,9 @@ pub enum Fix {
     /// A leaderless shard hands over its record of expired tombstones. Without this fix, moving a key that was deleted
     /// long ago is reported as a lost write.
     ExpiredTombstonesMove,
+    /// A spare Raft node forwards a request to so many members that one of them must be running. Without this fix, it asks
+    /// each member in turn, and loses some requests for as long as any member is down.
+    SpareAsksSeveralMembers,
 }
 
 impl Revision {
@@ -68,7 +71,8 @@ impl Revision {
             | Fix::NodesRouteByThemselves
             | Fix::WorkIsChargedWhereDone
             | Fix::AddedReplicasCount
-            | Fix::ExpiredTombstonesMove => Self(6),
+            | Fix::ExpiredTombstonesMove
+            | Fix::SpareAsksSeveralMembers => Self(6),
         };
         self >= since
     }

@@ -2,7 +2,8 @@
 //! protocol, then looks for every planted bug, and prints the totals. Exits with 1 if a guarantee was violated
 //! or a bug was missed.
 //!
-//! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs`.
+//! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs`. The
+//! check of liveness gets a hundredth of each number, because it runs a seed once for each node.
 //!
 //! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs that many seeds (ten thousand if not given) of one protocol or of
 //! all, from the first seed on.
@@ -15,7 +16,7 @@ use std::thread;
 use netsplit_sim::revision::Revision;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::trials::{Subject, Trial};
-use netsplit_tests::{leadership, sharded_trials};
+use netsplit_tests::{leadership, liveness, sharded_trials};
 
 /// How many broken trials are printed for a protocol.
 const SHOWN: usize = 5;
@@ -75,6 +76,7 @@ fn main() -> ExitCode {
             println!("    BROKEN: {line}");
         }
         failed |= broken > 0 || !missing.is_empty();
+        failed |= !is_live(&subject, first, seeds);
         if leadership::elects(entry) {
             let trials = first..first + seeds.div_ceil(10);
             let deposed: Vec<String> = trials
@@ -101,6 +103,7 @@ fn main() -> ExitCode {
             println!("    BROKEN: {line}");
         }
         failed |= broken > 0;
+        failed |= !is_live(&subject, first, seeds);
     }
 
     println!("\n{:<18}{:<64}{:>12}", "protocol", "planted bug", "seeds needed");
@@ -112,6 +115,14 @@ fn main() -> ExitCode {
         failed |= needed.is_none();
     }
     ExitCode::from(u8::from(failed))
+}
+
+/// Runs the check of liveness, and prints its result.
+fn is_live(subject: &Subject, first: u64, seeds: u64) -> bool {
+    let (failures, served) = liveness::failures(subject, first..first + seeds.div_ceil(100));
+    println!("    with nodes down for good: {served} operations served, {} trials failed", failures.len());
+    failures.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
+    failures.is_empty()
 }
 
 /// Runs trials on all processors; every seed is taken once.

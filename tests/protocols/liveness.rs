@@ -3,33 +3,17 @@
 use netsplit_protocols::ALL;
 use netsplit_protocols::raft::Raft;
 use netsplit_protocols::sharded::{Flaw, build_with};
-use netsplit_sim::ids::NodeId;
 use netsplit_test_seeds::scaled;
+use netsplit_tests::liveness::failures;
+use netsplit_tests::sharded_trials;
 use netsplit_tests::trials::Subject;
-use netsplit_tests::{liveness, sharded_trials};
-
-/// The failures with each node as the victim, and with two victims. Also returns how many operations had to be served.
-fn failures(name: &str, subject: &Subject, seeds: impl Iterator<Item = u64>) -> (Vec<String>, usize) {
-    let (mut failures, mut served) = (Vec::new(), 0);
-    for seed in seeds {
-        let nodes = liveness::nodes(subject, seed);
-        let pair = (nodes >= 5).then(|| vec![NodeId(seed as u16 % nodes), NodeId((seed as u16 + 1) % nodes)]);
-        for victims in (0..nodes).map(|node| vec![NodeId(node)]).chain(pair) {
-            match liveness::check(subject, seed, &victims) {
-                Ok(count) => served += count,
-                Err(why) => failures.push(format!("{name}, seed {seed}, {victims:?} down: {why}")),
-            }
-        }
-    }
-    (failures, served)
-}
 
 #[test]
 fn every_shard_with_a_quorum_serves_again_whichever_node_stays_down() {
     let (mut all, mut served) = (Vec::new(), 0);
     for (index, (name, subject)) in (0..).zip(sharded_trials::subjects()) {
-        let (failures, count) = failures(&name, &subject, (0..scaled(3u64)).map(|seed| index * 100 + seed));
-        all.extend(failures);
+        let (failures, count) = failures(&subject, (0..scaled(3u64)).map(|seed| index * 100 + seed));
+        all.extend(failures.iter().map(|failure| format!("{name}, {failure}")));
         served += count;
     }
     assert!(all.is_empty() && served > 1_000, "{served} served: {all:#?}");
@@ -39,7 +23,8 @@ fn every_shard_with_a_quorum_serves_again_whichever_node_stays_down() {
 fn every_protocol_serves_again_with_the_nodes_that_its_contract_needs() {
     let mut all = Vec::new();
     for entry in ALL {
-        all.extend(failures((entry.about)().id, &Subject::from(entry), 0..scaled(10)).0);
+        let (failures, _) = failures(&Subject::from(entry), 0..scaled(10));
+        all.extend(failures.iter().map(|failure| format!("{}, {failure}", (entry.about)().id)));
     }
     assert!(all.is_empty(), "{all:#?}");
 }
@@ -52,7 +37,7 @@ fn a_controller_that_never_aborts_a_handover_is_caught() {
         build: |setup, words| build_with::<Raft>(Some(Flaw::NeverAborts), setup, words),
         ..correct
     };
-    let is_caught = |seed: &u64| !failures("", &subject, *seed..seed + 1).0.is_empty();
+    let is_caught = |seed: &u64| !failures(&subject, *seed..seed + 1).0.is_empty();
     let seed = (0..30).find(is_caught).expect("a seed catches it");
-    assert_eq!(failures("", &correct, seed..seed + 1).0, [""; 0]);
+    assert_eq!(failures(&correct, seed..seed + 1).0, [""; 0]);
 }

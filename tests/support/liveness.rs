@@ -19,17 +19,29 @@ use crate::trials::{Subject, Trial, TrialStep, broken};
 pub const RECOVERY: Span = Span::from_s(8);
 const OBSERVED: Span = Span::from_s(2);
 
-/// The number of nodes in a seed's cluster.
-#[must_use]
-pub fn nodes(subject: &Subject, seed: u64) -> u16 {
-    Trial::new(subject, seed).setup.nodes.len() as u16
+/// Checks each seed with each node as the victim, and in a larger cluster also with two victims. Returns the failures, and how
+/// many operations had to be served.
+pub fn failures(subject: &Subject, seeds: impl Iterator<Item = u64>) -> (Vec<String>, usize) {
+    let (mut failures, mut served) = (Vec::new(), 0);
+    for seed in seeds {
+        let nodes = Trial::new(subject, seed).setup.nodes.len() as u16;
+        let first = (seed % u64::from(nodes)) as u16;
+        let pair = (nodes >= 5).then(|| vec![NodeId(first), NodeId((first + 1) % nodes)]);
+        for victims in (0..nodes).map(|node| vec![NodeId(node)]).chain(pair) {
+            match check(subject, seed, &victims) {
+                Ok(count) => served += count,
+                Err(why) => failures.push(format!("seed {seed}, {victims:?} down: {why}")),
+            }
+        }
+    }
+    (failures, served)
 }
 
 /// Runs a seed's trial, and then crashes `victims` for good, in the middle of a handover if there is one.
 ///
 /// # Errors
 /// Describes the first failure of liveness or safety. Otherwise it returns the number of operations that had to be served.
-pub fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, String> {
+fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, String> {
     // An operator who demotes every node, or removes members, leaves fewer nodes than the contract counts on.
     let mut trial = Trial::new(subject, seed);
     trial

@@ -305,7 +305,8 @@ impl Sharding {
 
 /// Whether a node has to stay in the cluster, because no other can keep the shard map.
 pub(crate) fn is_only_controller(run: &Run, node: NodeId) -> bool {
-    run.frame.nodes[node.index()].replica.sharding.as_ref().is_some_and(|view| view.keeps_map)
+    let view = run.frame.nodes.get(node.index()).and_then(|node| node.replica.sharding.as_ref());
+    view.is_some_and(|view| view.keeps_map)
 }
 
 /// In a run from before revision 6, a change doesn't wait for the controller.

@@ -147,8 +147,11 @@ fn needs(settings: &Settings, failover: Failover, nodes: u16) -> (Needs, Needs) 
     let majority = nodes / 2 + 1;
     let (reads, writes) = match failover {
         Failover::Manual | Failover::ManualAsync => (Needs::Primary(0), Needs::Primary(quorum - 1)),
-        Failover::Safe | Failover::Lossy => (Needs::Any(majority), Needs::Any(majority.max(quorum))),
-        Failover::SplitBrain => (Needs::Any(1), Needs::Any(quorum)),
+        // A new primary serves no reads until it has committed its log, so reads need the write quorum too.
+        Failover::Safe | Failover::Lossy => {
+            (Needs::Any(majority.max(quorum)), Needs::Any(majority.max(quorum)))
+        }
+        Failover::SplitBrain => (Needs::Any(quorum), Needs::Any(quorum)),
     };
     (if settings.reads == ReadAt::Any { Needs::Any(1) } else { reads }, writes)
 }

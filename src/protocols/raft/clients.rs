@@ -4,6 +4,7 @@
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Answer, Request};
+use netsplit_sim::revision::Fix;
 use netsplit_watch_macro::watched;
 
 use super::about::{ReadMode, Routing};
@@ -36,19 +37,26 @@ impl Raft {
         if self.role == Role::Leader {
             return self.accept(request, context);
         }
-        match (self.leader.or_else(|| self.member_to_ask(request)), self.settings.routing) {
+        match (self.leader.or_else(|| self.member_to_ask(request, 0)), self.settings.routing) {
             (Some(leader), Routing::Redirect) => context.reply(request, Answer::Redirect(leader)),
             (Some(leader), Routing::Forward) if hops < MAX_HOPS => {
                 context.send(leader, Message::Forward { request, hops: hops + 1 });
+                if self.leader.is_none() && context.revision().has(Fix::SpareAsksSeveralMembers) {
+                    // Any minority of the members may be down. The leader executes the request only once.
+                    let minority = self.members().count() - self.members().majority();
+                    for member in (1..=minority).filter_map(|next| self.member_to_ask(request, next)) {
+                        context.send(member, Message::Forward { request, hops: hops + 1 });
+                    }
+                }
             }
             _ => self.hold(request, hops, context),
         }
     }
 
     /// A spare node gets no heartbeats, so it sends the request to a member, which may know the leader.
-    fn member_to_ask(&self, request: Request) -> Option<NodeId> {
+    fn member_to_ask(&self, request: Request, skipped: u32) -> Option<NodeId> {
         let others = self.members().without(self.me);
-        let turn = request.op.0.checked_rem(others.count())?;
+        let turn = (request.op.0 + skipped).checked_rem(others.count())?;
         if self.may_campaign() { None } else { others.iter().nth(turn as usize) }
     }
 

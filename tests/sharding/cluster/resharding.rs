@@ -188,8 +188,8 @@ fn clients_learn_where_a_key_is_and_are_told_when_it_has_moved() {
     };
     machine.run_until(at(1_000), u64::MAX);
     let first = told(&machine, 0);
-    // Once for each key that the first node does not hold, and never again.
-    assert!((6..=12).contains(&first), "{first}");
+    // For each key that the first node doesn't hold, a client is redirected at most once for reads and once for writes.
+    assert!((6..=24).contains(&first), "{first}");
     let from = machine.trace().len();
     machine.run_until(at(1_500), u64::MAX);
     assert_eq!(told(&machine, from), 0);

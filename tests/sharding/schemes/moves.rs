@@ -155,8 +155,10 @@ fn moves_are_counted_by_hand() {
 }
 
 #[test]
-fn the_first_node_and_the_last_copies_can_not_go() {
+fn the_only_controller_and_the_last_replicas_can_not_leave() {
     let mut layout = layout("ring", 100, 4, 3);
+    assert_eq!(layout.clone().reshape(&Reshape::Leave(NodeId(0))), Ok(()));
+    layout.default_to_one_controller();
     for node in [0, 4, 9] {
         assert!(layout.reshape(&Reshape::Leave(NodeId(node))).is_err(), "{node}");
     }

@@ -276,7 +276,7 @@ fn a_change_that_the_cluster_refuses_says_why() {
     let split = html(&mut lab, "split");
     let refusal = "The controller refused this change: there would be fewer nodes than replicas";
     assert!(tags(&split, "data-refused=")[0].contains(refusal), "{split}");
-    assert!(html(&mut lab, "notices").contains("n1 refused"));
+    assert!(html(&mut lab, "notices").contains("The controller refused"));
     assert_eq!(zones(&split)[0].len(), 3);
 }
 

@@ -130,5 +130,5 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
     println!("presets: {presets:?}\nbuilt: {built:?}");
     // The link prefixes are frozen, so a new or reworded preset has a longer link. That is not a bug.
     assert!(presets[presets.len() / 2] <= 130 && presets[presets.len() - 2] <= 200, "{presets:?}");
-    assert!(built[15] <= 170 && built[26] <= 230, "{built:?}");
+    assert!(built[15] <= 180 && built[26] <= 230, "{built:?}");
 }

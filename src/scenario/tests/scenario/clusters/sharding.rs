@@ -572,8 +572,8 @@ fn a_query_of_all_nodes_meets_the_slowest() {
     let mut session = Session::new(scenario).expect("valid");
     session.seek(ms(60_000), u64::MAX);
     let metrics = session.metrics();
-    // The asked node's own message, and one there and one back for each of the four others: nine in all.
-    let expected = 1.0 - (0..9).fold(1.0, |none, _| none * 0.98);
+    // Each of the five shards executes its part once, and the query waits for all of them.
+    let expected = 1.0 - (0..5).fold(1.0, |none, _| none * 0.98);
     let share = metrics.value("slow.share").expect("measured");
     assert!((share - expected).abs() < 0.04, "{share}, expected {expected}");
     // A query that met a hiccup waited 20 ms for it. A few waited in line behind one of the background.
@@ -625,7 +625,8 @@ fn gestures_on_the_split_become_steps() {
     assert_eq!(session.parameters(NodeId(0)), values);
     session.configure_partitioning("chunk", 0, None).expect_err("out of bounds");
     session.configure_partitioning("chunks", 3, None).expect_err("no such parameter");
-    // With three copies a group has three members.
+    // With three replicas, a group has three members, and all of them vote.
+    values[about.parameters.iter().position(|p| p.id == "members").expect("a parameter of raft")] = 3;
     session.configure_partitioning("replicas", 3, None).expect("valid");
     assert_eq!((session.group_size(), session.parameters(NodeId(3))), (3, values));
     let steps = session.scenario().script.len();
