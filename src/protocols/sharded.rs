@@ -333,7 +333,7 @@ impl Sharded {
             Message::Finished { shard } => self.on_finished(shard, context),
             Message::Control { control, .. } => match control {
                 Control::Raft(message) => {
-                    self.with_group(context, &|raft, inner| raft.on_message(from, message.clone(), inner))
+                    self.with_group(context, &|raft, inner| raft.on_message(from, message.clone(), inner));
                 }
                 Control::Leader(term) => self.on_leader(from, term, context),
                 Control::Ping => self.send_control(from, Control::Pong, context),
@@ -510,7 +510,7 @@ impl Protocol for Sharded {
             }
             Timer::Deadline(query) => self.deadline(query, context),
             Timer::Controller { timer, .. } => {
-                self.with_group(context, &|raft, inner| raft.on_timer(timer, inner))
+                self.with_group(context, &|raft, inner| raft.on_timer(timer, inner));
             }
         }
         self.finish_handler(context);

@@ -506,7 +506,7 @@ impl Cluster {
                 self.command(id, command, target, cause);
             }
             Work::Reshape { number, change, cause } => {
-                self.handle_task(id, cause, None, Task::Reshape(number, &change))
+                self.handle_task(id, cause, None, Task::Reshape(number, &change));
             }
             Work::Timer { id: TimerId { slot, generation } } => {
                 // What the node did since may have cancelled it.
@@ -553,7 +553,7 @@ impl Cluster {
                 self.drain(id, cause);
             }
             (Payload::HealthCheck, _) => {
-                self.send(cause, to, from, routing::HEALTH_RESPONSE, Payload::HealthCheck)
+                self.send(cause, to, from, routing::HEALTH_RESPONSE, Payload::HealthCheck);
             }
             (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(_) | Payload::Moved(..), _) => {
                 unreachable!("clients send requests only, and only clients get answers")

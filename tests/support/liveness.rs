@@ -105,9 +105,9 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         return Err(format!("{operation:?} wasn't served; {:?}, {:?}", trial.parameters, trial.layout));
     }
     let served = required.len();
-    all.for_each(|node| _ = cluster.act(&Action::Restart(node)));
+    all.for_each(|node| cluster.act(&Action::Restart(node)));
     (0..trial.setup.clients.len() as u16)
-        .for_each(|client| _ = cluster.act(&Action::SetPace(ClientId(client), Pace::Silent)));
+        .for_each(|client| cluster.act(&Action::SetPace(ClientId(client), Pace::Silent)));
     cluster.run_until(cluster.now() + Span::from_s(15), u64::MAX);
     let mut promises = trial.contract.promises;
     promises.retain(|promise| *promise != netsplit_sim::protocol::Promise::ReadLocalWrites);
