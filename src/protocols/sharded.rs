@@ -73,9 +73,9 @@ use scatter_gather::Query;
 
 /// How often nodes report to the controller.
 const REPORT: Span = Span::from_ms(250);
-/// After how many reports in a row that did not come a node is believed to be down.
+/// A node is considered down after it has missed this many reports in a row.
 const SILENT: u32 = 4;
-/// When an unanswered step of a move is repeated.
+/// How long a step of a move waits for a response before it is resent.
 const RETRY: Span = Span::from_ms(300);
 /// The most requests that wait for a shard on one node.
 const HELD: usize = 4_096;
@@ -89,18 +89,18 @@ pub struct Sharded {
     layout: Layout,
     inner: Vec<u64>,
     family: &'static Family,
-    /// Whether the shards' protocol answers a request that comes again, and does not carry it out again.
+    /// Whether the shards' protocol deduplicates retries, so that a repeated request isn't executed twice.
     remembers: bool,
     disk: Disk,
-    /// Whether it has crashed before, so that transfers are resumed.
+    /// Whether this node has restarted from its disk, in which case it resumes its transfers.
     resumed: bool,
     /// Work that waits for its shard to be ready here, and whether it comes from a client directly.
     held: Vec<(Job, bool)>,
-    /// What the copies here are working on.
+    /// The requests that this node's replicas are executing.
     running: OrderedMap<OpId, (ShardId, Job)>,
     /// Queries that this node has to answer.
     queries: OrderedMap<QueryId, Query>,
-    /// Answers to parts of queries, sent at the end of the handler.
+    /// Responses to parts of queries, sent at the end of the handler.
     parts_done: OrderedMap<NodeId, Vec<(OpId, Answer)>>,
     /// The shards that this node assembles.
     collecting: OrderedMap<ShardId, Collecting>,
@@ -113,8 +113,8 @@ pub struct Sharded {
     came: bool,
     /// Nodes believed to be running.
     up: Rc<[NodeId]>,
-    /// By node, the report intervals without a report from it. On other nodes than the controller's leader, only the leader's
-    /// entry is used: it counts the reports without a response.
+    /// By node, the report intervals without a report from it. Every node except the controller's leader uses only the
+    /// leader's entry, which counts its own reports that got no response.
     silent: Vec<u32>,
     /// The highest known term of the controller, and its leader.
     leader: (u64, NodeId),
@@ -202,7 +202,7 @@ impl Sharded {
         self.disk.flaw == Some(flaw)
     }
 
-    /// Sends a message now, or gathers it with others.
+    /// Sends a message now, or adds it to a batch.
     fn send(&mut self, to: NodeId, message: Message, context: &mut Context<'_, Self>) {
         let linger = self.layout.linger();
         if linger == Span::ZERO {
@@ -225,12 +225,12 @@ impl Sharded {
         (0..self.silent.len() as u16).map(NodeId).filter(move |node| *node != me)
     }
 
-    /// Puts the changed records on disk before anything of this handler leaves the node.
+    /// Syncs the changed records to disk before any of this handler's messages leave the node.
     fn save(&mut self, context: &mut Context<'_, Self>) {
         context.sync();
     }
 
-    /// This node's place among the shard's members.
+    /// This node's index among the shard's members.
     fn place(&self, id: ShardId) -> Option<NodeId> {
         let copy = self.disk.records.copies.get(&id)?;
         let place = copy.shard.members.iter().position(|&node| node == self.me)?;
@@ -246,7 +246,7 @@ impl Sharded {
         }
     }
 
-    /// Lets a copy handle something, and carries out its effects.
+    /// Runs a handler of a shard's replica, and applies its effects.
     fn with_member(
         &mut self,
         id: ShardId,
@@ -385,7 +385,7 @@ impl Protocol for Sharded {
             came: false,
             up: (0..nodes).map(NodeId).collect(),
             silent: vec![0; usize::from(nodes)],
-            // The first node leads at the start. If it no longer does, the leader will notice the missing reports.
+            // The first node usually wins the first election. Any other leader notices the missing reports, and announces itself.
             leader: (0, NodeId(0)),
             observed: Observations::default(),
             health: Health::default(),
@@ -419,7 +419,7 @@ impl Protocol for Sharded {
 
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
         if !self.resumed {
-            // What a node starts with is on its disk from the beginning.
+            // A node's initial state must survive even an immediate crash.
             self.save(context);
         } else if self.disk.arriving().next().is_some() {
             context.note(note::RESUMED);
@@ -543,7 +543,7 @@ impl Protocol for Sharded {
             let Some(copy) = self.disk.records.copies.get(&id) else { continue };
             let place = |node| copy.shard.members.iter().position(|&member| member == node);
             let place = target.map(|node| place(node).map(|place| NodeId(place as u16)));
-            // A command about a node that does not hold this shard is none of its concern.
+            // A shard ignores a command whose target isn't one of its members.
             let Some(target) = place.map_or(Some(None), |place| place.map(Some)) else { continue };
             self.with_member(id, context, |member, around| member.command(command, target, around));
         }

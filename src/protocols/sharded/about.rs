@@ -125,12 +125,12 @@ impl LaterKinds {
     }
 }
 
-// The kinds of the shards' own protocol come behind these.
+// The kinds of the shards' own protocol come after these.
 pub(super) const OWN_MESSAGES: u8 = MESSAGES.len() as u8;
 pub(super) const OWN_TIMERS: u8 = TIMERS.len() as u8;
 pub(super) const OWN_NOTES: u8 = NOTES.len() as u8;
 
-/// What a cluster that runs a protocol in shards says of itself.
+/// The description of a sharded cluster that runs this protocol.
 pub fn about<P: Protocol>() -> About {
     with_layer(P::about())
 }

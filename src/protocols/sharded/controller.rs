@@ -135,7 +135,7 @@ impl Sharded {
         self.observed.load.iter_mut().for_each(|load| *load -= load.div_ceil(24));
     }
 
-    /// Whether the nodes that a handover needs are up: the collector, a majority of the new members, and enough old ones.
+    /// Whether the collector is up, and enough members of each old shard to seal it.
     fn can_hand_over(&self, map: &ShardMap, moved: &Move) -> bool {
         let running = |members: &[NodeId]| members.iter().filter(|node| self.up.contains(node)).count();
         let can_seal =
@@ -238,7 +238,7 @@ impl Sharded {
         self.change_layout(None, change, context);
     }
 
-    /// Changes the layout, and plans the moves that this takes. Returns `false` if the change is impossible, or if this node isn't
+    /// Changes the layout, and plans the necessary moves. Returns `false` if the change is impossible, or if this node isn't
     /// the leader. `number` is set for an operator's change.
     fn change_layout(
         &mut self,

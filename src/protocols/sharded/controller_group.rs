@@ -87,7 +87,7 @@ impl Sharded {
         if map.version <= state.map.version {
             return Some(Rc::clone(state));
         }
-        // This node's disk was wiped, and it has got a newer map back. The only controller has to continue from that map. In a
+        // This node's disk was wiped, and it has since received a newer map. The only controller has to continue from that map. In a
         // group, the other members have the real log.
         let recovered = || Rc::new(ControllerState { map: Rc::clone(map), ..ControllerState::clone(state) });
         self.disk.raft.is_none().then(recovered)
@@ -124,7 +124,7 @@ impl Sharded {
         }
     }
 
-    /// Runs a handler of this node's Raft, carries out its effects, and acts on whatever it has committed.
+    /// Runs a handler of this node's Raft, applies its effects, and acts on whatever it has committed.
     pub(super) fn with_group(
         &mut self,
         context: &mut Context<'_, Self>,

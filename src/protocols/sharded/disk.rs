@@ -16,7 +16,7 @@ use super::shard_map::ControllerState;
 use crate::portable::Part;
 use crate::raft::Raft;
 
-/// The records, without the copies' data.
+/// The records, without the replicas' data.
 #[derive(Clone, Default)]
 pub struct Records {
     /// Version 0 before the first start.
@@ -34,13 +34,13 @@ pub struct Copy {
     pub state: State,
     /// The shard's initial data, for members that don't have it yet.
     pub image: Option<Rc<Image>>,
-    /// On the node that assembled the shard: members that have it.
+    /// On the shard's collector, the members that have installed the initial data.
     pub installed: Vec<NodeId>,
 }
 
 #[watched]
 impl Copy {
-    /// A copy whose data was not assembled here.
+    /// A replica on a node that isn't the shard's collector.
     pub fn new(shard: Shard, state: State) -> Self {
         Self { shard, state, image: None, installed: Vec::new() }
     }
@@ -56,27 +56,27 @@ pub enum State {
     Arriving(Arrival),
 }
 
-/// What has arrived of a new shard.
+/// The data received so far for a new shard.
 #[derive(Clone, Default)]
 pub struct Arrival {
     pub parcels: Image,
-    /// The last part that came from each of the old shards; absent before the first.
+    /// The last part received from each old shard. A shard that hasn't sent any has no entry.
     pub cursors: OrderedMap<ShardId, Part>,
     /// The old shards that were copied completely.
     pub complete: Vec<ShardId>,
 }
 
-/// The records, their last synced version, and the copies.
+/// The records, their last synced version, and the replicas.
 #[derive(Clone, Default)]
 pub struct Disk {
     pub records: Records,
     kept: Records,
     changed: bool,
-    /// The replicas of copies that serve or are sealed.
+    /// The replicas that are serving or sealed.
     pub members: OrderedMap<ShardId, Box<dyn Member>>,
     /// Dropped replicas, kept until the disk has synced.
     leaving: OrderedMap<ShardId, Box<dyn Member>>,
-    /// This node of the controller's Raft group. Every node has one, because any may become a member.
+    /// This node's Raft instance for the controller. Every node has one, because any may become a member.
     pub raft: Option<Box<Raft>>,
     /// A test's planted bug. It is stored here so that it survives a restart without being one of the run's parameters.
     pub flaw: Option<Flaw>,
@@ -88,7 +88,7 @@ impl Disk {
         Self { flaw, ..Self::default() }
     }
 
-    /// The records, for changing. The caller asks for a sync.
+    /// Mutable access to the records. The caller must request a sync.
     pub fn change(&mut self) -> &mut Records {
         self.changed = true;
         &mut self.records
@@ -98,7 +98,7 @@ impl Disk {
         self.change().copies.get_mut(&id).map(Rc::make_mut)
     }
 
-    /// Drops a copy.
+    /// Drops this node's replica of a shard.
     pub fn drop_copy(&mut self, id: ShardId) {
         self.change().copies.remove(&id);
         if let Some(member) = self.members.remove(&id) {
@@ -106,7 +106,7 @@ impl Disk {
         }
     }
 
-    /// The old and the new shard of every copy that is arriving by the map that this node knows.
+    /// Each move in this node's map for which it is receiving data, with the data received so far.
     pub fn arriving(&self) -> impl Iterator<Item = (&Move, &Arrival)> {
         self.records.map.moves.iter().filter_map(|moved| {
             let copy = self.records.copies.get(&moved.to.id)?;

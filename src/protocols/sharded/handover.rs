@@ -1,6 +1,6 @@
-//! How a new shard gets its beginning: its first member, the collector, has the old shards sealed, fetches what it
-//! lacks of what the sealed members hold, and settles what every member of the new shard starts from. That is on its
-//! disk before it is sent, so a crash can't change it.
+//! Hands keys over to a new shard. Its first member, the collector, seals the old shards, fetches the changes that it hasn't
+//! copied yet, and decides the initial data of every new member. The collector writes that data to disk before sending it, so
+//! a crash can't change it.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -19,23 +19,23 @@ use super::receiving::parts;
 use super::{Flaw, Sent, Sharded, note};
 use crate::portable::Part;
 
-/// A sealed member's answer.
+/// A member's response to a request to seal.
 #[derive(Clone, Debug)]
 pub(super) struct Sealing {
-    /// How many members have to be sealed, given every parameter it has served with.
+    /// How many members have to be sealed, given every parameter set that this member has served with.
     pub needed: u16,
     /// `None` if it never served.
     pub holds: Option<Holds>,
 }
 
-/// What the collector of a new shard knows so far. A crash loses it, and then it asks again.
+/// The progress of a new shard's collector. It isn't on disk, so the collector asks again after a crash.
 #[derive(Clone, Default)]
 pub(super) struct Collecting {
     /// By old shard and member.
     sealed: OrderedMap<ShardId, OrderedMap<NodeId, Sealing>>,
     /// By part and digest.
     found: OrderedMap<(Part, u64), Parcel>,
-    /// For a shard that another node assembled: that node, and what the shard starts with.
+    /// For a shard that another node assembled: that node, and the digests of the shard's initial data.
     settled: Option<(NodeId, Digests)>,
 }
 
@@ -45,7 +45,7 @@ fn digests(image: &Image) -> Digests {
 
 #[watched]
 impl Sharded {
-    /// Goes on assembling shards here; `false` if there are none.
+    /// Continues to assemble the shards whose collector is this node. Returns `false` if there are none.
     pub(super) fn collect(&mut self, context: &mut Context<'_, Self>) -> bool {
         let map = Rc::clone(&self.disk.records.map);
         let mine = |moved: &&Move| moved.sealing && moved.to.members[0] == self.me;
@@ -91,7 +91,7 @@ impl Sharded {
         }
     }
 
-    /// How many members of a shard have to be sealed, by all the parameters that this node has served with.
+    /// How many members of a shard have to be sealed, given every parameter set that this node has served with.
     pub(super) fn needed(&self, shard: ShardId) -> u16 {
         let members = self.disk.records.map.shard(shard).map_or(1, |shard| shard.members.len()) as u16;
         let needed = |used: &Vec<u64>| (self.family.sealed_by)(&self.family.fitted(used, members), members);
@@ -103,7 +103,7 @@ impl Sharded {
         known.sealed.or_default(from).insert(member, sealing);
     }
 
-    /// Fetches missing parts. Once it has all, settles what the shard starts with.
+    /// Fetches the missing parts, and decides the shard's initial data once it has them all.
     fn settle(&mut self, moved: &Move, context: &mut Context<'_, Self>) {
         let to = moved.to.id;
         let Some(State::Arriving(arrival)) = self.disk.records.copies.get(&to).map(|copy| &copy.state) else {
@@ -124,7 +124,7 @@ impl Sharded {
                     let own = arrival.parcels.get(&part);
                     let here = own.filter(|parcel| parcel.digest == digest || keeps_stale);
                     let mut found = known.found.range((part, 0)..=(part, u64::MAX)).map(|(_, parcel)| parcel);
-                    // A copy that goes on serving no longer holds what it said.
+                    // A replica that keeps serving after its seal may no longer match the digests that it reported.
                     let found = found.find(|parcel| parcel.digest == digest || serves_sealed);
                     let here = here.or(found);
                     match here {
@@ -173,7 +173,7 @@ impl Sharded {
         parts.iter().filter_map(|&part| Some((part, member.pack(part)?))).collect()
     }
 
-    /// Seals the copy here, if there is one, and tells what it holds of a new shard's parts.
+    /// Seals this node's replica, if it has one, and returns the digests of the parts that the new shard needs.
     pub(super) fn seal(
         &mut self,
         from: ShardId,
@@ -200,7 +200,7 @@ impl Sharded {
         Some(Holds { rank: member.rank(), parts: held.collect() })
     }
 
-    /// Whether this node can tell what a seal is about: it may not have heard of the move yet.
+    /// Whether this node's map has the move. A request to seal can arrive before the map that announces it.
     pub(super) fn knows_move(&self, to: ShardId) -> bool {
         self.disk.records.map.moves.iter().any(|moved| moved.to.id == to)
     }
@@ -269,7 +269,7 @@ impl Sharded {
         }
     }
 
-    /// Another node wants parts of what a copy here holds, or of what was settled here.
+    /// Handles a request for parts of a sealed replica, or of a new shard's initial data.
     pub(super) fn fetch(
         &mut self,
         by: NodeId,
@@ -315,7 +315,7 @@ impl Sharded {
         }
     }
 
-    /// Another node has settled what this node's new shard starts with.
+    /// Handles another node's announcement of a new shard's initial data.
     pub(super) fn settled(
         &mut self,
         by: NodeId,
@@ -358,7 +358,7 @@ impl Sharded {
         }
     }
 
-    /// Starts this node's copy of a new shard.
+    /// Starts this node's replica of a new shard.
     fn install(&mut self, id: ShardId, mut image: Image, collector: bool, context: &mut Context<'_, Self>) {
         if self.has(Flaw::SkipsWhenResumed) && self.resumed {
             image.pop_last();
@@ -394,8 +394,8 @@ impl Sharded {
         }
     }
 
-    /// Tells the members of assembled shards what they start with, until all have it, and the controller once a shard can
-    /// take over; `false` if there is nothing to tell.
+    /// Announces each assembled shard's initial data until all its members have it, and tells the controller once the shard can
+    /// take over. Returns `false` if there is nothing to send.
     pub(super) fn spread(&mut self, context: &mut Context<'_, Self>) -> bool {
         let map = Rc::clone(&self.disk.records.map);
         let mut more = false;

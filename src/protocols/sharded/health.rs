@@ -23,7 +23,7 @@ const UNRESPONSIVE: u32 = FIRST_PING + SILENT;
 
 #[derive(Clone, Default)]
 pub(super) struct Health {
-    /// For each node that owes a sign of life, the number of report intervals for which it has owed one.
+    /// For each node from which a response is expected, the number of report intervals that it has been silent.
     silent: OrderedMap<NodeId, u32>,
     /// Unresponsive nodes are pinged in turn, one per interval.
     turn: usize,
@@ -118,7 +118,7 @@ impl Sharded {
         }
     }
 
-    /// Takes over the controller's list of running nodes. A node that drops out of it is avoided without losing a request first.
+    /// Adopts the controller's list of running nodes. A node that drops out of it is avoided without losing a request first.
     pub(super) fn learn_health(&mut self, up: Rc<[NodeId]>) {
         if self.up != up {
             for &node in self.up.iter().filter(|node| **node != self.me && up.binary_search(node).is_err()) {

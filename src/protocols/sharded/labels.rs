@@ -1,5 +1,5 @@
 //! Chooses the labels that people see on shards. Every change of a shard's keys or nodes makes a new shard, so a label
-//! has to be handed down to stay with its data.
+//! has to be inherited to stay with its data.
 
 use netsplit_sim::sharding::{Move, Shard, ShardLabel, ShardMap};
 
@@ -21,7 +21,7 @@ pub(super) fn hand_down(map: &ShardMap, moves: &mut [Move]) {
             claims.push(((old.members == to.members, shared), place, old.label));
         }
     }
-    // Of equal claims, the first move's wins.
+    // In a tie, the first move gets the label.
     while let Some(&(_, place, label)) = (claims.iter().rev())
         .filter(|(_, place, label)| unlabelled.contains(place) && !given.contains(label))
         .max_by_key(|(strength, ..)| *strength)

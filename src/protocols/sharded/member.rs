@@ -1,4 +1,4 @@
-//! A replica of one shard without its type: what lets one `Sharded` hold replicas of any protocol.
+//! A type-erased replica of one shard, so that a single `Sharded` can host replicas of any protocol.
 
 use netsplit_watch_macro::watched;
 use std::any::Any;
@@ -22,12 +22,12 @@ use netsplit_sim::time::Span;
 use super::about::{OWN_MESSAGES, OWN_NOTES, OWN_TIMERS};
 use crate::portable::{Parcels, Part, Portable};
 
-/// A protocol as its shards see it. There is one for each shardable protocol.
+/// The functions that the sharding layer needs from a protocol. There is one for each shardable protocol.
 pub(crate) struct Family {
     pub about: fn() -> About,
     /// The description of a sharded cluster that runs it.
     pub about_with_layer: fn() -> About,
-    /// Starts from parcels, or empty.
+    /// Creates a replica, either empty or from initial data.
     pub make: Make,
     /// See [`Portable::sealed_by`].
     pub sealed_by: fn(&[u64], u16) -> u16,
@@ -37,13 +37,13 @@ pub(crate) struct Family {
     pub merge: fn(&Parcel, &Parcel) -> Parcel,
 }
 
-/// Makes a replica from its place, the number of members, their parameters, and its initial data with its generation.
+/// Creates a replica from its index, the number of members, their parameters, and its initial data with its generation.
 type Make = fn(NodeId, u16, &[u64], Option<(u32, &Image)>) -> Box<dyn Member>;
 
-/// What a shard starts with.
+/// A shard's initial data.
 pub(super) type Image = OrderedMap<Part, Parcel>;
 
-/// A packed part of a replica, without its type.
+/// An exported part of a replica's state, type-erased.
 #[derive(Clone)]
 pub struct Parcel {
     content: Rc<dyn Any>,
@@ -52,7 +52,7 @@ pub struct Parcel {
     pub bytes: u32,
 }
 
-/// A message of a shard's protocol, without its type.
+/// A type-erased message of a shard's protocol.
 #[derive(Clone)]
 pub struct Wire {
     content: Rc<dyn Any>,
@@ -64,23 +64,23 @@ pub struct Wire {
 
 /// The effects of a member's handler.
 pub struct MemberEffects {
-    /// By the receiver's place in the shard.
+    /// By the receiver's index in the shard.
     pub sends: Vec<(NodeId, Wire)>,
     pub replies: Vec<(Request, Answer, Option<Token>)>,
-    /// What its copy now shows.
+    /// The writes that have become visible at this replica.
     pub visible: Vec<(Key, OpId)>,
     /// In the numbering of the outer protocol.
     pub notes: Vec<u8>,
     /// With a label in the numbering of the outer protocol.
     pub timers: Vec<(Span, TimerId, u8)>,
     pub cancelled: Vec<TimerId>,
-    /// Whether to sync before anything of this leaves the node.
+    /// Whether to sync before any of these messages leave the node.
     pub synced: bool,
     /// What happened to earlier writes.
     pub fates: Fates,
 }
 
-/// A replica of one shard, without its type.
+/// A type-erased replica of one shard.
 pub trait Member {
     fn copied(&self) -> Box<dyn Member>;
     /// Restarts after a crash of its node.
@@ -312,7 +312,7 @@ fn parcel<P: Portable>(content: P::Parcel) -> Parcel {
 }
 
 impl Wire {
-    /// Replaces every value, for a node that lies.
+    /// Replaces every value, for a Byzantine node.
     pub(super) fn forge(&mut self, value: Value) {
         *self = (self.forge)(&*self.content, value);
     }
@@ -342,7 +342,7 @@ impl Family {
         }
     }
 
-    /// Limits parameters to a group of this size, because a shard may have fewer copies than another.
+    /// Limits parameters to a group of this size, because a shard may have fewer replicas than another.
     pub(super) fn fitted(&self, parameters: &[u64], members: u16) -> Vec<u64> {
         let fit = |(parameter, &value): (&Parameter, &u64)| match parameter.range {
             Range::Replicas { .. } => {

@@ -1,4 +1,4 @@
-//! What nodes of a cluster with several shards send to each other.
+//! The messages between the nodes of a sharded cluster.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::raft;
 /// Work for a node that holds its key.
 #[derive(Clone, Hash)]
 pub enum Job {
-    /// A client's request. The node answers the client itself.
+    /// A client's request. The node responds directly to the client.
     One {
         request: Request,
         /// The token that came with it.
@@ -36,21 +36,21 @@ pub enum Message {
         job: Job,
         version: u64,
     },
-    /// The sender's map was old, so its work comes back with a newer one.
+    /// Returns work that was forwarded by a stale map, together with a newer map.
     Bounce {
         /// The work, unchanged.
         job: Job,
         map: Rc<ShardMap>,
     },
-    /// Answers to parts of a query.
+    /// Responses to parts of a query.
     PartsDone(Vec<(OpId, Answer)>),
     /// A newer map.
     Map(Rc<ShardMap>),
-    /// A node's map is older than that of the sender of something: it wants the newer one.
+    /// Asks for the receiver's map, which is newer than the sender's.
     WantMap,
     /// A node's report to the controller.
     Report(Report),
-    /// The controller's answer to a report.
+    /// The controller's response to a report.
     Alive {
         version: u64,
         up: Rc<[NodeId]>,
@@ -71,7 +71,7 @@ pub enum Message {
         parcels: Vec<(Part, Parcel)>,
         last: bool,
     },
-    /// Stop serving this shard for good, and say what you hold.
+    /// Asks an old member to stop serving its shard, and to report what it holds.
     Seal {
         to: ShardId,
         from: ShardId,
@@ -79,12 +79,12 @@ pub enum Message {
     Sealed {
         to: ShardId,
         from: ShardId,
-        /// How many members have to be sealed, by all the parameters that this one has served with.
+        /// How many members have to be sealed, given every parameter set that the sender has served with.
         needed: u16,
-        /// How much it has seen and what it holds of the new shard's parts; `None` if it never served the old one.
+        /// The sender's rank and its digests of the new shard's parts, or `None` if it never served the old shard.
         holds: Option<Holds>,
     },
-    /// Send these parts as you hold them now. Goes to a sealed member, or to the node that assembled the new shard.
+    /// Asks for the current contents of these parts, from a sealed member or from a node with the new shard's initial data.
     Fetch {
         to: ShardId,
         /// The old shard, or the new one itself.
@@ -101,11 +101,11 @@ pub enum Message {
         shard: ShardId,
         parts: Digests,
     },
-    /// A member of a new shard has all that it starts with.
+    /// A member of a new shard has installed the initial data.
     Installed {
         shard: ShardId,
     },
-    /// Enough members of a new shard have what it starts from: it can take over.
+    /// Enough members of a new shard have its initial data, so it can take over.
     Finished {
         shard: ShardId,
     },
@@ -151,7 +151,7 @@ pub struct Holds {
     pub parts: Digests,
 }
 
-/// What a node tells the controller.
+/// A node's periodic report to the controller.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Report {
     pub version: u64,
@@ -161,13 +161,13 @@ pub struct Report {
     pub served: Vec<(Key, u32)>,
 }
 
-/// Bytes of a small message.
+/// The size of a small message, in bytes.
 const SMALL: u32 = 32;
 
-/// Clients with higher numbers stand for nodes that ask for parts of a query.
+/// Clients with higher numbers represent nodes that ask for parts of a query.
 const ASKERS: u16 = 0x7000;
 
-/// The client that stands for a node.
+/// The client id under which a node sends parts of a query.
 pub(super) fn asker(node: NodeId) -> ClientId {
     ClientId(ASKERS + node.0)
 }
@@ -266,7 +266,7 @@ impl Message {
         }
     }
 
-    /// Replaces every value, for a node that lies. Nobody could notice a lie in parcels, so those stay as they are.
+    /// Replaces every value, for a Byzantine node. Parcels stay unchanged, because no node could detect a forged one.
     pub fn forge(&mut self, value: Value) {
         match self {
             Self::Member { wire, .. } => wire.forge(value),

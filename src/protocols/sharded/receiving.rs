@@ -1,6 +1,5 @@
-//! A node that is to hold a shard copies its keys from the old holders while those go on to serve: a few keys at a time,
-//! with a pause in between, one shard after the other. Where it got to is on its disk, so that a crash costs it no more
-//! than the keys that were on their way.
+//! Copies a new shard's keys from the old shards while those keep serving. A new member copies one shard at a time, in small
+//! batches with pauses between them. Its progress is on disk, so a crash only loses the batch that was in flight.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -16,7 +15,7 @@ use super::message::Message;
 use super::{RETRY, Sent, Sharded, Timer};
 use crate::portable::Part;
 
-/// What a new shard takes from an old one: what belongs to no key, and the keys that the old one holds.
+/// The parts that a new shard takes from an old one: the state that belongs to no key, and the keys that the old shard owns.
 pub(super) fn parts(map: &ShardMap, moved: &Move, from: ShardId) -> impl Iterator<Item = Part> {
     let of = move |key| map.owner(key).is_some_and(|shard| shard.id == from);
     std::iter::once(None).chain(moved.to.keys.iter().copied().filter(move |&key| of(key)).map(Some))
@@ -43,7 +42,7 @@ impl Sharded {
         }
     }
 
-    /// Asks for the next keys of the first shard that lacks some; `false` if none does.
+    /// Asks for the next keys of the first shard that lacks some. Returns `false` if all are complete.
     fn pull_next(&mut self, context: &mut Context<'_, Self>) -> bool {
         let map = Rc::clone(&self.disk.records.map);
         let mut copied = false;
@@ -86,7 +85,7 @@ impl Sharded {
         let Some(copy) = self.disk.copy(to) else { return };
         let State::Arriving(arrival) = &mut copy.state else { return };
         for (part, parcel) in parcels {
-            // What belongs to no key comes from every old shard; a key comes from one.
+            // Every old shard sends its state that belongs to no key, but each key comes from only one shard.
             let parcel = match arrival.parcels.get(&part) {
                 Some(other) if part.is_none() => merge(other, &parcel),
                 _ => parcel,
@@ -96,7 +95,7 @@ impl Sharded {
         then(arrival);
     }
 
-    /// A node that is to hold a shard asks this one, which holds an old one, for more.
+    /// Handles a new member's request for the next keys of an old shard.
     pub(super) fn pulled(
         &mut self,
         by: NodeId,
@@ -117,7 +116,7 @@ impl Sharded {
         self.send(by, Message::Parcels { to, from, after, parcels, last }, context);
     }
 
-    /// Keys for a new shard arrived.
+    /// Handles a batch of keys for a new shard.
     pub(super) fn parcels(
         &mut self,
         to: ShardId,
@@ -129,7 +128,7 @@ impl Sharded {
     ) {
         let Some(copy) = self.disk.records.copies.get(&to) else { return };
         let State::Arriving(arrival) = &copy.state else { return };
-        // What was asked for before, and has come already, comes once more if the network doubles it.
+        // A batch can arrive twice, because the network may duplicate it.
         if arrival.complete.contains(&from) || arrival.cursors.get(&from).copied() != after {
             return;
         }

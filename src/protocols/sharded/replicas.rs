@@ -16,7 +16,7 @@ use crate::parts::regions;
 
 #[watched]
 impl Sharded {
-    /// The very first start: the shards are where they should be, and every copy is empty.
+    /// Creates the records on the node's very first start, when every shard is in place and every replica is empty.
     pub(super) fn create_records(&mut self) {
         let (map, next) = shard_map::first(&self.layout);
         let mut copies = OrderedMap::new();
@@ -36,7 +36,7 @@ impl Sharded {
         }
     }
 
-    /// What the members of a shard are told: parameters that fit their number, and who is in which region.
+    /// The parameters for a shard's members, adjusted to the shard's size and followed by each member's region.
     pub(super) fn fitted(&self, parameters: &[u64], members: &[NodeId]) -> Vec<u64> {
         let regions: Vec<u16> = members.iter().map(|node| self.layout.region(*node)).collect();
         let mut fitted = self.family.fitted(parameters, members.len() as u16);
@@ -62,7 +62,7 @@ impl Sharded {
         }
     }
 
-    /// Adopts a newer map: drops copies that are no longer needed, prepares new ones, and retries waiting requests.
+    /// Adopts a newer map: drops replicas that are no longer needed, prepares new ones, and retries waiting requests.
     pub(super) fn adopt(&mut self, map: Rc<ShardMap>, context: &mut Context<'_, Self>) {
         if map.version <= self.disk.records.map.version {
             return;

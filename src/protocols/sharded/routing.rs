@@ -1,4 +1,4 @@
-//! How work gets to a copy that can do it: by the map that this node knows, which may be stale.
+//! Routes each request to a replica of its shard, using this node's copy of the shard map, which may be stale.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ use crate::texts;
 
 #[watched]
 impl Sharded {
-    /// Does a job here if this node holds its key, and otherwise sends it where the key is held.
+    /// Executes a job here if this node holds its key, and otherwise routes it to a node that does.
     pub(super) fn dispatch(&mut self, job: Job, from_client: bool, context: &mut Context<'_, Self>) {
         for job in self.by_shard(job) {
             self.dispatch_one(job, from_client, context);
@@ -74,7 +74,7 @@ impl Sharded {
         to
     }
 
-    /// Whether this node would pass a request on, either to the key's shard or within it.
+    /// Whether this node would forward a request, either to the key's shard or within it.
     pub(super) fn passes_on(&self, call: Call) -> bool {
         let shard = self.disk.records.map.owner(call.key());
         shard.and_then(|shard| self.disk.members.get(&shard.id)).is_none_or(|member| member.forwards(call))
@@ -130,7 +130,7 @@ impl Sharded {
                 self.send(from, Message::WantMap, context);
                 self.hold(job, false, context);
             }
-            // An old holder that never heard of the seal would do it.
+            // With this planted bug, an old replica ignores its seal and executes the job.
             _ if self.has(Flaw::ServesWhenSealed) && self.old_copy(&job).is_some() => {
                 let shard = self.old_copy(&job).expect("it was there just now");
                 self.run(shard, job, context);
@@ -189,8 +189,8 @@ impl Sharded {
         }
     }
 
-    /// A sealed copy's unfinished work goes to the shard that replaces it. A write that may be done, and would not be
-    /// recognised as a repetition, ends as unknown instead.
+    /// Holds a sealed replica's unfinished requests for the shard that serves their keys next. A write may already have been
+    /// applied, so its outcome is unknown instead, unless the protocol deduplicates retries.
     pub(super) fn take_back(&mut self, shard: ShardId, context: &mut Context<'_, Self>) {
         let at_work: Vec<OpId> =
             self.running.iter().filter(|(_, (of, _))| *of == shard).map(|(&op, _)| op).collect();
@@ -226,7 +226,7 @@ impl Sharded {
         }
     }
 
-    /// Hands an answer of a copy on, to a client or to the node that asks a query.
+    /// Sends a replica's response to the client, or to the node that coordinates the query.
     pub(super) fn answer(
         &mut self,
         request: Request,
@@ -253,7 +253,7 @@ impl Sharded {
         }
     }
 
-    /// Sends the answers gathered in this handler.
+    /// Sends the responses gathered in this handler.
     pub(super) fn finish_handler(&mut self, context: &mut Context<'_, Self>) {
         while let Some((node, answers)) = self.parts_done.pop_first() {
             if node == self.me {

@@ -1,6 +1,6 @@
-//! Queries over several keys: scatter to every shard that has some of them, gather what comes before the
-//! deadline. *result = query(all data in the system)*: the more shards are asked, the likelier it is that one of
-//! them is slow (Dean and Barroso, *The Tail at Scale*, 2013).
+//! Scatters a multi-key query to every shard that has some of its keys, and gathers the responses that arrive before the
+//! deadline. The more shards a query needs, the likelier it is that one of them is slow
+//! (Dean and Barroso, *The Tail at Scale*, 2013).
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;

@@ -24,7 +24,7 @@ pub struct ControllerState {
     pub last_change: u32,
 }
 
-/// A map of these shards, of which each key belongs to the one that `owner` says.
+/// Builds a map of these shards, in which `owner` gives each key's shard.
 fn drawn(
     version: u64,
     layout: &Layout,
@@ -57,7 +57,7 @@ pub(super) fn first(layout: &Layout) -> (ShardMap, u32) {
     (drawn(1, layout, shards, Vec::new(), |key| owners[key.0 as usize], layout.picture()), next)
 }
 
-/// The next map: what it takes to get from the shards that there are to those that are wanted.
+/// The next map, with the moves that lead from the current shards to the desired ones.
 pub(super) fn next(state: &mut ControllerState, map: &ShardMap) -> ShardMap {
     let held = |key: &Key| map.owner(*key).expect("every key has a shard");
     let sealing = map.moves.iter().filter(|moved| moved.sealing);
@@ -73,7 +73,7 @@ pub(super) fn next(state: &mut ControllerState, map: &ShardMap) -> ShardMap {
         if from.len() == 1 && from.iter().all(stays) {
             continue;
         }
-        // What has been copied for a move that is still wanted is not thrown away.
+        // A move that is still needed continues, so that its copied data isn't discarded.
         let under_way = map.moves.iter().find(|moved| same(&moved.to) && moved.from == from);
         moves.push(under_way.cloned().unwrap_or_else(|| {
             let id = ShardId(state.next);
@@ -145,7 +145,7 @@ mod tests {
         assert!(numbers.windows(2).all(|pair| pair[0] != pair[1]), "{numbers:?}");
     }
 
-    /// Random numbers that are good enough to choose by.
+    /// A simple pseudorandom number below `bound`.
     fn below(state: &mut u64, bound: u64) -> u64 {
         *state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (*state >> 33) % bound
@@ -212,7 +212,7 @@ mod tests {
                 map = after(&map, &state.layout, moved.to.id).expect("it is under way");
                 check(&map, &state.layout);
             }
-            // In the end it is what was wanted.
+            // The final map has the desired shards.
             for wanted in state.layout.place() {
                 let owner = map.owner(wanted.keys[0]).expect("every key has an owner");
                 assert_eq!((&owner.keys, &owner.members), (&wanted.keys, &wanted.owners), "seed {seed}");
@@ -251,7 +251,7 @@ mod tests {
         assign(&mut state, 1).expect("it is a node");
         map = super::next(&mut state, &map);
         map.moves[0].sealing = true;
-        // Twice something else is wanted, and the second time it is the first owner again.
+        // The desired owner changes twice, the second time back to the original owner.
         assign(&mut state, 0).expect("it is a node");
         map = super::next(&mut state, &map);
         assert_eq!(map.moves.len(), 1, "the first owner needs a new shard");

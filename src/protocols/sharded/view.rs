@@ -10,7 +10,7 @@ use netsplit_sim::sharding::{ControllerRole, ShardState, ShardView, ShardingView
 use super::Sharded;
 use super::disk::{Copy, State};
 
-/// Bytes of a key with its value and version, as the protocols charge them on the wire.
+/// The size in bytes of a key with its value and version, as the protocols charge them on the wire.
 const BYTES_OF_KEY: u64 = 24;
 
 impl Sharded {
