@@ -5,7 +5,7 @@ use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_scenario::model::{ParameterValue, Revision, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
-use netsplit_sim::setup::Pace;
+use netsplit_sim::setup::{Failover, Pace};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
@@ -290,6 +290,20 @@ fn a_goal_that_is_met_shows_its_worst_run() {
     };
     let reached = judge::judge(&terms, &start).expect("it can be judged").remove(0);
     assert_eq!((reached.holds, reached.value), (true, (0..3).map(median).reduce(f64::max)));
+}
+
+#[test]
+fn a_client_with_failover_retries_at_another_site_if_its_own_has_no_other_node() {
+    let goal = Goal { condition: "availability = 1".to_owned(), ..goals::KINDS[4].goal(1.0, Trial::AnySite) };
+    let terms = Terms { goals: vec![goal], ..Terms::default() };
+    for (failover, retries, holds) in
+        [(Failover::Off, 1, true), (Failover::OwnSite, 1, true), (Failover::OwnSite, 0, false)]
+    {
+        let mut start = cluster("quorum", &[]);
+        start.clients.iter_mut().for_each(|client| (client.failover, client.retries) = (failover, retries));
+        let reached = judge::judge(&terms, &start).expect("it can be judged").remove(0);
+        assert_eq!(reached.holds, holds, "{failover:?} with {retries} retries: {}", reached.measured);
+    }
 }
 
 #[test]

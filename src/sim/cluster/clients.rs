@@ -234,6 +234,8 @@ impl Cluster {
         client.routes.remove(&client.route_of(call));
         let avoided = self.timed_out_at(id, tried).then(|| self.first_node(id, Some(call)));
         let client = &mut self.state.clients[id.index()];
+        // If failover finds no responsive node, a retry still moves on, as it does without failover.
+        let avoided = avoided.filter(|node| !client.routing.unresponsive.contains(*node));
         let waiting = &mut client.waiting[unanswered];
         client.restraint.timed_out(&client.setup, self.state.now);
         if attempt < client.setup.retries && client.restraint.try_spend_retry(&client.setup) {
