@@ -69,9 +69,9 @@ texts! {
     SERVICE = "Service time";
     SERVICE_HELP = "How long the node takes to process one message.";
     QUEUE = "Queue limit";
-    QUEUE_HELP = "The node drops a client’s request if this many messages are already waiting. 0 means no limit.";
+    QUEUE_HELP = "The node drops a request, even a forwarded one, if this many messages are already waiting. 0 means no limit.";
     SHED = "Load-shedding threshold";
-    SHED_HELP = "The node drops client requests while the oldest message in its queue has waited longer than this. 0 turns this off.";
+    SHED_HELP = "The node drops requests, even forwarded ones, while the oldest message in its queue has waited longer than this. 0 turns this off.";
     NO_LIMIT = "= no limit";
     NEVER = "= never";
     FSYNC = "Disk flush time";
