@@ -320,6 +320,9 @@ impl Layout {
                 {
                     return Err("there would be fewer nodes than replicas per shard");
                 }
+                if self.nodes.len() == 1 {
+                    return Err("the last node can't leave the cluster");
+                }
                 (self.partitioner().reshape)(self, change)?;
                 self.nodes.retain(|other| other != node);
                 self.replace_owner(*node);

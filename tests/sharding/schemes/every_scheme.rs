@@ -185,3 +185,15 @@ fn who_is_chosen_by_hand_stays_whatever_the_scheme_says() {
         assert!(layout.reshape(&Reshape::Assign(Key(100), ids([1]))).is_err(), "{scheme}");
     }
 }
+
+/// With a replica count for each site, `replicas` doesn't limit how many nodes can leave.
+#[test]
+fn the_last_node_can_not_leave_even_if_sites_set_the_replica_counts() {
+    for scheme in schemes() {
+        let mut layout = Layout { rooms: vec![1, 1], ..layout(scheme, 100, 2, 1) };
+        assert_eq!(layout.reshape(&Reshape::Leave(NodeId(0))), Ok(()), "{scheme}");
+        for change in [Reshape::Leave(NodeId(1)), Reshape::Remove(NodeId(1))] {
+            assert_eq!(layout.reshape(&change), Err("the last node can't leave the cluster"), "{scheme}");
+        }
+    }
+}
