@@ -4,6 +4,7 @@
 pub mod checker_bench;
 pub mod clusters;
 pub mod fault_search;
+mod handover_attacker;
 pub mod invariants;
 pub mod leader_killer;
 pub mod leadership;

@@ -106,22 +106,26 @@ pub fn changes(
     for _ in 0..random.below(7) {
         let mut at = Time(random.below(until.0));
         for _ in 0..=random.below(2) {
-            let one = NodeId(random.below(u64::from(nodes)) as u16);
-            let mut key = || Key(random.below(u64::from(layout.keys)) as u32);
-            let (a, b) = (key(), key());
-            let change = match random.below(10) {
-                0..=2 => Reshape::Join(one),
-                3..=4 => Reshape::Leave(one),
-                5 => Reshape::Remove(one),
-                6 => Reshape::Split(a),
-                7 => Reshape::Merge(a),
-                8 => Reshape::Shift(a, b),
-                // As many as there were: the contract is that of a group of this size.
-                _ => Reshape::Assign(a, distinct(layout.copies(), nodes, random)),
-            };
+            let change = random_change(layout, nodes, random);
             script.push((at, TrialStep::Act(Action::Reshape(change))));
             at += Span::from_ms(random.below(400));
         }
+    }
+}
+
+pub(crate) fn random_change(layout: &Layout, nodes: u16, random: &mut Random) -> Reshape {
+    let one = NodeId(random.below(u64::from(nodes)) as u16);
+    let mut key = || Key(random.below(u64::from(layout.keys)) as u32);
+    let (a, b) = (key(), key());
+    match random.below(10) {
+        0..=2 => Reshape::Join(one),
+        3..=4 => Reshape::Leave(one),
+        5 => Reshape::Remove(one),
+        6 => Reshape::Split(a),
+        7 => Reshape::Merge(a),
+        8 => Reshape::Shift(a, b),
+        // As many as there were: the contract is that of a group of this size.
+        _ => Reshape::Assign(a, distinct(layout.copies(), nodes, random)),
     }
 }
 

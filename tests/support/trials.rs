@@ -24,6 +24,7 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 
 use crate::clusters;
+use crate::handover_attacker::HandoverAttacker;
 use crate::invariants::Invariants;
 use crate::leader_killer::{LeaderKiller, leader};
 use crate::sharded_trials;
@@ -117,6 +118,8 @@ pub struct Trial {
     leader_killer: Option<LeaderKiller>,
     /// The adversary that attacks its elections, if there is one.
     voter_restarter: Option<VoterRestarter>,
+    /// The adversary that attacks its handovers, if there is one.
+    handover_attacker: Option<HandoverAttacker>,
     /// What has to hold.
     pub contract: Contract,
 }
@@ -288,7 +291,21 @@ impl Trial {
         let resume = (0..nodes).map(|n| Action::Resume(NodeId(n)));
         let last = [Action::HealAll].into_iter().chain(resume).chain(silence);
         script.extend(last.map(|action| (active, TrialStep::Act(action))));
-        Self { setup, parameters, layout, script, storm, leader_killer, voter_restarter, contract }
+        let mut attacks = stream(seed, Purpose::Faults, 10, 0);
+        let attacked = layout.clone().filter(|_| attacks.below(2) == 0);
+        let handover_attacker =
+            attacked.map(|layout| HandoverAttacker::new(attacks, layout, nodes, &contract));
+        Self {
+            setup,
+            parameters,
+            layout,
+            script,
+            storm,
+            leader_killer,
+            voter_restarter,
+            handover_attacker,
+            contract,
+        }
     }
 
     /// Its cluster at the start.
@@ -309,17 +326,22 @@ impl Trial {
         let mut machine = self.build(subject);
         let mut leader_killer = self.leader_killer.clone();
         let mut voter_restarter = self.voter_restarter.clone();
+        let mut handover_attacker = self.handover_attacker.clone();
+        let is_stepped = self.storm || leader_killer.is_some() || handover_attacker.is_some();
         let watched = has_terms((subject.about)().id) && self.layout.is_none();
         let mut invariants = watched.then(Invariants::default);
         let mut seen = Ok(());
         for (at, step) in &self.script {
-            while (self.storm || leader_killer.is_some()) && machine.now() + LOOKS_EVERY < *at {
+            while is_stepped && machine.now() + LOOKS_EVERY < *at {
                 machine.run_until(machine.now() + LOOKS_EVERY, u64::MAX);
                 if let Some(leader_killer) = &mut leader_killer {
                     leader_killer.step(&mut machine);
                 }
                 if let Some(voter_restarter) = &mut voter_restarter {
                     voter_restarter.step(&mut machine);
+                }
+                if let Some(handover_attacker) = &mut handover_attacker {
+                    handover_attacker.step(&mut machine);
                 }
                 if let Some(invariants) = invariants.as_mut().filter(|_| seen.is_ok()) {
                     seen = invariants.check(&machine, leader_killer.is_some());
