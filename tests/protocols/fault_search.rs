@@ -23,10 +23,13 @@ fn a_planted_bug_is_found_and_attributed() {
         ("votes for any log", 0..20),
         ("commits entries of old terms by counting", 208..209),
         ("forgets its vote in a crash", 621..622),
-        ("a seal is not on disk when the others hear of it", 79..80),
+        ("a seal is not on disk when the others hear of it", 570..571),
     ] {
         let mut bugs = mutants::all().into_iter().chain(mutants::of_shards());
         let bug = bugs.find(|bug| bug.name == name).expect("it is planted");
+        if let Some(correct) = bug.correct_sharded_subject() {
+            assert_eq!(fault_search::catch(&correct, clusters.clone()), None, "without “{name}”");
+        }
         let answer = fault_search::catch(&bug.subject, clusters).expect(name);
         assert!(answer.found.is_some_and(|found| found.steps.len() <= 5), "{}", answer.says);
         let cause = if bug.subject.flaw == 0 { "so this is a bug" } else { name };

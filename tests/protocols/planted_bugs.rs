@@ -4,14 +4,23 @@
 //! A change to the trials or to a protocol can make a stored seed miss. `UPDATE=1` searches for new seeds.
 
 use netsplit_tests::mutants::{self, Bug};
-use netsplit_tests::trials::Trial;
+use netsplit_tests::trials::{Subject, Trial};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/protocols/planted_bugs.tsv");
 /// As many seeds as `make swarm` tries.
 const SEARCHED_SEEDS: u64 = 10_000;
 
 fn is_caught(bug: &Bug, seed: u64) -> bool {
-    !Trial::new(&bug.subject, seed).report(&bug.subject).broken.is_empty()
+    let violations = |subject: &Subject| Trial::new(subject, seed).report(subject).broken;
+    if violations(&bug.subject).is_empty() {
+        return false;
+    }
+    // `swarm.rs` runs too few sharded seeds to show that this one passes with the correct code.
+    if let Some(correct) = bug.correct_sharded_subject() {
+        let without_bug = violations(&correct);
+        assert!(without_bug.is_empty(), "seed {seed} fails even without “{}”: {without_bug:?}", bug.name);
+    }
+    true
 }
 
 #[test]

@@ -22,6 +22,15 @@ pub struct Bug {
     pub subject: Subject,
 }
 
+impl Bug {
+    /// The same subject without the bug, or `None` if the bug isn't in the sharding layer.
+    #[must_use]
+    pub fn correct_sharded_subject(&self) -> Option<Subject> {
+        let entry = &netsplit_protocols::ALL[usize::from(self.subject.split?.protocol)];
+        Some(Subject { build: entry.sharded?, ..self.subject })
+    }
+}
+
 fn bug<P: Protocol>(
     name: &'static str,
     contract: fn(&[u64], u16) -> Contract,
