@@ -1,7 +1,7 @@
 //! The sentence's first phrase: how many nodes are in the cluster.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::StepAction;
+use netsplit_scenario::model::{Lock, StepAction};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::setup::Failover;
@@ -46,7 +46,10 @@ pub(super) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize
     let mut scenario = workspace.runs[side].session.scenario().clone();
     forget_membership_changes(&mut scenario);
     scenario.spread_nodes(count);
-    if !scenario.sites.is_empty() && count > scenario.sites.len() {
+    // An assignment or a lock may forbid changing the clients, and would then refuse the whole change.
+    let may_change_clients =
+        workspace.page.assignment().is_none() && !workspace.runs[side].is_locked(Lock::Workload);
+    if may_change_clients && !scenario.sites.is_empty() && count > scenario.sites.len() {
         let without = scenario.clients.iter_mut().filter(|client| client.failover == Failover::Off);
         without.for_each(|client| client.failover = Failover::OwnSite);
     }
