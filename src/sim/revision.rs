@@ -50,8 +50,8 @@ pub enum Fix {
     /// A leaderless shard hands over its record of expired tombstones. Without this fix, moving a key that was deleted
     /// long ago is reported as a lost write.
     ExpiredTombstonesMove,
-    /// A spare Raft node forwards a request to so many members that one of them must be running. Without this fix, it asks
-    /// each member in turn, and loses some requests for as long as any member is down.
+    /// A spare Raft node forwards a request to several members, so that it arrives even if a minority is down. Without
+    /// this fix, it asks each member in turn, and loses some requests for as long as any member is down.
     SpareAsksSeveralMembers,
 }
 

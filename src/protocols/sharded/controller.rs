@@ -19,7 +19,7 @@ use super::shard_map::{self, ControllerState};
 use super::{Flaw, REPORT, SILENT, Sharded, note};
 use crate::partitioning::Layout;
 
-/// What the controller's leader has learned from reports. It isn't on disk.
+/// The state that the controller's leader builds from the nodes' reports. It isn't on disk.
 #[derive(Clone, Default)]
 pub(super) struct Observations {
     /// The members that have copied each new shard.

@@ -20,7 +20,7 @@ const CHECK_EVERY: Span = Span::from_ms(500);
 const HEALTH_CHECK: Label = Label { kind: REQUEST, bytes: 16, op: None, version: None };
 pub(super) const HEALTH_RESPONSE: Label = Label { kind: RESPONSE, ..HEALTH_CHECK };
 
-/// What a client has learned about the cluster.
+/// A client's record of unresponsive nodes, and its cached shard map.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Routing {
     /// The nodes at which a request has timed out, and that haven't responded since.
