@@ -26,7 +26,7 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable_parts;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, Value, Version};
+use netsplit_sim::ids::{NodeId, OpId, Value, Version};
 use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Context, Label, Protocol, Request};
@@ -203,6 +203,12 @@ impl Protocol for Chain {
             Message::Update(_, writes) => writes.iter_mut().for_each(|request| request.call.forge(value)),
             Message::Forward(request) => request.call.forge(value),
             Message::Ack(_) => {}
+        }
+    }
+
+    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
+        if let Message::Update(_, writes) = message {
+            writes.iter().for_each(|request| each(request.op));
         }
     }
 

@@ -49,7 +49,7 @@
 
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, Value};
+use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
@@ -323,6 +323,12 @@ impl Protocol for Gossip {
 
     fn forge(message: &mut Message, value: Value) {
         message.forge(value);
+    }
+
+    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
+        if let Message::News(message::News { objects, .. }) | Message::Rumors { objects, .. } = message {
+            objects.iter().flat_map(|(_, object)| object.cells()).for_each(|cell| each(cell.op));
+        }
     }
 
     fn label(message: &Message) -> Label {

@@ -84,7 +84,7 @@ use netsplit_watch_macro::watched;
 
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, Value};
+use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
@@ -320,6 +320,12 @@ impl Protocol for PrimaryBackup {
 
     fn forge(message: &mut Message, value: Value) {
         message::forge(message, value);
+    }
+
+    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
+        if let Message::Append(append) = message {
+            append.entries.iter().filter_map(|entry| entry.command).for_each(|(op, _)| each(op));
+        }
     }
 
     fn label(message: &Message) -> Label {

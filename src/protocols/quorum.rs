@@ -335,6 +335,12 @@ impl Protocol for Quorum {
         message.forge(value);
     }
 
+    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
+        if let Message::Exchange(given, _) = message {
+            given.iter().flat_map(|(_, content)| content.cells()).for_each(|cell| each(cell.op));
+        }
+    }
+
     fn label(message: &Message) -> Label {
         message.label()
     }

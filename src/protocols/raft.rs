@@ -475,6 +475,16 @@ impl Protocol for Raft {
         message::forge(message, value);
     }
 
+    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
+        if let Message::Append { entries, .. } = message {
+            for entry in entries.iter() {
+                if let What::Operation { op, .. } = entry.what {
+                    each(op);
+                }
+            }
+        }
+    }
+
     fn label(message: &Message) -> Label {
         message::label(message)
     }

@@ -554,6 +554,10 @@ impl Protocol for Sharded {
         message.forge(value);
     }
 
+    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
+        message.carries(each);
+    }
+
     fn label(message: &Message) -> Label {
         message.label()
     }

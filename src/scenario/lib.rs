@@ -15,6 +15,7 @@
 //! | [`link`] | encodes a scenario for a URL |
 //! | [`edit`] | templates, resizing, switching the protocol, and random faults |
 //! | [`metrics`] | latency, availability, staleness, queueing, shards and lost writes |
+//! | [`request_trace`] | the messages of one request, where its time went, and where it stopped |
 //! | [`session`] | plays a scenario, with seeking, undo, metrics and check results |
 //! | [`claims`] | conditions about a run, and sentences with measured values |
 //! | [`export`] | the transcript, the ShiViz log, and the timeline with logical timestamps |
@@ -31,6 +32,7 @@ pub mod message_cost;
 pub mod metrics;
 pub mod model;
 pub mod problem;
+pub mod request_trace;
 pub mod session;
 
 pub use build::{Built, build};

@@ -33,7 +33,7 @@ use crate::history::{HISTORY_LIMIT, History};
 use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId};
 use crate::network::Network;
 use crate::node::{Node, Work};
-use crate::observe::activity::{Activity, ActivityKind, Step};
+use crate::observe::activity::{Activity, ActivityKind, Lengths, Mark, MarkKind, Step};
 use crate::observe::lost_writes::{Loss, LossKind, LossTracker, Missing, Overwrite};
 use crate::observe::milestone::{self, Reached};
 use crate::observe::stamp::Stamps;
@@ -152,7 +152,7 @@ pub struct Checkpoint {
     operations: usize,
     several: usize,
     queries: usize,
-    activity: (usize, usize, usize),
+    activity: Lengths,
     reasons: usize,
     ledger: [usize; 2],
     milestones: usize,
@@ -428,6 +428,10 @@ impl Cluster {
         }
     }
 
+    fn mark(&mut self, kind: MarkKind) {
+        self.activity.marks.push(Mark { at: self.state.now, kind });
+    }
+
     /// Something was done with a node's replica, so viewers have to look at it again.
     fn touch(&mut self, node: NodeId) {
         self.state.nodes[node.index()].stamp = self.state.stamps.next();
@@ -450,6 +454,7 @@ impl Cluster {
             };
             let Flight { message, sent_event, .. } = self.state.flights[slot as usize];
             let load = self.load(id, slot);
+            self.mark(MarkKind::Began(message));
             let node = &mut self.state.nodes[id.index()];
             let (takes, hiccup) = node.service(load);
             node.at_work += 1;
@@ -632,6 +637,7 @@ impl Cluster {
         }
         self.touch(id);
         self.note(id, ActivityKind::Crashed);
+        self.mark(MarkKind::Crashed(id));
         for work in line {
             match work {
                 Work::Message { slot } => self.drop_flight(slot, DropCause::NodeDown),
@@ -659,6 +665,7 @@ impl Cluster {
             node.paused = true;
             node.interrupt();
             self.note(id, ActivityKind::Stopped);
+            self.mark(MarkKind::Paused(id));
         }
     }
 
@@ -672,6 +679,7 @@ impl Cluster {
         if node.held.is_some() {
             self.flush(id);
         }
+        self.mark(MarkKind::Resumed(id));
         self.serve(id);
     }
 }

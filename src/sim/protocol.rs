@@ -106,6 +106,10 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Its kind and what it carries, for display.
     fn label(message: &Self::Message) -> Label;
 
+    /// Lists the operations in a message that carries several, so that each of them can be traced. [`Label::op`] counts without
+    /// this. A message that names no operation, such as an acknowledgement, belongs to the message that caused it.
+    fn carries(_message: &Self::Message, _each: &mut dyn FnMut(OpId)) {}
+
     /// The words on its arrow in a space-time diagram. With `None`, the arrow shows the name of its kind.
     fn caption(_message: &Self::Message) -> Option<Caption> {
         None

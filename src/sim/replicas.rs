@@ -15,7 +15,7 @@ use crate::digest::Digest;
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
 use crate::history::Call;
-use crate::ids::{Key, NodeId, Value};
+use crate::ids::{Key, NodeId, OpId, Value};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
 use crate::protocol::Load;
@@ -63,6 +63,8 @@ pub(crate) trait Replicas: Any {
     fn restore_state(&mut self, node: NodeId);
     /// Adds a message's content to the run hash.
     fn digest(&self, slot: MessageSlot, digest: &mut Digest);
+    /// See [`Protocol::carries`].
+    fn carries(&self, slot: MessageSlot, each: &mut dyn FnMut(OpId));
     /// Replaces every value in a message, and returns the new label.
     fn forge(&mut self, slot: MessageSlot, value: Value) -> Label;
     fn caption(&self, slot: MessageSlot) -> Option<Caption>;
@@ -262,6 +264,10 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
 
     fn digest(&self, slot: MessageSlot, digest: &mut Digest) {
         self.messages.kept[slot.0 as usize].as_ref().expect(KEPT).hash(digest);
+    }
+
+    fn carries(&self, slot: MessageSlot, each: &mut dyn FnMut(OpId)) {
+        P::carries(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT), each);
     }
 
     fn forge(&mut self, slot: MessageSlot, value: Value) -> Label {

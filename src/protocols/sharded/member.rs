@@ -60,6 +60,7 @@ pub struct Wire {
     pub label: Label,
     pub is_forwarded_request: bool,
     forge: fn(&dyn Any, Value) -> Self,
+    carries: fn(&dyn Any, &mut dyn FnMut(OpId)),
 }
 
 /// The effects of a member's handler.
@@ -297,6 +298,11 @@ fn wire<P: Protocol>(message: P::Message) -> Wire {
         is_forwarded_request,
         content: Rc::new(message),
         forge: forge::<P>,
+        carries: |content, each| {
+            if let Some(message) = content.downcast_ref() {
+                P::carries(message, each);
+            }
+        },
     }
 }
 
@@ -312,6 +318,11 @@ fn parcel<P: Portable>(content: P::Parcel) -> Parcel {
 }
 
 impl Wire {
+    pub(super) fn carries(&self, each: &mut dyn FnMut(OpId)) {
+        self.label.op.into_iter().for_each(&mut *each);
+        (self.carries)(&*self.content, each);
+    }
+
     /// Replaces every value, for a Byzantine node.
     pub(super) fn forge(&mut self, value: Value) {
         *self = (self.forge)(&*self.content, value);

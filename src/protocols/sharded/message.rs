@@ -257,6 +257,18 @@ impl Message {
         }
     }
 
+    pub(super) fn carries(&self, each: &mut dyn FnMut(OpId)) {
+        match self {
+            Self::Member { wire, .. } => wire.carries(each),
+            Self::Forward { job, .. } | Self::Bounce { job, .. } => {
+                job.requests().iter().for_each(|request| each(request.op));
+            }
+            Self::PartsDone(answers) => answers.iter().for_each(|(op, _)| each(*op)),
+            Self::Batch(messages) => messages.iter().for_each(|message| message.carries(each)),
+            _ => {}
+        }
+    }
+
     pub(super) fn is_forwarded_request(&self) -> bool {
         match self {
             Self::Forward { .. } => true,

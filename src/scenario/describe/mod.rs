@@ -47,6 +47,21 @@ pub fn message_kind(label: u8, about: &About) -> &'static str {
     }
 }
 
+/// Why a message was lost, as a clause such as `the link is cut`.
+pub fn drop_cause(why: DropCause) -> &'static str {
+    match why {
+        DropCause::Cut => texts::LINK_IS_CUT,
+        DropCause::Loss => texts::NETWORK_DROPPED_IT,
+        DropCause::NodeDown => texts::RECEIVER_IS_DOWN,
+        DropCause::Busy => texts::RECEIVER_IS_BUSY,
+        DropCause::Hand => texts::DROPPED_MANUALLY,
+    }
+}
+
+pub fn timer_kind(label: u8, about: &About) -> &'static str {
+    about.timers.get(usize::from(label)).map_or(texts::TIMER, |kind| kind.name)
+}
+
 /// Describes a client's request, such as `write v17 to k1`.
 pub fn call(call: Call) -> String {
     let k = key(call.key());
@@ -212,22 +227,14 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
             texts::handled(names.endpoint(to), kind(label), names.endpoint(from))
         }
         EventKind::Dropped { from, to, why, .. } => {
-            let why = match why {
-                DropCause::Cut => texts::LINK_IS_CUT,
-                DropCause::Loss => texts::NETWORK_DROPPED_IT,
-                DropCause::NodeDown => texts::RECEIVER_IS_DOWN,
-                DropCause::Busy => texts::RECEIVER_IS_BUSY,
-                DropCause::Hand => texts::DROPPED_MANUALLY,
-            };
             let what = match trace.get(event.cause.index()).map(|sent| sent.kind) {
                 Some(EventKind::Sent { label, .. }) => kind(label),
                 _ => texts::A_MESSAGE,
             };
-            texts::lost(texts::message(what, names.endpoint(from), names.endpoint(to)), why)
+            texts::lost(texts::message(what, names.endpoint(from), names.endpoint(to)), drop_cause(why))
         }
         EventKind::TimerFired { node, label } => {
-            let timer = about.timers.get(usize::from(label)).map_or(texts::TIMER, |kind| kind.name);
-            texts::timer_fired(names.node(node), timer)
+            texts::timer_fired(names.node(node), timer_kind(label, about))
         }
         EventKind::Invoked { op } => operation(op).map_or_else(String::new, |op| match op.node {
             Some(node) => texts::query_asked(names.client(op.client), names.node(node), call(op.call)),

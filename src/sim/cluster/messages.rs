@@ -8,7 +8,7 @@ use crate::faults::edit::{CombinedEdit, Messages};
 use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
 use crate::node::Work;
-use crate::observe::activity::ActivityKind;
+use crate::observe::activity::{ActivityKind, MarkKind};
 use crate::protocol::{Answer, Ask, Label, Request, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;
@@ -92,6 +92,7 @@ impl Cluster {
             self.state.totals.control_bytes += u64::from(label.bytes);
         }
         self.activity.bytes.push(label.bytes);
+        self.record_carried(message, label, &payload);
         if self.observed.is_some() {
             self.observe_message(message, label.op, &payload);
         }
@@ -147,6 +148,32 @@ impl Cluster {
                 (1..=combined.copies).for_each(|nth| self.launch_nth_copy(&flight, nth));
                 self.launch(flight);
             }
+        }
+    }
+
+    fn record_carried(&mut self, message: MessageId, label: Label, payload: &Payload) {
+        let carried = &mut self.activity.carried;
+        if let Some(op) = label.op {
+            carried.push((message, op));
+        }
+        let mut add = |op: OpId| {
+            if Some(op) != label.op {
+                carried.push((message, op));
+            }
+        };
+        match payload {
+            Payload::Peer(content) => self.state.replicas.carries(*content, &mut add),
+            Payload::Batch(requests) => requests.iter().for_each(|(request, _)| add(request.op)),
+            // A query is traced as a whole, so its first part identifies it.
+            Payload::Ask(ask) => ask.parts.iter().take(1).for_each(|part| add(part.op)),
+            Payload::Told(told) => {
+                self.history
+                    .queries
+                    .get(told.query.0 as usize)
+                    .into_iter()
+                    .for_each(|query| add(query.first));
+            }
+            _ => {}
         }
     }
 
@@ -267,6 +294,7 @@ impl Cluster {
                 self.state.flights[slot as usize].stage = Stage::Queued;
                 self.state.nodes[node.index()].line.push_back(Work::Message { slot });
                 self.note(node, ActivityKind::Came);
+                self.mark(MarkKind::Queued(self.state.flights[slot as usize].message));
                 self.serve(node);
             }
         }

@@ -4,6 +4,7 @@
 use super::{Checkpoint, Cluster};
 use crate::collections::sorting::InOrder;
 use crate::ids::EventId;
+use crate::observe::activity::Activity;
 use crate::time::Time;
 use crate::trace::{Event, EventKind};
 
@@ -25,7 +26,7 @@ pub struct Extent {
 
 impl Checkpoint {
     pub fn extent(&self) -> Extent {
-        Extent { at: self.at, events: self.events, steps: self.activity.0 }
+        Extent { at: self.at, events: self.events, steps: self.activity.nodes }
     }
 }
 
@@ -62,5 +63,8 @@ impl Cluster {
         let recent = self.trace.since(old.events).iter().filter(is_sent).count();
         self.activity.bytes.forget_before(self.activity.bytes.end() - recent);
         self.activity.nodes.forget_before(old.steps);
+        let Activity { bytes, carried, marks, .. } = &mut self.activity;
+        carried.forget_before(carried.partition_point(|(message, _)| (message.0 as usize) < bytes.start()));
+        marks.forget_before(marks.partition_point(|mark| mark.at < old.at));
     }
 }

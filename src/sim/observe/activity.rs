@@ -1,11 +1,11 @@
-//! A record of the work of nodes and the batches of clients, for metrics.
+//! A record of the work of nodes and the batches of clients, for metrics and for tracing a request.
 //!
 //! The run doesn't depend on this record, and it isn't part of the run hash. The trace says when a message
 //! was sent and when it was handled. This record adds when it joined its node's queue, and when the node
 //! started to process it. Nothing is recorded for a node whose processing and disk take no time.
 
 use crate::collections::tail::Tail;
-use crate::ids::{ClientId, NodeId};
+use crate::ids::{ClientId, MessageId, NodeId, OpId};
 use crate::time::{Span, Time};
 
 // Earlier names, for code outside this repository.
@@ -20,6 +20,37 @@ pub struct Activity {
     pub sent: Vec<SentBatch>,
     /// The length of each message in bytes, indexed by its id.
     pub bytes: Tail<u32>,
+    /// The operations that messages carry, in order of the messages.
+    pub carried: Tail<(MessageId, OpId)>,
+    /// The events that hold up messages, in order of time. Unlike `nodes`, it also covers nodes whose work takes no time.
+    pub marks: Tail<Mark>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Mark {
+    pub at: Time,
+    pub kind: MarkKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MarkKind {
+    /// The message joined its receiver's queue.
+    Queued(MessageId),
+    /// The receiver started to process the message.
+    Began(MessageId),
+    Paused(NodeId),
+    Resumed(NodeId),
+    Crashed(NodeId),
+}
+
+/// The lengths of the lists of an [`Activity`], which a checkpoint saves.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Lengths {
+    pub(crate) nodes: usize,
+    sent: usize,
+    bytes: usize,
+    carried: usize,
+    marks: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,15 +93,33 @@ pub struct SentBatch {
 }
 
 impl Activity {
-    /// The lengths of the three lists, which a checkpoint saves for [`Self::truncate`].
-    pub(crate) fn lengths(&self) -> (usize, usize, usize) {
-        (self.nodes.end(), self.sent.len(), self.bytes.end())
+    pub(crate) fn lengths(&self) -> Lengths {
+        Lengths {
+            nodes: self.nodes.end(),
+            sent: self.sent.len(),
+            bytes: self.bytes.end(),
+            carried: self.carried.end(),
+            marks: self.marks.end(),
+        }
     }
 
-    pub(crate) fn truncate(&mut self, (nodes, sent, bytes): (usize, usize, usize)) {
-        self.nodes.truncate(nodes);
-        self.sent.truncate(sent);
-        self.bytes.truncate(bytes);
+    pub(crate) fn truncate(&mut self, lengths: Lengths) {
+        self.nodes.truncate(lengths.nodes);
+        self.sent.truncate(lengths.sent);
+        self.bytes.truncate(lengths.bytes);
+        self.carried.truncate(lengths.carried);
+        self.marks.truncate(lengths.marks);
+    }
+
+    /// The operations that a message carries, according to its protocol. One may be listed twice.
+    pub fn carried_by(&self, message: MessageId) -> impl Iterator<Item = OpId> + Clone {
+        let later = self.carried.since(self.carried.partition_point(|(other, _)| *other < message));
+        later.iter().take_while(move |(other, _)| *other == message).map(|(_, op)| *op)
+    }
+
+    /// The marks from an instant on.
+    pub fn marks_since(&self, from: Time) -> &[Mark] {
+        self.marks.since(self.marks.partition_point(|mark| mark.at < from))
     }
 }
 

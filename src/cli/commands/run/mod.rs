@@ -5,8 +5,9 @@
 //! `null`; `full`, whether the record filled up before the instant; `metrics`, an object of numbers by name, `null` where
 //! there was nothing to measure; and `verdicts` ([`crate::verdict`]), each with `promised`: whether the protocol guarantees it,
 //! given the settings and the faults of this run. `skipped_steps` has the numbers, from 1, of the steps that were
-//! skipped. With `--window`, also `window`: `from_ns`, `to_ns` and its `metrics`.
+//! skipped. With `--window`, also `window`: `from_ns`, `to_ns` and its `metrics`. With `--explain`, see [`explain`].
 
+mod explain;
 pub(crate) mod options;
 
 pub(crate) mod window;
@@ -85,6 +86,7 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     for setting in &options.set {
         sweep::set(setting, &mut shared.scenario)?;
     }
+    let scenario = options.explain.as_ref().map(|_| shared.scenario.clone());
     let mut session = Session::new(shared.scenario)
         .map_err(|problems| sentences(&options.source, &problems))?
         .with_thinning();
@@ -92,7 +94,9 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     let replay = told.map(|told| if told == session.hash() { "verified" } else { "differs" });
     let fails = options.fail_on.as_deref().is_some_and(|on| fails(&mut session, on));
     let mut played = Played { session, replay, full, leaders, window: options.window };
-    let out = if options.json {
+    let out = if let Some((wanted, scenario)) = options.explain.as_deref().zip(scenario) {
+        explain::explain(&played.session, scenario, wanted, options.json)?
+    } else if options.json {
         played.json()
     } else if options.events {
         played.story()

@@ -30,6 +30,9 @@ pub(crate) struct RunOptions {
     /// Print the event log.
     #[arg(long)]
     pub(crate) events: bool,
+    /// Trace one operation: a number, `slowest` or `failed`.
+    #[arg(long, value_name = "OPERATION", conflicts_with_all = ["events", "metrics", "window"])]
+    pub(crate) explain: Option<String>,
     /// Exit with 1 on this result (see below).
     #[arg(long, value_name = "RESULT", value_parser = PossibleValuesParser::new(failures()), hide_possible_values = true)]
     pub(crate) fail_on: Option<String>,
@@ -49,6 +52,7 @@ pub(crate) fn help() -> String {
 Examples:
   netsplit run my.toml --until 3s
   netsplit run my.toml --fail-on guaranteed    for tests: see below
+  netsplit run my.toml --explain slowest       where one request's time went
   netsplit run 'https://…/#/lab/3.abc…'        replay a shared link
 
 Exit code 1: a result matches --fail-on, or a shared run replayed differently.

@@ -1,0 +1,100 @@
+//! Describes a request's trace in English, for the lab and the command line.
+
+use netsplit_sim::history::{History, Outcome};
+use netsplit_sim::protocol::About;
+use netsplit_sim::trace::RESPONSE;
+
+use super::{Fate, Hop, HopRole, Loss, Part, PartKind, RequestTrace, texts};
+use crate::describe::{self, Names};
+
+/// The names that the descriptions need.
+#[derive(Clone, Copy)]
+pub struct Words<'a> {
+    pub names: &'a Names,
+    pub about: &'a About,
+    pub history: &'a History,
+}
+
+impl Words<'_> {
+    /// A short label, such as `n1 to n2` or `disk at n2`.
+    pub fn part(&self, trace: &RequestTrace, part: &Part) -> String {
+        let place = self.names.endpoint(part.place);
+        match part.kind {
+            PartKind::Network(index) => self.hop(&trace.hops[index]),
+            PartKind::Queue => texts::queue(place),
+            PartKind::Paused => texts::paused(place),
+            PartKind::Processing => texts::processing(place),
+            PartKind::Disk => texts::disk(place),
+            PartKind::Timer { node, label } => {
+                texts::timer(describe::timer_kind(label, self.about), self.names.node(node))
+            }
+            PartKind::Behind(op) => self.history.operations.get(op.index()).map_or_else(
+                || texts::waiting(place),
+                |other| texts::behind(self.names.client(other.client), other.call.kind().name(), place),
+            ),
+            PartKind::Waiting => texts::waiting(place),
+            PartKind::Batch => texts::batch(place),
+            PartKind::Retry => texts::retry(place),
+            PartKind::NoResponse => texts::NO_RESPONSE.to_owned(),
+        }
+    }
+
+    pub fn hop(&self, hop: &Hop) -> String {
+        texts::hop(self.names.endpoint(hop.from), self.names.endpoint(hop.to))
+    }
+
+    /// A sentence that names a lost message, and why it was lost.
+    pub fn loss(&self, loss: &Loss) -> String {
+        let (from, to) = (self.names.endpoint(loss.from), self.names.endpoint(loss.to));
+        texts::lost(describe::message_kind(loss.label, self.about), from, to, describe::drop_cause(loss.why))
+    }
+
+    /// Sentences that say where an unsuccessful request stopped, and which messages didn't arrive. Empty if it succeeded.
+    pub fn stop(&self, trace: &RequestTrace) -> Vec<String> {
+        let Some(stop) = &trace.stop else { return Vec::new() };
+        let place = self.names.endpoint(stop.place);
+        let responses = || trace.hops.iter().filter(|hop| hop.label == RESPONSE && hop.from == stop.place);
+        let has_responded =
+            responses().any(|hop| !matches!(hop.fate, Fate::Handled { at, .. } if at <= trace.end));
+        let is_error = trace.operation.outcome != Outcome::Pending
+            && responses().any(|hop| {
+                hop.role == HopRole::Critical
+                    && matches!(hop.fate, Fate::Handled { at, .. } if at == trace.end)
+            });
+        let first = match (stop.place.node(), trace.is_pending()) {
+            (None, _) if trace.operation.node.is_none() => texts::never_sent(place),
+            (None, true) => texts::NO_NODE_YET.to_owned(),
+            (None, false) => texts::REACHED_NO_NODE.to_owned(),
+            _ if is_error => texts::failed_at(place),
+            (_, true) if has_responded => texts::responding(place),
+            (_, false) if has_responded => texts::responded(place),
+            _ if stop.crashed.is_some() => texts::crashed(place),
+            (_, true) => texts::waits_at(place),
+            (_, false) => texts::stopped(place),
+        };
+        let mut sentences = vec![first];
+        sentences.extend(stop.lost.iter().map(|loss| self.loss(loss)));
+        if stop.lost.is_empty() {
+            sentences.extend(trace.hops.iter().find_map(|hop| self.unfinished(trace, hop)));
+            sentences.extend(stop.lost_nearby.iter().map(|loss| {
+                let (from, to) = (self.names.endpoint(loss.from), self.names.endpoint(loss.to));
+                let kind = describe::message_kind(loss.label, self.about);
+                texts::lost_nearby(kind, from, to, describe::drop_cause(loss.why))
+            }));
+        }
+        sentences
+    }
+
+    /// A sentence about a hop that hadn't been handled when its request ended.
+    fn unfinished(&self, trace: &RequestTrace, hop: &Hop) -> Option<String> {
+        let (from, to) = (self.names.endpoint(hop.from), self.names.endpoint(hop.to));
+        let kind = describe::message_kind(hop.label, self.about);
+        match hop.fate {
+            Fate::Handled { at, .. } | Fate::Lost { at, .. } if at <= trace.end => None,
+            Fate::Queued { arrived } | Fate::Handled { arrived, .. } if arrived <= trace.end => {
+                Some(texts::queued(kind, from, to))
+            }
+            _ => Some(texts::in_flight(kind, from, to)),
+        }
+    }
+}
