@@ -324,3 +324,25 @@ fn the_totals_count_transactions_that_commit_abort_or_time_out() {
     let out = with_files(&["run", "a"], &[("a", scenario)]).out;
     assert_eq!(summary_value(&out, "Unknown outcomes"), Some(1.0), "{out}");
 }
+
+#[test]
+fn explain_traces_one_operation_and_names_the_choices_for_an_unknown_one() {
+    let explain =
+        |more: &[&str]| netsplit(&[&["run", "a.toml", "--until", "1s", "--explain"], more].concat());
+    let trace = json(&explain(&["slowest", "--json"]));
+    let parts = trace["parts"].as_array().expect("a list");
+    let duration =
+        |part: &Value| part["end_ns"].as_u64().zip(part["start_ns"].as_u64()).map(|(end, start)| end - start);
+    assert_eq!(parts.iter().map(duration).sum::<Option<u64>>(), trace["latency_ns"].as_u64());
+    assert_eq!((&trace["hops"][0]["from"], &trace["stop"]), (&"c1".into(), &Value::Null));
+    let text = explain(&[&trace["operation"].to_string()]).out;
+    assert!(text.contains("Critical path") && text.contains("c1 to n1 (request)"), "{text}");
+    for unknown in ["99999", "first", "failed"] {
+        let reply = explain(&[unknown]);
+        assert!(
+            reply.code != 0 && reply.error.contains("This run has the operations 0 to "),
+            "{}",
+            reply.error
+        );
+    }
+}

@@ -5,4 +5,5 @@ mod edit;
 mod format;
 mod generate;
 mod metrics;
+mod request_trace;
 mod session;
