@@ -33,7 +33,7 @@ use crate::history::{HISTORY_LIMIT, History};
 use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId};
 use crate::network::Network;
 use crate::node::{Node, Work};
-use crate::observe::activity::{Activity, ActivityKind, Lengths, Mark, MarkKind, Step};
+use crate::observe::activity::{Activity, ActivityKind, Lengths, Service, Step};
 use crate::observe::lost_writes::{Loss, LossKind, LossTracker, Missing, Overwrite};
 use crate::observe::milestone::{self, Reached};
 use crate::observe::stamp::Stamps;
@@ -93,6 +93,8 @@ struct State {
     messages: u32,
     actions: u32,
     operator: operator::Operator,
+    /// By flight slot: the progress of each queued message.
+    services: Vec<Service>,
     retried_writes: u32,
     keys: u32,
     /// Writes that met a limit of what nodes hold, and whether there was room for them.
@@ -195,6 +197,7 @@ impl Cluster {
                 messages: 0,
                 actions: 0,
                 operator: operator::Operator::default(),
+                services: Vec::new(),
                 retried_writes: 0,
                 keys: setup.keys,
                 let_in: OrderedMap::new(),
@@ -428,8 +431,8 @@ impl Cluster {
         }
     }
 
-    fn mark(&mut self, kind: MarkKind) {
-        self.activity.marks.push(Mark { at: self.state.now, kind });
+    fn record_status(&mut self, node: NodeId) {
+        self.activity.statuses.push((self.state.now, node, self.state.nodes[node.index()].status()));
     }
 
     /// Something was done with a node's replica, so viewers have to look at it again.
@@ -454,7 +457,8 @@ impl Cluster {
             };
             let Flight { message, sent_event, .. } = self.state.flights[slot as usize];
             let load = self.load(id, slot);
-            self.mark(MarkKind::Began(message));
+            let service = &mut self.state.services[slot as usize];
+            (service.began, service.finished) = (now, now);
             let node = &mut self.state.nodes[id.index()];
             let (takes, hiccup) = node.service(load);
             node.at_work += 1;
@@ -478,6 +482,7 @@ impl Cluster {
         let node = &mut self.state.nodes[id.index()];
         if node.incarnation == incarnation {
             node.finished.push_back(slot);
+            self.state.services[slot as usize].finished = self.state.now;
             self.finish(id);
             self.serve(id);
         }
@@ -524,7 +529,11 @@ impl Cluster {
                 let cause = self.record(set_by, EventKind::TimerFired { node: id, label });
                 self.handle_task(id, cause, None, Task::Timer(slot));
             }
-            Work::Message { slot } => self.deliver(id, slot),
+            Work::Message { slot } => {
+                let event = EventId(self.trace.len() as u32);
+                self.activity.services.push(Service { event, ..self.state.services[slot as usize] });
+                self.deliver(id, slot);
+            }
         }
     }
 
@@ -637,7 +646,7 @@ impl Cluster {
         }
         self.touch(id);
         self.note(id, ActivityKind::Crashed);
-        self.mark(MarkKind::Crashed(id));
+        self.record_status(id);
         for work in line {
             match work {
                 Work::Message { slot } => self.drop_flight(slot, DropCause::NodeDown),
@@ -665,7 +674,7 @@ impl Cluster {
             node.paused = true;
             node.interrupt();
             self.note(id, ActivityKind::Stopped);
-            self.mark(MarkKind::Paused(id));
+            self.record_status(id);
         }
     }
 
@@ -679,7 +688,7 @@ impl Cluster {
         if node.held.is_some() {
             self.flush(id);
         }
-        self.mark(MarkKind::Resumed(id));
+        self.record_status(id);
         self.serve(id);
     }
 }

@@ -2,7 +2,6 @@
 
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::{Endpoint, EventId, MessageId};
-use netsplit_sim::observe::activity::MarkKind;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -42,15 +41,14 @@ pub(super) fn collect(request: &Request<'_>, until: Time, last: EventId) -> Vec<
                 let Some(hop) = position(&hops, message).map(|index| &mut hops[index]) else { continue };
                 in_flight -= usize::from(hop.fate == Fate::InFlight);
                 if hop.handled().is_none() {
-                    hop.fate = fate(cluster, hop, id, event);
+                    hop.fate = fate(cluster, id, event);
                 }
             }
             _ => {}
         }
     }
     for hop in hops.iter_mut().filter(|hop| hop.fate == Fate::InFlight) {
-        if let Some(arrived) = marked(cluster, hop.sent, cluster.now(), MarkKind::Queued(hop.message)).next()
-        {
+        if let Some(arrived) = cluster.queued_since(hop.message) {
             hop.fate = Fate::Queued { arrived };
         }
     }
@@ -69,18 +67,12 @@ pub(super) fn sent(
 }
 
 /// The fate of a hop that was delivered or dropped in this event.
-pub(super) fn fate(cluster: &Cluster, hop: &Hop, id: EventId, event: &Event) -> Fate {
+pub(super) fn fate(cluster: &Cluster, id: EventId, event: &Event) -> Fate {
     if let EventKind::Dropped { why, .. } = event.kind {
         return Fate::Lost { at: event.at, why };
     }
-    let arrived = marked(cluster, hop.sent, event.at, MarkKind::Queued(hop.message)).next();
-    Fate::Handled { arrived: arrived.unwrap_or(event.at), at: event.at, event: id }
-}
-
-/// The times of a kind of mark between two instants.
-pub(super) fn marked(cluster: &Cluster, from: Time, to: Time, kind: MarkKind) -> impl Iterator<Item = Time> {
-    let marks = cluster.activity().marks_since(from).iter().take_while(move |mark| mark.at <= to);
-    marks.filter(move |mark| mark.kind == kind).map(|mark| mark.at)
+    let arrived = cluster.activity().service(id).map_or(event.at, |service| service.arrived);
+    Fate::Handled { arrived, at: event.at, event: id }
 }
 
 pub(super) fn position(hops: &[Hop], message: MessageId) -> Option<usize> {
@@ -95,22 +87,16 @@ pub(super) fn handled_in(cluster: &Cluster, hops: &[Hop], event: EventId) -> Opt
     }
 }
 
-/// Marks the hops that aren't critical, but reached the critical path before it moved on, and the hops that led to them.
+/// Marks the hops that arrived before a critical one of the same kind and round, and the hops that led to them.
 pub(super) fn assign_roles(hops: &mut [Hop]) {
     let critical: Vec<Hop> = hops.iter().copied().filter(|hop| hop.role == HopRole::Critical).collect();
     for index in (0..hops.len()).rev() {
         let hop = hops[index];
-        let is_in_time =
-            |next: &Hop| next.from == hop.to && hop.handled().is_some_and(|at| at < next.sent_event);
-        // A client that asks every node collects its responses itself.
-        let is_earlier_response = |last: &Hop| {
-            last.to == hop.to
-                && hop.to.client().is_some()
-                && hop.handled().is_some_and(|at| Some(at) < last.handled())
-        };
-        if hop.role == HopRole::NotWaitedFor
-            && (critical.iter().any(is_in_time) || critical.last().is_some_and(is_earlier_response))
-        {
+        let asked = hop.parent.map_or(hop.sent_event, |parent| hops[parent].sent_event);
+        let ends_round =
+            |other: &&Hop| (other.to, other.label) == (hop.to, hop.label) && other.handled() > Some(asked);
+        let is_early = |last: &Hop| hop.handled().is_some() && hop.handled() < last.handled();
+        if hop.role == HopRole::NotWaitedFor && critical.iter().find(ends_round).is_some_and(is_early) {
             hops[index].role = HopRole::Early;
         }
         if hops[index].role == HopRole::Early

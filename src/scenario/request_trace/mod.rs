@@ -45,7 +45,7 @@ pub enum PartKind {
     Network(usize),
     /// A message waited in its receiver's queue.
     Queue,
-    /// A message waited, and its receiver was paused for some of that time.
+    /// The node that had to act next was paused.
     Paused,
     Processing,
     Disk,
@@ -114,10 +114,12 @@ pub enum HopRole {
 /// The place where an unsuccessful request was refused or made no more progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
-    /// The last node that held the request, or its client if no node got it.
+    /// The last node that held the request, or its client if no node got it or every node had responded.
     pub place: Endpoint,
     /// The time at which that node crashed while it held the request.
     pub crashed: Option<Time>,
+    /// The request's message that was still in that node's queue.
+    pub queued: Option<MessageId>,
     /// The request's own lost messages. Only the first is listed for each direction of a link.
     pub lost: Vec<Loss>,
     /// Other messages between `place` and other nodes that were lost while it held the request, such as votes or heartbeats.
@@ -142,7 +144,7 @@ impl RequestTrace {
         let last = operation.returned.map_or(EventId(u32::MAX), |_| operation.returned_event);
         let mut hops = hops::collect(&request, end, last);
         let response = request.response();
-        let stop = (!operation.outcome.is_success()).then(|| stop::find(&request, &hops, end, response));
+        let stop = (!request.has_succeeded()).then(|| stop::find(&request, &hops, end, response));
         let parts = path::critical(&request, &mut hops, response, stop.as_ref(), end);
         hops::assign_roles(&mut hops);
         Some(Self { operation, end, parts, hops, stop })
@@ -224,6 +226,13 @@ impl Spent {
 }
 
 impl Hop {
+    pub fn arrived(&self) -> Option<Time> {
+        match self.fate {
+            Fate::Queued { arrived } | Fate::Handled { arrived, .. } => Some(arrived),
+            _ => None,
+        }
+    }
+
     /// The event in which the receiver handled it.
     pub fn handled(&self) -> Option<EventId> {
         match self.fate {
@@ -252,6 +261,10 @@ impl<'a> Request<'a> {
             operation,
             ops,
         })
+    }
+
+    fn has_succeeded(&self) -> bool {
+        self.ops.clone().all(|op| self.cluster.history().operations[op as usize].outcome.is_success())
     }
 
     /// The event in which the client handled the response that ended the request.

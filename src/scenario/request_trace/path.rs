@@ -4,8 +4,9 @@
 //! in a batch that an earlier write's acknowledgement triggered. The chain is then cut at the earliest node that already had the
 //! request. The time since the request arrived there becomes a wait, and the walk continues from that arrival.
 
-use netsplit_sim::ids::{Endpoint, EventId, NodeId};
-use netsplit_sim::observe::activity::MarkKind;
+use netsplit_sim::cluster::Cluster;
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::{Endpoint, EventId};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -33,8 +34,9 @@ pub(super) fn critical(
 ) -> Vec<Part> {
     let walk = Walk { request, hops };
     let place = stop.map_or(request.operation.client.into(), |stop| stop.place);
-    let last =
-        response.or_else(|| walk.arrival(place, end, EventId::NONE).filter(|_| place.node().is_some()));
+    let queued = stop.and_then(|stop| stop.queued);
+    let sent = queued.and_then(|message| hops::position(hops, message)).map(|index| hops[index].sent_event);
+    let last = response.or(sent).or_else(|| walk.arrival(place, end, EventId::NONE));
     let steps = walk.back_from(last.unwrap_or(request.operation.invoked_event));
     let trace = request.cluster.trace();
     for step in &steps {
@@ -46,15 +48,22 @@ pub(super) fn critical(
         hops[index].parent =
             hops::handled_in(request.cluster, hops, trace[hops[index].sent_event.index()].cause);
     }
-    let mut parts = Parts { list: Vec::new(), end: request.operation.invoked };
+    let mut parts = Parts { cluster: request.cluster, list: Vec::new(), end: request.operation.invoked };
     for step in steps.into_iter().rev() {
         match step {
             Step::Wait(part) => parts.add(part.end, part.place, part.kind),
             Step::Message(event) => {
                 let index = hops::handled_in(request.cluster, hops, event).expect("the hop was added");
-                parts.add_message(request, &hops[index], index);
+                parts.add_message(&hops[index], index);
             }
         }
+    }
+    if let Some(index) = queued.and_then(|message| hops::position(hops, message))
+        && let Some(arrived) = hops[index].arrived()
+    {
+        hops[index].role = HopRole::Critical;
+        parts.add(arrived, place, PartKind::Network(index));
+        parts.add(end, place, PartKind::Queue);
     }
     parts.add(end, place, PartKind::NoResponse);
     parts.list
@@ -66,7 +75,7 @@ fn add_hop(request: &Request<'_>, hops: &mut Vec<Hop>, id: EventId) {
     let event = &trace[id.index()];
     let EventKind::Delivered { message, from, to, label } = event.kind else { return };
     let mut hop = hops::sent(event.cause, trace[event.cause.index()].at, message, [from, to], label);
-    (hop.fate, hop.role) = (hops::fate(request.cluster, &hop, id, event), HopRole::Critical);
+    (hop.fate, hop.role) = (hops::fate(request.cluster, id, event), HopRole::Critical);
     match hops.binary_search_by_key(&message, |hop| hop.message) {
         Ok(index) => hops[index] = hop,
         Err(index) => hops.insert(index, hop),
@@ -116,6 +125,11 @@ impl Walk<'_> {
             let Some(place) = self.handler(id) else { continue };
             let Some(arrival) = self.arrival(place, Time::MAX, id) else { continue };
             cut = (index, place, arrival);
+            let delivery =
+                chain[index..].iter().find(|id| matches!(self.event(**id).kind, EventKind::Delivered { .. }));
+            if delivery.is_some_and(|id| hops::handled_in(self.request.cluster, self.hops, *id).is_some()) {
+                continue;
+            }
             // If the request first reached this node by another route, the chain says nothing about the time before that.
             let first = self
                 .hops
@@ -195,7 +209,7 @@ impl Walk<'_> {
             std::iter::successors(Some(self.event(id)), |event| cluster.trace().get(event.cause.index()));
         let reason = |event: &Event| match event.kind {
             EventKind::TimerFired { node, label } => Some(PartKind::Timer { node, label }),
-            EventKind::Invoked { op } => Some(PartKind::Behind(op)),
+            EventKind::Invoked { op } if !self.request.ops.contains(&op.0) => Some(PartKind::Behind(op)),
             EventKind::Sent { message, .. } => cluster
                 .activity()
                 .carried_by(message)
@@ -208,14 +222,33 @@ impl Walk<'_> {
 }
 
 /// Parts that follow each other without gaps.
-struct Parts {
+struct Parts<'a> {
+    cluster: &'a Cluster,
     list: Vec<Part>,
     end: Time,
 }
 
-impl Parts {
-    /// Continues the list until an instant. Only a message is listed if it took no time.
+impl Parts<'_> {
+    /// Continues the list until an instant. Any time for which the responsible node was paused becomes a part of its own.
     fn add(&mut self, end: Time, place: Endpoint, kind: PartKind) {
+        let responsible = match kind {
+            PartKind::Network(_) => None,
+            PartKind::Timer { node, .. } => Some(node),
+            _ => place.node(),
+        };
+        let mut current = (place, kind);
+        for &(at, node, status) in &self.cluster.activity().statuses {
+            if Some(node) == responsible && at < end {
+                self.push(at.max(self.end), current);
+                current =
+                    if status == Status::Paused { (node.into(), PartKind::Paused) } else { (place, kind) };
+            }
+        }
+        self.push(end, current);
+    }
+
+    /// Only a message is listed if it took no time.
+    fn push(&mut self, end: Time, (place, kind): (Endpoint, PartKind)) {
         let start = std::mem::replace(&mut self.end, end);
         match self.list.last_mut() {
             Some(last) if (last.place, last.kind) == (place, kind) => last.end = end,
@@ -226,19 +259,14 @@ impl Parts {
         }
     }
 
-    fn add_message(&mut self, request: &Request<'_>, hop: &Hop, index: usize) {
-        let Fate::Handled { arrived, at, .. } = hop.fate else { return };
+    fn add_message(&mut self, hop: &Hop, index: usize) {
+        let Fate::Handled { arrived, at, event } = hop.fate else { return };
         self.add(arrived, hop.to, PartKind::Network(index));
-        let Some(node) = hop.to.node().filter(|_| at > arrived) else { return };
-        let began =
-            hops::marked(request.cluster, arrived, at, MarkKind::Began(hop.message)).last().unwrap_or(at);
-        let waited =
-            if was_resumed(request, node, arrived, began) { PartKind::Paused } else { PartKind::Queue };
-        self.add(began, hop.to, waited);
-        self.add(at, hop.to, PartKind::Processing);
+        if let Some(service) = self.cluster.activity().service(event) {
+            self.add(service.began, hop.to, PartKind::Queue);
+            self.add(service.finished, hop.to, PartKind::Processing);
+            // The node was still flushing the changes of another message.
+            self.add(at, hop.to, PartKind::Disk);
+        }
     }
-}
-
-fn was_resumed(request: &Request<'_>, node: NodeId, from: Time, to: Time) -> bool {
-    hops::marked(request.cluster, from, to, MarkKind::Resumed(node)).next().is_some()
 }

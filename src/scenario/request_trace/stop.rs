@@ -1,7 +1,8 @@
 //! Finds the place where an unsuccessful request stopped, and the messages whose loss may have stopped it.
 
+use netsplit_sim::collections::sorting::InOrder;
+use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Endpoint, EventId};
-use netsplit_sim::observe::activity::MarkKind;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, RESPONSE};
 
@@ -11,14 +12,17 @@ pub(super) fn find(request: &Request<'_>, hops: &[Hop], end: Time, response: Opt
     let cluster = request.cluster;
     let responder =
         response.and_then(|event| hops::handled_in(cluster, hops, event)).map(|index| hops[index].from);
-    let place = responder.or_else(|| holder(hops, end)).unwrap_or(request.operation.client.into());
+    let holder = responder.unwrap_or_else(|| holder(request, hops, end));
+    let queued = queued_hop(hops, holder, end).filter(|_| response.is_none());
+    let place = queued.map_or(holder, |hop| hop.to);
     let arrivals = hops.iter().filter(|hop| hop.to == place).filter_map(|hop| handled_by(hop, end));
     let (since, latest) = (arrivals.clone().min(), arrivals.max());
-    let crashed = place
-        .node()
-        .zip(latest)
-        .filter(|_| response.is_none())
-        .and_then(|(node, latest)| hops::marked(cluster, latest, end, MarkKind::Crashed(node)).next());
+    let crashed = latest.filter(|_| response.is_none()).and_then(|latest| {
+        let mut statuses = cluster.activity().statuses.iter();
+        statuses.find(|(at, node, status)| {
+            (place, Status::Down) == ((*node).into(), *status) && (latest..=end).contains(at)
+        })
+    });
     let mut lost = Vec::new();
     for hop in hops {
         if let Fate::Lost { at, why } = hop.fate
@@ -28,7 +32,13 @@ pub(super) fn find(request: &Request<'_>, hops: &[Hop], end: Time, response: Opt
         }
     }
     let lost_nearby = since.map(|since| lost_nearby(request, place, since, end, &lost)).unwrap_or_default();
-    Stop { place, crashed, lost, lost_nearby }
+    Stop {
+        place,
+        crashed: crashed.map(|(at, ..)| *at),
+        queued: queued.map(|hop| hop.message),
+        lost,
+        lost_nearby,
+    }
 }
 
 fn handled_by(hop: &Hop, end: Time) -> Option<Time> {
@@ -38,19 +48,37 @@ fn handled_by(hop: &Hop, end: Time) -> Option<Time> {
     }
 }
 
-/// The node that held the request last: the one that sent a response which didn't arrive, or else the last one that handled a
-/// message of the request. A node that only replied to that message leaves the request with its sender.
-fn holder(hops: &[Hop], end: Time) -> Option<Endpoint> {
+/// Follows the request from its client to the last place that held it. A message passes it on, unless the receiver only replies.
+/// A node that doesn't hold the request can't pass it on with a message of its own accord, such as an inquiry.
+fn holder(request: &Request<'_>, hops: &[Hop], end: Time) -> Endpoint {
     if let Some(response) = hops.iter().rfind(|hop| hop.label == RESPONSE && handled_by(hop, end).is_none()) {
-        return Some(response.from);
+        return response.from;
     }
-    let at_nodes =
-        hops.iter().enumerate().filter(|(_, hop)| hop.to.node().is_some() && handled_by(hop, end).is_some());
-    let (index, last) = at_nodes.max_by_key(|(_, hop)| hop.handled())?;
-    let mut sent = hops.iter().filter(|hop| hop.parent == Some(index)).peekable();
-    let has_only_replied =
-        last.from.node().is_some() && sent.peek().is_some() && sent.all(|hop| hop.to == last.from);
-    Some(if has_only_replied { last.from } else { last.to })
+    let is_in_time = |(_, hop): &(usize, &Hop)| handled_by(hop, end).is_some();
+    let mut handled: Vec<_> =
+        hops.iter().enumerate().filter(is_in_time).map(|(index, hop)| (hop.handled(), index)).collect();
+    handled.put_in_order();
+    let (mut holder, mut is_followed) = (request.operation.client.into(), vec![false; hops.len()]);
+    for (_, index) in handled {
+        let hop = &hops[index];
+        is_followed[index] = hop.from.client().is_some()
+            || hop.parent.map_or(hop.from == holder, |parent| is_followed[parent]);
+        let mut sent = hops[index..].iter().filter(|next| next.parent == Some(index)).peekable();
+        let has_only_replied = sent.peek().is_some() && sent.all(|next| next.to == hop.from);
+        let is_reply = hop.parent.is_some_and(|parent| hops[parent].from == hop.to);
+        if is_followed[index] {
+            holder = if has_only_replied && !is_reply { hop.from } else { hop.to };
+        }
+    }
+    holder
+}
+
+/// The holder's latest message, if it sent no other with it, and the message was still in a queue at the end.
+fn queued_hop(hops: &[Hop], holder: Endpoint, end: Time) -> Option<&Hop> {
+    let last = hops.iter().rfind(|hop| hop.from == holder)?;
+    let is_alone = hops.iter().filter(|hop| (hop.from, hop.sent) == (holder, last.sent)).count() == 1;
+    let is_queued = last.arrived().is_some_and(|at| at <= end) && handled_by(last, end).is_none();
+    (is_alone && is_queued).then_some(last)
 }
 
 fn lost_nearby(request: &Request<'_>, place: Endpoint, since: Time, end: Time, own: &[Loss]) -> Vec<Loss> {

@@ -27,6 +27,9 @@ texts! {
     responded(node) = "{node} responded, but the response didn’t arrive in time.";
     responding(node) = "{node} has responded, but the response hasn’t arrived.";
     failed_at(node) = "{node} responded with an error.";
+    incomplete(node) = "{node} responded without a result for every key.";
+    too_few_responses(client) = "The responses that {client} got didn’t complete the request.";
+    was_paused(node) = "The request waited while {node} was paused.";
     crashed(node) = "{node} crashed while it held the request.";
     lost(kind, from, to, why) = "The {kind} from {from} to {to} was lost, because {why}.";
     lost_nearby(kind, from, to, why) = "Meanwhile, the {kind} from {from} to {to} was lost, because {why}.";

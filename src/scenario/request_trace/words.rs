@@ -63,8 +63,10 @@ impl Words<'_> {
             });
         let first = match (stop.place.node(), trace.is_pending()) {
             (None, _) if trace.operation.node.is_none() => texts::never_sent(place),
+            (None, _) if trace.critical_hops().next().is_some() => texts::too_few_responses(place),
             (None, true) => texts::NO_NODE_YET.to_owned(),
             (None, false) => texts::REACHED_NO_NODE.to_owned(),
+            _ if is_error && trace.operation.query.is_some() => texts::incomplete(place),
             _ if is_error => texts::failed_at(place),
             (_, true) if has_responded => texts::responding(place),
             (_, false) if has_responded => texts::responded(place),
@@ -73,9 +75,11 @@ impl Words<'_> {
             (_, false) => texts::stopped(place),
         };
         let mut sentences = vec![first];
+        let pause = trace.parts.iter().find(|part| part.kind == PartKind::Paused);
+        sentences.extend(pause.map(|part| texts::was_paused(self.names.endpoint(part.place))));
         sentences.extend(stop.lost.iter().map(|loss| self.loss(loss)));
+        sentences.extend(trace.hops.iter().find_map(|hop| self.unfinished(trace, hop)));
         if stop.lost.is_empty() {
-            sentences.extend(trace.hops.iter().find_map(|hop| self.unfinished(trace, hop)));
             sentences.extend(stop.lost_nearby.iter().map(|loss| {
                 let (from, to) = (self.names.endpoint(loss.from), self.names.endpoint(loss.to));
                 let kind = describe::message_kind(loss.label, self.about);

@@ -8,7 +8,7 @@ use crate::faults::edit::{CombinedEdit, Messages};
 use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
 use crate::node::Work;
-use crate::observe::activity::{ActivityKind, MarkKind};
+use crate::observe::activity::{ActivityKind, Service};
 use crate::protocol::{Answer, Ask, Label, Request, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;
@@ -177,6 +177,13 @@ impl Cluster {
         }
     }
 
+    /// The time since which a message has been in its receiver's queue, if it is there now.
+    pub fn queued_since(&self, message: MessageId) -> Option<Time> {
+        let mut flights = self.state.flights.iter().zip(&self.state.services);
+        let queued = flights.find(|(flight, _)| flight.message == message && flight.stage == Stage::Queued);
+        queued.map(|(_, service)| service.arrived)
+    }
+
     /// Puts a duplicate in flight, with its own copy of the content.
     pub(super) fn launch_duplicate(&mut self, mut copy: Flight) {
         if let Some(Payload::Peer(content)) = &mut copy.payload {
@@ -294,7 +301,10 @@ impl Cluster {
                 self.state.flights[slot as usize].stage = Stage::Queued;
                 self.state.nodes[node.index()].line.push_back(Work::Message { slot });
                 self.note(node, ActivityKind::Came);
-                self.mark(MarkKind::Queued(self.state.flights[slot as usize].message));
+                let now = self.state.now;
+                let service = Service { event: EventId::NONE, arrived: now, began: now, finished: now };
+                self.state.services.resize(self.state.flights.len(), service);
+                self.state.services[slot as usize] = service;
                 self.serve(node);
             }
         }

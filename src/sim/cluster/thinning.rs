@@ -63,8 +63,8 @@ impl Cluster {
         let recent = self.trace.since(old.events).iter().filter(is_sent).count();
         self.activity.bytes.forget_before(self.activity.bytes.end() - recent);
         self.activity.nodes.forget_before(old.steps);
-        let Activity { bytes, carried, marks, .. } = &mut self.activity;
+        let Activity { bytes, carried, services, .. } = &mut self.activity;
         carried.forget_before(carried.partition_point(|(message, _)| (message.0 as usize) < bytes.start()));
-        marks.forget_before(marks.partition_point(|mark| mark.at < old.at));
+        services.forget_before(services.partition_point(|service| service.event.index() < old.events));
     }
 }

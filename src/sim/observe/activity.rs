@@ -5,7 +5,8 @@
 //! started to process it. Nothing is recorded for a node whose processing and disk take no time.
 
 use crate::collections::tail::Tail;
-use crate::ids::{ClientId, MessageId, NodeId, OpId};
+use crate::frame::Status;
+use crate::ids::{ClientId, EventId, MessageId, NodeId, OpId};
 use crate::time::{Span, Time};
 
 // Earlier names, for code outside this repository.
@@ -22,25 +23,20 @@ pub struct Activity {
     pub bytes: Tail<u32>,
     /// The operations that messages carry, in order of the messages.
     pub carried: Tail<(MessageId, OpId)>,
-    /// The events that hold up messages, in order of time. Unlike `nodes`, it also covers nodes whose work takes no time.
-    pub marks: Tail<Mark>,
+    /// The messages that went through a queue, in the order in which they were handled.
+    pub services: Tail<Service>,
+    /// Every pause, resumption and crash of a node, in order.
+    pub statuses: Vec<(Time, NodeId, Status)>,
 }
 
+/// The stages of one message at its receiver. It is handled after `finished`, once the disk is free.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Mark {
-    pub at: Time,
-    pub kind: MarkKind,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MarkKind {
-    /// The message joined its receiver's queue.
-    Queued(MessageId),
-    /// The receiver started to process the message.
-    Began(MessageId),
-    Paused(NodeId),
-    Resumed(NodeId),
-    Crashed(NodeId),
+pub struct Service {
+    /// The event in which it was handled. A duplicate has the same message id, but its own event.
+    pub event: EventId,
+    pub arrived: Time,
+    pub began: Time,
+    pub finished: Time,
 }
 
 /// The lengths of the lists of an [`Activity`], which a checkpoint saves.
@@ -50,7 +46,8 @@ pub(crate) struct Lengths {
     sent: usize,
     bytes: usize,
     carried: usize,
-    marks: usize,
+    services: usize,
+    statuses: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,7 +96,8 @@ impl Activity {
             sent: self.sent.len(),
             bytes: self.bytes.end(),
             carried: self.carried.end(),
-            marks: self.marks.end(),
+            services: self.services.end(),
+            statuses: self.statuses.len(),
         }
     }
 
@@ -108,7 +106,8 @@ impl Activity {
         self.sent.truncate(lengths.sent);
         self.bytes.truncate(lengths.bytes);
         self.carried.truncate(lengths.carried);
-        self.marks.truncate(lengths.marks);
+        self.services.truncate(lengths.services);
+        self.statuses.truncate(lengths.statuses);
     }
 
     /// The operations that a message carries, according to its protocol. One may be listed twice.
@@ -117,9 +116,10 @@ impl Activity {
         later.iter().take_while(move |(other, _)| *other == message).map(|(_, op)| *op)
     }
 
-    /// The marks from an instant on.
-    pub fn marks_since(&self, from: Time) -> &[Mark] {
-        self.marks.since(self.marks.partition_point(|mark| mark.at < from))
+    /// `None` if the message of this event didn't go through a queue.
+    pub fn service(&self, event: EventId) -> Option<&Service> {
+        let index = self.services.partition_point(|service| service.event < event);
+        self.services.get(index).filter(|service| service.event == event)
     }
 }
 

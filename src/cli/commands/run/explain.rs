@@ -172,6 +172,7 @@ fn to_json(trace: &RequestTrace, words: Words<'_>) -> Value {
         Spent::ALL.iter().map(|spent| (spent.name().to_owned(), trace.total(*spent).0.into())).collect();
     let outcome = match operation.outcome {
         Outcome::Pending => "pending",
+        _ if operation.query.is_some() && trace.stop.is_some() => "incomplete",
         Outcome::Refused(_) => "refused",
         Outcome::Unknown(_) => "unknown",
         _ => "ok",

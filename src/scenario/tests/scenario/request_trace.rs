@@ -134,6 +134,51 @@ fn a_failed_request_says_where_it_stopped() {
     );
 }
 
+#[test]
+fn a_retry_that_changes_nothing_is_not_on_the_critical_path() {
+    let session = played(&format!(
+        "protocol = {{ name = 'primary-backup' }}\nnetwork = {{ base_ms = 10 }}
+        nodes = [{{ name = 'n1' }}, {{ name = 'n2' }}]
+        clients = [{{ name = 'Ada', home = 'n1', pace = {{ kind = 'silent' }}, timeout_ms = 100, retries = 6 }}]
+        script = [{{ at_ms = 900, action = 'cut', between = ['n1', 'n2'] }}, {WRITE}, {{ at_ms = 1300, action = 'heal-all' }}]"
+    ));
+    assert_eq!(
+        explained(&session, 0),
+        ["Ada to n1 10", "Resend timer at n1 400", "n1 to n2 10", "n2 to n1 10", "n1 to Ada 10"]
+    );
+}
+
+#[test]
+fn a_pause_is_not_blamed_on_the_disk_and_explains_a_failure() {
+    let (pause, resume) = (
+        "{ at_ms = 1012, action = 'pause', node = 'n1' }",
+        "{ at_ms = 1500, action = 'resume', node = 'n1' }",
+    );
+    let rows = explained(&run("name = 'single'", ", fsync_ms = 5", &[WRITE, pause, resume]), 0);
+    assert_eq!(rows, ["Ada to n1 10", "disk at n1 2", "n1 is paused 488", "disk at n1 5", "n1 to Ada 10"]);
+    let rows = explained(&run("name = 'single'", "", &[WRITE, &pause.replace("1012", "1005")]), 0);
+    assert_eq!(
+        rows[..4],
+        [
+            "Ada to n1 10",
+            "n1 is paused 990",
+            "The request stopped at n1.",
+            "The request waited while n1 was paused."
+        ]
+    );
+}
+
+#[test]
+fn a_participant_that_inquires_does_not_hold_the_transaction() {
+    let session = played(
+        "keys = 3\nprotocol = { name = 'two-phase-commit' }\nnetwork = { base_ms = 10 }
+        nodes = [{ name = 'n1' }, { name = 'n2' }, { name = 'n3' }]
+        clients = [{ name = 'Ada', home = 'n1', pace = { kind = 'silent' } }]
+        script = [{ at = '1s', action = 'pair', client = 'Ada', first = 2, second = 3 }, { at_ms = 1015, action = 'crash', node = 'n1' }]",
+    );
+    assert_eq!(explained(&session, 1)[2], "n1 crashed while it held the request.");
+}
+
 /// Unlike the lab's clients, these send batches, retries, hedged requests and queries to busy nodes.
 #[test]
 fn the_parts_of_every_request_join_up_under_every_protocol() {
