@@ -8,11 +8,17 @@
 //! the lock to one worker after another, and takes it back when the lease expires.
 //!
 //! A worker can be delayed for any time after it has checked its lease. So each grant has a higher **fencing token** than the
-//! last, and storage rejects a write whose token is lower than the highest that it has accepted.
+//! last, and storage rejects a write whose token is lower than the highest that it has seen.
+//!
+//! An addition is a **read-modify-write**, as in Kleppmann's *How to do distributed locking* (2016): the worker reads the number
+//! from storage, adds to it and writes the sum. That read carries the token too, and raises storage's highest token. Otherwise
+//! an earlier holder's write could arrive between the read and the write, be accepted, and then be overwritten: a **lost update**.
 //!
 //! Deviations from the paper:
 //!
-//! - The lock service is one node, not a replicated cell. One exclusive lock covers all keys, and reads don't take it.
+//! - The lock service is one node, not a replicated cell. One exclusive lock covers all keys, and a client's
+//!   reads don't take it.
+//! - Storage serves a worker's read even if its token is too old, because it will reject the write that follows.
 //! - A lease belongs to one grant instead of a session (section 2.8), and isn't renewed.
 //! - There is no lock-delay, the paper's fallback for servers that don't check tokens.
 
@@ -62,9 +68,10 @@ pub struct Lock {
     phase: Phase,
     /// The timer that ends the worker's current phase.
     timer: Option<TimerId>,
-    /// The writes that wait for the next grant.
+    /// The writes and additions that wait for a grant.
     waiting: Vec<Request>,
-    /// The writes under the current grant that storage hasn't responded to.
+    /// The writes under the current grant that storage hasn't responded to. An addition becomes a write of the sum once the
+    /// worker has read the number.
     batch: Vec<Request>,
 }
 
@@ -73,6 +80,7 @@ pub struct Lock {
 enum Phase {
     Idle,
     Acquiring,
+    Reading(u64),
     Preparing(u64),
     Writing(u64),
 }
@@ -91,7 +99,7 @@ pub struct Disk {
     granted: Kept<Option<(u64, NodeId)>>,
     /// On a worker, this is the highest token that it has been granted. A duplicate of a grant can arrive after a restart.
     received: Kept<u64>,
-    /// On storage, this is the highest token that it has accepted.
+    /// On storage, this is the highest token of a worker's read or write.
     highest: Kept<u64>,
     writes: Kept<u64>,
     machine: StateMachine,
@@ -144,6 +152,15 @@ impl Lock {
 
     // Storage.
 
+    /// Serves a worker's read, and from then on rejects the writes of all earlier holders.
+    fn read(&mut self, token: u64, key: Key, context: &mut Context<'_, Self>) -> Option<Value> {
+        if self.settings.flaw != Flaw::FencesOnlyWrites {
+            self.disk.highest.set(self.disk.highest.get().max(token));
+            context.sync();
+        }
+        self.disk.machine.get(key).and_then(|cell| cell.value.live())
+    }
+
     fn store(
         &mut self,
         worker: NodeId,
@@ -180,10 +197,17 @@ impl Lock {
         self.timer = match phase {
             Phase::Idle => None,
             Phase::Preparing(_) => Some(context.set_timer(self.settings.work, Timer::Work)),
-            Phase::Acquiring | Phase::Writing(_) => {
+            Phase::Acquiring | Phase::Reading(_) | Phase::Writing(_) => {
                 Some(context.set_timer(self.settings.lease, Timer::Retry))
             }
         };
+    }
+
+    fn enqueue(&mut self, request: Request, context: &mut Context<'_, Self>) {
+        self.waiting.push(request);
+        if self.phase == Phase::Idle {
+            self.start_over(None, context);
+        }
     }
 
     /// Releases the lock if it has a token, and asks for the lock if writes are waiting.
@@ -223,11 +247,36 @@ impl Lock {
             Phase::Acquiring if is_new && context.monotonic_clock() < until => {
                 let remaining = until.since(context.monotonic_clock());
                 context.milestone(Milestone::Acquired { token, remaining });
-                self.batch = std::mem::take(&mut self.waiting);
-                self.enter(Phase::Preparing(token), context);
+                self.begin_batch(token, context);
             }
-            Phase::Preparing(held) | Phase::Writing(held) if held == token => {}
+            Phase::Reading(held) | Phase::Preparing(held) | Phase::Writing(held) if held == token => {}
             _ => self.release(token, context),
+        }
+    }
+
+    /// Takes the next waiting requests. An addition gets a grant to itself, because a token can't fence off a write that has
+    /// the same token.
+    fn begin_batch(&mut self, token: u64, context: &mut Context<'_, Self>) {
+        let addition = self.waiting.iter().position(|request| matches!(request.call, Call::Add { .. }));
+        if addition == Some(0) {
+            let request = self.waiting.remove(0);
+            self.batch = vec![request];
+            self.enter(Phase::Reading(token), context);
+            self.send(STORAGE, Message::Read { token, request }, context);
+        } else {
+            self.batch = self.waiting.drain(..addition.unwrap_or(self.waiting.len())).collect();
+            self.enter(Phase::Preparing(token), context);
+        }
+    }
+
+    fn on_value(&mut self, token: u64, value: Option<Value>, context: &mut Context<'_, Self>) {
+        if self.phase == Phase::Reading(token)
+            && let [request] = &mut self.batch[..]
+            && let Call::Add { key, amount } = request.call
+        {
+            let sum = value.map_or(0, |value| value.0).wrapping_add_signed(amount);
+            request.call = Call::Write { key, value: Value(sum) };
+            self.enter(Phase::Preparing(token), context);
         }
     }
 
@@ -245,7 +294,7 @@ impl Lock {
         match self.phase {
             Phase::Idle => None,
             Phase::Acquiring => Some(Caption::new(Topic::Plain, "waits for lock", "waits")),
-            Phase::Preparing(token) | Phase::Writing(token) => Some(Caption::new(
+            Phase::Reading(token) | Phase::Preparing(token) | Phase::Writing(token) => Some(Caption::new(
                 Topic::Vote,
                 format!("holds lock, token {token}"),
                 format!("holds {token}"),
@@ -303,15 +352,13 @@ impl Protocol for Lock {
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
+        let can_add = context.revision().has(Fix::LockWorkerAdds);
         match request.call {
             Call::Read { key } if self.me == STORAGE => context.reply(request, self.disk.machine.read(key)),
             Call::Read { .. } => context.send(STORAGE, Message::Forward(request)),
-            Call::Write { .. } => {
-                self.waiting.push(request);
-                if self.phase == Phase::Idle {
-                    self.start_over(None, context);
-                }
-            }
+            Call::Write { .. } => self.enqueue(request, context),
+            Call::Add { .. } if can_add => self.enqueue(request, context),
+            _ if can_add => context.reply(request, Answer::Refused(texts::NOT_UNDER_LOCK)),
             _ => context.reply(request, Answer::Refused(texts::HOLDS_REGISTERS)),
         }
     }
@@ -331,6 +378,11 @@ impl Protocol for Lock {
             }
             Message::Outcome { request, answer, .. } => self.on_outcome(request, answer, context),
             Message::Forward(request) => self.on_request(request, context),
+            Message::Read { token, request } => {
+                let value = self.read(token, request.call.key(), context);
+                self.send(from, Message::Value { token, op: request.op, value }, context);
+            }
+            Message::Value { token, value, .. } => self.on_value(token, value, context),
         }
     }
 
@@ -361,8 +413,10 @@ impl Protocol for Lock {
     }
 
     fn forge(message: &mut Message, value: Value) {
-        if let Message::Write { request, .. } = message {
-            request.call.forge(value);
+        match message {
+            Message::Write { request, .. } => request.call.forge(value),
+            Message::Value { value: read, .. } => *read = Some(value),
+            _ => {}
         }
     }
 

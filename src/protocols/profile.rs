@@ -4,7 +4,9 @@
 //! It is separate from [`About`](netsplit_sim::protocol::About) because every page that runs a protocol links its `About`,
 //! and the start page and the scenes page must not download the lab's texts.
 
+use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::Promise;
+use netsplit_sim::revision::Fix;
 
 /// Each protocol declares one, as `profile::PROFILE` in its folder. Look it up with [`crate::Entry::profile`].
 #[derive(Debug)]
@@ -46,6 +48,8 @@ pub struct Profile {
     /// Whether, with these parameters, a write replaces the key's value. If it has another effect, such as keeping the
     /// maximum, the checks for registers don't apply.
     pub has_registers: fn(&[u64]) -> bool,
+    /// The operations among its `calls` that it refuses in a run without the given fix.
+    pub later_calls: &'static [(CallKind, Fix)],
     /// Its deliberate flaws, in the order of the choices of the parameter `flaw`.
     pub flaws: &'static [crate::flaws::Description],
 }
@@ -73,6 +77,7 @@ impl Profile {
         why_not_guaranteed: |_, _, _| None,
         purpose: Purpose::Store,
         has_registers: |_| true,
+        later_calls: &[],
         flaws: &[],
     };
 }

@@ -53,12 +53,14 @@ pub enum Fix {
     /// A spare Raft node forwards a request to several members, so that it arrives even if a minority is down. Without
     /// this fix, it asks each member in turn, and loses some requests for as long as any member is down.
     SpareAsksSeveralMembers,
+    /// A lock's worker executes an addition by reading the number and writing the sum. Without this fix, it refuses additions.
+    LockWorkerAdds,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(6);
+    pub const CURRENT: Self = Self(7);
 
     pub fn has(self, fix: Fix) -> bool {
         let since = match fix {
@@ -73,6 +75,7 @@ impl Revision {
             | Fix::AddedReplicasCount
             | Fix::ExpiredTombstonesMove
             | Fix::SpareAsksSeveralMembers => Self(6),
+            Fix::LockWorkerAdds => Self(7),
         };
         self >= since
     }

@@ -4,6 +4,7 @@ use netsplit_scenario::Session;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::Value;
 use netsplit_tests::scripted::{self, call, captions, delay, fault, lanes, notes, outcomes, seek, violation};
+use netsplit_tests::trials::{Subject, Trial};
 
 const REJECTED: Outcome = Outcome::Refused("the token is too old");
 
@@ -99,4 +100,103 @@ fn a_lease_ends_even_if_the_lock_service_has_forgotten_it() {
         (outcomes(&session)[1], violation(&mut session, "mutual-exclusion")),
         (Outcome::Written, None)
     );
+}
+
+fn add(at_ms: u64, client: u16, amount: i64) -> String {
+    format!("{}, amount = {amount}", call(at_ms, "add", client))
+}
+
+fn balance(amount: u64) -> Outcome {
+    Outcome::Read(Some(Value(amount)))
+}
+
+/// n3 deposits 30 and n4 deposits 50. Without a delay, n3's write reaches storage at 80 ms. If n3's lease expires, n4's read
+/// gets there at 240 ms, and its write at 280 ms.
+fn deposits(delay_ms: u64) -> Vec<String> {
+    vec![delay("Write", 3, 1, delay_ms), add(0, 3, 30), add(20, 4, 50), call(2_000, "read", 4)]
+}
+
+/// Which of the results that concern a lost update are violated.
+fn violated(session: &mut Session) -> Vec<&'static str> {
+    let results = ["linearizable", "no-lost-writes", "fencing", "mutual-exclusion"];
+    results.into_iter().filter(|result| violation(session, result).is_some()).collect()
+}
+
+#[test]
+fn a_worker_reads_adds_and_writes_under_the_lock() {
+    let mut session = play("none", &deposits(0), 21);
+    let first = ["token 33", "read (token 33)", "no value", "write v30 (token 33)", "ok", "release"];
+    let second = ["token 34", "read (token 34)", "value v30", "write v80 (token 34)", "ok", "release"];
+    let sent: Vec<_> = captions(&session, 1_000).into_iter().filter(|text| text != "acquire").collect();
+    assert_eq!(sent, [first, second].concat()[1..]);
+    seek(&mut session, 5_000);
+    assert_eq!(outcomes(&session), [Outcome::Written, Outcome::Written, balance(80)]);
+}
+
+#[test]
+fn without_fencing_a_late_deposit_overwrites_the_next_one() {
+    let mut session = play("ignores-tokens", &deposits(400), 5_000);
+    assert_eq!(outcomes(&session), [Outcome::Written, Outcome::Written, balance(30)]);
+    assert_eq!(violated(&mut session), ["linearizable", "no-lost-writes", "fencing"]);
+}
+
+#[test]
+fn with_fencing_a_late_deposit_is_either_counted_or_rejected() {
+    for delay_ms in (5..400).step_by(10) {
+        let mut session = play("none", &deposits(delay_ms), 5_000);
+        let (first, sum) = if 80 + delay_ms < 240 { (Outcome::Written, 80) } else { (REJECTED, 50) };
+        assert_eq!(outcomes(&session), [first, Outcome::Written, balance(sum)], "{delay_ms} ms");
+        assert_eq!(violated(&mut session), [""; 0], "{delay_ms} ms");
+    }
+}
+
+#[test]
+fn fencing_only_the_writes_loses_a_deposit_that_arrives_after_the_next_read() {
+    let mut session = play("fences-only-writes", &deposits(180), 5_000);
+    assert_eq!(outcomes(&session), [Outcome::Written, Outcome::Written, balance(50)]);
+    assert_eq!(violated(&mut session), ["linearizable", "no-lost-writes"], "the writes' tokens increase");
+}
+
+#[test]
+fn storage_remembers_the_token_of_a_read_after_a_crash() {
+    let mut steps = deposits(180);
+    steps.splice(3..3, [fault(245, "crash-unsynced", 1), fault(250, "restart", 1)]);
+    assert_eq!(outcomes(&play("none", &steps, 5_000)), [REJECTED, Outcome::Written, balance(50)]);
+}
+
+#[test]
+fn requests_that_wait_at_one_worker_take_effect_in_order() {
+    for nodes in 1..=3 {
+        let write = format!("{}, value = 100", call(2, "write", nodes));
+        let steps = [
+            add(0, nodes, 1),
+            add(1, nodes, 2),
+            write,
+            add(3, nodes, -30),
+            add(4, nodes, 5),
+            call(2_000, "read", 1),
+        ];
+        let mut session = scripted::session("name = 'lock'", nodes, &steps);
+        seek(&mut session, 5_000);
+        assert_eq!(
+            outcomes(&session),
+            [&[Outcome::Written; 5][..], &[balance(75)]].concat(),
+            "{nodes} nodes"
+        );
+    }
+}
+
+#[test]
+fn a_duplicated_addition_counts_once() {
+    let duplicate = "at_ms = 0, action = 'duplicate-message', from = 'c3', to = 'n3', kind = 'request'";
+    let session = play("none", &[duplicate.to_owned(), add(0, 3, 30), call(2_000, "read", 4)], 5_000);
+    assert_eq!(outcomes(&session), [Outcome::Written, balance(30)]);
+    assert_eq!(lanes(&session)[0], "v30 (token 34)", "the duplicate had a grant of its own");
+}
+
+#[test]
+fn the_swarm_generates_additions() {
+    let subject = Subject::from(netsplit_protocols::find("lock").expect("registered"));
+    let adds = |seed| Trial::new(&subject, seed).report(&subject).sights.contains_key("add: answered");
+    assert!((0..40).any(adds));
 }

@@ -5,7 +5,7 @@ use netsplit_scenario::format::text;
 use netsplit_scenario::link::{self, SharedRun};
 use netsplit_scenario::model::Revision;
 use netsplit_scenario::{Scenario, Session};
-use netsplit_sim::history::Outcome;
+use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_tests::leader_killer::leader;
@@ -181,6 +181,20 @@ fn a_limit_of_zero_operations_is_no_limit() {
     assert!(before.cluster().history().operations.is_empty());
     assert_eq!(after.hash(), run(&scenario.replace(", operations = 0", ""), 1).hash());
     assert!(!after.cluster().history().operations.is_empty());
+}
+
+#[test]
+fn the_lock_refuses_additions_before_revision_7() {
+    let scenario = r#"protocol = { name = "lock" }
+        nodes = [{ name = "n1" }, { name = "n2", x_km = 500 }, { name = "n3", y_km = 500 }]
+        clients = [{ name = "c1", home = "n3", mix = { read = 1, write = 1, add = 1, cas = 1 }, pace = { kind = "open", per_second = 100 } }]"#;
+    let [before, after] = [6, 7].map(|revision| run(&format!("revision = {revision}\n{scenario}"), 1));
+    assert_eq!(before.hash(), 0xf71b_ff3d_b04c_9088, "old links must replay");
+    for (session, can_add) in [(before, false), (after, true)] {
+        let mut operations = session.cluster().history().operations.iter();
+        let has_added = operations.any(|one| one.call.kind() == CallKind::Add && one.outcome.is_success());
+        assert_eq!([has_added, session.supported_calls().contains(&CallKind::Add)], [can_add; 2]);
+    }
 }
 
 #[test]

@@ -34,7 +34,8 @@ pub(super) fn about() -> About {
         id: "lock",
         title: "Lock with fencing tokens",
         summary: "The first node stores the data, and the second is a lock service. A node that gets a write acquires the lock, \
-            and sends the write to storage with the lock’s fencing token. Storage rejects a token below the highest that it has seen.",
+            and sends the write to storage with the lock’s fencing token. Storage rejects a token below the highest that it has seen. \
+            For an addition, the node reads the number under the lock, and writes the sum.",
         paper: "Burrows, The Chubby Lock Service for Loosely-Coupled Distributed Systems, 2006, section 2.4",
         parameters: vec![
             time(
@@ -46,7 +47,7 @@ pub(super) fn about() -> About {
             time(
                 "work",
                 "Work time",
-                "The time between a worker’s check of its lease and its write.",
+                "How long a worker takes to prepare its write, after it has checked its lease and done any read.",
                 [Span::ZERO, Span::from_s(60), Span::from_ms(10)],
             ),
             count(
@@ -64,6 +65,8 @@ pub(super) fn about() -> About {
             ("Write", "A worker sends a write and its token to storage."),
             ("Outcome", "Storage accepts or rejects the write."),
             ("Forward", "A node forwards a read to storage."),
+            ("Read", "A worker asks storage for the number that it will add to, and sends its token."),
+            ("Value", "Storage returns the number."),
         ]),
         timers: kinds(&[
             ("Lease", "The lease expires."),
@@ -72,7 +75,7 @@ pub(super) fn about() -> About {
         ]),
         notes: kinds(&[
             ("lease expired", "The worker didn’t release the lock in time, so the next one can have it."),
-            ("rejected a token", "Storage has already accepted a write with a higher token."),
+            ("rejected a token", "Storage has already seen a higher token."),
         ]),
         commands: Vec::new(),
         transactions: false,

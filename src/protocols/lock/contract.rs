@@ -30,7 +30,7 @@ pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Prom
 }
 
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Delete]
+    vec![CallKind::Read, CallKind::Write, CallKind::Add, CallKind::Delete]
 }
 
 fn tolerance(fault: Fault) -> Tolerance {
@@ -44,7 +44,7 @@ fn tolerance(fault: Fault) -> Tolerance {
         }
         Fault::Crash | Fault::UnsyncedCrash => "The lock service and storage keep their last tokens on disk.",
         Fault::Duplication | Fault::Retry => {
-            "A repeated write is applied only once, and a worker uses each grant only once."
+            "A repeated write or addition is applied only once, and a worker uses each grant only once."
         }
         Fault::ClockSkew => "Leases don’t depend on the time of day.",
         Fault::Wipe => {

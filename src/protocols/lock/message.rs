@@ -1,5 +1,6 @@
 //! The messages of the lock protocol, and their captions.
 
+use netsplit_sim::ids::{OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::protocol::{Answer, Label, Request};
 use netsplit_sim::time::Time;
@@ -25,6 +26,17 @@ pub enum Message {
         highest: u64,
     },
     Forward(Request),
+    /// Asks for the number that this addition changes.
+    Read {
+        token: u64,
+        request: Request,
+    },
+    /// The response to the read with this token.
+    Value {
+        token: u64,
+        op: OpId,
+        value: Option<Value>,
+    },
 }
 
 impl Message {
@@ -36,6 +48,8 @@ impl Message {
             Self::Write { request, .. } => (3, Some(request.op)),
             Self::Outcome { request, .. } => (4, Some(request.op)),
             Self::Forward(request) => (5, Some(request.op)),
+            Self::Read { request, .. } => (6, Some(request.op)),
+            Self::Value { op, .. } => (7, Some(*op)),
         };
         Label { kind, bytes: if op.is_some() { 64 } else { 24 }, op, version: None }
     }
@@ -58,6 +72,11 @@ impl Message {
             }
             Self::Outcome { .. } => Caption::word(Topic::Acknowledgement, "ok"),
             Self::Forward(request) => Caption::request(request.call),
+            Self::Read { token, .. } => {
+                Caption::new(Topic::Plain, format!("read (token {token})"), format!("read ({token})"))
+            }
+            Self::Value { value: Some(value), .. } => Caption::carrying("value", *value),
+            Self::Value { value: None, .. } => Caption::new(Topic::Plain, "no value", "none"),
         }
     }
 }

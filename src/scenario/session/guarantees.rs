@@ -171,6 +171,9 @@ impl Session {
         for others in each {
             calls.retain(|kind| others.contains(kind));
         }
+        for (kind, fix) in self.runner.built.entry.profile().later_calls {
+            calls.retain(|other| other != kind || self.scenario().revision.has(*fix));
+        }
         calls
     }
 
