@@ -42,6 +42,8 @@ fn examples() -> Result<String, String> {
 fn example(entry: &DeValue<'_>) -> Result<String, String> {
     let field = |name| entry.get(name).map(Spanned::get_ref);
     let id = field("run").and_then(DeValue::as_str).ok_or("run: expected the id of a run")?;
+    let group = field("group").and_then(DeValue::as_str).filter(|group| !group.is_empty());
+    let group = group.ok_or("group: expected a heading of the menu, such as \"Replication\"")?;
     let speed = field("ms_per_second").and_then(DeValue::as_integer);
     let speed = speed.and_then(|speed| u64::from_str_radix(speed.as_str(), speed.radix()).ok());
     let speed = speed.filter(|speed| *speed > 0).ok_or("ms_per_second: expected a whole number above 0")?;
@@ -68,7 +70,7 @@ fn example(entry: &DeValue<'_>) -> Result<String, String> {
     for (name, value) in &run {
         writeln!(packed, "{} = {}", name.get_ref(), inline(value.get_ref())).expect("a string can grow");
     }
-    Ok(format!("Example::new({id:?}, {title:?}, {note:?}, &[{former}], {speed}, {packed:?}),\n"))
+    Ok(format!("Example::new({id:?}, {group:?}, {title:?}, {note:?}, &[{former}], {speed}, {packed:?}),\n"))
 }
 
 fn read(path: &Path) -> Result<String, String> {

@@ -1,7 +1,7 @@
 //! Dropdowns and their options.
 
 use netsplit_lab::page::downloads::Needs;
-use netsplit_lab::setup;
+use netsplit_lab::{examples, setup};
 
 use super::texts;
 use crate::widgets::prelude::*;
@@ -42,15 +42,17 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
         .to(To::A)
         .needing(Needs::ALL_PROTOCOLS)
         .enter(|lab, _, number| setup::examples::open(&mut lab.workspace, number.parse().unwrap_or(0)));
-    let (chosen, own) =
-        (lab.workspace.example().map(|number| number.to_string()), [(String::new(), title.to_owned())]);
-    let all = netsplit_lab::examples::ALL
-        .iter()
-        .enumerate()
-        .map(|(number, example)| (number.to_string(), example.title.to_owned()));
+    let chosen = lab.workspace.example().map(|number| number.to_string()).unwrap_or_default();
+    let own = chosen.is_empty().then(|| (String::new(), title.to_owned()));
+    let groups = examples::menu().into_iter().map(|(heading, numbers)| {
+        let titles =
+            numbers.into_iter().map(|number| (number.to_string(), examples::ALL[number].title.to_owned()));
+        html! { <optgroup label={heading}>{ options(titles, &chosen) }</optgroup> }
+    });
     html! {
         <select id="example" class="example" data-control="example" onchange={choose}>
-            { options(own.into_iter().filter(|_| chosen.is_none()).chain(all), chosen.as_deref().unwrap_or_default()) }
+            { options(own, &chosen) }
+            { groups.collect::<Html>() }
         </select>
     }
 }

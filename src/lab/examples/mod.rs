@@ -15,7 +15,7 @@ mod tests;
 // Defines `EXAMPLES`.
 include!(concat!(env!("OUT_DIR"), "/examples.rs"));
 
-/// In the order of the menu. `Lab::new` opens the first one.
+/// In the order of `static/examples.toml`. `Lab::new` opens the first one.
 pub static ALL: &[Example] = &EXAMPLES;
 
 /// The id of the example that a newcomer sees first.
@@ -26,6 +26,8 @@ pub const BEGINNINGS: [&str; 3] = ["two-shops", "first-one-fails", "five-on-thre
 pub struct Example {
     /// The name of its file in `static/runs`, without `.toml`.
     pub id: &'static str,
+    /// The heading that the menu lists it under.
+    group: &'static str,
     pub title: &'static str,
     note: &'static str,
     /// The checksums of the titles and notes that it used to have, which older links still contain.
@@ -41,13 +43,14 @@ pub struct Example {
 impl Example {
     const fn new(
         id: &'static str,
+        group: &'static str,
         title: &'static str,
         note: &'static str,
         former_texts: &'static [u32],
         ms_per_second: u64,
         packed: &'static str,
     ) -> Self {
-        Self { id, title, note, former_texts, ms_per_second, packed, scenario: OnceLock::new() }
+        Self { id, group, title, note, former_texts, ms_per_second, packed, scenario: OnceLock::new() }
     }
 
     pub fn scenario(&self) -> Scenario {
@@ -77,6 +80,18 @@ impl Example {
             == (&scenario.protocol, &scenario.partitioning, scenario.nodes.len())
             && own.script.iter().all(|step| scenario.script.contains(step))
     }
+}
+
+/// The menu's headings in the order of their first appearance, each with the indices in [`ALL`] of its examples.
+pub fn menu() -> Vec<(&'static str, Vec<usize>)> {
+    let mut groups: Vec<(&str, Vec<usize>)> = Vec::new();
+    for (number, example) in ALL.iter().enumerate() {
+        match groups.iter_mut().find(|(group, _)| *group == example.group) {
+            Some((_, numbers)) => numbers.push(number),
+            None => groups.push((example.group, vec![number])),
+        }
+    }
+    groups
 }
 
 /// The example that the lab opens if its address names no run. The link from the scenes opens the ticket shops.

@@ -12,10 +12,11 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 
-use super::{ALL, BEGINNINGS, WELCOME, origin, place_of};
+use super::{ALL, BEGINNINGS, WELCOME, menu, origin, place_of};
 use crate::geometry::Size;
 use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
+use crate::shell::tests::{lab, play_on, settle};
 use crate::{Lab, Preferences};
 
 fn scenario(id: &str) -> Scenario {
@@ -37,6 +38,36 @@ fn every_example_equals_its_file_and_has_a_note_of_its_own() {
         assert!(origin(&scenario).is_some_and(|found| std::ptr::eq(found, example)), "{}", example.id);
         assert!(origin(&Scenario { note: "My own.".to_owned(), ..scenario }).is_none());
     }
+}
+
+#[test]
+fn every_protocol_has_an_example_that_fills_the_meters_within_five_seconds() {
+    let fills_meters = |number: usize| {
+        let mut lab = lab();
+        lab.open_example(number);
+        settle(&mut lab);
+        play_on(&mut lab, 5 * ALL[number].ms_per_second);
+        let meters = lab.meters_view().meters;
+        meters.iter().all(|meter| !meter.headline.is_measuring && meter.headline.number.value().is_some())
+    };
+    let has_example = |id: &&str| {
+        (0..ALL.len()).filter(|number| ALL[*number].scenario().protocol.name == *id).any(fills_meters)
+    };
+    let ids = netsplit_protocols::ALL.iter().map(|entry| (entry.about)().id);
+    let missing: Vec<&str> = ids.filter(|id| !has_example(id)).collect();
+    assert!(missing.is_empty(), "add an example to static/examples.toml for {missing:?}");
+}
+
+#[test]
+fn the_menu_lists_every_example_once_in_a_few_short_groups() {
+    let groups = menu();
+    assert!(
+        groups.len() <= 7 && groups.iter().all(|(_, numbers)| (2..=9).contains(&numbers.len())),
+        "{groups:?}"
+    );
+    let mut listed: Vec<usize> = groups.into_iter().flat_map(|(_, numbers)| numbers).collect();
+    listed.sort_unstable();
+    assert_eq!(listed, Vec::from_iter(0..ALL.len()));
 }
 
 #[test]

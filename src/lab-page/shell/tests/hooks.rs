@@ -293,3 +293,13 @@ fn without_epochs_a_partition_makes_two_primaries_and_the_page_names_the_violati
     let clients = html(&mut lab, Panel::RESULTS.0);
     assert_eq!(value(tags(&clients, r#"data-verdict="linearizable""#)[0], "data-state"), "broken");
 }
+
+#[test]
+fn the_menu_of_examples_has_headings_and_selects_the_open_example() {
+    let top = html(&mut open("Paxos"), "top");
+    let group = top.split("<optgroup").find(|group| group.contains("Paxos</option>")).expect("it is listed");
+    assert_eq!(value(group, "label"), "Consensus and broadcast");
+    let selected: Vec<&str> = tags(group, "selected").iter().map(|tag| value(tag, "value")).collect();
+    assert_eq!(selected, [examples::place_of("paxos-three-cities").to_string()]);
+    assert_eq!(tags(&top, "optgroup label=").len(), examples::menu().len());
+}
