@@ -149,8 +149,9 @@ impl<'a> Drawing<'a> {
         // On a lane in between, the cross would seem to belong to that lane.
         let in_last_gap =
             1.0 - 0.4 * (self.axes.gap - self.axes.band) / ((to - from).abs() - self.axes.band).max(1.0);
-        let torn =
-            self.tears.iter().filter(|tear| why == DropCause::Cut && (tear.from..=tear.to).contains(&at));
+        let torn = self.tears.iter().filter(|tear| {
+            why == DropCause::Cut && tear.long_link.is_none() && (tear.from..=tear.to).contains(&at)
+        });
         let crossings = torn.map(|tear| (tear.across - from - edge) / (to - from - 2.0 * edge));
         crossings.filter(|fraction| (0.0..1.0).contains(fraction)).reduce(f64::min).unwrap_or(in_last_gap)
     }

@@ -63,6 +63,33 @@ fn a_single_cut_link_is_not_called_a_partition() {
 }
 
 #[test]
+fn a_cut_link_that_skips_a_lane_joins_its_own_ends_and_tears_no_gap() {
+    for canvas in [PHONE, Canvas::SLIDE] {
+        let cut = |a: &str, b: &str| {
+            let step = format!(r#"{{ at_ms = 900, action = "cut", between = ["{a}", "{b}"] }}"#);
+            picture(&Shown::new(scenario("quorum", &[&step, WRITE])), canvas)
+        };
+        let neighbours = cut("London", "Cairo").svg();
+        assert!(neighbours.contains("sd-tear") && !neighbours.contains("sd-link-cut"));
+
+        let picture = cut("London", "Rome");
+        let (svg, axes) = (picture.svg(), &picture.axes);
+        assert!(!svg.contains("sd-tear"), "London can still reach Cairo, and Cairo can reach Rome");
+        let lines: Vec<&str> = svg.split(r#"<path class="sd-bad sd-link-cut" d="M"#).skip(1).collect();
+        assert!(lines.len() >= 2, "the line repeats while the link is cut");
+        for line in lines {
+            let numbers: Vec<f64> =
+                line.split(['"', ' ', 'L']).take(4).map(|number| number.parse().expect("a number")).collect();
+            let ends = if axes.is_vertical { [numbers[0], numbers[2]] } else { [numbers[1], numbers[3]] };
+            for (end, node) in ends.into_iter().zip([NodeId(0), NodeId(2)]) {
+                let lane = axes.across(node.into()).expect("it has a lane");
+                assert!((end - lane).abs() <= axes.band / 2.0 + 0.5, "{end} is not at the lane at {lane}");
+            }
+        }
+    }
+}
+
+#[test]
 fn time_runs_down_on_a_phone_and_nothing_after_now_is_drawn() {
     let mut shown = Shown::new(scenario("quorum", &[WRITE, READ]));
     assert_eq!([PHONE, Canvas::SLIDE].map(|canvas| picture(&shown, canvas).axes.is_vertical), [true, false]);
