@@ -245,6 +245,13 @@ mod tests {
     }
 
     #[test]
+    fn only_one_hint_says_what_a_click_does() {
+        let (_, html) = picture(opened(), "events");
+        assert!(html.contains(texts::EVENTS_HINT));
+        assert!(!PANEL.purpose.to_lowercase().contains("click"), "{}", PANEL.purpose);
+    }
+
+    #[test]
     fn page_down_moves_by_the_height_of_the_list() {
         let keys = ["ArrowUp", "PageDown", "Home", "x"];
         assert_eq!(keys.map(|key| steps(key, 10)), [Some(-1), Some(10), Some(isize::MIN), None]);

@@ -217,7 +217,7 @@ pub(crate) const SPACE_TIME_TAB: PanelTexts =
 pub(crate) const OPERATIONS_TAB: PanelTexts =
     ["Operations", "Each client’s requests, from start to response."];
 
-pub(crate) const EVENTS_TAB: PanelTexts = ["Events", "Every event of the run. Click one to go to it."];
+pub(crate) const EVENTS_TAB: PanelTexts = ["Events", "Every event of the run, with search and filters."];
 
 pub(crate) const REPLICAS_TAB: PanelTexts = ["Replicas", "The data on each replica, and where they differ."];
 
