@@ -29,6 +29,7 @@ use netsplit_watch_macro::watched;
 
 use crate::parts::state_machine::NO_SETS;
 
+pub(crate) use contract::tolerance;
 pub use contract::{calls, contract};
 pub use disk::Disk;
 pub use flaws::Flaw;

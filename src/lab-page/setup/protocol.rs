@@ -60,11 +60,16 @@ fn card(entry: &netsplit_protocols::Entry, lab: &Lab, handle: &Handle) -> Html {
 }
 
 pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
-    let (contract, nodes) =
-        (lab.shown_run().session.contract(), lab.shown_run().session.scenario().group_size());
+    let session = &lab.shown_run().session;
+    let (contract, nodes, has_shards) =
+        (session.contract(), session.group_size(), session.layout().is_some());
+    let needs = if has_shards { needs_of_shard } else { needs };
     html! {
         <section class="contract" aria-label={texts::CONTRACT}>
             <h3>{ texts::GUARANTEES }</h3>
+            if has_shards {
+                <p class="small">{ texts::CONTRACT_PER_SHARD }</p>
+            }
             <dl>
                 <div><dt>{ texts::CONSISTENCY }</dt><dd data-contract="consistency"><b>{ consistency(&contract) }</b>{ ". " }{ linked(meaning(contract.consistency)) }</dd></div>
                 <div><dt>{ texts::DURABILITY }</dt><dd data-contract="durability">{ contract.durability() }</dd></div>
@@ -138,6 +143,18 @@ fn needs(needs: Needs, nodes: u16) -> String {
     }
 }
 
+fn needs_of_shard(needs: Needs, replicas: u16) -> String {
+    match needs {
+        Needs::Roles(roles) => roles.to_owned(),
+        _ if replicas == 1 => texts::NODE_OF_KEY.to_owned(),
+        Needs::Any(all) if all >= replicas => texts::all_replicas(replicas),
+        Needs::Any(some) => texts::any_replicas(some.max(1), replicas),
+        Needs::Primary(0) => texts::SHARD_PRIMARY_ALONE.to_owned(),
+        Needs::Primary(others) if others + 1 >= replicas => texts::all_replicas(replicas),
+        Needs::Primary(others) => texts::shard_primary_and(others),
+    }
+}
+
 fn meaning(model: Consistency) -> &'static str {
     match model {
         Consistency::Linearizable => texts::LINEARIZABLE,
@@ -151,6 +168,7 @@ fn meaning(model: Consistency) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shell::tests::{open_text, picture};
 
     #[test]
     fn needs_are_said_in_words() {
@@ -160,6 +178,27 @@ mod tests {
         assert_eq!(needs(Needs::Primary(0), 3), "only the primary");
         assert_eq!(needs(Needs::Primary(1), 3), "the primary and 1 more");
         assert_eq!(needs(Needs::Primary(2), 3), "all 3 nodes");
+    }
+
+    #[test]
+    fn a_sharded_cluster_has_the_contract_of_one_shard() {
+        let settings = |partitioning: &str| {
+            let nodes = r#"nodes = [{ name = "a" }, { name = "b" }, { name = "c" }, { name = "d" }]"#;
+            let protocol = r#"protocol = { name = "primary-backup" }"#;
+            let mut lab = open_text(&format!("keys = 8\n{protocol}\n{nodes}\n{partitioning}"));
+            lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out);
+            picture(lab, "setup").1
+        };
+        let unreplicated = settings(r#"partitioning = { scheme = "modulo", replicas = 1 }"#);
+        for text in ["on only one disk", "the node that stores the key", texts::CONTRACT_PER_SHARD] {
+            assert!(unreplicated.contains(text), "{text}");
+        }
+        assert!(!unreplicated.contains("disk of every"));
+        let replicated = settings(r#"partitioning = { scheme = "modulo", replicas = 2 }"#);
+        assert!(replicated.contains("only the shard’s primary"));
+        assert!(!settings("").contains(texts::CONTRACT_PER_SHARD));
+        assert_eq!(needs_of_shard(Needs::Any(2), 3), "any 2 of the shard’s 3 replicas");
+        assert_eq!(needs_of_shard(Needs::Primary(2), 3), "all 3 replicas of the shard");
     }
 
     #[test]

@@ -60,6 +60,12 @@ texts! {
     any_nodes(some, all) = "any {some} of {all} nodes";
     PRIMARY_ALONE = "only the primary";
     primary_and(others) = "the primary and {others} more";
+    CONTRACT_PER_SHARD = "These guarantees apply to each shard separately. Nodes, majorities and limits on faults are counted among the replicas of one shard.";
+    NODE_OF_KEY = "the node that stores the key";
+    all_replicas(count) = "all {count} replicas of the shard";
+    any_replicas(some, all) = "any {some} of the shard’s {all} replicas";
+    SHARD_PRIMARY_ALONE = "only the shard’s primary";
+    shard_primary_and(others) = "the shard’s primary and {others} more";
     LINEARIZABLE = "Each operation [takes effect at one instant](linearizability) between its request and its response, as if there were only one replica.";
     SEQUENTIAL = "All clients see the operations in [one order](sequential-consistency) that respects each client’s own order, but reads may be stale.";
     CAUSAL = "No client sees [an effect before its cause](causal-consistency).";

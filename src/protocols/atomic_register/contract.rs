@@ -17,7 +17,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     };
     Contract {
         consistency: if writes_back { Consistency::Linearizable } else { Consistency::None },
-        durability: "An acknowledged write is on the disks of a majority.",
+        durability: "An acknowledged write is on the disks of a majority of the replicas.",
         reads: Needs::Any(majority),
         writes: Needs::Any(majority),
         promises,

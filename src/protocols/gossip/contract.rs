@@ -20,7 +20,7 @@ pub fn contract(parameters: &[u64], _nodes: u16) -> Contract {
     }
     Contract {
         consistency: if rumors { Consistency::None } else { Consistency::Eventual },
-        durability: "An acknowledged write is on the disk of the node that acknowledged it. The others get it by \
+        durability: "An acknowledged write is on the disk of the replica that accepted it. The others get it by \
                      gossip, later.",
         reads: Needs::Any(1),
         writes: Needs::Any(1),
@@ -84,7 +84,7 @@ fn tolerances(data: Data, rumors: bool) -> Vec<Tolerance> {
         of(
             Fault::Cut,
             Survives::Any,
-            "Every node keeps serving reads and writes, but updates can’t cross the partition.",
+            "Every replica keeps serving reads and writes, but updates can’t cross the partition.",
         ),
         of(
             Fault::OneWayCut,

@@ -40,7 +40,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     promises.extend([Promise::NoLostWrites, Promise::Converges]);
     Contract {
         consistency: if stale { Consistency::Eventual } else { Consistency::Linearizable },
-        durability: "An acknowledged write is on the disks of a majority.",
+        durability: "An acknowledged write is on the disks of a majority of the replicas.",
         reads: if anywhere { Needs::Any(1) } else { Needs::Any(majority + spare) },
         writes: Needs::Any(majority + spare),
         promises,
@@ -83,7 +83,7 @@ fn tolerances(lease: bool, settings: &Settings) -> Vec<Tolerance> {
         of(
             Fault::Reordering,
             Survives::Any,
-            "Each message names the preceding log entry, so a follower rejects entries that arrive too early.",
+            "Each message names the preceding log entry, so a replica rejects entries that arrive too early.",
         ),
         of(
             Fault::Crash,

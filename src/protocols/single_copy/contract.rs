@@ -25,16 +25,16 @@ pub fn contract(_parameters: &[u64], nodes: u16) -> Contract {
 /// See [`crate::profile::Profile::why_not_guaranteed`].
 pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
     (promise == Promise::Converges)
-        .then_some("Only the first node stores data, so there are no replicas to converge.")
+        .then_some("Only one node stores each key, so there are no replicas to converge.")
 }
 
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
 }
 
-fn tolerance(fault: Fault) -> Tolerance {
+pub(crate) fn tolerance(fault: Fault) -> Tolerance {
     let (survives, then) = match fault {
-        Fault::Cut => (Survives::Any, "Clients that can't reach the first node are not served."),
+        Fault::Cut => (Survives::Any, "A request fails if it can’t reach the one node that stores its key."),
         Fault::OneWayCut => {
             (Survives::Any, "A client gets no response, even though its write may have been applied.")
         }
@@ -44,14 +44,14 @@ fn tolerance(fault: Fault) -> Tolerance {
         ),
         Fault::Duplication => (Survives::Any, "A request that arrives twice is executed once."),
         Fault::Reordering => (Survives::Any, "Operations take effect in the order they arrive."),
-        Fault::Crash => (Survives::Any, "The store is unavailable while the first node is down."),
+        Fault::Crash => (Survives::Any, "A key is unavailable while the one node that stores it is down."),
         Fault::UnsyncedCrash => (
             Survives::Any,
             "A write is acknowledged only once it’s on disk, so no acknowledged write is lost.",
         ),
         Fault::Wipe => (Survives::None, "All the data is lost, because it was on only one disk."),
-        Fault::Pause => (Survives::Any, "The store is unavailable while the first node is paused."),
-        Fault::Slow => (Survives::Any, "Every client waits for the slow node."),
+        Fault::Pause => (Survives::Any, "A key is unavailable while the one node that stores it is paused."),
+        Fault::Slow => (Survives::Any, "Every request for the slow node’s keys waits for that node."),
         Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "The protocol doesn’t use clocks."),
         Fault::Lie => (Survives::None, "There is no other replica to check a response against."),
         Fault::Retry => (Survives::Any, "A retry gets the original response. It isn’t executed again."),
