@@ -16,6 +16,7 @@
 //! - **Tail at scale**: if each of `n` nodes is slow with probability `p`, a query to all of them hits a slow
 //!   node with probability `1 - (1 - p)ⁿ` (Dean and Barroso 2013).
 
+use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::model::{Home, Scenario};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::random::Jitter;
@@ -46,12 +47,11 @@ pub fn predict(scenario: &Scenario, measure: &str) -> Option<Prediction> {
         "read.mean_ms" => response_ms(scenario),
         "utilisation.n1" => expected(load(scenario)?, texts::UTILISATION),
         "availability" => {
-            let alone = scenario.protocol.name == "single" && scenario.partitioning.is_none();
             let once = scenario.clients.iter().all(|client| client.retries == 0);
             let quiet =
                 scenario.script.is_empty() && scenario.links.is_empty() && scenario.network.duplicate == 0.0;
             let way = 1.0 - scenario.network.loss;
-            (alone && once && quiet).then(|| expected(way * way, texts::LOSS)).flatten()
+            (has_one_server(scenario) && once && quiet).then(|| expected(way * way, texts::LOSS)).flatten()
         }
         "slow.share" => {
             let share = scenario.nodes.first()?.hiccup_share;
@@ -68,6 +68,13 @@ pub fn predict(scenario: &Scenario, measure: &str) -> Option<Prediction> {
         }
         _ => None,
     }
+}
+
+/// Whether one node holds all data, and serves every request without asking another.
+fn has_one_server(scenario: &Scenario) -> bool {
+    let entry = netsplit_protocols::find(&scenario.protocol.name);
+    entry.is_some_and(|entry| entry.profile().coordinator == Coordinator::OnlyReplica)
+        && scenario.partitioning.is_none()
 }
 
 /// The one-way delay between two endpoints, without jitter.
@@ -105,7 +112,7 @@ pub fn chance_to_wait(workers: u16, load: f64) -> f64 {
 /// queue with Poisson arrivals.
 fn load(scenario: &Scenario) -> Option<f64> {
     let [node] = scenario.nodes.as_slice() else { return None };
-    if scenario.protocol.name != "single" || scenario.partitioning.is_some() || !scenario.script.is_empty() {
+    if !has_one_server(scenario) || !scenario.script.is_empty() {
         return None;
     }
     let plain = scenario.network.loss == 0.0

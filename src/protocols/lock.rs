@@ -30,7 +30,7 @@ pub(crate) mod profile;
 
 use netsplit_sim::durable::Kept;
 use netsplit_sim::durable_parts;
-use netsplit_sim::frame::{Column, Fact, Inspection, ReplicaView, Shape};
+use netsplit_sim::frame::{Column, Fact, Inspection, ReplicaView, Shape, Stores};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, Value, Version};
 use netsplit_sim::observe::caption::{Caption, Lane, Topic};
@@ -448,6 +448,7 @@ impl Protocol for Lock {
             me if me == self.service => "lock service",
             _ => "worker",
         };
+        view.stores = if self.me == STORAGE { Stores::Data } else { Stores::Nothing };
         self.disk.machine.view(view);
     }
 

@@ -33,7 +33,7 @@ mod view;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::{Durable, Kept};
 use netsplit_sim::durable_parts;
-use netsplit_sim::frame::{Inspection, ReplicaView};
+use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
@@ -224,6 +224,11 @@ impl Protocol for Paxos {
             first if self.me.0 < first => "acceptor",
             _ => "proposer",
         };
+        let is_only_acceptor = self.me.0 < self.first_proposer();
+        view.proposes = self.first_proposer() > 0 && !is_only_acceptor;
+        if is_only_acceptor && !self.settings.announces {
+            view.stores = Stores::Votes;
+        }
         self.disk.learned.view(view);
     }
 

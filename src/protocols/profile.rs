@@ -11,6 +11,10 @@ use netsplit_sim::revision::Fix;
 /// Each protocol declares one, as `profile::PROFILE` in its folder. Look it up with [`crate::Entry::profile`].
 #[derive(Debug)]
 pub struct Profile {
+    /// The entry of the site's glossary that the protocol's title links to.
+    pub term: Option<&'static str>,
+    /// The id of the parameter that limits how many nodes store each key. Without one, the lab counts every node as a replica.
+    pub replication_factor: Option<&'static str>,
     /// Protocols with a lower rank come first in the lab's replication menu.
     pub menu_rank: u8,
     /// The lab names a run after the first preset that matches its parameters, so the last preset must match every run.
@@ -60,6 +64,8 @@ pub type ParameterLookup<'a> = &'a dyn Fn(&str) -> usize;
 impl Profile {
     /// The defaults for a new protocol. Only `presets` has to be filled in.
     pub const DEFAULT: Self = Self {
+        term: None,
+        replication_factor: None,
         menu_rank: u8::MAX,
         presets: &[],
         reset_by_presets: &[],
@@ -119,6 +125,8 @@ pub struct Preset {
     pub id: &'static str,
     /// The phrase in the lab's headline.
     pub phrase: &'static str,
+    /// Replaces `phrase` with one that has the current values. The second argument is the number of replicas of a key.
+    pub phrase_with_values: fn(ParameterLookup<'_>, usize) -> Option<String>,
     /// One or two sentences, shown below the phrase in the menu.
     pub explanation: &'static str,
     /// The closest real system.
@@ -135,6 +143,7 @@ impl Preset {
     pub const DEFAULT: Self = Self {
         id: "",
         phrase: "",
+        phrase_with_values: |_, _| None,
         explanation: "",
         system: "",
         settings: &[],

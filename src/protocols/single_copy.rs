@@ -20,7 +20,7 @@ mod flaws;
 mod portable;
 pub(crate) mod profile;
 
-use netsplit_sim::frame::{Inspection, ReplicaView};
+use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Value, Version};
 use netsplit_sim::observe::lost_writes::Written;
@@ -150,6 +150,7 @@ impl Protocol for SingleCopy {
     fn view(&self, view: &mut ReplicaView) {
         view.leads = self.me == SERVER;
         view.role = if view.leads { "server" } else { "proxy" };
+        view.stores = if view.leads { Stores::Data } else { Stores::Nothing };
         // A proxy may have the data that its shard started with, but it never serves that data.
         if view.leads {
             self.disk.machine.view(view);

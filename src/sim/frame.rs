@@ -115,8 +115,11 @@ pub struct NodeFrame {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ReplicaView {
-    /// Such as `primary`.
+    /// Such as `primary`. It is only for display: code that depends on a role reads the other fields.
     pub role: &'static str,
+    pub stores: Stores,
+    /// Whether it is one of a few nodes that propose values to the others.
+    pub proposes: bool,
     /// Whether it believes that it leads.
     pub leads: bool,
     /// Its term or epoch, if the protocol has them.
@@ -138,6 +141,18 @@ pub struct ReplicaView {
     pub non_members: Vec<NodeId>,
     /// The keys that it has locked for a transaction.
     pub locks: Vec<Key>,
+}
+
+/// What a node stores in its role.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Stores {
+    /// The clients' data, or its share of that data.
+    #[default]
+    Data,
+    /// Its votes on values, without learning which value won.
+    Votes,
+    /// None of the clients' data, for example because it only forwards requests.
+    Nothing,
 }
 
 /// A node's part in an election.

@@ -323,6 +323,17 @@ pub struct Command {
     pub done: &'static str,
     /// Whether it needs another node.
     pub target: bool,
+    /// `None` unless the command makes the node that gets it the leader.
+    pub promotion: Option<Promotion>,
+}
+
+/// How a command makes a node the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Promotion {
+    /// The node follows the protocol's rules for taking over, so it may need votes.
+    Requested,
+    /// The node leads immediately, even if it can't reach any other node.
+    Forced,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,3 +2,4 @@
 
 mod arrows;
 mod features;
+mod protocol_names;

@@ -11,12 +11,16 @@ use crate::widgets::terms::{linked, word};
 
 pub(crate) fn gallery(lab: &Lab, handle: &Handle) -> Html {
     let (chosen, choosing) = (lab.shown_run().session.about(), lab.setup.lists_protocols());
+    let title = match lab.shown_run().session.profile().term {
+        Some(term) => word(term, chosen.title),
+        None => html! { { chosen.title } },
+    };
     html! {
         <div class="gallery" id="protocol" tabindex="-1" role="group" aria-label={texts::PROTOCOL}>
             <header>
                 <div>
                     <p class="kicker">{ texts::PROTOCOL }</p>
-                    <h2 data-protocol-chosen={chosen.id}>{ word(chosen.id, chosen.title) }</h2>
+                    <h2 data-protocol-chosen={chosen.id}>{ title }</h2>
                 </div>
                 <button type="button" data-control="protocol" onclick={handle.press(|lab, _| lab.setup.list_protocols(!lab.setup.lists_protocols()))}
                     aria-expanded={choosing.to_string()} aria-controls="protocols">

@@ -33,7 +33,8 @@ mod tests {
             .iter()
             .chain(netsplit_checkers::milestones::CHECKERS)
             .map(|checker| terms::address(checker.name));
-        let protocols = netsplit_protocols::ALL.iter().map(|entry| terms::address((entry.about)().id));
+        let protocols =
+            netsplit_protocols::ALL.iter().filter_map(|entry| entry.profile().term).map(terms::address);
         let words = (texts::WORDS.iter())
             .chain(netsplit_protocols::ALL.iter().flat_map(|entry| entry.profile().glossary))
             .flat_map(|(word, _)| terms::linked(word))

@@ -1,21 +1,18 @@
 //! Queries about the nodes and links of the current frame: which nodes store a key, and which can reach each other.
 
-use netsplit_protocols::quorum::Quorum;
 use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
-use netsplit_sim::frame::{LinkFrame, NodeFrame};
+use netsplit_sim::frame::{LinkFrame, NodeFrame, Stores};
 use netsplit_sim::ids::{Endpoint, EndpointKind, Key, NodeId, Version};
-use netsplit_sim::protocol::Protocol;
 use netsplit_sim::setup::Pace;
 
 use super::Run;
 use super::large_cluster::links_of;
 use super::value_colours::HUES;
 
-/// A proxy only forwards requests, and a spare is not yet a member of the Raft cluster. With a lock, only storage has data.
 pub(crate) fn stores_data(node: &NodeFrame) -> bool {
-    !matches!(node.replica.role, "proxy" | "spare" | "lock service" | "worker")
+    node.replica.stores != Stores::Nothing
 }
 
 pub(crate) fn held_version(node: &NodeFrame, key: Key) -> Option<Version> {
@@ -28,27 +25,18 @@ impl Run {
     /// Whether a node is supposed to store a key.
     pub(crate) fn is_replica_of(&self, node: &NodeFrame, key: Key) -> bool {
         let replica = &node.replica;
-        if let Some(sharding) = &replica.sharding {
-            let Some(shard) = sharding.map.owner(key).filter(|shard| shard.members.contains(&node.id)) else {
-                return false;
-            };
-            // With N below the size of the shard, only some of its members get each key.
-            let is_everywhere =
-                self.parameter(node.id, "n").is_none_or(|n| n as usize >= shard.members.len());
-            let is_proxy = sharding.copies.iter().any(|copy| copy.id == shard.id && copy.role == "proxy");
-            return is_everywhere && !is_proxy || held_version(node, key).is_some();
+        let keeps_key = replica.foreign_keys.binary_search(&key).is_err();
+        match &replica.sharding {
+            Some(sharding) => {
+                sharding.map.owner(key).is_some_and(|shard| shard.members.contains(&node.id))
+                    && (keeps_key || held_version(node, key).is_some())
+            }
+            None => replica.stores == Stores::Data && keeps_key,
         }
-        let is_quorum = self.session.about().id == "quorum" && !self.session.is_sharded();
-        let quorum = is_quorum.then(|| self.session.cluster().replica::<Quorum>(node.id)).flatten();
-        stores_data(node)
-            && !self.only_votes(node)
-            && replica.part.is_none_or(|part| part.has(key))
-            && quorum.is_none_or(|replica| replica.keeps_key(key))
     }
 
-    /// A Paxos acceptor learns the chosen value only if proposers announce it.
     pub(crate) fn only_votes(&self, node: &NodeFrame) -> bool {
-        node.replica.role == "acceptor" && self.parameter(node.id, "announce") == Some(0)
+        node.replica.stores == Stores::Votes
     }
 
     /// The value that a node has for one of the protocol's parameters.

@@ -3,7 +3,7 @@
 
 use std::sync::LazyLock;
 
-use netsplit_protocols::profile::{Offered, Preset, PresetValue};
+use netsplit_protocols::profile::{Offered, ParameterLookup, Preset, PresetValue};
 use netsplit_protocols::{Entry, SINGLE_COPY};
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{ParameterValue, Step};
@@ -27,6 +27,7 @@ pub(crate) struct ReplicationMode {
     pub(crate) system: &'static str,
     /// See [`Preset::min_replicas`].
     pub(crate) least_replicas: u16,
+    phrase_with_values: fn(ParameterLookup<'_>, usize) -> Option<String>,
     settings: &'static [(&'static str, PresetValue)],
     offered: Offered,
 }
@@ -43,11 +44,9 @@ pub(crate) static MODES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
     modes
 });
 
-/// The phrase, explanation and system of the single copy. They also describe any other protocol while each key has only one
-/// replica.
-pub(crate) fn no_replication() -> [&'static str; 3] {
-    let preset = &SINGLE_COPY.profile().presets[0];
-    [preset.phrase, preset.explanation, preset.system]
+/// The preset of the single copy. It also describes any other protocol while each key has only one replica.
+pub(crate) fn no_replication() -> &'static Preset {
+    &SINGLE_COPY.profile().presets[0]
 }
 
 fn value(to: PresetValue, parameter: &Parameter, nodes: u16, replicas: u64) -> u64 {
@@ -78,9 +77,17 @@ impl ReplicationMode {
             explains: preset.explanation,
             system: preset.system,
             least_replicas: preset.min_replicas,
+            phrase_with_values: preset.phrase_with_values,
             settings: preset.settings,
             offered: preset.offered,
         }
+    }
+
+    /// The phrase in the headline of a run that is in this mode.
+    pub(crate) fn phrase(&self, session: &Session) -> String {
+        let lookup = |id: &str| setting(session, id).unwrap_or(0) as usize;
+        (self.phrase_with_values)(&lookup, replication_factor(session) as usize)
+            .unwrap_or_else(|| self.says.to_owned())
     }
 
     fn is_offered(&self, scenario: &Scenario) -> bool {
@@ -126,7 +133,7 @@ impl ReplicationMode {
 
     pub(crate) fn apply(&self, scenario: &mut Scenario) {
         let Some(entry) = netsplit_protocols::find(self.protocol) else { return };
-        let n = match scenario.protocol.parameters.get("n") {
+        let n = match entry.profile().replication_factor.and_then(|id| scenario.protocol.parameters.get(id)) {
             Some(ParameterValue::Count(n)) => Some(*n),
             _ => None,
         };
@@ -160,14 +167,19 @@ pub(crate) fn setting(session: &Session, id: &str) -> Option<u64> {
 
 /// How many replicas each key has under the current settings.
 pub(crate) fn replication_factor(session: &Session) -> u64 {
-    match setting(session, "n") {
+    match session.profile().replication_factor.and_then(|id| setting(session, id)) {
         Some(n) => replicas(session.scenario(), Some(n)),
         None => session.group_size().into(),
     }
 }
 
 pub(crate) fn current(session: &Session) -> Option<&'static ReplicationMode> {
-    let (about, nodes, replicas) = (session.about(), session.group_size(), replication_factor(session));
+    current_among(session, session.group_size())
+}
+
+/// The mode that the current settings amount to in a group of this many nodes.
+pub(crate) fn current_among(session: &Session, nodes: u16) -> Option<&'static ReplicationMode> {
+    let (about, replicas) = (session.about(), replication_factor(session));
     let is_set = |(id, to): &(&str, PresetValue)| {
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);
         parameter.map(|parameter| value(*to, parameter, nodes, replicas)) == setting(session, id)

@@ -3,6 +3,7 @@
 use crate::profile::{Counted, Offered, Preset, Profile, WriteCost, WriteQuorum};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("abd"),
     presets: &[Preset {
         id: "abd",
         phrase: "atomic register (ABD)",

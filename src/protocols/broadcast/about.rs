@@ -109,6 +109,7 @@ pub(super) fn about() -> About {
                 summary: "The node advances its logical clocks without sending anything.",
                 done: "added a local event at {node}",
                 target: false,
+                promotion: None,
             },
             Command {
                 id: "send",
@@ -116,6 +117,7 @@ pub(super) fn about() -> About {
                 summary: "The node sends its timestamps to one other node.",
                 done: "sent a message from {node} to {target}",
                 target: true,
+                promotion: None,
             },
             Command {
                 id: "snapshot",
@@ -123,6 +125,7 @@ pub(super) fn about() -> About {
                 summary: "The node records its balance, and sends a marker to every other node. Writes must be transfers.",
                 done: "started a snapshot at {node}",
                 target: false,
+                promotion: None,
             },
             Command {
                 id: "ask",
@@ -130,6 +133,7 @@ pub(super) fn about() -> About {
                 summary: "The node answers as soon as it can, and keeps its answer up to date. Writes must add to a set.",
                 done: "asked {node} the standing query",
                 target: false,
+                promotion: None,
             },
             Command {
                 id: "close",
@@ -137,6 +141,7 @@ pub(super) fn about() -> About {
                 summary: "The node refuses further sales, and tells the other nodes. Writes must add to a set.",
                 done: "closed the shop {node}",
                 target: false,
+                promotion: None,
             },
         ],
         transactions: false,

@@ -5,6 +5,7 @@ use netsplit_sim::observe::milestone::Order;
 use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, Purpose, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("broadcast"),
     menu_rank: 60,
     presets: &[
         Preset {

@@ -3,6 +3,7 @@
 use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("chain"),
     menu_rank: 45,
     presets: &[Preset {
         id: "chain",

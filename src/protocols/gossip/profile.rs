@@ -3,6 +3,7 @@
 use crate::profile::{Counted, Preset, Profile, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("gossip"),
     menu_rank: 40,
     presets: &[Preset {
         id: "gossip",

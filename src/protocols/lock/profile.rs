@@ -6,6 +6,7 @@ use netsplit_sim::revision::Fix;
 use crate::profile::{Coordinator, Preset, Profile, Purpose};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("lock"),
     menu_rank: 70,
     presets: &[Preset {
         id: "lock",

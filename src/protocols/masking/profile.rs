@@ -3,6 +3,7 @@
 use crate::profile::{Coordinator, Offered, Preset, Profile, WriteQuorum};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("masking"),
     presets: &[Preset {
         id: "masking",
         phrase: "Byzantine quorums",

@@ -8,11 +8,12 @@ const PAXOS: Preset = Preset {
     explanation: "Any node can propose a value, and a majority chooses one for each key. Later writes to the key are refused.",
     system: "INSERT … IF NOT EXISTS in Cassandra",
     settings: &[("announce", PresetValue::Exactly(1))],
-    offered: Offered::Always,
     min_replicas: 3,
+    ..Preset::DEFAULT
 };
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("paxos"),
     menu_rank: 50,
     presets: &[PAXOS, Preset { id: "paxos-unannounced", settings: &[], offered: Offered::Never, ..PAXOS }],
     glossary: &[

@@ -1,6 +1,6 @@
 //! The name, parameters, messages, timers and commands of primary/backup replication.
 
-use netsplit_sim::protocol::{About, Command, Parameter};
+use netsplit_sim::protocol::{About, Command, Parameter, Promotion};
 use netsplit_sim::time::Span;
 
 use super::Flaw;
@@ -148,25 +148,29 @@ pub mod command {
 }
 
 fn commands() -> Vec<Command> {
-    let command = |id, title, summary, done| Command { id, title, summary, done, target: false };
+    let command =
+        |id, title, summary, done, promotion| Command { id, title, summary, done, target: false, promotion };
     vec![
         command(
             "promote",
             "Promote",
             "With epochs, this node becomes primary once a majority votes for it. Without epochs, it becomes primary immediately.",
             "asked {node} to take over as primary",
+            Some(Promotion::Requested),
         ),
         command(
             "demote",
             "Demote",
             "If this node is the primary, it stops accepting writes, so that another node can take over.",
             "asked {node} to step down",
+            None,
         ),
         command(
             "force",
             "Promote by force",
             "This node becomes primary immediately, without a vote. Any write that it is missing is lost, even an acknowledged one.",
             "made {node} primary by force",
+            Some(Promotion::Forced),
         ),
     ]
 }

@@ -8,6 +8,7 @@ const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("primary-backup"),
     menu_rank: 10,
     presets: &[
         Preset {
@@ -52,6 +53,7 @@ pub(crate) static PROFILE: Profile = Profile {
             settings: &[("acks", OFF), ("failover", ONE)],
             offered: Offered::FromThreeNodes,
             min_replicas: 3,
+            ..Preset::DEFAULT
         },
         // With a single backup, this would be synchronous replication.
         Preset {
@@ -62,6 +64,7 @@ pub(crate) static PROFILE: Profile = Profile {
             settings: &[("acks", ONE)],
             offered: Offered::FromThreeNodes,
             min_replicas: 3,
+            ..Preset::DEFAULT
         },
         Preset {
             id: "some-backups",

@@ -6,6 +6,8 @@ const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("quorum"),
+    replication_factor: Some("n"),
     menu_rank: 30,
     presets: &[
         Preset {
@@ -42,6 +44,12 @@ pub(crate) static PROFILE: Profile = Profile {
         Preset {
             id: "custom-quorums",
             phrase: "leaderless (custom quorums)",
+            phrase_with_values: |parameter, replicas| {
+                let [r, w] = ["r", "w"].map(|id| parameter(id).min(replicas));
+                // The other consistency levels ignore R and W.
+                (parameter("reads") == 0 && parameter("writes") == 0)
+                    .then(|| format!("leaderless (R = {r}, W = {w})"))
+            },
             explanation: "Any node coordinates a request. A read waits for R replicas, and a write waits for W.",
             system: "Quorums, as in Dynamo",
             offered: Offered::Never,

@@ -95,7 +95,8 @@ pub(super) fn first_members(parameters: &[u64], nodes: u16) -> u64 {
 }
 
 pub(super) fn about() -> About {
-    let command = |id, title, summary, done| Command { id, title, summary, done, target: true };
+    let command =
+        |id, title, summary, done| Command { id, title, summary, done, target: true, promotion: None };
     About {
         id: "raft",
         title: "Raft",

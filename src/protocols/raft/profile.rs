@@ -3,6 +3,7 @@
 use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost, WriteQuorum};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("raft"),
     menu_rank: 20,
     presets: &[Preset {
         id: "raft",

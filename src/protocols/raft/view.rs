@@ -1,6 +1,8 @@
 //! The state that the Node state panel shows.
 
-use netsplit_sim::frame::{Ballot, EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, TableView};
+use netsplit_sim::frame::{
+    Ballot, EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, Stores, TableView,
+};
 use netsplit_sim::ids::NodeId;
 
 use super::about::ReadMode;
@@ -16,6 +18,9 @@ impl Raft {
             Role::Follower if self.is_member() => "follower",
             Role::Follower => "spare",
         };
+        if self.role == Role::Follower && !self.is_member() {
+            view.stores = Stores::Nothing;
+        }
         view.leads = self.role == Role::Leader;
         if view.leads {
             let members = self.members();

@@ -108,6 +108,10 @@ fn every_profile_names_parameters_of_the_right_kind() {
         for (id, _) in profile.scaled_timeouts.iter().chain(&profile.propagation_delay) {
             assert!(matches!(range(&about, id), Range::Time { .. }), "{}: {id} is not a time", about.id);
         }
+        if let Some(id) = profile.replication_factor {
+            let is_count = matches!(range(&about, id), Range::Count { .. } | Range::Replicas { .. });
+            assert!(is_count, "{}: {id} is not a count", about.id);
+        }
         for (id, value) in profile.write_costs.iter().flat_map(|cost| cost.parameters) {
             match value {
                 CostValue::Choice(choice) => assert_is_choice(&about, id, choice),

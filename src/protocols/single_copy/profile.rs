@@ -3,6 +3,7 @@
 use crate::profile::{Coordinator, Counted, Offered, Preset, Profile, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("single"),
     presets: &[Preset {
         id: "single",
         phrase: "no replication",

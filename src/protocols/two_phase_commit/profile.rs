@@ -3,6 +3,7 @@
 use crate::profile::{Coordinator, Counted, Offered, Preset, Profile, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
+    term: Some("two-phase-commit"),
     presets: &[Preset {
         id: "two-phase-commit",
         phrase: "two-phase commit",

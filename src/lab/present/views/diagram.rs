@@ -66,7 +66,7 @@ fn lanes(run: &Run, recording: &Recording) -> Vec<Endpoint> {
     // don't cross each other's lanes.
     let nodes = &run.frame.nodes;
     let mut lanes: Vec<Endpoint> = nodes.iter().map(|node| node.id.into()).collect();
-    if let Some(first) = nodes.iter().position(|node| node.replica.role == "proposer") {
+    if let Some(first) = nodes.iter().position(|node| node.replica.proposes) {
         lanes[..=first].rotate_right(1);
     }
     lanes

@@ -1,6 +1,6 @@
 //! The sentence's third phrase: how keys are replicated. The choices themselves are in [`crate::run::replication_modes`].
 
-use super::{Change, Choice, texts};
+use super::{Change, Choice};
 use crate::run::Run;
 use crate::run::replication_modes::{self, ReplicationMode};
 
@@ -21,22 +21,18 @@ fn entry(mode: &'static ReplicationMode, is_chosen: bool) -> Choice {
 pub(super) fn current(run: &Run) -> Choice {
     let session = &run.session;
     if is_unreplicated(run) {
-        return Choice::new("single", replication_modes::no_replication(), true, Change::Nothing);
+        let preset = replication_modes::no_replication();
+        return Choice::new(
+            preset.id,
+            [preset.phrase, preset.explanation, preset.system],
+            true,
+            Change::Nothing,
+        );
     }
-    let Some(mut mode) = replication_modes::current(session) else {
-        return Choice::custom(session.about().title.to_owned(), session.about().summary, "");
-    };
-    let setting = |id| replication_modes::setting(session, id);
     // With a replication factor of 1, “every backup” is none. A shard that has a backup anyway doesn't wait for it.
-    if setting("acks") == Some(0) && mode.id == "synchronous" {
-        mode = replication_modes::MODES.iter().find(|mode| mode.id == "asynchronous").unwrap_or(mode);
-    }
-    match ["r", "w", "reads", "writes"].map(setting) {
-        [Some(r), Some(w), Some(0), Some(0)] if mode.id == "custom-quorums" => {
-            let replicas = replication_modes::replication_factor(session);
-            Choice { says: texts::quorums(r.min(replicas), w.min(replicas)), ..entry(mode, true) }
-        }
-        _ => entry(mode, true),
+    match replication_modes::current_among(session, session.group_size().max(2)) {
+        Some(mode) => Choice { says: mode.phrase(session), ..entry(mode, true) },
+        None => Choice::custom(session.about().title.to_owned(), session.about().summary, ""),
     }
 }
 

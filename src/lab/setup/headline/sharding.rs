@@ -74,7 +74,7 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
     let was_sharded = scenario.partitioning.is_some();
     change_scheme(&mut scenario, scheme.and_then(partitioning::find));
     if !was_sharded {
-        forget_quorum_placement(&mut scenario, scheme.is_none());
+        forget_protocol_placement(&mut scenario, scheme.is_none());
     }
     if let Some(chosen) = &mut scenario.partitioning {
         let mut default = |id: &str, value| {
@@ -102,9 +102,12 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
     }
 }
 
-/// The quorum protocol can keep each key on only N nodes by itself. Both a sharding scheme and “no sharding” replace that.
-fn forget_quorum_placement(scenario: &mut Scenario, on_every_node: bool) {
-    scenario.protocol.parameters.remove("n");
+/// Some protocols can keep each key on only a few nodes by themselves. Both a sharding scheme and “no sharding” replace that.
+fn forget_protocol_placement(scenario: &mut Scenario, on_every_node: bool) {
+    let entry = netsplit_protocols::find(&scenario.protocol.name);
+    if let Some(id) = entry.and_then(|entry| entry.profile().replication_factor) {
+        scenario.protocol.parameters.remove(id);
+    }
     if on_every_node {
         scenario.sites.iter_mut().for_each(|site| site.replicas = 0);
     }

@@ -37,7 +37,6 @@ texts! {
     within(distance) = "within {distance}";
     IN_ONE_PLACE = "in one place";
 
-    quorums(reads, writes) = "leaderless (R = {reads}, W = {writes})";
 
     NO_SHARDING = "no sharding";
     NO_SHARDING_EXPLAINED = "Every replica stores every key.";

@@ -232,8 +232,14 @@ mod tests {
     }
 
     fn commands() -> Vec<Command> {
-        let command =
-            |id, target| Command { id, title: "A title", summary: "A sentence.", done: "did it", target };
+        let command = |id, target| Command {
+            id,
+            title: "A title",
+            summary: "A sentence.",
+            done: "did it",
+            target,
+            promotion: None,
+        };
         vec![command("compact", false), command("transfer", true)]
     }
 

@@ -100,7 +100,7 @@ impl Describer<'_> {
                 let (node, target) = (self.node(*node), target.map_or("?", |target| self.node(target)));
                 let known = about.commands.iter().find(|known| known.id == command);
                 let past = known.map_or(texts::GAVE_A_COMMAND, |known| known.done);
-                let promotes = matches!(command.as_str(), "force" | "promote");
+                let promotes = known.is_some_and(|known| known.promotion.is_some());
                 phrase!(
                     self,
                     past.replace("{node}", node).replace("{target}", target),

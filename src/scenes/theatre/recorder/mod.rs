@@ -6,15 +6,17 @@ mod crowd;
 mod snapshot;
 
 use netsplit_protocols::Entry;
+use netsplit_scenario::build::Built;
 use netsplit_scenario::format::read;
 use netsplit_scenario::format::tree::{Tree, Value as Written};
 use netsplit_scenario::link::{SharedRun, encode};
-use netsplit_scenario::model::{Client, ParameterValue, Step, StepAction};
+use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_scenario::{Problem, Runner, Scenario};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{self, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, OpId, Value};
+use netsplit_sim::protocol::Needs;
 use netsplit_sim::setup::{self, Position};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
@@ -257,12 +259,7 @@ impl Recorder {
             asked: op.invoked,
             answered: op.returned.filter(|_| op.outcome.is_success()),
         });
-        let Scenario { protocol, nodes, .. } = self.play.scenario();
-        let needed = match protocol.parameters.get("r") {
-            Some(ParameterValue::Count(needed)) => *needed,
-            _ if protocol.name == "abd" => nodes.len() as u64 / 2 + 1,
-            _ => 1,
-        };
+        let needed = nodes_per_read(self.play.built());
         let recording = Recording::new(snapshots, calls.collect(), complete, act.pace);
         Ok(Recording { needed, photo: self.photo.clone(), ..recording })
     }
@@ -385,5 +382,40 @@ impl Recorder {
             self.purchases[index] = Purchase { asked: None, told, told_at: self.play.cluster().now() };
         }
         Ok(())
+    }
+}
+
+/// How many nodes have to respond to a read, according to the protocol's contract.
+fn nodes_per_read(built: &Built) -> u64 {
+    match (built.entry.contract)(&built.parameters, built.group_size).reads {
+        Needs::Any(nodes) => nodes.into(),
+        Needs::Primary(others) => u64::from(others) + 1,
+        Needs::Roles(_) => 1,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_scenario::format::text;
+
+    use super::*;
+
+    #[test]
+    fn a_read_needs_as_many_nodes_as_the_contract_says() {
+        for (protocol, nodes, needed) in [
+            (r#"name = "abd""#, 3, 2),
+            (r#"name = "gossip""#, 3, 1),
+            (r#"name = "raft""#, 5, 3),
+            (r#"name = "primary-backup""#, 3, 1),
+            (r#"name = "quorum", r = 30, w = 1, timeout_ms = 2"#, 32, 30),
+            (r#"name = "quorum", r = 2, w = 1"#, 31, 2),
+        ] {
+            let nodes: Vec<String> = (1..=nodes).map(|node| format!(r#"{{ name = "n{node}" }}"#)).collect();
+            let scenario =
+                text::parse(&format!("protocol = {{ {protocol} }}\nnodes = [{}]", nodes.join(", ")));
+            let runner =
+                Runner::new(scenario.expect("it parses"), netsplit_protocols::ALL).expect("it is valid");
+            assert_eq!(nodes_per_read(runner.built()), needed, "{protocol}");
+        }
     }
 }

@@ -63,6 +63,7 @@ impl Protocol for Sets {
                 summary: "It notes it.",
                 done: "told {node} to note it",
                 target: false,
+                promotion: None,
             }],
             transactions: false,
         }
