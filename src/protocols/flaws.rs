@@ -51,6 +51,8 @@ macro_rules! flaws {
     ($($name:ident, $id:literal, $detection:ident, $title:literal, $explanation:literal;)+) => {
         /// The deliberate flaw that is switched on. `as u64` gives the value of the parameter.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+        // A protocol doesn't have to export its flaws.
+        #[allow(unreachable_pub)]
         pub enum Flaw {
             /// The correct protocol.
             #[default]
@@ -58,6 +60,7 @@ macro_rules! flaws {
             $(#[doc = $explanation] $name,)+
         }
 
+        #[allow(unreachable_pub)]
         impl Flaw {
             /// Every flaw except `None`, in order.
             pub const ALL: &[$crate::flaws::Description] = &[$($crate::flaws::Description {

@@ -1,4 +1,5 @@
-//! The reasons that protocols give while they run. Their other texts are in their `about`, `contract`, `profile` and `view`.
+//! The reasons that protocols give while they run. A reason that needs no other wording can instead be a constant in its
+//! protocol's folder. The protocols' other texts are in their `about`, `contract`, `profile` and `view`.
 
 use netsplit_texts::texts;
 

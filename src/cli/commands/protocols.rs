@@ -1,7 +1,7 @@
 //! `netsplit protocols`: what every protocol says of itself.
 //!
-//! As JSON, `protocols` is a list of `id`, `title`, `summary`, `paper`, `parameters` (`id`, the `name` in scenarios, `title`,
-//! `summary`, `kind`, and the bounds and default in a cluster of three nodes: `least`, `most`, `default` and `unit`, times in
+//! As JSON, `protocols` is a list of `id`, `title`, `summary`, `paper`, `shardable`, `parameters` (`id`, the `name` in scenarios,
+//! `title`, `summary`, `kind`, and the bounds and default in a cluster of three nodes: `least`, `most`, `default` and `unit`, times in
 //! milliseconds; for a choice `of` and `default`), `messages`, `timers` and `notes` (`name`, `summary`), `commands` (`id`,
 //! `title`, `summary`, `done`, `target`: whether it is about another node), and, at the defaults in a cluster of three nodes,
 //! `calls` (the kinds of operation that it carries out), `promises` and `contract`: `consistency`, `durability`, `reads` and
@@ -85,6 +85,7 @@ fn json_of(entry: &Entry) -> Value {
         "title": about.title,
         "summary": about.summary,
         "paper": about.paper,
+        "shardable": entry.sharded.is_some(),
         "parameters": about.parameters.iter().map(parameter_json).collect::<Vec<_>>(),
         "calls": calls(entry),
         "messages": kinds(&about.messages),
@@ -269,7 +270,8 @@ mod tests {
         for key in keys {
             assert!(!quorum[key].is_null(), "{key}");
         }
-        for protocol in list {
+        for (protocol, entry) in list.iter().zip(netsplit_protocols::ALL) {
+            assert_eq!(protocol["shardable"], entry.sharded.is_some(), "{}", protocol["id"]);
             let contract = &protocol["contract"];
             for key in ["consistency", "durability"] {
                 assert!(

@@ -10,9 +10,6 @@ const ask = (...words) => JSON.parse(execFileSync(process.env.NETSPLIT_CLI, word
 const PROTOCOLS = ask('protocols', '--json').protocols;
 const PARTITIONERS = ask('partitioners', '--json');
 
-// Protocols that can't be sharded.
-const UNSPLIT = ['masking', 'two-phase-commit', 'broadcast', 'paxos', 'chain', 'lock'];
-
 // mulberry32: small, and good enough to pick test cases.
 function generator(seed) {
   let state = seed >>> 0;
@@ -41,7 +38,7 @@ export function randomScenario(seed) {
   // In turn, so that few scenarios are enough for all. Every second one splits its data.
   const turn = Math.floor(seed / 2);
   const protocol = PROTOCOLS[turn % PROTOCOLS.length];
-  const isSplit = seed % 2 === 1 && !UNSPLIT.includes(protocol.id);
+  const isSplit = seed % 2 === 1 && protocol.shardable;
   const scheme = PARTITIONERS.schemes[turn % PARTITIONERS.schemes.length];
   const copies = whole(1, 3);
   const draw = (parameter) => {

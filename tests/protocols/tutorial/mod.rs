@@ -72,6 +72,12 @@ fn the_guarantees_hold_under_random_faults_within_the_contract() {
 }
 
 #[test]
+fn random_faults_expose_the_deliberate_flaw() {
+    let subject = Subject { flaw: 1, ..Subject::from(&ENTRY[0]) };
+    assert!((0..1_000).any(|seed| !Trial::new(&subject, seed).report(&subject).broken.is_empty()));
+}
+
+#[test]
 fn a_write_takes_as_many_messages_as_the_profile_says() {
     let cost = &write_all::profile::PROFILE.write_costs[0];
     for nodes in [1, 3, 5] {
@@ -89,6 +95,7 @@ fn the_manual_shows_the_whole_example() {
         ("write_all.rs", include_str!("write_all.rs")),
         ("write_all/about.rs", include_str!("write_all/about.rs")),
         ("write_all/contract.rs", include_str!("write_all/contract.rs")),
+        ("write_all/flaws.rs", include_str!("write_all/flaws.rs")),
         ("write_all/profile.rs", include_str!("write_all/profile.rs")),
     ];
     for (file, source) in files {

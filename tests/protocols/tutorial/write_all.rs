@@ -3,6 +3,7 @@
 
 mod about;
 mod contract;
+mod flaws;
 pub(crate) mod profile;
 
 use netsplit_protocols::parts::state_machine::StateMachine;
@@ -17,14 +18,18 @@ use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;
 
 pub(crate) use contract::{calls, contract};
+use flaws::Flaw;
 
 const PRIMARY: NodeId = NodeId(0);
+/// Users read this reason, but it is also part of the run hash, so changing it changes stored runs.
+const UNSUPPORTED: &str = "this store supports only reads, writes and deletes";
 
 #[derive(Clone)]
 pub(crate) struct WriteAll {
     me: NodeId,
     nodes: u16,
     resend_after: Span,
+    flaw: Flaw,
     disk: Disk,
     /// On the primary: the writes that are not yet acknowledged. A crash loses this list, and their clients time out.
     pending: Vec<Pending>,
@@ -62,7 +67,9 @@ impl WriteAll {
         // For a retry, `apply` returns the original answer and doesn't write again.
         let (answer, changed) =
             self.disk.data.apply(request.op, request.call, Version { counter, node: PRIMARY });
-        context.sync();
+        if self.flaw != Flaw::AcksBeforeSync {
+            context.sync();
+        }
         if changed {
             context.visible(request.call.key(), request.op);
         }
@@ -122,7 +129,8 @@ impl Protocol for WriteAll {
     }
 
     fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
-        Self { me, nodes, resend_after: Span(parameters[0]), disk, pending: Vec::new() }
+        let (resend_after, flaw) = (Span(parameters[0]), Flaw::at(parameters, 1));
+        Self { me, nodes, resend_after, flaw, disk, pending: Vec::new() }
     }
 
     fn stable(&mut self) -> &mut Disk {
@@ -134,7 +142,7 @@ impl Protocol for WriteAll {
             _ if self.me != PRIMARY => context.reply(request, Answer::Redirect(PRIMARY)),
             Call::Read { key } => context.reply(request, self.disk.data.read(key)),
             Call::Write { .. } => self.write(request, context),
-            _ => context.reply(request, Answer::Refused("this store only reads and writes")),
+            _ => context.reply(request, Answer::Refused(UNSUPPORTED)),
         }
     }
 
@@ -151,6 +159,7 @@ impl Protocol for WriteAll {
 
     fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
         self.resend_after = Span(parameters[0]);
+        self.flaw = Flaw::at(parameters, 1);
     }
 
     fn forge(message: &mut Message, value: Value) {

@@ -117,7 +117,9 @@ fn every_protocol_has_its_phrases() {
         );
     }
     for entry in netsplit_protocols::ALL {
-        assert!(cases.iter().any(|(protocol, ..)| *protocol == (entry.about)().id));
+        let id = (entry.about)().id;
+        let chosen = super::replication::current(opened(five_nodes(id, &[])).run(Side::A));
+        assert!(entry.profile().presets.iter().any(|preset| preset.id == chosen.id), "{id}: {}", chosen.says);
     }
     let one_shard = Scenario { partitioning: Some(Partitioning::new("none")), ..five_nodes("raft", &[]) };
     assert!(sentence_of(&opened(one_shard)).ends_with("Raft consensus, a single shard."));

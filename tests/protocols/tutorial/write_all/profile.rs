@@ -26,5 +26,6 @@ pub(crate) static PROFILE: Profile = Profile {
     coordinator: Coordinator::Primary,
     write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas, rounds: 1 },
     why_not_guaranteed: super::contract::why_not_guaranteed,
+    flaws: super::Flaw::ALL,
     ..Profile::DEFAULT
 };
