@@ -3,6 +3,7 @@
 use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Promotion;
 use netsplit_sim::time::Span;
 
 use super::model::{Command, Item, Menu};
@@ -63,8 +64,9 @@ impl Map<'_> {
         {
             return None;
         }
-        let (index, force) =
-            (0..).zip(&run.session.about().commands).find(|(_, command)| command.id == "force")?;
+        let (index, force) = (0..)
+            .zip(&run.session.about().commands)
+            .find(|(_, command)| command.promotion == Some(Promotion::Forced))?;
         Some(Item::new(
             "fail-over",
             texts::MAKE_PRIMARY,
