@@ -266,6 +266,8 @@ impl Protocol for Broadcast {
     fn view(&self, view: &mut ReplicaView) {
         view.leads = self.order == Order::Total && self.me == SEQUENCER;
         view.role = if view.leads { "sequencer" } else { "replica" };
+        view.summary = self.summary();
+        view.has_own_values = self.apply == Apply::Transfer;
         self.view_keys(view);
     }
 

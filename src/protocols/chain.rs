@@ -21,6 +21,7 @@ mod about;
 mod contract;
 mod flaws;
 pub(crate) mod profile;
+mod view;
 
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable_parts;
@@ -244,6 +245,7 @@ impl Protocol for Chain {
             me if me == self.tail => "tail",
             _ => "middle",
         };
+        view.summary = self.summary();
         self.disk.machine.view(view);
     }
 

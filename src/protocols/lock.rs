@@ -27,10 +27,11 @@ mod contract;
 mod flaws;
 mod message;
 pub(crate) mod profile;
+mod view;
 
 use netsplit_sim::durable::Kept;
 use netsplit_sim::durable_parts;
-use netsplit_sim::frame::{Column, Fact, Inspection, ReplicaView, Shape, Stores};
+use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, Value, Version};
 use netsplit_sim::observe::caption::{Caption, Lane, Topic};
@@ -449,16 +450,12 @@ impl Protocol for Lock {
             _ => "worker",
         };
         view.stores = if self.me == STORAGE { Stores::Data } else { Stores::Nothing };
+        view.summary = self.summary();
         self.disk.machine.view(view);
     }
 
     fn inspect(&self, inspection: &mut Inspection) {
         inspection.fields.push(("writes waiting for the lock", self.waiting.len().to_string()));
-        let highest = (self.me == STORAGE).then(|| format!("highest token {}", self.disk.highest.get()));
-        let captions = [self.service_caption(), self.worker_caption()].into_iter().flatten();
-        let facts = highest.into_iter().chain(captions.map(|caption| caption.text));
-        let meaning = "Each [lease] has a higher [fencing token]. Storage rejects a token below the highest that it has seen.";
-        inspection.columns.push(Column::new("Lock", meaning, facts.map(|text| Fact::new(text, Shape::None))));
     }
 
     fn keeps_key(&self, _key: Key) -> bool {

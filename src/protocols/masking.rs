@@ -137,6 +137,7 @@ impl Protocol for Masking {
 
     fn view(&self, view: &mut ReplicaView) {
         view.role = "replica";
+        view.byzantine_limit = Some(self.rule.limit);
         self.disk.view(view);
     }
 

@@ -229,6 +229,7 @@ impl Protocol for Paxos {
         if is_only_acceptor && !self.settings.announces {
             view.stores = Stores::Votes;
         }
+        view.summary = self.summary();
         self.disk.learned.view(view);
     }
 

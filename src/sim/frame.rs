@@ -139,8 +139,31 @@ pub struct ReplicaView {
     pub foreign_keys: Vec<Key>,
     /// On a leader: the nodes that aren't members of its cluster. A removed node may not know that itself.
     pub non_members: Vec<NodeId>,
-    /// The keys that it has locked for a transaction.
-    pub locks: Vec<Key>,
+    /// The state that the protocol is about, such as a lock's token. The map draws each column as one short line, so every
+    /// node lists the same one or two columns at all times, even if they are empty.
+    pub summary: Vec<Column>,
+    /// `None` unless the protocol is designed to tolerate Byzantine nodes.
+    pub byzantine_limit: Option<ByzantineLimit>,
+    /// Whether its values are its own, such as a balance, and so aren't meant to equal those of other nodes.
+    pub has_own_values: bool,
+}
+
+/// Tolerating f Byzantine nodes takes more than `factor` × f nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ByzantineLimit {
+    pub factor: u16,
+}
+
+impl ByzantineLimit {
+    /// The most Byzantine nodes that a cluster of this size tolerates.
+    pub fn tolerated(self, nodes: u16) -> u16 {
+        nodes.saturating_sub(1).checked_div(self.factor).unwrap_or(0)
+    }
+
+    /// The smallest cluster that tolerates this many Byzantine nodes.
+    pub fn nodes_needed(self, byzantine: u16) -> u32 {
+        u32::from(self.factor) * u32::from(byzantine) + 1
+    }
 }
 
 /// What a node stores in its role.
@@ -186,6 +209,23 @@ impl ReplicaView {
     pub fn count_keys(&self) -> usize {
         self.keys.chunk_by(|one, next| one.key == next.key).count()
     }
+
+    /// The keys that it has locked for a transaction.
+    pub fn locks(&self) -> impl Iterator<Item = Key> {
+        self.shapes().filter_map(|shape| if let Shape::Lock(key) = shape { Some(*key) } else { None })
+    }
+
+    /// The node from which it gets every write, if the nodes form a chain.
+    pub fn predecessor(&self) -> Option<NodeId> {
+        self.shapes().find_map(|shape| match shape {
+            Shape::Position { predecessor, .. } => *predecessor,
+            _ => None,
+        })
+    }
+
+    fn shapes(&self) -> impl Iterator<Item = &Shape> {
+        self.summary.iter().flat_map(|column| &column.facts).map(|fact| &fact.shape)
+    }
 }
 
 /// A node's state for the Node state panel. The log, the versions and the columns are drawn for all nodes side by side. The
@@ -200,6 +240,15 @@ pub struct Inspection {
     pub columns: Vec<Column>,
     /// What else it keeps: hints that wait, version vectors, what differs from another replica.
     pub tables: Vec<TableView>,
+}
+
+impl Inspection {
+    /// Puts the columns of a [`ReplicaView::summary`] first, except those that the protocol has listed in more detail.
+    pub fn add_summary(&mut self, mut summary: Vec<Column>) {
+        summary.retain(|column| self.columns.iter().all(|known| known.title != column.title));
+        summary.append(&mut self.columns);
+        self.columns = summary;
+    }
 }
 
 /// One kind of state, such as locks or version vectors.
@@ -257,6 +306,22 @@ pub enum Shape {
     Replies(Vec<(NodeId, bool)>),
     /// How many replies have arrived, and how many are needed.
     Tally(u32, u32),
+    /// The node's position in a chain, from 1.
+    Position {
+        number: u16,
+        of: u16,
+        predecessor: Option<NodeId>,
+    },
+    /// The fencing token of a lock that the node believes it holds.
+    Token(u64),
+    /// The lowest proposal number or token that the node still accepts.
+    Minimum(u64),
+    Proposal {
+        number: u64,
+        value: Value,
+    },
+    /// The number of messages that the node has received, but may not deliver yet.
+    HeldBack(usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

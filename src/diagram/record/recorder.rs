@@ -227,7 +227,7 @@ fn state(cluster: &Cluster, node: NodeId, scope: Scope) -> State {
         has_key: !values.is_empty() || view.part.is_none() && view.sharding.is_none(),
         values,
         log: entries.collect(),
-        locks: view.locks,
+        locks: view.locks().collect(),
         ..State::default()
     }
 }

@@ -1,4 +1,4 @@
-//! The state that the Node state panel and the diagram's lanes show.
+//! The state that the map, the Node state panel and the diagram's lanes show.
 
 use netsplit_sim::frame::{Column, Counter, EntryView, Fact, Inspection, LOG_SHOWN, LogView, Shape};
 use netsplit_sim::ids::NodeId;
@@ -94,11 +94,23 @@ impl Broadcast {
         Some(Caption::new(Topic::Vote, caption.text, "holding"))
     }
 
+    fn held_back(&self) -> usize {
+        self.disk.held().len() + self.disk.early.as_map().values().flatten().count()
+    }
+
+    pub(super) fn summary(&self) -> Vec<Column> {
+        let fact = match self.held_back() {
+            0 => Fact::new("none held back", Shape::None),
+            messages => Fact::new("holds back", Shape::HeldBack(messages)),
+        };
+        let meaning = "A message that arrives too early waits in the hold-back queue.";
+        vec![Column::new("Held back", meaning, [fact])]
+    }
+
     pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
         let (log, time) = (&self.disk.journal.log, self.time());
         inspection.fields.push(("delivered", log.len().to_string()));
-        let held_back = self.disk.held().len() + self.disk.early.as_map().values().flatten().count();
-        inspection.fields.push(("held back", held_back.to_string()));
+        inspection.fields.push(("held back", self.held_back().to_string()));
         if self.retransmission.is_on() {
             inspection.fields.push(("unacknowledged messages", self.disk.outbox.len().to_string()));
         }

@@ -4,6 +4,7 @@
 //! A round's token tells the nodes what to do. `[version, value]` asks them to store a value. No token, or a
 //! read's `[attempt]`, asks for their copy.
 
+use netsplit_sim::frame::ByzantineLimit;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId, Value, Version};
 use netsplit_sim::protocol::{Answer, Ballot, Token, Weighed};
@@ -22,6 +23,7 @@ type Report = Option<(Value, Version)>;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rule {
     pub(super) nodes: u16,
+    pub(super) limit: ByzantineLimit,
     /// f: the most Byzantine nodes that a cluster of this size tolerates.
     pub(super) max_byzantine: u16,
     /// The most votes that a forged value can get: f, or 0 if values are signed. A value needs more votes
@@ -36,10 +38,12 @@ pub(super) struct Rule {
 impl Rule {
     pub(super) fn new(parameters: &[u64], nodes: u16) -> Self {
         let signed = parameters.first() == Some(&1);
-        let max_byzantine = (nodes - 1) / if signed { 3 } else { 4 };
+        let limit = ByzantineLimit { factor: if signed { 3 } else { 4 } };
+        let max_byzantine = limit.tolerated(nodes);
         let max_forged_votes = if signed { 0 } else { max_byzantine };
         Self {
             nodes,
+            limit,
             max_byzantine,
             max_forged_votes,
             quorum: (nodes + max_byzantine + max_forged_votes) / 2 + 1,

@@ -1,12 +1,12 @@
-//! The state that the Node state panel and the diagram's lanes show.
+//! The state that the map, the Node state panel and the diagram's lanes show.
 
 use netsplit_sim::frame::{Column, Fact, Inspection, Shape};
 use netsplit_sim::ids::Key;
 use netsplit_sim::observe::caption::{Caption, Topic};
 
-use super::Paxos;
 use super::message::proposal_caption;
 use super::proposer::Phase;
+use super::{Instance, Paxos};
 
 impl Paxos {
     pub(super) fn proposer_caption(&self, key: Key) -> Option<Caption> {
@@ -31,22 +31,43 @@ impl Paxos {
         }
     }
 
+    /// Describes only the highest key with a promise, because a run can have 1,000 instances and goes through them in order.
+    pub(super) fn summary(&self) -> Vec<Column> {
+        let latest = self.disk.instances.as_map().iter().rfind(|(_, instance)| instance.promised > 0);
+        let mut columns = acceptor_columns(latest);
+        if latest.is_none() && self.me.0 < self.acceptors() {
+            columns[0].facts.push(Fact::new("no promise yet", Shape::None));
+        }
+        columns
+    }
+
     pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
         inspection.fields.push(("acceptors", self.acceptors().to_string()));
         inspection.fields.push(("majority", self.majority().to_string()));
-        let (mut acceptor, mut proposer) = (Vec::new(), Vec::new());
+        inspection.columns.extend(acceptor_columns(self.disk.instances.as_map()));
+        let mut proposer = Vec::new();
         let fact = |key, caption: Caption, shape| Fact::new(caption.text, shape).of_key(key);
-        for &key in self.disk.instances.as_map().keys() {
-            acceptor.extend(self.acceptor_caption(key).map(|caption| fact(key, caption, Shape::None)));
-        }
         for (&key, attempt) in &self.attempts {
             let tally = Shape::Tally(attempt.agreed.count(), self.majority().into());
             proposer.extend(self.proposer_caption(key).map(|caption| fact(key, caption, tally)));
         }
-        let meaning = "A [Paxos] acceptor rejects every proposal number below the one that it has promised. A value is chosen \
-                       once a majority has accepted it under the same number, which is shown in parentheses.";
-        inspection.columns.push(Column { title: "Acceptor", meaning, facts: acceptor });
         let meaning = "A proposer first collects promises from a majority, and then asks the acceptors to accept a value.";
         inspection.columns.push(Column { title: "Proposal in progress", meaning, facts: proposer });
     }
+}
+
+fn acceptor_columns<'a>(instances: impl IntoIterator<Item = (&'a Key, &'a Instance)>) -> Vec<Column> {
+    let meaning = "A [Paxos] acceptor rejects every proposal number below the one that it has promised.";
+    let mut promised = Column::new("Promised", meaning, []);
+    let meaning = "A value is chosen once a majority has accepted it under the same number, which is shown in parentheses.";
+    let mut accepted = Column::new("Accepted", meaning, []);
+    for (&key, instance) in instances.into_iter().filter(|(_, instance)| instance.promised > 0) {
+        promised.facts.push(Fact::new("promised", Shape::Minimum(instance.promised)).of_key(key));
+        if let Some((number, cell)) = instance.accepted {
+            accepted
+                .facts
+                .push(Fact::new("accepted", Shape::Proposal { number, value: cell.value }).of_key(key));
+        }
+    }
+    vec![promised, accepted]
 }

@@ -75,6 +75,7 @@ impl Sharded {
             if let Some(member) = self.disk.members.get(id) {
                 member.view(&mut inner);
                 member.inspect(&mut inside);
+                inside.add_summary(std::mem::take(&mut inner.summary));
             }
             let members: Vec<String> =
                 copy.shard.members.iter().map(|&node| Endpoint::from(node).to_string()).collect();
@@ -122,10 +123,17 @@ impl Sharded {
 fn translate(shape: &mut Shape, members: &[NodeId]) {
     let translate = |node: &mut NodeId| *node = members.get(node.index()).copied().unwrap_or(*node);
     match shape {
-        Shape::Node(node) => translate(node),
+        Shape::Node(node) | Shape::Position { predecessor: Some(node), .. } => translate(node),
         Shape::Counters(counters) => counters.iter_mut().for_each(|counter| translate(&mut counter.node)),
         Shape::Replies(replies) => replies.iter_mut().for_each(|(node, _)| translate(node)),
-        Shape::None | Shape::Lock(_) | Shape::Tally(..) => {}
+        Shape::None
+        | Shape::Lock(_)
+        | Shape::Tally(..)
+        | Shape::Position { .. }
+        | Shape::Token(_)
+        | Shape::Minimum(_)
+        | Shape::Proposal { .. }
+        | Shape::HeldBack(_) => {}
     }
 }
 

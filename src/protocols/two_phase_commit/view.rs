@@ -1,4 +1,4 @@
-//! The state that the Node state panel shows: locks, votes and decisions, and which node is waiting for which.
+//! The state that the map and the Node state panel show: locks, votes and decisions, and which node is waiting for which.
 
 use netsplit_sim::frame::{Column, Fact, Inspection, Leaderless, Part, ReplicaView, Shape, TableView};
 use netsplit_sim::history::Many;
@@ -17,8 +17,7 @@ impl TwoPhaseCommit {
             (true, None) => "participant",
         };
         view.part = Some(Part { first: self.me.0.into(), every: self.nodes.into() });
-        let parts = self.disk.prepared.as_map().values().flat_map(|prepared| &prepared.parts);
-        view.locks = parts.map(|(part, _)| part.call.key()).collect();
+        view.summary = vec![self.locks()];
         self.disk.machine.view(view);
     }
 
@@ -27,14 +26,18 @@ impl TwoPhaseCommit {
         let keys = format!("k{first}, k{}, …", first + u32::from(self.nodes));
         inspection.fields.push(("keys", keys));
         inspection.tables.extend([self.doubts(), self.blocked(), self.coordinated()]);
-        inspection.columns.extend([self.locks(), self.own_votes(), self.votes_received(), self.decisions()]);
+        inspection.columns.extend([self.own_votes(), self.votes_received(), self.decisions()]);
     }
 
     fn locks(&self) -> Column {
         let parts = self.disk.prepared.as_map().values().flat_map(|prepared| &prepared.parts);
         let facts = parts.map(|(part, _)| Fact::new(call(part.call), Shape::Lock(part.call.key())));
         let meaning = "In [two-phase commit], a participant that votes yes keeps its keys locked until it learns the decision.";
-        Column::new("Locks", meaning, facts)
+        let mut column = Column::new("Locks", meaning, facts);
+        if column.facts.is_empty() {
+            column.facts.push(Fact::new("no locks", Shape::None));
+        }
+        column
     }
 
     fn own_votes(&self) -> Column {

@@ -1,6 +1,7 @@
 //! Describes script steps, operations and events in English. The time bar, the event log, screen reader announcements and
 //! the command line all use these texts.
 
+pub mod facts;
 pub mod fault_spans;
 pub mod markup;
 pub mod queries;

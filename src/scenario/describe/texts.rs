@@ -185,3 +185,8 @@ texts! {
     ACKNOWLEDGED_WRITE = "acknowledged write";
     overwritten(writes_were) = "{writes_were} overwritten by a concurrent write. Last-write-wins does that by design, so it is counted separately from lost writes.";
 }
+
+// The state of a node.
+texts! {
+    position_in_chain(number, of) = "{number} of {of}";
+}

@@ -103,7 +103,7 @@ impl<'a> Measurer<'a> {
                 self.session.cluster().milestones().iter().map(count).sum::<u64>() as f64
             }
             ["locks", node] => {
-                self.session.cluster().view(self.session.find(node)?.node()?).locks.len() as f64
+                self.session.cluster().view(self.session.find(node)?.node()?).locks().count() as f64
             }
             ["field", node, field] => {
                 let fields = self.session.inspect(self.session.find(node)?.node()?).fields;

@@ -33,6 +33,7 @@ impl Cluster {
     pub fn inspect(&self, node: NodeId) -> Inspection {
         let mut inspection = Inspection::default();
         self.state.replicas.inspect(node, &self.state.nodes[node.index()].parameters, &mut inspection);
+        inspection.add_summary(self.view(node).summary);
         inspection
     }
 

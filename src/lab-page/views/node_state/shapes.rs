@@ -31,6 +31,8 @@ pub(super) fn fact(run: &Run, fact: &Fact) -> Html {
         Shape::Counters(counters) => first(counters, MOST, counter),
         Shape::Replies(replies) => first(replies, MOST, reply),
         Shape::Tally(has, needs) => tally(*has, *needs),
+        Shape::Token(token) => html! { <>{ token.to_string() }{ " " }{ icon(Icon::LOCK) }</> },
+        other => describe::facts::shape(other, &run.names).into(),
     };
     html! {
         <span class={classes!("fact", matches!(fact.shape, Shape::Lock(_)).then_some("lock"))}>

@@ -3,13 +3,12 @@
 use netsplit_checkers::Verdict;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
-use netsplit_sim::frame::{KeyView, Shape};
+use netsplit_sim::frame::KeyView;
 use netsplit_sim::history::{Call, CallKind};
 use netsplit_sim::ids::Key;
 
 use super::visible;
 use crate::run::Run;
-use crate::run::large_cluster::IN_FULL;
 
 /// How many of the latest operations decide which key is the busiest.
 const LOOK_BACK: usize = 2_000;
@@ -73,14 +72,7 @@ fn find(run: &mut Run, reason: Reason) -> Option<Key> {
 }
 
 fn locked(run: &Run) -> Option<Key> {
-    // Only transactions take locks, and inspecting every node isn't free.
-    let nodes = visible(run).filter(|_| run.session.about().transactions).take(IN_FULL);
-    let columns = nodes.flat_map(|node| run.session.inspect(node.id).columns);
-    let locks = columns.flat_map(|column| column.facts).filter_map(|fact| match fact.shape {
-        Shape::Lock(key) => Some(key),
-        _ => None,
-    });
-    locks.min()
+    visible(run).flat_map(|node| node.replica.locks()).min()
 }
 
 fn with_siblings(run: &Run) -> Option<Key> {
