@@ -45,6 +45,9 @@ pub struct Profile {
     /// How long an acknowledged write normally waits for a timer before every replica shows it, as a time parameter and a
     /// multiple of it. The lab doesn't report a replica as lagging before then.
     pub propagation_delay: Option<(&'static str, u64)>,
+    /// Whether replicas merge each other's states. Then a write also reaches a replica through third nodes, and a counter's
+    /// version doesn't say which additions it includes.
+    pub merges_states: bool,
     /// Why the contract for these parameters and this number of nodes lacks a guarantee, as a sentence. It is shown when the
     /// guarantee is violated, and is only called for one that the contract lacks. `None` gives a generic sentence.
     pub why_not_guaranteed: fn(&[u64], u16, Promise) -> Option<&'static str>,
@@ -80,6 +83,7 @@ impl Profile {
         election_notes: None,
         write_quorum: |_, _| WriteQuorum::Replicas { count: 1, rounds: 1 },
         propagation_delay: None,
+        merges_states: false,
         why_not_guaranteed: |_, _, _| None,
         purpose: Purpose::Store,
         has_registers: |_| true,

@@ -37,7 +37,7 @@ pub(super) fn link(mark: &LinkMark, prefix: &str) -> Html {
     }
 }
 
-fn stroke(
+pub(super) fn stroke(
     class: &'static str,
     Curve { from, control, to }: Curve,
     [start, end]: [Option<&'static str>; 2],

@@ -10,6 +10,7 @@ pub(crate) mod keys;
 mod link;
 pub(crate) mod menu;
 mod node;
+mod summary;
 pub(crate) mod texts;
 
 use std::rc::Rc;
@@ -118,6 +119,7 @@ pub(crate) fn lower_layer(picture: &MapPicture, prefix: &str) -> Html {
                 { for picture.links.iter().filter(|mark| !mark.is_cable).map(|mark| link(mark, prefix)) }
             </g>
             { for picture.moves.iter().map(moving) }
+            <g>{ for picture.chain.iter().map(summary::arrow) }</g>
         </>
     }
 }
@@ -131,6 +133,7 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
             { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
             { crate::map::keys::overlay(picture) }
             { for picture.faults.iter().map(fault::tag) }
+            { for picture.tolerance.iter().map(summary::tolerance) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
             // A map of the world has no scale that is right everywhere.
             if picture.cards.is_empty() || picture.inside.is_some() { { scale(picture) } }

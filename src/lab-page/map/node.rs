@@ -7,7 +7,7 @@ use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
 use netsplit_lab::map::picture::{BLOCK, Housing, MapPicture, NodeMark, joined};
 use netsplit_lab::sharding::ShardReplica;
 
-use super::{menu_button, texts};
+use super::{menu_button, summary, texts};
 use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::prelude::*;
@@ -16,6 +16,7 @@ use crate::widgets::shapes::{circle, fitted, px, rect, symbol, text, translate};
 const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
 const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";
 const CROSS: &str = "M-8-8l16 16m0-16l-16 16";
+const WAVE: &str = "M-11 2q5.5-10 11-2t11-2";
 const PAUSE: &str = "M-5-9v18M5-9v18";
 /// The awning below a shop's sign.
 const AWNING: &str = "M-53-1a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0z";
@@ -61,6 +62,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                 <g aria-hidden="true">
                     if !picture.is_sharded { { face(mark, picture.detail) } }
                     { words(mark, picture) }
+                    { summary::lines(mark, picture.detail) }
                     { rank(mark, picture.detail) }
                     if picture.keys.as_ref().is_none_or(|keys| keys.has_letters) { { shards(mark) } }
                 </g>
@@ -88,6 +90,7 @@ fn face(mark: &NodeMark, detail: Detail) -> Html {
         (_, Some(value), _) => figure(value),
         (None, ..) => Html::default(),
         (Some(ReplicaState::UpToDate), ..) => sign(CHECK),
+        (Some(ReplicaState::Lagging), ..) => sign(WAVE),
         (Some(ReplicaState::Down), ..) => sign(CROSS),
         (Some(ReplicaState::Unreachable), ..) => figure("?"),
         (Some(ReplicaState::Disagrees), ..) => figure("≠"),

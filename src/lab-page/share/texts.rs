@@ -50,7 +50,7 @@ texts! {
 pub(crate) const MARKS: &[(&str, &str)] = &[
     (
         "disc",
-        "A node. A tick means that it is up to date, and a number counts writes: those it is missing, or those that are uncommitted or diverged.",
+        "A node. A tick means that it is up to date, a wave that it has just served a stale read, and a number counts writes: those it is missing, or those that are uncommitted or diverged.",
     ),
     ("card", "A node or a site. A site is a city or a data centre."),
     ("person", "A client, with its latency or its current problem."),

@@ -186,9 +186,8 @@ impl Run {
     /// Whether nodes list their shards by letter. Guided scenes and the directory refer to individual shards; elsewhere dots
     /// are enough.
     pub(crate) fn shows_shard_letters(&self) -> bool {
-        let is_directory =
-            self.session.scenario().partitioning.as_ref().is_some_and(|chosen| chosen.scheme == "directory");
-        self.session.is_sharded() && (is_directory || self.shown_owners().is_none())
+        let partitioning = self.session.scenario().partitioning.as_ref();
+        partitioning.is_some_and(|chosen| chosen.scheme == "directory" || self.shown_owners().is_none())
     }
 
     /// Whether the data is sharded. Always false from the viewpoint of a node.

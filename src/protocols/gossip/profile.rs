@@ -22,6 +22,7 @@ pub(crate) static PROFILE: Profile = Profile {
         source: "Demers et al. (PODC 1987): everything spreads in the background",
     }],
     propagation_delay: Some(("interval", 3)),
+    merges_states: true,
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT

@@ -34,7 +34,9 @@ impl Lock {
         match self.phase {
             Phase::Idle => None,
             Phase::Acquiring => Some(Fact::new("waits for lock", Shape::None)),
-            Phase::Preparing(token) | Phase::Writing(token) => Some(Fact::new("token", Shape::Token(token))),
+            Phase::Reading(token) | Phase::Preparing(token) | Phase::Writing(token) => {
+                Some(Fact::new("token", Shape::Token(token)))
+            }
         }
     }
 }

@@ -16,6 +16,11 @@ impl Cluster {
         writes.iter().map(|written| written.op).collect()
     }
 
+    /// Whether a node is running and has an acknowledged write on its disk. It may not have applied the write yet.
+    pub fn stores(&self, node: NodeId, op: OpId) -> bool {
+        self.acknowledged_write(op).is_some_and(|written| self.state.replicas.keeps(node, &written))
+    }
+
     /// Records what a handler did to earlier writes.
     pub(super) fn record_discarded_writes(&mut self, node: NodeId, event: EventId) {
         if !self.effects.fates.undeleted.is_empty() {

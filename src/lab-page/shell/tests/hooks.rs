@@ -303,3 +303,33 @@ fn the_menu_of_examples_has_headings_and_selects_the_open_example() {
     assert_eq!(selected, [examples::place_of("paxos-three-cities").to_string()]);
     assert_eq!(tags(&top, "optgroup label=").len(), examples::menu().len());
 }
+
+#[test]
+fn the_map_has_hooks_for_the_state_of_each_protocol() {
+    use netsplit_lab::geometry::Size;
+    use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
+
+    for (protocol, hook) in [
+        ("chain", r#"data-summary="Position""#),
+        ("chain", "data-chain=\"n1"),
+        ("lock", r#"data-summary="Tokens""#),
+        ("paxos", r#"data-summary="Promised""#),
+        ("broadcast", r#"data-summary="Held back""#),
+        ("two-phase-commit", r#"data-summary="Locks""#),
+        ("masking", "data-tolerates="),
+    ] {
+        for nodes in [3, 5, 9] {
+            let scenario = round_robin(protocol, THREE_CONTINENTS, nodes);
+            let mut lab = open_text(&netsplit_scenario::format::text::write(&scenario));
+            play(&mut lab, 60);
+            lab.act_by_menu(Action::Cut(NodeId(0).into(), NodeId(2).into()));
+            play(&mut lab, 40);
+            lab.resize(Size { width: 800.0, height: 525.0 });
+            let stage = html(&mut lab, "stage");
+            assert!(stage.contains(hook), "{protocol}, {nodes} nodes: no {hook}");
+            super::keep("summary", &format!("{protocol}-{nodes}-laptop"), &stage);
+            lab.resize(Size { width: 500.0, height: 423.0 });
+            super::keep("summary", &format!("{protocol}-{nodes}-phone"), &html(&mut lab, "stage"));
+        }
+    }
+}

@@ -11,7 +11,7 @@ use crate::run::Run;
 use crate::run::causes::Subject;
 
 /// How long a stale read or a failure stays visible after the client is served properly again.
-const LINGERS: Span = Span::from_s(1);
+pub(super) const LINGERS: Span = Span::from_s(1);
 /// How long a failure stays visible if no later request of its kind succeeds.
 const FAILURE_LASTS: Span = Span::from_s(3);
 const LOSS_LASTS: Span = Span::from_s(8);

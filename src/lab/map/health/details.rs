@@ -26,7 +26,7 @@ impl Map<'_> {
         }
         let state = match self.replica_state(node.id) {
             ReplicaState::Diverged(writes) => texts::diverged(texts::writes(writes)),
-            state => state.description(),
+            state => self.state_description(node, state),
         };
         menu.fact(&texts::replica(self.run.names.node(node.id)), state);
         let mut missing = vec![0; self.state.health.writes.keys.len()];

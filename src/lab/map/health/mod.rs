@@ -1,10 +1,12 @@
 //! The state that the map shows for each replica and each client.
 //!
 //! `writes` follows the run's acknowledged writes. `replica` and `client` turn them into states, and `details` lists the
-//! keys and values behind a state.
+//! keys and values behind a state. `reach` finds the unreachable nodes, and `labels` puts a state into words.
 
 mod client;
 mod details;
+mod labels;
+mod reach;
 mod replica;
 pub(crate) mod texts;
 mod writes;

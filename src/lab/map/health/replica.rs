@@ -1,18 +1,15 @@
 //! Chooses the single state to show for each replica, such as behind, diverged or unreachable.
 
-use netsplit_protocols::profile::Purpose;
-use netsplit_protocols::raft::Raft;
+use netsplit_protocols::profile::{Coordinator, Purpose};
 use netsplit_scenario::describe::fault_spans::{FaultCategory, fault_spans};
-use netsplit_scenario::model::ParameterValue;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::Protocol;
 use netsplit_sim::time::{Span, Time};
 
-use super::texts;
-use super::writes::{Acknowledged, Writes, bit, is_write};
+use super::client::LINGERS;
+use super::writes::{Acknowledged, Latest, Writes, bit, is_write};
+use super::{reach, texts};
 use crate::run::Run;
 use crate::run::large_cluster::{is_large_cluster, longest_delay};
 use crate::run::replicas::held_version;
@@ -34,10 +31,12 @@ pub enum ReplicaState {
     Behind(usize),
     /// It has delivered the same broadcasts as another replica, but their order has left it with a different value.
     Disagrees,
-    /// It is cut off from the leader, or from every other node.
+    /// It is cut off from the leader, from its predecessor in a chain, or from every other running node.
     Unreachable,
     /// Its log has writes that the leader can't commit.
     Uncommitted(usize),
+    /// It gets every write within the usual delay, but has just served a stale read during that delay.
+    Lagging,
     UpToDate,
 }
 
@@ -59,6 +58,7 @@ impl ReplicaState {
             Self::Behind(_) => "behind",
             Self::Unreachable => "unreachable",
             Self::Uncommitted(_) => "uncommitted",
+            Self::Lagging => "lagging",
             Self::UpToDate => "up-to-date",
         }
     }
@@ -80,6 +80,7 @@ impl ReplicaState {
             Self::Behind(_) => texts::WRITES_BEHIND,
             Self::Unreachable => texts::UNREACHABLE,
             Self::Uncommitted(_) => texts::UNCOMMITTED,
+            Self::Lagging => texts::LAGGING,
             Self::UpToDate => texts::UP_TO_DATE,
         }
     }
@@ -91,6 +92,7 @@ impl ReplicaState {
             Self::Disagrees => texts::DISAGREES.to_owned(),
             Self::Behind(writes) => texts::behind_by(texts::writes(writes)),
             Self::Uncommitted(writes) => texts::uncommitted(texts::writes(writes)),
+            Self::Lagging => texts::SERVED_STALE_READ.to_owned(),
             _ => self.label().to_owned(),
         }
     }
@@ -148,13 +150,15 @@ pub(super) struct Lag<'a> {
     due: Time,
     /// When the oldest cut began, if the protocol accepts writes on both sides of a cut.
     cut_since: Option<Time>,
-    is_gossip: bool,
+    merges_states: bool,
 }
 
 impl<'a> Lag<'a> {
     pub(super) fn new(run: &'a Run, writes: &'a Writes, divergence: &'a Divergence) -> Self {
-        let (now, protocol) = (run.session.now(), run.session.about().id);
-        let is_leaderless = matches!(protocol, "quorum" | "gossip") && !run.session.is_sharded();
+        let (now, profile) = (run.session.now(), run.session.profile());
+        let is_leaderless = profile.coordinator == Coordinator::AnyReplica
+            && profile.purpose == Purpose::Store
+            && !run.session.is_sharded();
         let cuts = (is_leaderless && run.cut_links().next().is_some())
             .then(|| fault_spans(&run.session.played_scenario()));
         let cuts = cuts.iter().flatten().filter(|band| band.category == FaultCategory::Cut && now <= band.to);
@@ -164,7 +168,7 @@ impl<'a> Lag<'a> {
             divergence,
             due: before(run, BEHIND_AFTER),
             cut_since: cuts.map(|band| band.from).min(),
-            is_gossip: is_leaderless && protocol == "gossip",
+            merges_states: is_leaderless && profile.merges_states,
         }
     }
 
@@ -184,7 +188,7 @@ impl<'a> Lag<'a> {
         }
         for (key, writes) in (0..).map(Key).zip(&self.writes.keys) {
             // The versions of a set, or of a CRDT counter, say nothing about which writes it includes.
-            let has_order = !(writes.is_set || writes.accumulates && self.is_gossip);
+            let has_order = !(writes.is_set || writes.accumulates && self.merges_states);
             if has_order && !writes.acknowledged.is_empty() && self.run.is_replica_of(node, key) {
                 let newer = writes.newer_than(held_version(node, key)).iter();
                 newer
@@ -195,27 +199,25 @@ impl<'a> Lag<'a> {
         self.undelivered(node, &mut report);
     }
 
-    /// A Raft follower that loses its leader has committed writes in its log, but can't apply them until the next leader
+    /// A follower that loses its elected leader has committed writes in its log, but can't apply them until the next leader
     /// says so. It would be wrong to show a majority as missing them.
     fn is_in_log(&self, node: &NodeFrame, write: &Acknowledged) -> bool {
         let session = &self.run.session;
-        let written =
-            Written { op: write.op, key: write.call.key(), version: write.version, names: Vec::new() };
-        session.about().id == "raft"
+        session.profile().coordinator == Coordinator::ElectedLeader
             && !session.is_sharded()
-            && session.cluster().replica::<Raft>(node.id).is_some_and(|replica| replica.keeps(&written))
+            && session.cluster().stores(node.id, write.op)
     }
 
     /// Without a leader, a replica's own writes can have newer versions than the writes that never reached it. So for each
     /// other node, this finds its writes after the last one that the replica applied.
     fn undelivered(&self, node: &NodeFrame, found: &mut dyn FnMut(&Acknowledged)) {
-        let has_crdts = self.is_gossip && self.writes.keys.iter().any(|key| key.accumulates);
+        let has_crdts = self.merges_states && self.writes.keys.iter().any(|key| key.accumulates);
         let since = if has_crdts { Some(Time::ZERO) } else { self.cut_since };
         let Some(since) = since.filter(|_| !is_large_cluster(self.run.frame.nodes.len())) else { return };
         let is_cut_off = |from: NodeId| {
-            // Gossip also travels through other nodes.
+            // Merged states also travel through other nodes.
             let is_relayed =
-                self.is_gossip && self.run.sides.of_node(from) == self.run.sides.of_node(node.id);
+                self.merges_states && self.run.sides.of_node(from) == self.run.sides.of_node(node.id);
             !is_relayed && !self.run.carries(from.into(), node.id.into())
         };
         let origins = self.run.frame.nodes.iter().map(|origin| origin.id).filter(|origin| *origin != node.id);
@@ -259,8 +261,8 @@ pub(super) fn states(
     divergence: &Divergence,
     uncommitted: &[usize],
 ) -> Vec<ReplicaState> {
-    let (lag, leader) = (Lag::new(run, writes, divergence), run.leader());
-    let has_cuts = run.cut_links().next().is_some();
+    let lag = Lag::new(run, writes, divergence);
+    let (unreachable, lagging) = (reach::unreachable(run), lagging(run, writes));
     let count_missing = |node: &NodeFrame| {
         let mut behind = 0;
         lag.missing(node, &mut |_| behind += 1);
@@ -270,31 +272,36 @@ pub(super) fn states(
     let disagreeing = disagreeing(run, writes, &missing, lag.due);
     let state = |node: &NodeFrame| {
         let behind = missing[node.id.index()];
-        let is_cut = |other: NodeId| !run.is_connected(node.id.into(), other.into());
-        let mut others = run.frame.nodes.iter().map(|other| other.id).filter(|other| *other != node.id);
-        let is_unreachable = has_cuts
-            && !node.replica.leads
-            && leader.map_or_else(|| run.frame.nodes.len() > 1 && others.all(is_cut), is_cut);
         match (divergence.held.get(node.id.index()), uncommitted[node.id.index()]) {
             (Some(&held @ 1..), _) => ReplicaState::Diverged(held),
             _ if behind > 0 => ReplicaState::Behind(behind),
             _ if disagreeing & bit(node.id) != 0 => ReplicaState::Disagrees,
-            _ if is_unreachable => ReplicaState::Unreachable,
+            _ if unreachable[node.id.index()] => ReplicaState::Unreachable,
             (_, writes @ 1..) => ReplicaState::Uncommitted(writes),
+            _ if lagging.contains(&node.id) => ReplicaState::Lagging,
             _ => ReplicaState::UpToDate,
         }
     };
     run.frame.nodes.iter().map(state).collect()
 }
 
+/// The replicas that have just served a stale read. If the user sends single writes, a replica counts as behind without any
+/// delay, which says more.
+fn lagging(run: &Run, writes: &Writes) -> Vec<NodeId> {
+    let operations = &run.session.cluster().history().operations;
+    let server = |latest: &Latest| {
+        let (read, node) = (&operations[latest.stale?.index()], latest.stale_from?);
+        let is_recent = run.session.now().since(read.returned?) <= run.scaled(LINGERS);
+        (is_recent && run.is_replica_of(run.frame.nodes.get(node.index())?, read.call.key())).then_some(node)
+    };
+    writes.clients.iter().filter_map(server).filter(|_| !run.has_only_manual_requests()).collect()
+}
+
 /// The broadcast replicas that miss no write, and yet differ in a key. A key with a write after `due` doesn't count, because
 /// that write may still be in flight.
 fn disagreeing(run: &Run, writes: &Writes, missing: &[usize], due: Time) -> u64 {
-    // With transfers, each node has a balance of its own.
-    let apply = run.session.scenario().protocol.parameters.get("apply");
-    if run.session.purpose() != Purpose::Broadcast
-        || matches!(apply, Some(ParameterValue::Choice(id)) if id == "transfer")
-    {
+    let has_own_values = run.frame.nodes.iter().any(|node| node.replica.has_own_values);
+    if run.session.purpose() != Purpose::Broadcast || has_own_values {
         return 0;
     }
     let pending = run.session.cluster().history().operations[writes.first_pending..].iter();

@@ -74,7 +74,10 @@ fn a_healthy_cluster_is_up_to_date_under_every_protocol() {
             let mut behind = 0;
             for _ in 0..40 {
                 play_on(&mut lab, 100);
-                behind += replicas(&lab).iter().filter(|state| **state != "up-to-date").count();
+                let has_stale_reads =
+                    lab.maps[Side::A].health.writes.clients.iter().any(|one| one.stale.is_some());
+                let is_healthy = |state: &str| state == "up-to-date" || state == "lagging" && has_stale_reads;
+                behind += replicas(&lab).iter().filter(|state| !is_healthy(state)).count();
                 assert!(
                     clients(&lab).iter().all(|state| ["ok", "stale", "overwritten"].contains(state)),
                     "{id}"
@@ -175,7 +178,8 @@ fn without_a_leader_both_sides_keep_falling_behind() {
         assert!(before > 15, "{before}");
         lab.act(Action::HealAll);
         play_on(&mut lab, 3_000);
-        assert_eq!(replicas(&lab), ["up-to-date"; 3]);
+        // These settings allow stale reads without any fault.
+        assert!(replicas(&lab).iter().all(|state| ["up-to-date", "lagging"].contains(state)));
     }
 }
 
@@ -329,5 +333,73 @@ fn broadcast_replicas_diverge_only_if_they_deliver_in_different_orders() {
             assert!(delivery == "causal" || !replicas(&lab).contains(&"diverged"));
         }
         assert_eq!(replicas(&lab), [state; 3]);
+    }
+}
+
+#[test]
+fn a_node_of_a_chain_is_unreachable_only_without_its_predecessor() {
+    let [head, middle, tail] = [0, 1, 2].map(|node| NodeId(node).into());
+    for (cut, expected) in [(head, "up-to-date"), (middle, "unreachable")] {
+        let mut lab = running(world("chain", &[]));
+        lab.toggle_link(cut, tail);
+        play_on(&mut lab, 2_000);
+        assert_eq!(replicas(&lab)[2], expected);
+    }
+}
+
+#[test]
+fn a_cut_off_backup_stays_unreachable_when_the_primary_crashes() {
+    let mut lab = running(world("primary-backup", &[("acks", "2")]));
+    lab.toggle_link(NodeId(0).into(), NodeId(2).into());
+    play_on(&mut lab, 2_000);
+    assert_eq!(replicas(&lab)[2], "unreachable");
+    assert!(lab.act(Action::Crash(NodeId(0))));
+    play_on(&mut lab, 500);
+    assert_eq!(replicas(&lab)[2], "unreachable");
+}
+
+#[test]
+fn under_no_protocol_is_a_node_up_to_date_while_it_serves_stale_reads() {
+    let mut with_stale_reads = Vec::new();
+    for mode in crate::run::replication_modes::MODES.iter() {
+        let mut lab = running(mode.over(&world("primary-backup", &[])).0);
+        for step in 0..30 {
+            if step == 15 {
+                lab.toggle_link(NodeId(0).into(), NodeId(2).into());
+            }
+            play_on(&mut lab, 100);
+            for client in &lab.run(Side::A).frame.clients {
+                let Some(Trouble::Stale(op)) = lab.map(Side::A).client_trouble(client.id) else { continue };
+                let read = lab.run(Side::A).operation(op).expect("it has happened");
+                let age = lab.run(Side::A).session.now().since(read.returned.expect("it has finished"));
+                if age <= lab.run(Side::A).scaled(client::LINGERS) {
+                    // Each client has a node in its own city, and only that node's copy can be stale.
+                    assert_ne!(replicas(&lab)[client.home.index()], "up-to-date", "{}", mode.id);
+                    with_stale_reads.push(mode.id);
+                }
+            }
+        }
+    }
+    assert!(with_stale_reads.contains(&"gossip") && with_stale_reads.contains(&"read-replicas"));
+}
+
+#[test]
+fn a_node_without_other_replicas_has_the_only_copy() {
+    let labels = |scenario| {
+        running(scenario).picture(Side::A).nodes.into_iter().map(|node| node.label).collect::<Vec<_>>()
+    };
+    let sharded = |replicas| {
+        let mut partitioning = Partitioning::new("modulo");
+        partitioning.parameters.insert("replicas".to_owned(), ParameterValue::Count(replicas));
+        Scenario { keys: 24, partitioning: Some(partitioning), ..world("raft", &[]) }
+    };
+    assert_eq!(labels(sharded(1)), ["only copy"; 3]);
+    assert_eq!(labels(sharded(3)), ["up to date"; 3]);
+    for protocol in ["single", "lock", "two-phase-commit"] {
+        assert_eq!(
+            labels(world(protocol, &[])),
+            ["only copy", "stores no data", "stores no data"],
+            "{protocol}"
+        );
     }
 }

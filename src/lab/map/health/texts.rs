@@ -8,12 +8,15 @@ texts! {
     UP_TO_DATE = "up to date";
     WRITE_BEHIND = "write behind";
     WRITES_BEHIND = "writes behind";
+    LAGGING = "lagging";
+    SERVED_STALE_READ = "lagging: it has just served a stale read";
     UNCOMMITTED = "uncommitted";
     DIVERGED = "diverged";
     UNREACHABLE = "unreachable";
     DOWN = "crashed";
     PAUSED = "paused";
     NO_DATA = "stores no data";
+    ONLY_COPY = "only copy";
     ONLY_VOTES = "only votes";
     DISAGREES = "diverged: replicas applied the same writes in different orders";
     behind_by(writes) = "{writes} behind";

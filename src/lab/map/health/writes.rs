@@ -42,6 +42,10 @@ pub(super) struct Latest {
     pub(super) succeeded: [Option<OpId>; 2],
     pub(super) read: Option<OpId>,
     pub(super) stale: Option<OpId>,
+    /// The node that responded to the stale read. `None` if the client used its cache.
+    pub(super) stale_from: Option<NodeId>,
+    /// The node whose message arrived last.
+    heard_from: Option<NodeId>,
 }
 
 #[derive(Default)]
@@ -81,6 +85,11 @@ impl Writes {
                 EventKind::Visible { node, op, .. } => {
                     if let Some(nodes) = self.applied.get_mut(op.index()) {
                         *nodes |= bit(node);
+                    }
+                }
+                EventKind::Delivered { from, to, .. } => {
+                    if let Some(client) = to.client() {
+                        self.clients[client.index()].heard_from = from.node();
                     }
                 }
                 EventKind::Returned { op } => self.finish(&operations[op.index()], event.at),
@@ -133,6 +142,7 @@ impl Writes {
                     && key.for_staleness.staleness(operation).versions > 0
                 {
                     latest.stale = Some(op);
+                    latest.stale_from = operation.node.and(latest.heard_from);
                 }
             }
             _ => {}

@@ -38,7 +38,7 @@ pub(crate) struct Layout {
     pub(crate) points: Vec<Point>,
     pub(crate) cards: Vec<SiteCard>,
     /// The inputs that it was computed from.
-    pub(crate) seen: (Size, View, Option<SiteId>, Option<(Endpoint, Position)>),
+    pub(crate) seen: (Size, View, Option<SiteId>, Option<(Endpoint, Position)>, usize),
     pub(crate) places: Vec<Position>,
 }
 

@@ -7,8 +7,9 @@ use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::run::large_cluster::{SMALL_RADIUS, is_large_cluster};
 
-/// A level of detail and its inputs: the size of the map, the site that fills it, and the number of nodes.
-pub(crate) type Chosen = ((Size, Option<SiteId>, usize), Detail);
+/// A level of detail and its inputs: the size of the map, the site that fills it, the number of nodes, and the
+/// number of columns in their summaries.
+pub(crate) type Chosen = ((Size, Option<SiteId>, usize, usize), Detail);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Detail {
@@ -26,6 +27,8 @@ pub const NODE_RADIUS: f64 = 25.0;
 pub const CLIENT_RADIUS: f64 = 21.0;
 /// The width of a block with its gap, and its height, in pixels.
 pub const BLOCK: (f64, f64) = (17.0, 16.0);
+/// The height of a line of a node's summary.
+pub const SUMMARY_LINE: f64 = 17.0;
 /// The height of a crown.
 pub(crate) const CROWN: f64 = 21.0;
 /// The largest fraction of the map that nodes and clients may cover. The rest is for the links.
@@ -108,7 +111,7 @@ impl Map<'_> {
     pub fn detail(&self) -> Detail {
         let (state, mut nodes, mut clients) =
             (&self.state, self.run.frame.nodes.len(), self.run.frame.clients.len());
-        let inputs = (state.size, state.inside, nodes);
+        let inputs = (state.size, state.inside, nodes, self.summary_columns());
         if let Some((_, detail)) = state.detail.get().filter(|(known, _)| *known == inputs) {
             return detail;
         }
@@ -121,7 +124,7 @@ impl Map<'_> {
             // The layout is tried out with this detail.
             state.detail.set(Some((inputs, detail)));
             let cell = detail.cell("");
-            let cell = Extent { below: cell.below + self.blocks_height(detail), ..cell };
+            let cell = Extent { below: cell.below + self.extra_height(detail), ..cell };
             let covered = nodes as f64 * cell.area()
                 + clients as f64 * detail.client("").area()
                 + headers as f64 * 100.0 * (SIGN + CROWN);
@@ -154,9 +157,14 @@ impl Map<'_> {
         if endpoint.node().is_some() { self.detail().radius() } else { CLIENT_RADIUS }
     }
 
-    /// The room below a node for the letters of its shards.
-    fn blocks_height(&self, detail: Detail) -> f64 {
-        if detail != Detail::Dots && self.run.shows_shard_letters() { BLOCK.1 + 2.0 } else { 0.0 }
+    /// The room below a node for its summary, or for the letters of its shards.
+    fn extra_height(&self, detail: Detail) -> f64 {
+        let lines = match detail {
+            Detail::Cards => self.summary_columns(),
+            Detail::Discs => self.summary_columns().min(1),
+            Detail::Dots => return 0.0,
+        };
+        lines as f64 * SUMMARY_LINE + if self.run.shows_shard_letters() { BLOCK.1 + 2.0 } else { 0.0 }
     }
 
     /// A node without its header, or a client.
@@ -168,7 +176,7 @@ impl Map<'_> {
         let cell = detail.cell(name);
         // A shop has no role to show.
         let role = if detail == Detail::Cards && self.run.has_shops() { 14.0 } else { 0.0 };
-        Extent { below: cell.below - role + self.blocks_height(detail), ..cell }
+        Extent { below: cell.below - role + self.extra_height(detail), ..cell }
     }
 
     /// Whether a node has its own card, because it isn't on a site card.

@@ -56,7 +56,7 @@ impl Map<'_> {
 
     pub(crate) fn layout(&self) -> Rc<Layout> {
         let ground = &self.state;
-        let seen = (ground.size, ground.view, ground.inside, ground.moving);
+        let seen = (ground.size, ground.view, ground.inside, ground.moving, self.summary_columns());
         let nodes = self.run.frame.nodes.iter().map(|node| node.position);
         let places = nodes.chain(self.run.frame.clients.iter().map(|client| client.position));
         let mut known = ground.layout.borrow_mut();

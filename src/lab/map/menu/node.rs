@@ -36,6 +36,7 @@ impl Map<'_> {
         menu.item("look", texts::LOOK, texts::LOOK_HINT, Command::Inspect(id));
         self.add_replica_facts(id, &mut menu);
         menu.fact(texts::ROLE, node.replica.role);
+        self.add_summary_facts(node, &mut menu);
         if let Some(term) = node.replica.term {
             menu.fact(self.run.term_word(), term.to_string());
         }

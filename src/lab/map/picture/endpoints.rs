@@ -3,12 +3,11 @@
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
-use super::{BLOCKS, faults, texts};
+use super::{BLOCKS, SummaryLine, faults, texts};
 use crate::geometry::Point;
 use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
-use crate::run::replicas::stores_data;
 use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::sharding::{ShardReplica, Shards};
@@ -57,6 +56,7 @@ pub struct NodeMark {
     pub term: Option<String>,
     /// Its role.
     pub badge: String,
+    pub summary: Vec<SummaryLine>,
     /// Including the message that is being served.
     pub queue: usize,
     pub blocks: Vec<ShardReplica>,
@@ -137,6 +137,7 @@ impl<'a> Marks<'a> {
             leads: false,
             term: None,
             badge: String::new(),
+            summary: Vec::new(),
             queue: 0,
             blocks: Vec::new(),
             more_blocks: 0,
@@ -150,17 +151,11 @@ impl<'a> Marks<'a> {
         let is_known = node.status != Status::Up || !self.conceals && map.run.viewpoint.is_none();
         let state = is_known.then(|| map.replica_state(node.id));
         let (label, described) = match state {
-            Some(ReplicaState::UpToDate) if !stores_data(node) => {
-                (health::texts::NO_DATA.to_owned(), health::texts::NO_DATA.to_owned())
-            }
-            Some(ReplicaState::UpToDate) if map.run.only_votes(node) => {
-                (health::texts::ONLY_VOTES.to_owned(), health::texts::ONLY_VOTES.to_owned())
-            }
             // The disc has no room for the number.
             Some(state @ ReplicaState::Behind(_)) if self.shows_values => {
                 (state.description(), state.description())
             }
-            Some(state) => (state.label().to_owned(), state.description()),
+            Some(state) => (map.state_label(node, state).to_owned(), map.state_description(node, state)),
             None => Default::default(),
         };
         let has_role = node.status != Status::Down && !map.run.is_guided && !map.run.has_shops();
@@ -179,6 +174,7 @@ impl<'a> Marks<'a> {
             if leads { texts::LEADS } else { "" },
             term.as_deref().unwrap_or_default(),
             &described,
+            &map.spoken_summary(node),
             &faults.join(", "),
             &holds,
             &queue,
@@ -196,6 +192,7 @@ impl<'a> Marks<'a> {
             leads,
             term: term.filter(|_| shows_term),
             badge,
+            summary: map.summary_lines(node),
             queue: node.queue,
             ..mark(spoken)
         }

@@ -249,6 +249,14 @@ fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
 
 /// The areas that labels may not cover.
 pub(super) fn obstacles(map: Map<'_>) -> Vec<Rect> {
+    let mut taken = endpoint_areas(map);
+    let note = super::tolerance::note(map, || taken.clone());
+    taken.extend(note.map(|note| note.area));
+    taken
+}
+
+/// The areas of the nodes, the clients and the site cards.
+pub(super) fn endpoint_areas(map: Map<'_>) -> Vec<Rect> {
     let mut endpoints = map.run.names.endpoints();
     endpoints.retain(|one| map.is_drawn(*one) && (one.client().is_some() || map.card_of(*one).is_none()));
     let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| map.footprint(one)).collect();

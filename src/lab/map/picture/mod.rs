@@ -5,7 +5,9 @@ mod endpoints;
 mod faults;
 mod lands;
 mod links;
+mod summary;
 mod texts;
+mod tolerance;
 
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::{Endpoint, NodeId};
@@ -25,6 +27,8 @@ pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
 pub use faults::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
 pub use lands::PartitionRegions;
 pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
+pub use summary::{ChainArrow, Emphasis, SummaryLine};
+pub use tolerance::ToleranceNote;
 
 /// The most blocks below a node.
 pub const BLOCKS: usize = 10;
@@ -41,6 +45,8 @@ pub struct MapPicture {
     pub clients: Vec<ClientMark>,
     pub faults: Vec<FaultTag>,
     pub moves: Vec<MoveMark>,
+    pub chain: Vec<ChainArrow>,
+    pub tolerance: Option<ToleranceNote>,
     pub keys: Option<crate::map::keys::KeysOverlay>,
     /// Why there is no leader; empty if there is one or none is needed.
     pub leaderless: String,
@@ -54,6 +60,7 @@ pub struct MapPicture {
     /// The world map's upper left corner and its width, if it is shown.
     pub map: Option<(Point, f64)>,
     pub has_shops: bool,
+    /// Whether the cluster has a shard map. A protocol that divides the keys by itself has no dots to draw.
     pub is_sharded: bool,
     pub ghost: Option<Ghost>,
     /// A line at the bottom of the map during a drag; otherwise empty.
@@ -160,11 +167,14 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         && frame.clients.iter().any(|one| map.run.site_of(one.id.into()) == dragged_site);
     // No single node knows this. Outside guided scenes the status line explains it.
     let leaderless = frame.leaderless.filter(|_| sees_all && map.workspace.page.route.is_chapter());
+    let links = map.link_marks();
     MapPicture {
         size: map.state.size,
         detail: map.detail(),
         keys: None,
-        links: map.link_marks(),
+        chain: map.chain_arrows(&links),
+        tolerance: tolerance::note(map, || links::endpoint_areas(map)),
+        links,
         nodes,
         faults: map.fault_tags(),
         moves: shards.map_or_else(Vec::new, |shards| move_marks(map, &shards)),
@@ -174,7 +184,7 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
         map: map.world(),
         has_shops: map.run.has_shops(),
-        is_sharded: map.run.session.is_sharded(),
+        is_sharded: map.run.session.scenario().partitioning.is_some(),
         leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &map.run.names)),
         scale: (scale_pixels, units::km(scale_km)),
         swipe: map.state.swipe,
@@ -212,5 +222,7 @@ pub fn crossed(links: &[LinkMark], from: Point, to: Point) -> Vec<(Endpoint, End
     whole.filter(crosses).map(|link| (link.a, link.b)).collect()
 }
 
+#[cfg(test)]
+mod summary_tests;
 #[cfg(test)]
 mod tests;

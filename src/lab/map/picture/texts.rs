@@ -42,6 +42,20 @@ texts! {
     STANDS_BY = ", on standby outside the cluster";
     STANDBY = "standby";
 
+    // The summary of a node's state
+    about_key(key, facts) = "{key}: {facts}";
+    and_more(facts, count) = "{facts} +{count}";
+    times(count) = "×{count}";
+    at_least(number) = "≥ {number}";
+    held(count) = "{count} held";
+    spoken_column(title, facts) = "{title}: {facts}";
+
+    // Tolerance of Byzantine nodes
+    BYZANTINE_NODE = "Byzantine node";
+    tolerates(nodes, byzantine) = "{nodes} nodes tolerate {byzantine}";
+    too_few_nodes(byzantine, needed) = "Too few nodes: tolerating {byzantine} takes {needed}";
+    too_many_liars(nodes, tolerated, liars) = "Too many Byzantine nodes: {nodes} nodes tolerate {tolerated}, not {liars}";
+
     // Faults
     skewed_clock(offset) = "clock {offset}";
     drifting_clock(offset) = "clock drifting, {offset}";
