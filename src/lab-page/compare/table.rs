@@ -31,7 +31,7 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <div class="compare-panel columns">
             if !table.gist().is_empty() {
-                <div><p class="small">{ texts::OVER_THE_WHOLE_RUN }</p>{ gist(&table, &titles) }</div>
+                <div><p class="small">{ texts::SO_FAR }</p>{ gist(&table, &titles) }</div>
             }
             <div class="compare-changes">
                 { offered(&table.presets, table.differs.is_empty(), changes, handle) }

@@ -6,7 +6,7 @@ use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::{GUARANTEE, METRIC, METRICS};
 
 texts! {
-    OVER_THE_WHOLE_RUN = "Over the whole run:";
+    SO_FAR = "So far:";
     NO_SECOND_RUN = "There is no second run yet.";
     GUARANTEES_AND_METRICS = "Guarantees and metrics";
     SHOWN = "Show ";
@@ -19,7 +19,7 @@ texts! {
     SETTING = "Setting";
     PROMISES = "Guarantees";
     B_IS = "B is";
-    WHOLE_RUN_HINT = "“Better” means better for the clients, over the whole run. One run proves little, so try other seeds too.";
+    WHOLE_RUN_HINT = "“Better” means better for the clients, over the whole run unless a metric says otherwise. One run proves little, so try other seeds too.";
     ALL_METRICS = "All metrics";
 
     COMPARISON = "Comparison";

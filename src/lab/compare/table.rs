@@ -1,12 +1,16 @@
 //! The table of a comparison: the settings that differ, and the check results and metrics of both runs.
 
 use netsplit_checkers::VerdictKind::{Broken, Holds};
+use netsplit_scenario::metrics::meters::{self, Reading, Window};
+use netsplit_scenario::{Metric, Session};
+use netsplit_sim::time::Time;
 
 use super::differences::{Difference, differences};
 use super::presets::{Preset, presets};
 use super::texts;
 use crate::charts::{latency, percentiles};
 use crate::results::checks::{self, CheckResult, MetricRow, Trend};
+use crate::results::meters::timeline::first_change;
 use crate::run::Run;
 use crate::units;
 use crate::workspace::runs::Runs;
@@ -42,12 +46,16 @@ pub struct MetricComparison {
     pub first: bool,
 }
 
+const AVAILABILITY: &str = "meters.availability";
+const FORGED_READS: &str = "meters.forged_reads";
+
 /// The metrics that can summarize a comparison, most important first, each with the smallest relative difference that counts.
-const SUMMARY_METRICS: [(&str, f64); 7] = [
+const SUMMARY_METRICS: [(&str, f64); 8] = [
+    (FORGED_READS, 0.1),
     ("thrown_away_writes", 0.1),
     ("moved.keys", 0.1),
     ("overwritten_writes", 0.1),
-    ("availability_by_time", 0.02),
+    (AVAILABILITY, 0.02),
     ("stale_reads", 0.1),
     ("write.p50_ms", 0.1),
     ("read.p50_ms", 0.1),
@@ -57,7 +65,10 @@ impl CompareTable {
     /// The most important metric that differs, and its trade-off: the most important one that goes the other way.
     pub fn gist(&self) -> Vec<&MetricComparison> {
         let mut differ = SUMMARY_METRICS.iter().filter_map(|(name, least)| {
-            let row = self.metrics.iter().find(|row| row.figure.metric.name == *name)?;
+            let row = self
+                .metrics
+                .iter()
+                .find(|row| row.figure.metric.name == *name && row.word != texts::CANT_TELL)?;
             (row.difference?.abs() > least * row.values[0]?.max(row.values[1]?)).then_some(row)
         });
         let Some(first) = differ.next() else { return Vec::new() };
@@ -72,17 +83,57 @@ pub fn is_same_run(runs: &Runs) -> bool {
 /// `quantity` is the one that the percentile chart shows. Without a comparison the table is empty.
 pub fn table(runs: &mut Runs, quantity: &'static str) -> CompareTable {
     let Some(mut runs) = runs.both_mut() else { return CompareTable::default() };
+    // An election at the start of a run has nothing to do with the faults that are being compared.
+    let from = runs.iter().filter_map(|run| first_change(&run.session)).min().unwrap_or(Time::ZERO);
     let [a, b] = runs.each_mut().map(|Run { session, .. }| {
-        let metrics = session.metrics().list().to_vec();
-        (checks::check_results(session, None), checks::metric_rows(&metrics, &[]))
+        let window = Window { from, to: session.now().max(from) };
+        let reading = Reading::of(&session.requests(window), session.scenario().clients.len(), window);
+        let rows = checks::metric_rows(&metrics(session, &reading), &[]);
+        (checks::check_results(session, None), rows, reading)
     });
+    let mut metrics = metric_rows(&a.1, &b.1);
+    withhold_unfair_trends(&mut metrics, [&a.2, &b.2]);
     let runs = runs.map(|run| &*run);
     CompareTable {
         presets: presets(runs[0]),
         differs: differences(runs),
         results: result_rows(&a.0, &b.0),
-        metrics: metric_rows(&a.1, &b.1),
+        metrics,
         charts: [latency::compared(runs), percentiles::of_runs(&[("A", runs[0]), ("B", runs[1])], quantity)],
+    }
+}
+
+/// The metrics of the whole run, and two that the meters measure in `reading`.
+fn metrics(session: &mut Session, reading: &Reading) -> Vec<Metric> {
+    let mut metrics = session.metrics().list().to_vec();
+    let of_meters = meters::list(reading, session.scenario()).into_iter();
+    metrics.extend(of_meters.filter(|metric| [AVAILABILITY, FORGED_READS].contains(&metric.name.as_str())));
+    for metric in &mut metrics {
+        // Next to the meters, the plain word has to mean what it means there.
+        metric.title = match (metric.name.as_str(), reading.window.from) {
+            ("availability_by_time", _) => texts::AVAILABILITY_BY_TIME.to_owned(),
+            (AVAILABILITY, Time::ZERO) => texts::AVAILABILITY.to_owned(),
+            (AVAILABILITY, from) => texts::since(texts::AVAILABILITY, units::span(from.since(Time::ZERO))),
+            _ => continue,
+        };
+    }
+    metrics
+}
+
+/// A latency leaves out the clients that are blocked. So it is neither better nor worse if the runs serve different clients.
+fn withhold_unfair_trends(rows: &mut [MetricComparison], readings: [&Reading; 2]) {
+    for (prefix, of_writes) in [("write.", true), ("read.", false)] {
+        let [a, b] = readings.map(|reading| reading.measured_clients(of_writes));
+        if a == b || readings.iter().all(|reading| reading.unserved_clients(of_writes) == 0) {
+            continue;
+        }
+        for row in rows.iter_mut().filter(|row| row.trend != Trend::Same) {
+            // The latency of a single client has that client's name as a further part.
+            let statistic = row.figure.metric.name.strip_prefix(prefix);
+            if statistic.is_some_and(|statistic| statistic.ends_with("_ms") && !statistic.contains('.')) {
+                (row.trend, row.word) = (Trend::Same, texts::CANT_TELL);
+            }
+        }
     }
 }
 
@@ -101,8 +152,14 @@ fn result_rows(a: &[CheckResult], b: &[CheckResult]) -> Vec<ResultComparison> {
 }
 
 /// Metrics that are listed first in a comparison, in addition to those that are listed first for a single run.
-const ALSO_FIRST: [&str; 5] =
-    ["moved.keys", "bytes_per_operation", "acknowledged_writes", "thrown_away_writes", "overwritten_writes"];
+const ALSO_FIRST: [&str; 6] = [
+    AVAILABILITY,
+    "moved.keys",
+    "bytes_per_operation",
+    "acknowledged_writes",
+    "thrown_away_writes",
+    "overwritten_writes",
+];
 
 /// The metrics of both runs: those of A in their order, and then those that only B has.
 fn metric_rows(a: &[MetricRow], b: &[MetricRow]) -> Vec<MetricComparison> {
@@ -159,6 +216,7 @@ fn more_is_better(name: &str) -> Option<bool> {
         "remove.",
         "visible",
         "stale_reads",
+        FORGED_READS,
         "unknown_outcomes",
         "unseen_writes",
         "thrown_away_writes",

@@ -19,6 +19,10 @@ texts! {
 
     NOT_SHARDED = "Not sharded";
 
+    AVAILABILITY = "Availability";
+    AVAILABILITY_BY_TIME = "Availability by time";
+    since(metric, time) = "{metric} since {time}";
+
     SAME = "the same";
     WORSE = "worse";
     BETTER = "better";

@@ -15,7 +15,7 @@ use crate::results::meters::MetersView;
 use crate::results::status::{self, Status};
 use crate::results::why::badges::badges;
 use crate::run::Run;
-use crate::run::side::Side;
+use crate::run::side::{PerSide, Side};
 use crate::views::Views;
 use crate::workspace::clock::Clock;
 
@@ -128,7 +128,13 @@ impl Lab {
         let run = self.run(Side::A);
         let has_sequencer = run.session.purpose() == Purpose::Broadcast && run.leader().is_some();
         let estimate_ms = self.map(Side::A).estimated_write_ms().filter(|_| !has_sequencer);
-        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms)
+        let mut unserved = PerSide::default();
+        for &side in self.workspace.runs.sides() {
+            let troubles =
+                self.run(side).frame.clients.iter().filter_map(|one| self.map(side).client_trouble(one.id));
+            unserved[side] = troubles.filter(|trouble| trouble.is_unserved()).count();
+        }
+        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms, &unserved)
     }
 
     /// A title for each run of a comparison. A guided scene has its own. `None` without a comparison.

@@ -107,16 +107,16 @@ const EXPECTED = {
   asynchronous: {
     'drag Tokyo away': { latency: 'up' },
     'cut Ashburn–London': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'unserved', 'ok') },
-    // The mean improves only because the farthest client has left it.
-    'isolate Tokyo': { latency: 'down', availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
-    heal: { latency: 'up', availability: 'up' },
+    // The farthest client is blocked, but the others are no faster.
+    'isolate Tokyo': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
+    heal: { availability: 'up' },
   },
   raft: {
     // London leads, and Ashburn completes its majority.
     'drag Tokyo away': {},
     'cut Ashburn–London': { latency: 'up', availability: 'down', warning: '1 client unserved', ...clients('unserved', 'ok', 'ok') },
-    'isolate Tokyo': { latency: 'down', availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
-    heal: { latency: 'up', availability: 'up' },
+    'isolate Tokyo': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
+    heal: { availability: 'up' },
   },
   leaderless: {
     'drag Tokyo away': {},

@@ -54,7 +54,8 @@ const MAIN_METRICS: [&str; 14] = [
 /// The kinds of multi-key request, and the metrics that the summary adds for each kind that occurred.
 const QUERY_KINDS: [&str; 3] = ["scan", "query_all", "pair"];
 const QUERY_METRICS: [&str; 4] = ["count", "exact", "p50_ms", "p99_ms"];
-const METERS: [&str; 5] = [
+const METERS: [&str; 6] = [
+    "meters.decision_ms",
     "meters.write_ms",
     "meters.write_unserved_clients",
     "meters.read_ms",

@@ -1,6 +1,6 @@
 //! Finds the problem to show for each client, such as a timeout, a lost write or a stale read.
 
-use netsplit_scenario::metrics::meters::DEADLINE;
+use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::OpId;
 use netsplit_sim::time::{Span, Time};
@@ -24,6 +24,7 @@ pub enum Trouble {
     TimedOut(OpId),
     Refused(OpId),
     Waiting { op: OpId, seconds: u64 },
+    Forged(OpId),
     Lost { op: OpId, writes: usize },
     Stale(OpId),
     Overwritten { op: OpId, writes: usize },
@@ -36,6 +37,7 @@ impl Trouble {
             Self::TimedOut(_) => "timed-out",
             Self::Refused(_) => "refused",
             Self::Waiting { .. } => "waiting",
+            Self::Forged(_) => "forged",
             Self::Lost { .. } => "lost",
             Self::Stale(_) => "stale",
             Self::Overwritten { .. } => "overwritten",
@@ -47,6 +49,7 @@ impl Trouble {
             Self::TimedOut(_) => texts::TIMED_OUT.to_owned(),
             Self::Refused(_) => texts::REFUSED.to_owned(),
             Self::Waiting { seconds, .. } => texts::waiting(seconds),
+            Self::Forged(_) => texts::FORGED_READ.to_owned(),
             Self::Lost { writes, .. } => texts::lost(texts::writes(writes)),
             Self::Stale(_) => texts::STALE_READ.to_owned(),
             Self::Overwritten { writes, .. } => texts::overwritten(writes),
@@ -62,7 +65,7 @@ impl Trouble {
             operations.iter().rev().take_while(|one| now.since(one.invoked) <= run.scaled(LINGERS * 2));
         let is_other_kind =
             |one: &Operation| one.client == unserved.client && is_write(one) != is_write(unserved);
-        match (recent.any(|one| is_other_kind(one) && one.outcome.is_success()), is_write(unserved)) {
+        match (recent.any(|one| is_other_kind(one) && is_served(one.outcome)), is_write(unserved)) {
             (true, true) => texts::only_writes(self.label()),
             (true, false) => texts::only_reads(self.label()),
             (false, _) => self.label(),
@@ -73,7 +76,7 @@ impl Trouble {
         match self {
             Self::TimedOut(op) | Self::Refused(op) | Self::Waiting { op, .. } => Subject::Unserved(op),
             Self::Lost { op, .. } => Subject::LostWrite(op),
-            Self::Stale(op) => Subject::StaleRead(op),
+            Self::Stale(op) | Self::Forged(op) => Subject::StaleRead(op),
             Self::Overwritten { op, .. } => Subject::OverwrittenWrite(op),
         }
     }
@@ -100,7 +103,7 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
     let overwritten: Vec<OpId> = overwritten.map(|(op, _)| *op).collect();
     let operations = &cluster.history().operations;
     let ended_within = |op: OpId, span| operations[op.index()].returned.is_some_and(|at| is_within(at, span));
-    let mut troubles = Vec::new();
+    let (is_manual, mut troubles) = (run.has_only_manual_requests(), Vec::new());
     for (client, latest) in run.frame.clients.iter().zip(&writes.clients) {
         // A request that was lost in a failover shouldn't show for its whole timeout while later ones succeed.
         let has_recovered = |one: &Operation| latest.succeeded[usize::from(is_write(one))] > Some(one.id);
@@ -110,7 +113,14 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
             if has_recovered(failed) {
                 is_recent_request(failed) && ended_within(failed.id, lingers)
             } else {
-                is_last && client.pending == 0 || ended_within(failed.id, failure_lasts)
+                // A client that is waiting for its next timeout has not recovered. But a request sent by hand starts afresh.
+                let is_next_attempt = |one: &Operation| {
+                    (one.client, is_write(one), one.returned) == (client.id, is_write(failed), None)
+                        && failed.returned.is_some_and(|ended| one.invoked <= ended + failure_lasts)
+                };
+                is_last && (client.pending == 0 || !is_manual)
+                    || ended_within(failed.id, failure_lasts)
+                    || operations[writes.first_pending..].iter().any(is_next_attempt)
             }
         });
         let failure = failure.map(|failed| match failed.outcome {
@@ -131,12 +141,13 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
             let mut own = all.iter().filter(|op| operations[op.index()].client == client.id);
             Some((*own.next_back()?, own.count() + 1))
         };
-        let stale = latest.stale.filter(|op| latest.read == Some(*op) || ended_within(*op, lingers));
+        let is_current = |op: &OpId| latest.read == Some(*op) || ended_within(*op, lingers);
         troubles.push(
             failure
                 .or_else(waiting)
+                .or(latest.forged.filter(is_current).map(Trouble::Forged))
                 .or_else(|| own(&lost).map(|(op, writes)| Trouble::Lost { op, writes }))
-                .or(stale.map(Trouble::Stale))
+                .or(latest.stale.filter(is_current).map(Trouble::Stale))
                 .or_else(|| own(&overwritten).map(|(op, writes)| Trouble::Overwritten { op, writes })),
         );
     }

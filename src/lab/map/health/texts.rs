@@ -26,6 +26,7 @@ texts! {
     TIMED_OUT = "timed out";
     REFUSED = "refused";
     STALE_READ = "stale read";
+    FORGED_READ = "forged read";
     waiting(seconds) = "waiting {seconds} s";
     only_writes(trouble) = "writes {trouble}";
     only_reads(trouble) = "reads {trouble}";

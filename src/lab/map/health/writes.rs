@@ -1,9 +1,9 @@
 //! An index of the acknowledged writes, and of each client's latest requests. It follows the trace.
 
-use netsplit_scenario::metrics::meters::is_served;
+use netsplit_scenario::metrics::meters::{is_forged, is_served};
 use netsplit_scenario::metrics::staleness::AcknowledgedWrites;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
+use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId, OpId, Version};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
@@ -46,6 +46,7 @@ pub(super) struct Latest {
     pub(super) stale_from: Option<NodeId>,
     /// The node whose message arrived last.
     heard_from: Option<NodeId>,
+    pub(super) forged: Option<OpId>,
 }
 
 #[derive(Default)]
@@ -92,11 +93,11 @@ impl Writes {
                         self.clients[client.index()].heard_from = from.node();
                     }
                 }
-                EventKind::Returned { op } => self.finish(&operations[op.index()], event.at),
+                EventKind::Returned { op } => self.finish(history, &operations[op.index()], event.at),
                 EventKind::Told { query } => {
                     let query = history.queries[query.0 as usize];
                     for part in &operations[query.first.index()..][..query.parts as usize] {
-                        self.finish(part, event.at);
+                        self.finish(history, part, event.at);
                     }
                 }
                 _ => {}
@@ -111,7 +112,7 @@ impl Writes {
             operations[self.first_pending..].iter().take_while(|one| one.returned.is_some()).count();
     }
 
-    fn finish(&mut self, operation: &Operation, at: Time) {
+    fn finish(&mut self, history: &History, operation: &Operation, at: Time) {
         let (op, place) = (operation.id, operation.call.key().0 as usize);
         if self.keys.len() <= place {
             self.keys.resize(place + 1, KeyWrites::default());
@@ -126,6 +127,9 @@ impl Writes {
         }
         let succeeded = &mut latest.succeeded[usize::from(is_write(operation))];
         *succeeded = Some(op).max(*succeeded);
+        if is_forged(history, operation) {
+            latest.forged = Some(op);
+        }
         match (operation.outcome, operation.version) {
             (Outcome::Written | Outcome::Swapped, Some(version)) => {
                 let write = Acknowledged { op, call: operation.call, version, at };

@@ -1,11 +1,13 @@
 //! The three meters: latency, consistency and availability.
 //!
-//! [`timeline`] chooses the windows and makes the flags, [`numbers`] turns readings into the large numbers, and [`strips`]
-//! draws each client's requests over time. [`purpose`] adapts the meters to broadcast and consensus.
-//! All measuring is done by [`netsplit_scenario::metrics::meters`], which the command
-//! line uses too.
+//! [`timeline`] chooses the windows and makes the flags, [`numbers`] turns readings into the large numbers, [`pairing`]
+//! compares them with earlier ones, and [`strips`] draws each client's requests over time. [`purpose`] adapts the meters to
+//! broadcast and consensus. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
 
+#[cfg(test)]
+pub(crate) mod agreement;
 pub mod numbers;
+mod pairing;
 pub(crate) mod picture;
 mod purpose;
 pub(crate) mod speech;
@@ -16,6 +18,7 @@ mod texts;
 pub mod timeline;
 
 use netsplit_scenario::metrics::meters::{Reading, Request, Window};
+use netsplit_sim::history::History;
 use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::time::{Span, Time};
 
@@ -34,7 +37,7 @@ pub(crate) use picture::with_meters;
 pub struct Meter {
     pub kind: Kind,
     /// Says which quantity the number is, such as `mean of writes`.
-    pub subtitle: &'static str,
+    pub subtitle: String,
     pub headline: Headline,
     pub strip: Strip,
 }
@@ -104,10 +107,12 @@ impl RunMeters {
         let session = &run.session;
 
         let (windows, clients) = (Windows::of(session, run.axis_span), session.scenario().clients.len());
-        let operations = &session.cluster().history().operations;
+        let History { operations, queries, .. } = session.cluster().history();
         let first = operations.partition_point(|operation| operation.invoked < windows.trailing.from);
         let single = operations[first..].iter().filter(|operation| operation.query.is_none());
-        let requests: Vec<Request> = single.map(Request::of).collect();
+        let queries = &queries[queries.partition_point(|query| query.invoked < windows.trailing.from)..];
+        let requests: Vec<Request> =
+            single.map(Request::of).chain(queries.iter().map(Request::of_query)).collect();
         let readings =
             [windows.recent, windows.trailing].map(|window| Reading::of(&requests, clients, window));
         let latency = |client: ClientId| {
@@ -161,8 +166,14 @@ impl Meters {
         }
     }
 
-    /// `estimate_ms` is the write latency that a drag in progress predicts.
-    pub(crate) fn view(&mut self, runs: &mut Runs, clock: &Clock, estimate_ms: Option<f64>) -> MetersView {
+    /// `estimate_ms` is the write latency that a drag in progress predicts. `unserved` counts the clients that are red on each map.
+    pub(crate) fn view(
+        &mut self,
+        runs: &mut Runs,
+        clock: &Clock,
+        estimate_ms: Option<f64>,
+        unserved: &PerSide<usize>,
+    ) -> MetersView {
         let (a, of_writes, is_comparing) =
             (&runs[Side::A], self.runs[Side::A].shows_writes, runs.is_comparing());
         let (span, now) = (a.axis_span, a.session.now());
@@ -171,7 +182,7 @@ impl Meters {
         let (mut sources, mut headlines) = (Vec::new(), Vec::new());
         for &side in runs.sides() {
             let run = &mut runs[side];
-            let source = source(run, side, axis, &windows);
+            let source = source(run, side, axis, &windows, unserved[side]);
             flags.extend(timeline::election_flags(run, axis, is_comparing.then_some(side)));
             headlines.push(numbers::headlines(&source, run.names.clients.len(), &windows, of_writes));
             sources.push(source);
@@ -214,11 +225,12 @@ impl Meters {
         let mut strips = drawing.draw(&sources, previous, &latest[0]).into_iter();
         let mut meters = latest.map(|headline| Meter {
             kind: headline.kind,
-            subtitle: headline.kind.words()[2],
+            subtitle: headline.kind.words()[2].to_owned(),
             headline,
             strip: strips.next().expect("there is a strip for each meter"),
         });
         purpose::adapt(&mut meters, runs, axis);
+        meters.iter_mut().for_each(|meter| pairing::name_coverage(meter, &runs[Side::A].names, is_comparing));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
         let spoken =
             self.speech.follow(&meters, &counts, is_comparing, clock.playing.then_some(clock.clock_ms));
@@ -226,7 +238,7 @@ impl Meters {
     }
 }
 
-fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows) -> Source {
+fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, unserved_clients: usize) -> Source {
     // The strips start with the state that the requests before them left.
     let lead = Span(axis.to.since(axis.from).0 / 2);
     let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from);
@@ -241,5 +253,5 @@ fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows) -> Source 
         let request = Request::of(operations.get(operation_of(subject)?.index())?);
         request.overlaps(axis).then_some((request, subject))
     };
-    Source { side, requests, gone: gone.into_iter().filter_map(in_view).collect(), counts }
+    Source { side, requests, gone: gone.into_iter().filter_map(in_view).collect(), counts, unserved_clients }
 }

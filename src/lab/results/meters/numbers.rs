@@ -1,7 +1,8 @@
-//! The large number of each meter, and the number that it is compared with.
+//! The large number of each meter, and its warning.
 
 use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Reading, Request, Window};
 
+use super::pairing::Coverage;
 use super::strips::Source;
 use super::texts;
 use super::timeline::Windows;
@@ -9,11 +10,6 @@ use crate::run::causes::Subject;
 use crate::run::side::Side;
 use crate::run::time_scale::milliseconds;
 use crate::units;
-
-/// A change is shown if it is larger than this many standard errors.
-const SIGNIFICANT: f64 = 2.0;
-/// However exactly it is measured, a smaller relative change of latency is not worth an arrow.
-const NOTICEABLE: f64 = 0.05;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -37,7 +33,7 @@ impl Kind {
 /// A metric of one window, ready to be shown.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Number {
-    /// Its name in `netsplit run --window`.
+    /// Its name in `netsplit run --window`. Empty for an estimate, and for a number that leaves out some clients.
     pub metric: String,
     pub estimate: Option<Estimate>,
     pub window: Window,
@@ -48,7 +44,7 @@ pub struct Number {
 }
 
 impl Number {
-    fn of(kind: Kind, reading: &Reading) -> Self {
+    pub(super) fn of(kind: Kind, reading: &Reading) -> Self {
         let (metric, estimate, trouble) = match kind {
             Kind::Latency { of_writes } => {
                 let number = Self::latency(reading, of_writes, "", &|_| true);
@@ -83,30 +79,12 @@ impl Number {
             Some(Estimate { value, .. }) => (milliseconds(value), "ms", "latency"),
             None => (units::NO_SAMPLE.to_owned(), "", "none"),
         };
-        let metric = format!("meters.{}_ms{suffix}", if of_writes { "write" } else { "read" });
+        let metric = format!("{}{suffix}", reading.latency_metric(of_writes));
         Self { metric, estimate, window: reading.window, text, unit, tone }
     }
 
     pub fn value(&self) -> Option<f64> {
         self.estimate.map(|estimate| estimate.value)
-    }
-
-    /// Whether the two differ by more than sampling noise.
-    fn differs_from(&self, other: &Self, kind: Kind) -> bool {
-        let is_stalled = |number: &Self| number.text == texts::STALLED;
-        if self.text == other.text || is_stalled(self) || is_stalled(other) {
-            return self.text != other.text;
-        }
-        let (Some(a), Some(b)) = (self.estimate, other.estimate) else { return true };
-        let noise = if let Kind::Latency { .. } = kind {
-            (SIGNIFICANT * libm::sqrt(a.variance + b.variance)).max(NOTICEABLE * b.value)
-        } else {
-            // The two-proportion z-test.
-            let (n, m) = (f64::from(a.samples), f64::from(b.samples));
-            let pooled = (a.value * n + b.value * m) / (n + m);
-            SIGNIFICANT * libm::sqrt(pooled * (1.0 - pooled) * (1.0 / n + 1.0 / m))
-        };
-        (a.value - b.value).abs() > noise
     }
 }
 
@@ -129,8 +107,9 @@ pub struct Headline {
     pub warning: String,
     /// The latest request that made the number worse.
     pub why: Option<(Side, Subject)>,
-    /// The readings that the number comes from. In a comparison, A's comes first.
-    pub(super) readings: Vec<Reading>,
+    /// The reading that the number comes from.
+    pub(super) reading: Reading,
+    pub(super) coverage: Coverage,
 }
 
 /// Latency, consistency and availability of one run.
@@ -143,7 +122,8 @@ pub(super) fn headlines(
     let [recent, trailing] =
         [windows.recent, windows.trailing].map(|window| Reading::of(&source.requests, clients, window));
     [Kind::Latency { of_writes }, Kind::Consistency, Kind::Availability].map(|kind| {
-        let has_all_clients = recent.measured_clients(of_writes) >= trailing.active_clients(of_writes).max(1);
+        let has_all_clients =
+            recent.measured_clients(of_writes).len() >= trailing.active_clients(of_writes).max(1);
         let is_measuring = !(windows.is_settled || matches!(kind, Kind::Latency { .. }) && has_all_clients);
         let reading = if is_measuring { &trailing } else { &recent };
         let mut number = Number::of(kind, reading);
@@ -155,14 +135,22 @@ pub(super) fn headlines(
         let status = match kind {
             _ if is_measuring && reading.window.to.0 > 0 => texts::MEASURING,
             _ if number.tone != "none" => "",
+            Kind::Latency { of_writes: true } if reading.has_outvoted_writes() => texts::ONLY_REFUSALS,
             Kind::Latency { of_writes: true } => texts::NO_WRITES,
             Kind::Latency { of_writes: false } => texts::NO_READS,
             Kind::Consistency => texts::NO_CHECKED_READS,
             Kind::Availability => texts::NO_REQUESTS,
         };
-        let warning = if is_starting { String::new() } else { warning(kind, reading) };
+        let warning = match kind {
+            Kind::Latency { .. } if source.unserved_clients > 0 => {
+                texts::unserved(units::count(source.unserved_clients as u64, texts::CLIENT))
+            }
+            _ if is_starting => String::new(),
+            _ => warning(kind, reading),
+        };
+        let has_forgery = kind == Kind::Consistency && reading.forged_reads() > 0;
         let why = culprit(kind, &source.requests, reading.window)
-            .filter(|_| matches!(number.tone, "stale" | "failed"));
+            .filter(|_| has_forgery || matches!(number.tone, "stale" | "failed"));
         let why = why.map(|subject| (source.side, subject));
         Headline {
             kind,
@@ -172,19 +160,23 @@ pub(super) fn headlines(
             is_measuring,
             warning,
             why,
-            readings: vec![reading.clone()],
+            reading: reading.clone(),
+            coverage: Coverage::All,
         }
     })
 }
 
 fn warning(kind: Kind, reading: &Reading) -> String {
-    let share = |of_writes| reading.availability(Some(of_writes)).map(|estimate| estimate.value);
+    let share = |of_writes| reading.availability_part(of_writes);
     match (kind, share(true).zip(share(false))) {
         (Kind::Latency { of_writes }, _) => match reading.unserved_clients(of_writes) {
-            0 if reading.has_failures(of_writes) => texts::WITHOUT_FAILURES.to_owned(),
+            _ if reading.has_failures(of_writes) => texts::WITHOUT_FAILURES.to_owned(),
             0 => String::new(),
-            clients => texts::unserved(units::count(clients as u64, texts::CLIENT)),
+            clients => texts::waiting(units::count(clients as u64, texts::CLIENT)),
         },
+        (Kind::Consistency, _) if reading.forged_reads() > 0 => {
+            units::count(reading.forged_reads().into(), texts::FORGED_READ)
+        }
         (Kind::Availability, Some((writes, reads))) if writes.min(reads) < 1.0 => {
             texts::by_kind(percent(writes), percent(reads))
         }
@@ -200,48 +192,12 @@ fn culprit(kind: Kind, requests: &[Request], window: Window) -> Option<Subject> 
     let mut latest = requests.iter().rev().filter(|request| request.overlaps(window));
     match kind {
         Kind::Consistency => {
-            latest.find(|read| read.versions_behind > Some(0)).map(|read| Subject::StaleRead(read.op))
+            let forged = latest.clone().find_map(|read| read.forged);
+            forged
+                .or_else(|| Some(latest.find(|read| read.versions_behind > Some(0))?.op))
+                .map(Subject::StaleRead)
         }
         _ => latest.find(is_unserved).map(|request| Subject::Unserved(request.op)),
-    }
-}
-
-impl Headline {
-    pub(super) fn compare_with(&mut self, before: &Reading, label: &str) {
-        let before = Number::of(self.kind, before);
-        if self.is_measuring || before.tone == "none" || self.number.tone == "none" {
-            return;
-        }
-        if self.number.differs_from(&before, self.kind) {
-            self.other = Some((before, label.to_owned()));
-        } else {
-            self.status =
-                if self.number.text == before.text { texts::NO_CHANGE } else { texts::ABOUT_THE_SAME };
-        }
-    }
-
-    /// Makes this headline run B's, and shows run A's number next to it.
-    pub(super) fn put_beside(&mut self, mut a: Self) {
-        let sides = [(Side::A, &a.warning), (Side::B, &self.warning)].into_iter();
-        let warnings = sides.filter(|(_, warning)| !warning.is_empty());
-        self.warning = warnings
-            .map(|(side, warning)| texts::of_side(side.letter(), warning))
-            .collect::<Vec<_>>()
-            .join("; ");
-        (self.other, self.status) = (Some((a.number, Side::A.letter().to_owned())), Side::B.letter());
-        self.why = self.why.or(a.why);
-        a.readings.append(&mut self.readings);
-        self.readings = a.readings;
-    }
-
-    /// Shows the latency that a dragged node's new position would give.
-    pub(super) fn predict(&mut self, estimate_ms: f64, before: Option<&Reading>) {
-        let measured = before.map_or_else(|| self.number.clone(), |before| Number::of(self.kind, before));
-        let text = format!("≈{}", milliseconds(estimate_ms));
-        self.number =
-            Number { metric: String::new(), estimate: None, text, unit: "ms", tone: "latency", ..measured };
-        (self.other, self.status, self.is_measuring) =
-            (Some((measured, texts::BEFORE.to_owned())), texts::ESTIMATE, false);
     }
 }
 

@@ -99,7 +99,7 @@ fn draw(
         right,
         top + 58.0,
         if counts.is_empty() { "failed end" } else { "lost end" },
-        &escaped(&(headline.warning.clone() + counts)),
+        &escaped(format!("{} {counts}", headline.warning).trim()),
     );
     let (top, height) = (top + HEAD_HEIGHT, height - HEAD_HEIGHT);
     *out += &format!("<svg y=\"{top:.0}\" width=\"{STRIP_WIDTH}\" height=\"{height:.0}\">");

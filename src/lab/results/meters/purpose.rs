@@ -8,6 +8,7 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::numbers::{Kind, Number};
+use super::pairing::Coverage;
 use super::strips::{Label, Strip};
 use super::timeline::position;
 use super::{Meter, texts};
@@ -26,7 +27,8 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
     }
     if latency.kind == (Kind::Latency { of_writes: true }) && purpose != Purpose::Lock {
         latency.subtitle =
-            if purpose == Purpose::Consensus { texts::TIME_TO_DECIDE } else { texts::TIME_TO_DELIVER };
+            if purpose == Purpose::Consensus { texts::TIME_TO_DECIDE } else { texts::TIME_TO_DELIVER }
+                .to_owned();
     }
     let is_violated =
         |property: &&Promise| sides.iter().any(|side| violated_at(&mut runs[*side], **property).is_some());
@@ -39,9 +41,12 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
         Promise::ConsistentSnapshot => texts::CONSISTENT_SNAPSHOT,
         Promise::NoRetraction => texts::NO_RETRACTION,
         _ => texts::CLOCK_CONDITION,
-    };
+    }
+    .to_owned();
     let Meter { headline, strip, .. } = consistency;
-    (headline.other, headline.status, headline.is_measuring, headline.why) = (None, "", false, None);
+    (headline.other, headline.status, headline.is_measuring, headline.coverage) =
+        (None, "", false, Coverage::All);
+    headline.why = headline.why.filter(|_| headline.reading.forged_reads() > 0);
     *strip = Strip::default();
     let height = 100.0 / sides.len() as f64;
     for (row, &side) in sides.iter().enumerate() {

@@ -40,7 +40,7 @@ impl Speech {
         });
         let is_ready = meters
             .iter()
-            .all(|meter| !meter.headline.is_measuring && !meter.headline.number.metric.is_empty());
+            .all(|meter| !meter.headline.is_measuring && meter.headline.status != texts::ESTIMATE);
         let is_due = playing_ms.is_none_or(|now_ms| {
             (has_changed || counts.len() != self.kinds_of_loss)
                 && (self.sentence.is_empty() || now_ms - self.at_ms >= EVERY_MS)

@@ -9,7 +9,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::ids::ClientId;
+use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::time::{Span, Time};
 
 use super::numbers::{Count, Headline, Number};
@@ -40,6 +40,8 @@ pub(super) struct Source {
     /// The lost and overwritten writes that are in view.
     pub(super) gone: Vec<(Request, Subject)>,
     pub(super) counts: Vec<Count>,
+    /// How many clients are red on the map.
+    pub(super) unserved_clients: usize,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -155,10 +157,13 @@ fn all_clients(name: &str, scenario: &Scenario) -> Group {
 struct Slot {
     /// The sum of the latencies of successful requests, and their number.
     latency: [(f64, u32); 2],
+    /// A write that was outvoted is served, but has no latency.
+    is_served: [bool; 2],
     unserved: [Option<Subject>; 2],
     /// Whether a request had taken much longer than usual, but was not yet overdue.
     is_waiting: [bool; 2],
     has_fresh: bool,
+    forged: Option<OpId>,
     stalest: Option<(u32, Subject)>,
     gone: Option<Subject>,
 }
@@ -256,13 +261,15 @@ impl Drawing<'_> {
                     .iter_mut()
                     .for_each(|slot| slot.is_waiting[kind] = true);
             }
-            if ended.is_some() && request.succeeded {
+            slots[last].is_served[kind] |= ended.is_some() && request.succeeded;
+            if ended.is_some() && request.succeeded && !request.is_outvoted {
                 if end <= overdue {
                     usual[kind] = end.since(request.called);
                 }
                 let slot = &mut slots[last];
                 slot.latency[kind].0 += end.since(request.called).as_ms();
                 slot.latency[kind].1 += 1;
+                slot.forged = request.forged.or(slot.forged);
                 match request.versions_behind {
                     Some(0) => slot.has_fresh = true,
                     Some(behind) if slot.stalest.is_none_or(|(most, _)| behind > most) => {
@@ -281,7 +288,7 @@ impl Drawing<'_> {
         slots
     }
 
-    /// A dot for a fresh read, a bar for a stale one (taller is staler), a tile for a lost or overwritten write.
+    /// A dot for a fresh read, a bar for a stale one (taller is staler), a tile for a forged read or a lost or overwritten write.
     fn consistency_row(&self, strip: &mut Strip, side: Side, slots: &[Slot], top: f64, height: f64) {
         let middle = top + height / 2.0;
         strip.point("guide", false, 0.0, middle);
@@ -299,13 +306,14 @@ impl Drawing<'_> {
                 let size = (0.4 + 0.12 * libm::log2(f64::from(behind))).min(0.86);
                 bar("stale", 0.93 - size, size, subject);
             }
-            match slot.gone {
-                Some(subject @ Subject::LostWrite(_)) => bar("lost", 0.07, 0.86, subject),
-                Some(subject) => bar("lost", 0.07, 0.25, subject),
-                None if slot.has_fresh && slot.stalest.is_none() => {
+            match (slot.gone, slot.forged) {
+                (Some(subject @ Subject::LostWrite(_)), _) => bar("lost", 0.07, 0.86, subject),
+                (_, Some(read)) => bar("lost", 0.07, 0.86, Subject::StaleRead(read)),
+                (Some(subject), _) => bar("lost", 0.07, 0.25, subject),
+                _ if slot.has_fresh && slot.stalest.is_none() => {
                     strip.point("fresh", false, x + width / 2.0, middle);
                 }
-                None => {}
+                _ => {}
             }
         }
     }
@@ -358,9 +366,12 @@ impl Drawing<'_> {
         let last = sources.last().map_or(&[][..], |source| &source.requests);
         let other = if sources.len() > 1 { &sources[0].requests } else { previous };
         let (mut points, mut is_out) = (Vec::new(), Vec::new());
+        // By group: the latency at which its line ends, if that is in view.
+        let mut line_ends = vec![None; groups.len()];
         for (class, requests) in [("other", other), ("line", last)] {
             is_out.clear();
-            for group in groups {
+            for (group, line_end) in groups.iter().zip(&mut line_ends) {
+                *line_end = None;
                 let slots = self.slots(requests, &[], group);
                 let states = states(&slots, kind);
                 is_out.resize(slots.len(), None);
@@ -368,12 +379,14 @@ impl Drawing<'_> {
                 for (index, slot) in slots.iter().enumerate() {
                     let ((sum, count), (x, width)) = (slot.latency[kind], self.extent(index));
                     if let Some(state) = states[index] {
-                        is_out[index] =
-                            Some(is_out[index] != Some(false) && state == State::Unserved && count == 0);
+                        is_out[index] = Some(
+                            is_out[index] != Some(false) && state == State::Unserved && !slot.is_served[kind],
+                        );
                     }
                     if count > 0 {
                         points.push((class, index < joins_until, x + width / 2.0, sum / f64::from(count)));
                         joins_until = index + LONGEST_GAP;
+                        *line_end = (x >= 0.0).then_some(sum / f64::from(count));
                     } else if states[index] != Some(State::Served) {
                         joins_until = 0;
                     }
@@ -382,17 +395,25 @@ impl Drawing<'_> {
         }
         self.outages(&mut strip, &is_out);
 
-        let mut numbers = Vec::new();
-        for (reading, source) in headline.readings.iter().zip(sources) {
-            let whole = [all_clients(source.side.letter(), self.scenario)];
-            for group in if sources.len() > 1 { &whole[..] } else { groups } {
-                let includes = |client| group.clients.contains(&client);
-                numbers.push((
-                    group.name.clone(),
-                    Number::latency(reading, self.of_writes, &group.suffix, &includes),
-                ));
+        // A label without a value stays at the end of its line. Without a line it is left out, because it would seem to name another.
+        let numbers: Vec<(String, Number, f64)> = match headline.other.as_ref().filter(|_| sources.len() > 1)
+        {
+            Some((a, _)) => {
+                let of_side = |(side, number): (Side, &Number)| {
+                    Some((side.letter().to_owned(), number.clone(), number.value()?))
+                };
+                Side::BOTH.into_iter().zip([a, &headline.number]).filter_map(of_side).collect()
             }
-        }
+            None => {
+                let of_group = |(group, line_end): (&Group, Option<f64>)| {
+                    let includes = |client| group.clients.contains(&client);
+                    let number = Number::latency(&headline.reading, self.of_writes, &group.suffix, &includes);
+                    let ms = number.value().or(line_end)?;
+                    Some((group.name.clone(), number, ms))
+                };
+                groups.iter().zip(line_ends).filter_map(of_group).collect()
+            }
+        };
         // A few requests that waited through an outage would flatten everything else, so they are drawn at the top edge.
         let mut values: Vec<f64> =
             points.iter().filter(|point| point.2 >= 0.0).map(|point| point.3).collect();
@@ -400,7 +421,7 @@ impl Drawing<'_> {
         let typical = values.get(values.len() * 9 / 10).copied().unwrap_or(0.0);
         // Local latencies are a flat line at the bottom, instead of their jitter filling the strip.
         let least = round_trip_ms(self.scenario, ClientId(0)).max(typical).max(0.1);
-        let highest = numbers.iter().filter_map(|(_, number)| number.value()).fold(least, f64::max);
+        let highest = numbers.iter().filter_map(|(_, number, _)| number.value()).fold(least, f64::max);
         let step = round_up(highest / 3.5);
         let ceiling = step * libm::ceil(highest * 1.05 / step);
         let y = |ms: f64| 97.0 - 88.0 * (ms / ceiling).min(1.0);
@@ -412,11 +433,8 @@ impl Drawing<'_> {
         for (class, joins, x, ms) in points {
             strip.point(class, joins, x, y(ms));
         }
-        let label = |(name, number): (String, Number)| Label {
-            y: y(number.value().unwrap_or(0.0)),
-            name,
-            number: Some(number),
-        };
+        let label =
+            |(name, number, ms): (String, Number, f64)| Label { y: y(ms), name, number: Some(number) };
         strip.labels = spread(numbers.into_iter().map(label).collect());
         strip
     }
@@ -443,7 +461,7 @@ fn states(slots: &[Slot], kind: usize) -> Vec<Option<State>> {
     let next = |slot: &Slot| {
         if slot.unserved[kind].is_some() {
             state = Some(State::Unserved);
-        } else if slot.latency[kind].1 > 0 {
+        } else if slot.is_served[kind] {
             state = Some(State::Served);
         } else if slot.is_waiting[kind] && state != Some(State::Unserved) {
             state = Some(State::Waiting);

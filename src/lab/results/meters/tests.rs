@@ -4,12 +4,15 @@ use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::ParameterValue::Count as Setting;
 use netsplit_scenario::model::{Role, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
-use netsplit_sim::action::Action;
+use netsplit_sim::action::{Action, Lie};
+use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
+use super::agreement::assert_agree;
 use super::numbers::Number;
 use super::*;
 use crate::examples;
@@ -72,7 +75,9 @@ fn every_number_is_a_metric_of_its_window_under_every_protocol() {
                 let mut replay =
                     Session::new(lab.run(Side::A).session.scenario().clone()).expect("it is valid");
                 replay.advance(lab.run(Side::A).session.now(), u64::MAX);
-                for number in all_numbers(&view) {
+                // `assert_agree` recomputes the numbers that leave out some clients.
+                assert_agree(&mut lab);
+                for number in all_numbers(&view).into_iter().filter(|number| !number.metric.is_empty()) {
                     if let Some(checker) = number.metric.strip_prefix("broken.") {
                         let result = replay.check_results().iter().find(|(name, _)| *name == checker);
                         assert_eq!(
@@ -171,12 +176,136 @@ fn an_outage_of_writes_is_stalled_and_not_fast() {
     assert!(view.spoken.starts_with("Latency: stalled"), "{}", view.spoken);
 }
 
+fn cut(a: u16, b: u16) -> Action {
+    Action::Cut(NodeId(a).into(), NodeId(b).into())
+}
+
+fn labels(lab: &Lab) -> Vec<String> {
+    lab.picture(Side::A).clients.into_iter().map(|client| client.label).collect()
+}
+
 #[test]
-fn a_mean_that_improves_because_a_client_is_blocked_says_so() {
+fn blocking_the_slowest_client_does_not_lower_the_latency_and_healing_does_not_raise_it() {
     let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
-    let [latency, ..] = after(&mut lab, Action::Site(TOKYO, SiteAction::CutOff), 4_000).meters;
-    assert!(latency.headline.number.value() < latency.headline.other.and_then(|(before, _)| before.value()));
-    assert_eq!(latency.headline.warning, "1 client unserved");
+    let [latency, ..] = after(&mut lab, cut(0, 2), 4_000).meters;
+    assert_eq!((&latency.headline.other, latency.headline.status), (&None, texts::NO_CHANGE));
+    assert_eq!([latency.subtitle, latency.headline.warning], ["writes without Chie", "1 client unserved"]);
+    let [latency, ..] = after(&mut lab, Action::HealAll, 4_000).meters;
+    assert_eq!((&latency.headline.other, latency.headline.status), (&None, texts::OTHERS_UNCHANGED));
+    assert_eq!(
+        [latency.subtitle, latency.headline.number.metric],
+        ["writes, now with Chie", "meters.write_ms"]
+    );
+}
+
+#[test]
+fn a_change_for_the_other_clients_is_shown_without_the_one_that_returned() {
+    let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
+    after(&mut lab, cut(0, 2), 4_000);
+    assert!(lab.act(Action::HealAll));
+    let singapore = netsplit_scenario::model::cities::City::find("singapore").expect("a city").site().place;
+    let [latency, ..] = after(&mut lab, Action::Site(SiteId(1), SiteAction::Move(singapore)), 4_000).meters;
+    assert_eq!(latency.subtitle, "writes without Chie");
+    assert!(latency.headline.other.is_some() && latency.headline.number.metric.is_empty());
+    assert_agree(&mut lab);
+}
+
+#[test]
+fn the_label_of_a_blocked_client_stays_at_its_own_line() {
+    let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
+    let from_the_top = |view: MetersView| {
+        view.meters[0].strip.labels.iter().map(|label| label.name.clone()).collect::<Vec<_>>()
+    };
+    assert_eq!(from_the_top(after(&mut lab, cut(0, 2), 4_000)), ["Chie", "Bo", "Ada"]);
+    play_on(&mut lab, 10_000);
+    assert_eq!(from_the_top(lab.meters_view()), ["Bo", "Ada"], "Chie's line has scrolled away");
+}
+
+#[test]
+fn a_forged_read_is_not_fresh() {
+    let mut lab = playing(three_cities("masking", &[]));
+    let [_, consistency, _] = after(&mut lab, Action::Lie(NodeId(1), Some(Lie::WrongValues)), 4_000).meters;
+    let Headline { number, warning, why, .. } = &consistency.headline;
+    assert!(number.value() < Some(1.0) && warning.ends_with("forged reads"), "{number:?} {warning}");
+    assert!(!path(&consistency, "lost").is_empty() && labels(&lab).contains(&"forged read".to_owned()));
+    let Some((_, Subject::StaleRead(op))) = why else { panic!("{why:?}") };
+    let outcome = lab.run(Side::A).session.cluster().history().operations[op.index()].outcome;
+    assert!(matches!(outcome, Outcome::Read(Some(value)) if value.is_forged()), "{outcome:?}");
+    assert_agree(&mut lab);
+}
+
+#[test]
+fn the_meters_count_the_red_clients_while_transactions_conflict_and_time_out() {
+    let mut scenario = templates::round_robin("two-phase-commit", templates::ONE_REGION, 3);
+    for client in &mut scenario.clients {
+        (client.pace, client.mix.pair) = (Pace::Closed { think: Span::from_ms(2) }, 2);
+        client.timeout = Span::from_ms(400);
+    }
+    let mut lab = lab();
+    assert!(lab.load(scenario));
+    settle(&mut lab);
+    let mut red = 0;
+    for step in 0..100 {
+        assert!(step != 20 || lab.act(cut(0, 2)));
+        play_on(&mut lab, 20);
+        assert_agree(&mut lab);
+        red += usize::from(lab.meters_view().meters[0].headline.warning.ends_with("unserved"));
+    }
+    assert!(red > 50, "{red}");
+}
+
+#[test]
+fn a_client_stays_red_between_its_timeouts() {
+    let mut scenario = templates::round_robin("primary-backup", templates::ONE_REGION, 3);
+    for client in &mut scenario.clients {
+        (client.pace, client.timeout) = (Pace::Closed { think: Span::from_ms(1) }, Span::from_ms(800));
+    }
+    let mut lab = lab();
+    assert!(lab.load(scenario));
+    settle(&mut lab);
+    after(&mut lab, Action::Crash(NodeId(0)), 900);
+    for _ in 0..20 {
+        play_on(&mut lab, 50);
+        assert_eq!(lab.meters_view().meters[0].headline.warning, "3 clients unserved");
+    }
+}
+
+#[test]
+fn a_second_fault_does_not_revive_writes_while_the_meters_measure() {
+    let mut lab = synchronous();
+    after(&mut lab, cut(0, 2), 2_500);
+    let [latency, _, availability] = after(&mut lab, Action::Crash(NodeId(0)), 100).meters;
+    assert!(availability.headline.is_measuring);
+    assert!(availability.headline.warning.starts_with("writes 0%"), "{}", availability.headline.warning);
+    assert_eq!(latency.headline.number.text, texts::STALLED);
+}
+
+#[test]
+fn no_client_of_paxos_decides_faster_than_a_round_trip_to_its_nearest_peer() {
+    let mut lab = playing(switched_to("paxos", &three_cities("raft", &[])));
+    let view = lab.meters_view();
+    assert_eq!(view.meters[0].headline.number.metric, "meters.decision_ms");
+    let on_strip = view.meters[0].strip.labels.iter().filter_map(|label| label.number.as_ref()?.value());
+    let all: Vec<f64> = on_strip.chain(lab.meters.latencies_ms(Side::A).iter().flatten().copied()).collect();
+    assert!(!all.is_empty() && all.iter().all(|ms| *ms > 59.0), "{all:?}");
+}
+
+#[test]
+fn a_comparison_is_about_the_same_clients_and_uses_the_availability_of_the_meters() {
+    let mut lab = playing(switched_to("read-replicas", &three_cities("primary-backup", &[])));
+    after(&mut lab, cut(0, 2), 5_000);
+    lab.start_comparison();
+    let raft = switched_to("raft", lab.run(Side::A).session.scenario());
+    assert!(lab.apply(|lab| lab.workspace.edit(Side::B, raft)));
+    settle(&mut lab);
+    let [latency, _, availability] = lab.meters_view().meters;
+    assert_eq!(latency.headline.warning, "A: 1 client unserved; both without Chie");
+    let table = crate::compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+    let first = table.gist()[0];
+    assert_eq!((first.values[1], availability.headline.number.value()), (Some(1.0), Some(1.0)));
+    assert!(first.figure.metric.title.starts_with("Availability since 8"), "{first:?}");
+    let median = table.metrics.iter().find(|row| row.figure.metric.name == "write.p50_ms").expect("writes");
+    assert_eq!(median.word, "can’t tell");
 }
 
 #[test]
@@ -302,6 +431,25 @@ fn labels_of_flags_give_way_to_later_ones() {
 }
 
 #[test]
+fn labels_of_elections_give_way_to_a_gesture() {
+    let flag = |x: f64, title: &str, is_election| Flag {
+        x,
+        title: title.to_owned(),
+        label: String::new(),
+        is_election,
+        is_raised: is_election,
+    };
+    let mut flags = vec![
+        flag(70.0, "Crash n1", false),
+        flag(76.0, "Election: n2", true),
+        flag(78.0, "Election: n3", true),
+    ];
+    timeline::fit_labels(&mut flags);
+    let placed: Vec<_> = flags.iter().map(|flag| (flag.label.as_str(), flag.is_raised)).collect();
+    assert_eq!(placed, [("Election: n3", true), ("", true), ("Crash n1", false)]);
+}
+
+#[test]
 fn screen_readers_hear_nothing_new_while_the_numbers_only_jitter() {
     let mut lab = synchronous();
     let first = lab.meters_view().spoken;
@@ -328,7 +476,7 @@ fn switched_to(mode: &str, scenario: &Scenario) -> Scenario {
 }
 
 fn words(meter: &Meter) -> (&str, &str) {
-    (meter.subtitle, &meter.headline.number.text)
+    (&meter.subtitle, &meter.headline.number.text)
 }
 
 #[test]
@@ -356,7 +504,7 @@ fn broadcast_shows_and_explains_its_delivery_order() {
     let mut scenario = switched_to("total-order-broadcast", &three_cities("raft", &[]));
     let [latency, consistency, _] = playing(scenario.clone()).meters_view().meters;
     assert_eq!(
-        (latency.subtitle, words(&consistency)),
+        (latency.subtitle.as_str(), words(&consistency)),
         ("time to deliver locally", ("delivery order", "holds"))
     );
 

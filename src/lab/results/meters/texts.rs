@@ -19,6 +19,10 @@ texts! {
     NO_RETRACTION = "no retraction";
     FRESH_READS = "reads that are fresh";
     SERVED = "served within 1 s";
+    FRESH = "fresh reads";
+    without(quantity, clients) = "{quantity} without {clients}";
+    now_with(quantity, clients) = "{quantity}, now with {clients}";
+    both_without(warning, clients) = "{warning}; both without {clients}";
 
     STALLED = "stalled";
     BEFORE = "before";
@@ -26,15 +30,19 @@ texts! {
     OLD_PROTOCOL = "old protocol";
     NO_CHANGE = "no change";
     ABOUT_THE_SAME = "about the same";
+    OTHERS_UNCHANGED = "others unchanged";
     MEASURING = "measuring…";
     PAUSED = "Paused";
     ESTIMATE = "estimate";
     NO_WRITES = "no writes yet";
+    ONLY_REFUSALS = "only refusals";
     NO_READS = "no reads yet";
     NO_CHECKED_READS = "no reads to check";
     NO_REQUESTS = "no requests yet";
     CLIENT = "client";
     unserved(clients) = "{clients} unserved";
+    waiting(clients) = "{clients} waiting";
+    FORGED_READ = "forged read";
     WITHOUT_FAILURES = "failures not included";
     by_kind(writes, reads) = "writes {writes}%, reads {reads}%";
     of_side(side, text) = "{side}: {text}";

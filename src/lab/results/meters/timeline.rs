@@ -58,7 +58,8 @@ pub(super) fn ticks(axis: Window) -> Vec<(f64, String)> {
 pub(super) struct Windows {
     /// Since the last change, and at most half of the axis.
     pub(super) recent: Window,
-    /// Half of the axis, even if there was a change in it.
+    /// Like `recent`, but it includes the time before the last change. It stops at the change before that one, because
+    /// requests from an even earlier state would bring back results that the meters had already left behind.
     pub(super) trailing: Window,
     /// Up to the last change.
     pub(super) before: Option<Window>,
@@ -93,11 +94,17 @@ impl Windows {
         }
         Self {
             recent: up_to(now, last),
-            trailing: up_to(now, Time::ZERO),
+            trailing: up_to(now, earlier),
             before: (first.0 >= span / 10).then(|| up_to(first, earlier)),
             is_settled: now.since(last).0 >= span * 3 / 20,
         }
     }
+}
+
+/// When the script first changed the cluster, if it has by now.
+pub(crate) fn first_change(session: &Session) -> Option<Time> {
+    let first = session.scenario().script.iter().find(|step| is_change(&step.action))?;
+    (first.at <= session.now()).then_some(first.at)
 }
 
 /// False for a step that affects a single request or message.
@@ -167,41 +174,48 @@ pub(super) fn election_flags(run: &Run, axis: Window, side: Option<Side>) -> Vec
     in_view.take(FLAGS).map(of_takeover).collect()
 }
 
-/// Moves, shortens or drops labels that would overlap a later one. A label at x% is shifted left by x% of its width, so that it
-/// stays within the axis.
+/// Moves, shortens or drops labels that would overlap. An election gives way to a gesture, and otherwise the earlier flag does.
 pub(super) fn fit_labels(flags: &mut Vec<Flag>) {
     // A promotion by hand is one event, not two.
     let gestures: Vec<f64> = flags.iter().filter(|flag| !flag.is_election).map(|flag| flag.x).collect();
     flags.retain(|flag| !flag.is_election || gestures.iter().all(|x| (x - flag.x).abs() > 0.1));
     flags.put_in_order_by(|a, b| b.x.total_cmp(&a.x));
-    let mut free_until = [f64::INFINITY; 2];
-    let width = |label: &str| LETTER * (label.chars().count() + 2) as f64;
-    for flag in flags {
-        let rows = [flag.is_election, !flag.is_election];
-        let mut options = [flag.title.as_str(), first_word(&flag.title)]
-            .into_iter()
-            .flat_map(|label| rows.map(|row| (label, row)));
-        let fits = |(label, row): &(&str, bool)| {
-            flag.x + width(label) * (1.0 - flag.x / 100.0) <= free_until[usize::from(*row)]
-        };
-        let Some((label, row)) = options.find(fits).map(|(label, row)| (label.to_owned(), row)) else {
-            flag.label.clear();
-            continue;
-        };
-        free_until[usize::from(row)] = flag.x - width(&label) * flag.x / 100.0;
-        (flag.label, flag.is_raised) = (label, row);
+    // By row: the extents of the labels that have been placed.
+    let mut taken: [Vec<(f64, f64)>; 2] = Default::default();
+    for is_election in [false, true] {
+        for flag in flags.iter_mut().filter(|flag| flag.is_election == is_election) {
+            let rows = [is_election, !is_election];
+            let mut options = [flag.title.as_str(), first_word(&flag.title)]
+                .into_iter()
+                .flat_map(|label| rows.map(|row| (label, row)));
+            let fits = |(label, row): &(&str, bool)| {
+                !taken[usize::from(*row)].iter().any(|other| overlap(*other, extent(flag.x, label)))
+            };
+            let Some((label, row)) = options.find(fits).map(|(label, row)| (label.to_owned(), row)) else {
+                flag.label.clear();
+                continue;
+            };
+            taken[usize::from(row)].push(extent(flag.x, &label));
+            (flag.label, flag.is_raised) = (label, row);
+        }
     }
+}
+
+/// The left and right edge of a label. A label at x% is shifted left by x% of its width, so that it stays within the axis.
+fn extent(x: f64, label: &str) -> (f64, f64) {
+    let width = LETTER * (label.chars().count() + 2) as f64;
+    (x - width * x / 100.0, x + width * (1.0 - x / 100.0))
+}
+
+fn overlap(a: (f64, f64), b: (f64, f64)) -> bool {
+    a.0 < b.1 && b.0 < a.1
 }
 
 /// Adds a flag in the upper row, and shortens or drops the labels that it would cover. Returns its position.
 pub(super) fn add_mark(flags: &mut Vec<Flag>, axis: Window, at: Time, title: &str) -> f64 {
     let mark = flag(axis, at, title.to_owned(), true);
-    let extent = |flag: &Flag| {
-        let width = LETTER * (flag.label.chars().count() + 2) as f64;
-        (flag.x - width * flag.x / 100.0, flag.x + width * (1.0 - flag.x / 100.0))
-    };
-    let ((left, right), x) = (extent(&mark), mark.x);
-    let is_covered = |flag: &Flag| flag.is_raised && extent(flag).0 < right && left < extent(flag).1;
+    let x = mark.x;
+    let is_covered = |flag: &Flag| flag.is_raised && overlap(extent(flag.x, &flag.label), extent(x, title));
     for flag in flags.iter_mut().filter(|flag| is_covered(flag)) {
         flag.label = first_word(&flag.label).to_owned();
         if is_covered(flag) {

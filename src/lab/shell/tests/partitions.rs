@@ -169,7 +169,7 @@ fn a_comparison_names_its_sides_and_begins_with_its_main_difference() {
     );
     let table = compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();
-    assert_eq!(gist, ["thrown_away_writes", "availability_by_time"]);
+    assert_eq!(gist, ["thrown_away_writes", "meters.availability"]);
 }
 
 #[test]

@@ -10,10 +10,15 @@ texts! {
     latency(kind) = "Mean {kind} latency, every client weighted equally";
     latency_of(kind, who) = "Mean {kind} latency, {who}";
     LATENCY_MEANS = "The mean of the clients' mean latencies, for requests that started and succeeded in the window";
+    DECISION_MEANS = "The mean write latency, without the writes that were refused because another value was chosen";
     unserved(kind) = "Clients with blocked {kind}s";
     UNSERVED_MEANS = "Clients with a failed or waiting request, and no success in the window or for a second";
     FRESH = "Fresh reads";
-    FRESH_MEANS = "Successful reads that saw every write acknowledged before they began";
+    FRESH_MEANS = "Successful reads that saw every write acknowledged before they began, and no forged value";
+    FORGED = "Forged reads";
+    FORGED_MEANS = "Reads that returned a value that a Byzantine node made up";
+    part(kind) = "Availability of {kind}s, weighted as in the total";
+    PART_MEANS = "The fraction of these requests that succeeded within a second, each weighted as in the availability of all requests";
     available(kind) = "{kind} that succeed within 1 s";
     AVAILABLE_MEANS = "The fraction of requests that succeeded within a second, averaged over the clients";
     REQUESTS = "Requests";
@@ -21,32 +26,55 @@ texts! {
     READS = "Reads";
 }
 
+const KINDS: [(&str, bool); 2] = [("write", true), ("read", false)];
+
+/// Selects the clients of a mean.
+type Includes<'a> = &'a dyn Fn(ClientId) -> bool;
+
 pub fn list(reading: &Reading, scenario: &Scenario) -> Vec<Metric> {
     let mut list = Vec::new();
     let mut add = |name: String, title: String, unit, value: Option<f64>, meaning| {
         list.push(Metric { name: format!("meters.{name}"), title, unit, value, meaning });
     };
     let value = |estimate: Option<Estimate>| estimate.map(|estimate| estimate.value);
-    for (kind, of_writes) in [("write", true), ("read", false)] {
-        let mean = |includes: &dyn Fn(ClientId) -> bool| value(reading.latency_ms(of_writes, includes));
-        add(format!("{kind}_ms"), latency(kind), "ms", mean(&|_| true), LATENCY_MEANS);
+    let mut add_latencies = |kind: &str, meaning, mean: &dyn Fn(Includes<'_>) -> Option<f64>| {
+        add(format!("{kind}_ms"), latency(kind), "ms", mean(&|_| true), meaning);
         for (id, client) in (0..).map(ClientId).zip(&scenario.clients) {
             let (name, own) = (&client.name, mean(&|other| other == id));
-            add(format!("{kind}_ms.client.{name}"), latency_of(kind, name), "ms", own, LATENCY_MEANS);
+            add(format!("{kind}_ms.client.{name}"), latency_of(kind, name), "ms", own, meaning);
         }
         for (id, site) in scenario.site_ids().zip(&scenario.sites) {
             let (name, own) = (&site.name, mean(&|client| scenario.site_of(client.into()) == Some(id)));
-            add(format!("{kind}_ms.site.{name}"), latency_of(kind, name), "ms", own, LATENCY_MEANS);
+            add(format!("{kind}_ms.site.{name}"), latency_of(kind, name), "ms", own, meaning);
         }
+    };
+    if reading.has_outvoted_writes() {
+        add_latencies("decision", DECISION_MEANS, &|includes| value(reading.latency_ms(true, includes)));
+    }
+    for (kind, of_writes) in KINDS {
+        add_latencies(kind, LATENCY_MEANS, &|includes| value(reading.response_ms(of_writes, includes)));
+    }
+    for (kind, of_writes) in KINDS {
         let count = reading.unserved_clients(of_writes) as f64;
         add(format!("{kind}_unserved_clients"), unserved(kind), "count", Some(count), UNSERVED_MEANS);
     }
     add("fresh_reads".to_owned(), FRESH.to_owned(), "share", value(reading.fresh_reads()), FRESH_MEANS);
+    let forged = f64::from(reading.forged_reads());
+    add("forged_reads".to_owned(), FORGED.to_owned(), "count", Some(forged), FORGED_MEANS);
     for (prefix, title, kind) in
         [("", REQUESTS, None), ("write_", WRITES, Some(true)), ("read_", READS, Some(false))]
     {
         let share = value(reading.availability(kind));
         add(format!("{prefix}availability"), available(title), "share", share, AVAILABLE_MEANS);
+    }
+    for (kind, of_writes) in KINDS {
+        add(
+            format!("availability.{kind}s"),
+            part(kind),
+            "share",
+            reading.availability_part(of_writes),
+            PART_MEANS,
+        );
     }
     list
 }

@@ -45,24 +45,33 @@ pub struct Request {
     pub ended: Option<Time>,
     /// See [`is_served`].
     pub succeeded: bool,
+    /// Whether it was served with a refusal, because consensus had chosen another value. A node that already knows the value
+    /// refuses immediately, so this says nothing about how long a decision takes.
+    pub is_outvoted: bool,
+    /// The read, or a part of the query, that returned a value that a Byzantine node made up.
+    pub forged: Option<OpId>,
     /// See [`Point::versions_behind`].
     pub versions_behind: Option<u32>,
 }
 
 impl Request {
+    /// Only [`crate::Session::requests`] knows whether a read was stale or forged.
     pub fn of(operation: &Operation) -> Self {
+        let succeeded = is_served(operation.outcome);
         Self {
             op: operation.id,
             client: operation.client,
             is_write: operation.call.kind() != CallKind::Read,
             called: operation.invoked,
             ended: operation.returned,
-            succeeded: is_served(operation.outcome),
+            succeeded,
+            is_outvoted: succeeded && !operation.outcome.is_success(),
+            forged: None,
             versions_behind: None,
         }
     }
 
-    fn of_query(query: &Query) -> Self {
+    pub fn of_query(query: &Query) -> Self {
         Self {
             op: query.first,
             client: query.client,
@@ -70,6 +79,8 @@ impl Request {
             called: query.invoked,
             ended: query.returned,
             succeeded: query.is_exact(),
+            is_outvoted: false,
+            forged: None,
             versions_behind: None,
         }
     }
@@ -88,6 +99,15 @@ pub fn is_served(outcome: Outcome) -> bool {
     }
 }
 
+/// Whether a read returned a value that a Byzantine node made up.
+pub fn is_forged(history: &History, read: &Operation) -> bool {
+    match read.outcome {
+        Outcome::Read(Some(value)) => value.is_forged(),
+        Outcome::Values(several) => history.values(several).iter().any(|value| value.is_forged()),
+        _ => false,
+    }
+}
+
 /// The requests that overlap a window. `points` tell which reads were stale.
 pub(crate) fn requests(history: &History, points: &[Point], window: Window) -> Vec<Request> {
     let single = history.operations.iter().filter(|operation| operation.query.is_none());
@@ -98,7 +118,14 @@ pub(crate) fn requests(history: &History, points: &[Point], window: Window) -> V
             requests[index].versions_behind = point.versions_behind;
         }
     }
-    requests.extend(history.queries.iter().map(Request::of_query).filter(|one| one.overlaps(window)));
+    for request in &mut requests {
+        request.forged = is_forged(history, &history.operations[request.op.index()]).then_some(request.op);
+    }
+    for query in history.queries.iter().filter(|query| Request::of_query(query).overlaps(window)) {
+        let parts = &history.operations[query.first.index()..][..query.parts as usize];
+        let forged = parts.iter().find(|part| is_forged(history, part)).map(|part| part.id);
+        requests.push(Request { forged, ..Request::of_query(query) });
+    }
     requests
 }
 
@@ -136,7 +163,14 @@ impl Sum {
 /// One client's reads, or its writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Outcomes {
+    /// Without the requests that were outvoted.
     latency_ms: Sum,
+    /// With them.
+    response_ms: Sum,
+    /// Of the reads that can be checked, how many there are and how many were fresh.
+    checked: u32,
+    fresh: u32,
+    forged: u32,
     served: u32,
     unserved: u32,
     last_success: Option<Time>,
@@ -150,15 +184,13 @@ pub struct Reading {
     pub window: Window,
     /// By client: its reads, then its writes.
     clients: Vec<[Outcomes; 2]>,
-    /// 1 for each fresh read, 0 for each stale one.
-    fresh: Sum,
 }
 
 impl Reading {
     /// Counts the requests that were called in the window. Earlier ones count only if they failed in it or are still waiting
     /// at its end: a response that was already in flight says nothing about the time after a fault.
     pub fn of(requests: &[Request], clients: usize, window: Window) -> Self {
-        let mut reading = Self { window, clients: vec![Default::default(); clients], fresh: Sum::default() };
+        let mut reading = Self { window, clients: vec![Default::default(); clients] };
         // In a short window, a client is missing from the mean long before the deadline.
         let long = DEADLINE.min(Span(window.to.since(window.from).0 / 2));
         for request in requests.iter().filter(|request| request.overlaps(window)) {
@@ -170,12 +202,17 @@ impl Reading {
                 if request.called < window.from {
                     continue;
                 }
-                outcomes.latency_ms.add(took.as_ms());
+                outcomes.response_ms.add(took.as_ms());
+                if !request.is_outvoted {
+                    outcomes.latency_ms.add(took.as_ms());
+                }
                 outcomes.last_success = outcomes.last_success.max(ended);
                 *(if took <= DEADLINE { &mut outcomes.served } else { &mut outcomes.unserved }) += 1;
                 if let Some(behind) = request.versions_behind {
-                    reading.fresh.add(f64::from(behind == 0));
+                    outcomes.checked += 1;
+                    outcomes.fresh += u32::from(behind == 0 && request.forged.is_none());
                 }
+                outcomes.forged += u32::from(request.forged.is_some());
             } else {
                 outcomes.unserved += u32::from(ended.is_some() || took >= DEADLINE);
                 if ended.is_some() || took >= long {
@@ -186,10 +223,44 @@ impl Reading {
         reading
     }
 
-    /// The mean over some clients of each one's mean latency, for successful writes or reads.
+    /// The same window, as if the other clients had sent nothing.
+    pub fn only(&self, clients: &[ClientId]) -> Self {
+        let own = |(id, client): (ClientId, &[Outcomes; 2])| {
+            if clients.contains(&id) { *client } else { Default::default() }
+        };
+        Self { window: self.window, clients: (0..).map(ClientId).zip(&self.clients).map(own).collect() }
+    }
+
+    /// Each client's writes or reads.
+    fn outcomes(&self, of_writes: bool) -> impl Iterator<Item = (ClientId, &Outcomes)> {
+        (0..).map(ClientId).zip(self.clients.iter().map(move |client| &client[usize::from(of_writes)]))
+    }
+
+    /// The mean over some clients of each one's mean latency, for successful writes or reads. It leaves out the writes that
+    /// were [outvoted](Request::is_outvoted).
     pub fn latency_ms(&self, of_writes: bool, includes: &dyn Fn(ClientId) -> bool) -> Option<Estimate> {
-        let clients = (0..).map(ClientId).zip(&self.clients).filter(|(client, _)| includes(*client));
-        mean_of(&mut clients.filter_map(|(_, client)| client[usize::from(of_writes)].latency_ms.mean()))
+        let clients = self.outcomes(of_writes).filter(|(client, _)| includes(*client));
+        mean_of(&mut clients.filter_map(|(_, outcomes)| outcomes.latency_ms.mean()))
+    }
+
+    /// Like [`Self::latency_ms`], but with the writes that were outvoted.
+    fn response_ms(&self, of_writes: bool, includes: &dyn Fn(ClientId) -> bool) -> Option<Estimate> {
+        let clients = self.outcomes(of_writes).filter(|(client, _)| includes(*client));
+        mean_of(&mut clients.filter_map(|(_, outcomes)| outcomes.response_ms.mean()))
+    }
+
+    /// Whether any write was [outvoted](Request::is_outvoted).
+    pub fn has_outvoted_writes(&self) -> bool {
+        self.outcomes(true).any(|(_, writes)| writes.response_ms.count > writes.latency_ms.count)
+    }
+
+    /// The name that [`list()`] gives to [`Self::latency_ms`] of all clients.
+    pub fn latency_metric(&self, of_writes: bool) -> &'static str {
+        match of_writes {
+            true if self.has_outvoted_writes() => "meters.decision_ms",
+            true => "meters.write_ms",
+            false => "meters.read_ms",
+        }
     }
 
     /// The clients whose writes or reads don't get through: none has succeeded in the window, or for a second.
@@ -208,19 +279,49 @@ impl Reading {
     }
 
     /// The clients that are in the mean latency.
-    pub fn measured_clients(&self, of_writes: bool) -> usize {
-        self.clients.iter().filter(|client| client[usize::from(of_writes)].latency_ms.count > 0).count()
+    pub fn measured_clients(&self, of_writes: bool) -> Vec<ClientId> {
+        let measured = self.outcomes(of_writes).filter(|(_, outcomes)| outcomes.latency_ms.count > 0);
+        measured.map(|(client, _)| client).collect()
     }
 
-    /// The clients that are in the mean latency, or unserved, or both.
+    /// The clients that are in the fraction of fresh reads.
+    pub fn checked_clients(&self) -> Vec<ClientId> {
+        self.outcomes(false).filter(|(_, reads)| reads.checked > 0).map(|(client, _)| client).collect()
+    }
+
+    /// The number of clients that were served, or unserved, or both.
     pub fn active_clients(&self, of_writes: bool) -> usize {
         let is_active = |outcomes: &Outcomes| outcomes.last_success.or(outcomes.last_trouble).is_some();
         self.clients.iter().filter(|client| is_active(&client[usize::from(of_writes)])).count()
     }
 
-    /// The fraction of successful reads that were not stale.
+    /// The fraction of successful reads that were neither stale nor forged.
     pub fn fresh_reads(&self) -> Option<Estimate> {
-        self.fresh.mean()
+        let samples: u32 = self.outcomes(false).map(|(_, reads)| reads.checked).sum();
+        let fresh: u32 = self.outcomes(false).map(|(_, reads)| reads.fresh).sum();
+        (samples > 0).then(|| Estimate {
+            value: f64::from(fresh) / f64::from(samples),
+            variance: 0.0,
+            samples,
+        })
+    }
+
+    /// Unlike [`Self::fresh_reads`], it includes counters, sets and queries.
+    pub fn forged_reads(&self) -> u32 {
+        self.outcomes(false).map(|(_, reads)| reads.forged).sum()
+    }
+
+    /// The fraction of writes or reads that were served, where each request has the weight that it has in the availability of
+    /// both. So that availability always lies between its two parts. Separate means over the clients don't guarantee that.
+    pub fn availability_part(&self, of_writes: bool) -> Option<f64> {
+        let (mut served, mut all) = (0.0, 0.0);
+        for client in &self.clients {
+            let requests: u32 = client.iter().map(|outcomes| outcomes.served + outcomes.unserved).sum();
+            let (own, weight) = (&client[usize::from(of_writes)], 1.0 / f64::from(requests.max(1)));
+            served += weight * f64::from(own.served);
+            all += weight * f64::from(own.served + own.unserved);
+        }
+        (all > 0.0).then(|| served / all)
     }
 
     /// The mean over the clients of the fraction of each one's requests that were served. `None` means reads and writes.

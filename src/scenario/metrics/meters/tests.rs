@@ -17,6 +17,8 @@ fn write(client: u16, called_ms: u64, ended_ms: Option<u64>) -> Request {
         called: at(called_ms),
         ended: ended_ms.map(at),
         succeeded: ended_ms.is_some(),
+        is_outvoted: false,
+        forged: None,
         versions_behind: None,
     }
 }
@@ -58,6 +60,33 @@ fn a_late_success_has_a_latency_but_was_not_served() {
     let slow = reading(&[write(0, 0, Some(1_000)), write(0, 1_000, Some(3_000))], 0, 3_000);
     assert_eq!(value(slow.latency_ms(true, &|_| true)), Some(1_500.0));
     assert_eq!((value(slow.availability(Some(true))), slow.unserved_clients(true)), (Some(0.5), 0));
+}
+
+#[test]
+fn availability_lies_between_its_parts() {
+    let read = |client, succeeded| Request { is_write: false, succeeded, ..write(client, 0, Some(10)) };
+    let failed = |client| Request { succeeded: false, ..write(client, 0, Some(10)) };
+    // Each client mostly sends the kind of request that fails for it.
+    let mut requests = vec![read(0, true), write(1, 0, Some(10))];
+    requests.extend([failed(0), read(1, false)].repeat(3));
+    let reading = reading(&requests, 0, 100);
+    assert_eq!(value(reading.availability(None)), Some(0.25));
+    assert_eq!([true, false].map(|kind| value(reading.availability(Some(kind)))), [Some(0.5); 2]);
+    assert_eq!([true, false].map(|kind| reading.availability_part(kind)), [Some(0.25); 2]);
+}
+
+#[test]
+fn an_outvoted_write_is_served_but_is_no_decision() {
+    let outvoted = Request { is_outvoted: true, ..write(0, 100, Some(102)) };
+    let reading = reading(&[write(0, 0, Some(100)), outvoted], 0, 200);
+    let metrics = list(&reading, &templates::round_robin("paxos", templates::THREE_CONTINENTS, 3));
+    let get = |name: &str| metrics.iter().find(|metric| metric.name == name).and_then(|metric| metric.value);
+    assert_eq!(reading.latency_metric(true), "meters.decision_ms");
+    assert_eq!(
+        ["meters.decision_ms", "meters.decision_ms.client.Ada", "meters.write_ms", "meters.availability"]
+            .map(get),
+        [100.0, 100.0, 51.0, 1.0].map(Some)
+    );
 }
 
 #[test]

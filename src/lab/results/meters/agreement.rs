@@ -1,0 +1,297 @@
+//! Asserts that the meters, the clients' labels and the checkers agree with each other and with the history.
+//!
+//! It reads the history itself, and shares no arithmetic with [`netsplit_scenario::metrics::meters`].
+
+use netsplit_checkers::VerdictKind;
+use netsplit_protocols::wording::is_decision;
+use netsplit_scenario::metrics::meters::{DEADLINE, Window};
+use netsplit_sim::history::{CallKind, History, Many, Operation, Outcome};
+use netsplit_sim::ids::ClientId;
+use netsplit_sim::protocol::Promise;
+use netsplit_sim::time::Time;
+
+use super::numbers::{Count, Headline, Kind, Number};
+use super::{Meter, texts};
+use crate::map::health::Trouble;
+use crate::map::picture::ClientMark;
+use crate::run::Run;
+use crate::run::causes::Subject;
+use crate::run::side::Side;
+use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
+
+/// Checks the lab at its current instant. It must show a single run, with its results.
+pub(crate) fn assert_agree(lab: &mut Lab) {
+    assert!(!lab.is_comparing(), "expected a single run");
+    // While the run plays, the labels may be a few frames old.
+    let was_playing = std::mem::take(&mut lab.workspace.clock.playing);
+    lab.apply(|lab| lab.workspace.refresh(Side::A));
+    lab.workspace.clock.playing = was_playing;
+
+    let (view, marks) = (lab.still_meters(), lab.picture(Side::A).clients);
+    let results = lab.run_mut(Side::A).session.check_results().iter();
+    let results = results.map(|(name, verdict)| (*name, verdict.kind())).collect();
+    let run = lab.run(Side::A);
+    let history = run.session.cluster().history();
+    let place = format!("{} at {} ms", run.session.about().id, run.session.now().as_ms());
+    let facts = Facts { run, history, requests: requests(history), results, marks, place };
+    let [latency, consistency, availability] = &view.meters;
+    facts.assert_latency(latency);
+    facts.assert_red_clients(&latency.headline);
+    facts.assert_consistency(&consistency.headline);
+    facts.assert_losses(&view.counts);
+    facts.assert_availability(&availability.headline);
+}
+
+/// An operation or a query.
+struct Request {
+    client: ClientId,
+    is_write: bool,
+    called: Time,
+    ended: Option<Time>,
+    succeeded: bool,
+    /// It succeeded, or its client learned that consensus chose another value.
+    is_served: bool,
+    is_forged: bool,
+}
+
+impl Request {
+    fn is_within(&self, window: Window) -> bool {
+        self.called >= window.from && self.ended.is_some_and(|ended| ended <= window.to)
+    }
+}
+
+fn requests(history: &History) -> Vec<Request> {
+    let single = history.operations.iter().filter(|one| one.query.is_none()).map(|one| Request {
+        client: one.client,
+        is_write: one.call.kind() != CallKind::Read,
+        called: one.invoked,
+        ended: one.returned,
+        succeeded: one.outcome.is_success(),
+        is_served: is_served(one),
+        is_forged: is_forged(history, one),
+    });
+    let queries = history.queries.iter().map(|query| Request {
+        client: query.client,
+        is_write: matches!(query.many, Many::Pair { .. }),
+        called: query.invoked,
+        ended: query.returned,
+        succeeded: query.is_exact(),
+        is_served: query.is_exact(),
+        is_forged: history
+            .operations
+            .iter()
+            .any(|one| one.query == Some(query.id) && is_forged(history, one)),
+    });
+    single.chain(queries).collect()
+}
+
+fn is_served(operation: &Operation) -> bool {
+    operation.outcome.is_success() || matches!(operation.outcome, Outcome::Refused(why) if is_decision(why))
+}
+
+fn is_forged(history: &History, read: &Operation) -> bool {
+    match read.outcome {
+        Outcome::Read(value) => value.is_some_and(|value| value.is_forged()),
+        Outcome::Values(several) => history.values(several).iter().any(|value| value.is_forged()),
+        _ => false,
+    }
+}
+
+/// Whether the read returned a value although a later write had been acknowledged. This needs no versions.
+fn is_certainly_stale(history: &History, read: &Operation) -> bool {
+    let Outcome::Read(Some(value)) = read.outcome else { return false };
+    let mut writes = history.operations.iter().filter(|one| {
+        (one.call.key(), one.call.kind(), one.outcome) == (read.call.key(), CallKind::Write, Outcome::Written)
+    });
+    let Some(source) = writes.clone().find(|write| write.call.writes() == Some(value)) else { return false };
+    writes
+        .any(|write| source.returned_event < write.invoked_event && write.returned_event < read.invoked_event)
+}
+
+fn mean(values: impl Iterator<Item = f64>) -> Option<f64> {
+    let values: Vec<f64> = values.collect();
+    (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
+}
+
+/// The whole numbers in a text such as `writes 56%, reads 75%`.
+fn numbers_in(text: &str) -> Vec<usize> {
+    let digits = text.replace(',', "");
+    digits.split(|letter: char| !letter.is_ascii_digit()).filter_map(|word| word.parse().ok()).collect()
+}
+
+struct Facts<'a> {
+    run: &'a Run,
+    history: &'a History,
+    requests: Vec<Request>,
+    results: Vec<(&'static str, VerdictKind)>,
+    marks: Vec<ClientMark>,
+    /// Starts the message of a failed assertion.
+    place: String,
+}
+
+impl Facts<'_> {
+    fn clients(&self) -> impl Iterator<Item = ClientId> {
+        self.marks.iter().map(|mark| mark.client)
+    }
+
+    fn result(&self, property: Promise) -> Option<VerdictKind> {
+        self.results.iter().find(|(name, _)| *name == property.checker()).map(|(_, kind)| *kind)
+    }
+
+    fn assert_value(&self, number: &Number, expected: Option<f64>) {
+        let is_close = match (number.value(), expected) {
+            (Some(shown), Some(expected)) => (shown - expected).abs() < 1e-6,
+            (shown, expected) => shown == expected,
+        };
+        assert!(is_close, "{}: the history gives {expected:?} for {number:?}", self.place);
+    }
+
+    /// A refusal has no latency.
+    fn latency_ms(&self, client: ClientId, of_writes: bool, window: Window) -> Option<f64> {
+        let own = self.requests.iter().filter(|one| (one.client, one.is_write) == (client, of_writes));
+        let measured = own.filter(|one| one.succeeded && one.is_within(window));
+        mean(measured.filter_map(|one| Some(one.ended?.since(one.called).as_ms())))
+    }
+
+    /// Each latency is a mean over the clients. Two that are shown together have the same clients.
+    fn assert_latency(&self, Meter { kind, headline, strip, .. }: &Meter) {
+        let Kind::Latency { of_writes } = *kind else { panic!("the first meter is {kind:?}") };
+        if headline.status == texts::ESTIMATE {
+            return;
+        }
+        let mut shown = vec![&headline.number];
+        // The old protocol's requests are in no history any more.
+        let has_one_history = self.run.previous_protocol.is_none();
+        shown.extend(headline.other.iter().map(|(before, _)| before).filter(|_| has_one_history));
+        shown.retain(|number| number.tone == "latency" && (has_one_history || !number.metric.is_empty()));
+        let is_in_all = |client: &ClientId| {
+            shown.iter().all(|number| self.latency_ms(*client, of_writes, number.window).is_some())
+        };
+        let common: Vec<ClientId> = self.clients().filter(is_in_all).collect();
+        let is_against_outage = headline.other.is_some() && shown.len() == 1 && shown[0].metric.is_empty();
+        for number in shown.iter().filter(|_| !is_against_outage) {
+            let own = common.iter().filter_map(|client| self.latency_ms(*client, of_writes, number.window));
+            self.assert_value(number, mean(own));
+        }
+        for mark in &self.marks {
+            let suffix = format!(".client.{}", self.run.names.client(mark.client));
+            let mut numbers = strip.labels.iter().filter_map(|label| label.number.as_ref());
+            let Some(number) = numbers.find(|number| number.metric.ends_with(&suffix)) else { continue };
+            self.assert_value(number, self.latency_ms(mark.client, of_writes, number.window));
+            if !headline.is_measuring && number.value().is_some() && !mark.latency.is_empty() {
+                assert!(
+                    mark.latency.starts_with(&number.text),
+                    "{}: {} on the map, {number:?}",
+                    self.place,
+                    mark.latency
+                );
+            }
+        }
+    }
+
+    /// The meter counts the red clients. A client is red only if a request failed or is overdue, and always if its last one failed.
+    fn assert_red_clients(&self, latency: &Headline) {
+        let (place, now, mut red) = (&self.place, self.run.session.now(), 0);
+        for ClientMark { client, trouble, label, latency, .. } in &self.marks {
+            if let Some(Subject::Unserved(op)) = trouble.map(Trouble::subject) {
+                let request = &self.history.operations[op.index()];
+                let is_unserved = match request.returned {
+                    Some(_) => !is_served(request),
+                    None => now.since(request.invoked) >= DEADLINE,
+                };
+                assert!(request.client == *client && is_unserved, "{place}: “{label}” for {request:?}");
+                assert!(latency.is_empty(), "{place}: {client:?} is red, but shows {latency}");
+                red += 1;
+            } else if !self.run.has_only_manual_requests() {
+                let ended = || {
+                    self.history
+                        .operations
+                        .iter()
+                        .filter(|one| one.client == *client && one.returned.is_some())
+                };
+                let last = [ended().next_back(), ended().max_by_key(|one| one.returned_event)];
+                let has_failed =
+                    last.iter().all(|one| one.is_some_and(|one| !is_served(one))) && last[0] == last[1];
+                assert!(!has_failed, "{place}: {client:?} is not red after {:?}", last[0]);
+            }
+        }
+        let counted = if latency.warning.ends_with("unserved") { numbers_in(&latency.warning)[0] } else { 0 };
+        assert_eq!(counted, red, "{place}: the meter says “{}”", latency.warning);
+    }
+
+    fn assert_consistency(&self, Headline { number, warning, reading, .. }: &Headline) {
+        let (place, window) = (&self.place, reading.window);
+        let forged =
+            self.requests.iter().filter(|one| one.is_forged && one.succeeded && one.is_within(window));
+        let forged = forged.count();
+        assert_eq!(numbers_in(warning).first().copied().unwrap_or(0), forged, "{place}: “{warning}”");
+        for mark in &self.marks {
+            if let Some(Trouble::Forged(op)) = mark.trouble {
+                assert!(
+                    is_forged(self.history, &self.history.operations[op.index()]),
+                    "{place}: {op:?} is genuine"
+                );
+            }
+        }
+        let properties = self.run.session.purpose().properties();
+        if !properties.is_empty() {
+            let is_violated = properties.iter().any(|one| self.result(*one) == Some(VerdictKind::Broken));
+            return self.assert_value(number, Some(f64::from(is_violated)));
+        }
+        let Some(estimate) = number.estimate else { return };
+        let is_counted = |read: &&Operation| {
+            read.query.is_none()
+                && read.version.is_some()
+                && read.invoked >= window.from
+                && read.returned.is_some()
+        };
+        let is_wrong =
+            |read: &&Operation| is_forged(self.history, read) || is_certainly_stale(self.history, read);
+        let is_labelled =
+            |read: &&Operation| self.marks.iter().any(|mark| mark.trouble == Some(Trouble::Stale(read.id)));
+        let reads = || self.history.operations.iter().filter(is_counted);
+        let at_least = reads().filter(|read| is_wrong(read) || is_labelled(read)).count();
+        let not_fresh = libm::round((1.0 - estimate.value) * f64::from(estimate.samples)) as usize;
+        assert!(not_fresh >= at_least, "{place}: {at_least} reads are stale or forged, but {number:?}");
+        if let Some(read) = reads().find(is_wrong) {
+            assert_ne!(self.result(Promise::Linearizable), Some(VerdictKind::Holds), "{place}: {read:?}");
+        }
+    }
+
+    fn assert_losses(&self, counts: &[Count]) {
+        let count =
+            |metric| counts.iter().find(|count| count.metric == metric).map_or(0, |count| count.count);
+        let (mut lost, mut overwritten) = (0, 0);
+        for mark in &self.marks {
+            match mark.trouble {
+                Some(Trouble::Lost { writes, .. }) => lost += writes,
+                Some(Trouble::Overwritten { writes, .. }) => overwritten += writes,
+                _ => {}
+            }
+        }
+        let (place, all_lost) = (&self.place, count("thrown_away_writes"));
+        assert!(lost <= all_lost && overwritten <= count("overwritten_writes"), "{place}: {counts:?}");
+        if all_lost > 0 {
+            assert_ne!(self.result(Promise::NoLostWrites), Some(VerdictKind::Holds), "{place}: {counts:?}");
+        }
+    }
+
+    /// The total is the mean over the clients, and lies between its parts.
+    fn assert_availability(&self, Headline { number, warning, .. }: &Headline) {
+        let Window { from, to } = number.window;
+        let score = |one: &Request| match one.ended {
+            None => (to.since(one.called) >= DEADLINE).then_some(0.0),
+            Some(ended) if one.is_served => {
+                (one.called >= from).then(|| f64::from(ended.since(one.called) <= DEADLINE))
+            }
+            Some(ended) => (ended >= from).then_some(0.0),
+        };
+        let own = |client| mean(self.requests.iter().filter(|one| one.client == client).filter_map(score));
+        self.assert_value(number, mean(self.clients().filter_map(own)));
+        if let [writes, reads] = numbers_in(warning)[..] {
+            let (total, parts) = (numbers_in(&number.text)[0], writes.min(reads)..=writes.max(reads));
+            assert!(parts.contains(&total), "{}: {total}% with {warning}", self.place);
+        }
+    }
+}
