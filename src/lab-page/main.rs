@@ -9,6 +9,7 @@ mod browser;
 mod charts;
 mod compare;
 pub(crate) mod fault_search;
+mod follow;
 mod guided;
 mod history_check;
 mod jobs;

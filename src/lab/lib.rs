@@ -3,9 +3,9 @@
 //! There are three layers. A module uses only its own layer and those below it, and never in a cycle.
 //!
 //! 1. [`shell`] has [`Lab`], which owns the features and routes between them.
-//! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`results`], [`views`], [`charts`],
-//!    [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`fault_search`], [`history_check`] and [`jobs`].
-//!    `netsplit-lab-page` draws each one in a folder of the same name.
+//! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`results`], [`follow`], [`views`],
+//!    [`charts`], [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`fault_search`], [`history_check`] and
+//!    [`jobs`]. `netsplit-lab-page` draws each one in a folder of the same name.
 //! 3. The features share the [`workspace`], which holds one [`run`] or two, the clock and the [`page`]. They give long tasks
 //!    to a [`worker`].
 //!
@@ -16,6 +16,7 @@ pub mod charts;
 pub mod compare;
 pub mod examples;
 pub mod fault_search;
+pub mod follow;
 pub mod geometry;
 pub mod guided;
 pub mod history_check;

@@ -52,6 +52,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/map-keys",
     "lab/results",
     "lab/meters",
+    "lab/follow",
     "lab/guarantees",
     "lab/fallbacks",
     "lab/print",

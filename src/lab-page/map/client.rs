@@ -2,8 +2,8 @@
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::Trouble;
-use netsplit_lab::map::layout::detail::{CLIENT_LINES, Detail, text_width};
-use netsplit_lab::map::picture::ClientMark;
+use netsplit_lab::map::layout::detail::{CLIENT_LINES, text_width};
+use netsplit_lab::map::picture::{ClientMark, MapPicture};
 
 use super::{menu_button, texts};
 use crate::browser::platform::element_id;
@@ -17,8 +17,8 @@ const FONT_SIZE: f64 = 16.0;
 /// The maximum width of the second line. A longer one gets a smaller font.
 const LABEL_ROOM: f64 = 110.0;
 
-pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, handle: Option<&Handle>) -> Html {
-    let (endpoint, (first, second), scale) = (&mark.endpoint, CLIENT_LINES, detail.client_scale());
+pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
+    let (endpoint, (first, second), scale) = (&mark.endpoint, CLIENT_LINES, picture.detail.client_scale());
     let class = classes!(
         "site",
         "client",
@@ -26,6 +26,7 @@ pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, handle: Op
         mark.trouble.map(|trouble| if trouble.is_unserved() { "troubled unserved" } else { "troubled" }),
         endpoint.selected.then_some("selected"),
         endpoint.moving.then_some("moving"),
+        picture.dimmed.contains(&mark.client.into()).then_some("dimmed"),
     );
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.client.into()));
     let latency = if mark.latency.is_empty() { String::new() } else { format!(" {}", mark.latency) };

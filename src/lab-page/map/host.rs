@@ -77,6 +77,7 @@ impl MapHost {
             <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
                 canvas={self.canvas.clone()} ground={self.element.clone()}>
                 { crate::results::status::why_badges(&handle) }
+                { crate::follow::map_layer(&handle) }
                 <MenuView {handle} />
             </MapView>
         }

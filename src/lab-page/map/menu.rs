@@ -1,5 +1,6 @@
 //! The menu of a node, client or link, shown next to it on the map.
 
+use netsplit_lab::follow::Choice;
 use netsplit_lab::geometry::{Point, Size};
 use netsplit_lab::map::menu::model::{Command, Item, Menu};
 use netsplit_lab::setup::topology;
@@ -12,6 +13,7 @@ use web_sys::HtmlElement;
 
 use super::texts;
 use crate::browser::platform::{element_id, map_scale};
+use crate::follow::texts as follow_texts;
 use crate::setup::controls::control_row;
 use crate::widgets::buttons::Press;
 use crate::widgets::dom::{set_lengths, use_drawn};
@@ -82,7 +84,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
                 { closer(None, handle.press(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))) }
             </header>
             if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
-            <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }</div>
+            <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }{ for follow_choices(lab, target, handle) }</div>
             if !places.is_empty() {
                 <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={handle.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
@@ -100,6 +102,22 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
         </div>
     };
     Some(((target, (at, reach, lab.maps[side].size(), lines)), html))
+}
+
+/// Offers to follow a client's latest request, or to send a new one and follow that.
+fn follow_choices(lab: &Lab, target: Target, handle: &Handle) -> Option<Html> {
+    let Target::Endpoint(endpoint) = target else { return None };
+    let client = endpoint.client().filter(|_| lab.workspace.can_follow_requests())?;
+    let latest = handle.press(move |lab, _| lab.follow_request(Choice::Latest(client)));
+    let calls = lab.calls_to_follow().into_iter().filter(|_| !lab.run(Side::A).is_locked(Lock::Workload));
+    let new = calls.map(|call| {
+        (
+            follow_texts::new_call(call.kind().name()),
+            handle.press(move |lab, _| lab.send_and_follow(client, call)),
+        )
+    });
+    let all = [(follow_texts::LATEST.to_owned(), latest)].into_iter().chain(new);
+    Some(choices("follow", follow_texts::FOLLOW.to_owned(), follow_texts::FOLLOW_HINT.to_owned(), all))
 }
 
 pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {

@@ -129,7 +129,7 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
     html! {
         <>
             { for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }
-            { for picture.clients.iter().map(|mark| client(mark, picture.detail, prefix, handle)) }
+            { for picture.clients.iter().map(|mark| client(mark, picture, prefix, handle)) }
             { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
             { crate::map::keys::overlay(picture) }
             { for picture.faults.iter().map(fault::tag) }

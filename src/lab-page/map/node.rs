@@ -35,6 +35,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
         endpoint.moving.then_some("moving"),
         mark.standing_by.then_some("standing-by"),
         mark.lit.then_some("lit"),
+        picture.dimmed.contains(&mark.node.into()).then_some("dimmed"),
     );
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.node.into()));
     let blocks: Vec<&str> = mark.blocks.iter().map(|block| block.label.as_str()).collect();

@@ -52,7 +52,9 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     }
     let target = on.as_ref().and_then(|on| platform::target_of(&on.id()));
     let of_b = on.as_ref().is_some_and(|on| on.id().starts_with(platform::OF_B));
-    if let Some(on) = target
+    // Escape on the map would only clear the selection.
+    let ends_following = lab.follow.is_open() && event.key() == "Escape" && !lab.is_holding();
+    if let Some(on) = target.filter(|_| !ends_following)
         && let Some(pushed) = key.find(|sign| map_key(sign, key.shift))
     {
         let fine = key.shift;
@@ -71,6 +73,7 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
         "Escape" if lab.why.subject().is_some() => {
             request(|lab, side| lab.why.close(&mut lab.workspace, side))
         }
+        "Escape" if ends_following => request(|lab, _| lab.follow.close(&mut lab.workspace)),
         _ => None,
     });
     if closed.is_some() || !lab.page().shortcuts || tag == "select" || lab.page().route.is_page() {

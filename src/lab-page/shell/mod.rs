@@ -30,6 +30,7 @@ use netsplit_scenario::Session;
 use web_sys::Element;
 
 use crate::browser::platform;
+use crate::follow;
 use crate::map::host::MapHost;
 use crate::playback::time_bar::{Moving, TimeBar};
 use crate::results::meters::Meters;
@@ -159,6 +160,7 @@ impl Component for Shell {
             lab.present.hides().then_some("hides"),
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
             lab.why.subject().map(|_| "why-open"),
+            lab.follow.is_open().then_some("following"),
             has_tools.then_some("with-tools"),
             lab.page().all_controls.then_some("all-controls"),
             has_panel.then_some("panel-open"),
@@ -195,6 +197,7 @@ impl Component for Shell {
                         if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             <StatusLine handle={page.clone()} />
+                            if lab.follow.is_open() { { follow::caption_frame(&page) } }
                             <Caption handle={handle.clone()} />
                             if !route.is_page() && !has_tools { { notices() } }
                         </div>
@@ -208,7 +211,7 @@ impl Component for Shell {
                         if has_tools { { time_bar() } }
                         if has_tools { { revision::offer(&lab, &page) } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
-                        if lab.shows_meters() { <Meters handle={page.clone()} /> }
+                        if lab.follow.is_open() { { follow::waterfall_frame(&page) } } else if lab.shows_meters() { <Meters handle={page.clone()} /> }
                         // Here they don't move the map when they come and go.
                         if has_tools { { notices() } }
                     </div>

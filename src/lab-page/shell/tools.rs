@@ -15,7 +15,7 @@ use crate::shell::{dialogs, modules, panels};
 use crate::widgets::lazy::{self, Services, State, Tools};
 use crate::widgets::panel::view;
 use crate::widgets::prelude::*;
-use crate::{compare, guided, history_check, present, share};
+use crate::{compare, follow, guided, history_check, present, share};
 
 pub(crate) static TOOLS: Tools = Tools {
     panel: view::<panels::OpenPanel>,
@@ -34,6 +34,9 @@ pub(crate) static TOOLS: Tools = Tools {
     help: view::<dialogs::Help>,
     why: view::<crate::results::why::WhyContent>,
     why_badges: view::<crate::results::why::WhyBadges>,
+    follow_caption: view::<follow::caption::FollowCaption>,
+    follow_waterfall: view::<follow::waterfall::FollowWaterfall>,
+    follow_arrows: view::<follow::arrows::FollowArrows>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
     new_lab: Lab::new,
     add_to_lab: |lab| {

@@ -2,6 +2,7 @@
 //! still pending; a dashed one has an unknown outcome. While the history is linearizable, each tick is a moment at which its
 //! operation may have taken effect. Otherwise the operations of the witness are marked.
 
+use netsplit_lab::follow::Choice;
 use netsplit_lab::views::operations;
 use netsplit_lab::views::operations::bars::{Bar, Bars, ROW, bars};
 use netsplit_lab::views::operations::card::explained;
@@ -12,6 +13,7 @@ use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
 use super::texts;
 use crate::browser::diagram_input::{Gesture, use_gestures};
+use crate::follow::texts::FOLLOW_THIS;
 use crate::views::time_window::{window_buttons, window_key};
 use crate::widgets::buttons::link;
 use crate::widgets::handle::{Act, act};
@@ -257,6 +259,8 @@ fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
     let violations = lab.shown_views().operations.broken();
     let violations = violations.iter().filter(|(_, witness)| witness.operations.contains(&operation.id));
     let go = |event: EventId| handle.press(move |lab, side| playback::go_to(&mut lab.workspace, side, event));
+    let op = operation.id;
+    let follow = handle.press(move |lab, _| lab.follow_request(Choice::Operation(op)));
     html! {
         <section class="op-card" aria-label={texts::SELECTED_OPERATION} tabindex="0" data-op={operation.id.0.to_string()}>
             <header>
@@ -268,6 +272,7 @@ fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
             }) }
             { for lines.into_iter().map(|line| html! { <p>{ line }</p> }) }
             <p class="op-ways">
+                if lab.workspace.can_follow_requests() { { link("operation-follow", FOLLOW_THIS, follow) } }
                 { link("operation-call", texts::GO_TO_CALL, go(operation.invoked_event)) }
                 if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_RESPONSE, go(operation.returned_event)) } }
                 if let Some(&Operation { id, call, .. }) = source {

@@ -146,6 +146,11 @@ impl MapState {
         }
     }
 
+    /// Whether a node, a client or a site is being moved.
+    pub(crate) fn is_dragging(&self) -> bool {
+        self.moving.is_some()
+    }
+
     /// Whether the user is dragging something. A resting finger counts, because it may be about to open a menu.
     pub(crate) fn is_held(&self) -> bool {
         self.moving.is_some() || matches!(self.hold, Gesture::Press { touch: true, .. })

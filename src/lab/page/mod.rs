@@ -14,6 +14,7 @@ pub mod route;
 
 use netsplit_gradebook::assignment::{Part, Terms};
 use netsplit_scenario::Scenario;
+use netsplit_sim::ids::OpId;
 
 use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 
@@ -63,6 +64,8 @@ pub(crate) struct Mode {
     pub(crate) hides_results: bool,
     /// The open guided scene has asked the user to try something, so every gesture is allowed.
     pub(crate) scene_allows_gestures: bool,
+    /// The request that is being followed, which the run's address names.
+    pub(crate) followed: Option<OpId>,
     /// The code of the open assignment.
     pub(crate) assignment: Option<String>,
     /// Its terms and its starting cluster, unless it is a puzzle.

@@ -2,6 +2,10 @@
 
 use netsplit_gradebook::assignment::PUZZLE;
 use netsplit_scenario::link::percent_decoded;
+use netsplit_sim::ids::OpId;
+
+/// Introduces the number of the operation to follow, in the suffix of a run's address.
+const REQUEST: &str = "request=";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Route {
@@ -166,6 +170,17 @@ impl Route {
     pub fn is_page(&self) -> bool {
         self.is_evidence() || self.is_history() || self.is_puzzle()
     }
+}
+
+/// The text after `request=` in the suffix of an address.
+pub(crate) fn followed_request(hash: &str) -> Option<&str> {
+    hash.split_once('?')?.1.split('&').find_map(|part| part.strip_prefix(REQUEST))
+}
+
+/// Adds a request to a suffix, which may be empty.
+pub(crate) fn with_followed_request(suffix: String, request: Option<OpId>) -> String {
+    let Some(OpId(number)) = request else { return suffix };
+    format!("{suffix}{}{REQUEST}{number}", if suffix.is_empty() { '?' } else { '&' })
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ use crate::page::Page;
 use crate::page::downloads::Needs;
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
-use crate::page::route::Route;
+use crate::page::route::{Route, with_followed_request};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units;
@@ -39,7 +39,7 @@ pub struct Card {
 
 impl Card {
     /// The card for a route, or for the reason why there is no link. `session` must be at the same time as the route.
-    pub fn new(base: &str, route: Result<Route, String>, session: &Session, locks: Locks) -> Self {
+    pub fn new(page: &Page, route: Result<Route, String>, session: &Session, locks: Locks) -> Self {
         let mut card = Self {
             address: String::new(),
             said: texts::SHARES_THIS_RUN,
@@ -60,9 +60,10 @@ impl Card {
                 return card;
             }
         };
-        card.address = format!("{base}{}", route.print());
+        card.address = page.address(&route);
         if matches!(route, Route::Run(_)) {
-            card.address += &Needs::of_run(session.scenario()).link_suffix();
+            let modules = Needs::of_run(session.scenario()).link_suffix();
+            card.address += &with_followed_request(modules, page.mode.followed);
         }
         card.code = qr_code::code(&card.address);
         let (at, scenario) = (units::playhead(session.now()), session.scenario());
@@ -112,7 +113,7 @@ impl Share {
     pub fn open(&mut self, workspace: &mut Workspace) {
         workspace.clock.playing = false;
         let run = &workspace.runs[Side::A];
-        let card = Card::new(&workspace.page.base, workspace.own_route(), &run.session, run.locks().clone());
+        let card = Card::new(&workspace.page, workspace.own_route(), &run.session, run.locks().clone());
         if !card.address.is_empty() {
             workspace.out.push(Effect::Copy(card.address.clone()));
         }
@@ -171,6 +172,6 @@ impl Share {
         }
         let route =
             run.session.link_with(locks.clone()).map(Route::Run).map_err(|problem| problem.to_string());
-        self.card = Some(Card { embed: card.embed, ..Card::new(&page.base, route, &run.session, locks) });
+        self.card = Some(Card { embed: card.embed, ..Card::new(page, route, &run.session, locks) });
     }
 }

@@ -63,7 +63,8 @@ impl Lab {
 
     /// The map as the page draws it.
     pub fn picture(&self, side: Side) -> MapPicture {
-        self.map(side).picture(self.meters.latencies_ms(side))
+        let picture = self.map(side).picture(self.meters.latencies_ms(side));
+        MapPicture { dimmed: self.follow.bystanders().to_vec(), ..picture }
     }
 
     /// The map at the moment of the question, as large as the lab's map is now. It replays the run, so keep the result.

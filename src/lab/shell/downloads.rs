@@ -4,13 +4,15 @@ use super::{Lab, texts};
 use crate::page::outbox::Tone;
 use crate::page::route::{Audience, Tool};
 
-/// The shell reaches presentations and assignments only through these pointers, so that the first download doesn't contain them.
+/// The shell reaches presentations, assignments and a request's trace only through these pointers, so that the first download
+/// doesn't contain them.
 pub(super) struct TeachingTools {
     pub(super) open_tool: fn(&mut Lab, Tool),
     pub(super) open_presentation: fn(&mut Lab, &str, usize, Audience),
     /// Gets the assignment's code, the student's run, and whether that run is open already.
     pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
     pub(super) tick: fn(&mut Lab),
+    pub(super) track_request: fn(&mut Lab, &mut dyn FnMut() -> bool),
 }
 
 pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
@@ -27,6 +29,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         }
         lab.present.tick(&mut lab.workspace);
     },
+    track_request: |lab, has_time| lab.follow.tick(&mut lab.workspace, has_time),
 };
 
 /// The state of the download that the user's last action is waiting for.

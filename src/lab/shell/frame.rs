@@ -20,6 +20,8 @@ impl Lab {
         self.workspace.clock.clock_ms += real_ms;
         self.advance_playhead(real_ms, has_time);
         self.deliver_events();
+        self.tick_follow(has_time);
+        self.deliver_events();
 
         let workspace = &mut self.workspace;
         self.maps[Side::A].tick(workspace);
@@ -82,6 +84,7 @@ impl Lab {
         let side = runs.shown_side();
         clock.playing
             || clock.rebuilding
+            || self.follow.is_advancing()
             || page.is_open(Panel::EVENTS) && self.views[side].events.is_behind(&runs[side])
     }
 

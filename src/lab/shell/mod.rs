@@ -2,11 +2,12 @@
 //!
 //! A feature is a struct with private state. Its methods take what they need: a run, the outbox, or the whole
 //! [`Workspace`] if they change a run. The page calls them inside [`Lab::dispatch`]. Only an action that involves several
-//! features is a method of `Lab`: see `actions`, `navigation`, `frame`, `reports` and `display`.
+//! features is a method of `Lab`: see `actions`, `following`, `navigation`, `frame`, `reports` and `display`.
 
 mod actions;
 mod display;
 mod downloads;
+mod following;
 mod frame;
 mod navigation;
 mod reports;
@@ -20,6 +21,7 @@ use crate::assignments::Assignments;
 use crate::charts::percentiles::Percentiles;
 use crate::compare::titles::Titles;
 use crate::fault_search::FaultSearch;
+use crate::follow::{Choice, Follow};
 use crate::guided::Guided;
 use crate::history_check::History;
 use crate::jobs::Jobs;
@@ -58,6 +60,7 @@ pub struct Lab {
     pub checks: Checks,
     pub models: Models,
     pub why: Why,
+    pub follow: Follow,
     pub replay: Replay,
     titles: Titles,
     pub share: Share,
@@ -166,6 +169,7 @@ impl Lab {
             checks: Checks::default(),
             models: Models::default(),
             why: Why::default(),
+            follow: Follow::default(),
             replay: Replay::default(),
             titles: Titles::default(),
             share: Share::default(),
@@ -183,6 +187,7 @@ impl Lab {
         lab.invalidate(Side::A);
         if is_open {
             lab.workspace.page.route = route;
+            lab.follow_linked_request(hash);
         } else {
             lab.open_address(hash, preferences.stored_runs.number);
         }
@@ -214,6 +219,7 @@ impl Lab {
         loop {
             self.workspace.page.mode.hides_results = self.present.hides();
             self.workspace.page.mode.scene_allows_gestures = self.guided.allows_gestures(&self.workspace);
+            self.workspace.page.mode.followed = self.follow.operation();
             let events = self.workspace.take_events();
             if events.is_empty() {
                 return;
@@ -235,8 +241,10 @@ impl Lab {
                 }
             }
             for event in &events {
-                if let Event::Blocked(gesture) = event {
-                    self.guided.on_blocked_gesture(&mut self.workspace, gesture);
+                match event {
+                    Event::Blocked(gesture) => self.guided.on_blocked_gesture(&mut self.workspace, gesture),
+                    Event::ClientClicked(client) => self.follow_request(Choice::Latest(*client)),
+                    _ => {}
                 }
             }
         }
@@ -249,6 +257,7 @@ impl Lab {
                 self.headline.dismiss_menu();
                 self.sharding.set_copying(false);
                 self.why.dismiss();
+                self.follow.dismiss();
                 (self.checks, self.replay) = Default::default();
             }
             Event::ComparisonStarted => {
@@ -264,12 +273,19 @@ impl Lab {
                 self.meters.keep_b();
             }
             Event::Rewritten(side) => self.invalidate(side),
-            Event::Navigated => self.maps[Side::A].forget_menu(),
+            Event::Navigated => {
+                self.maps[Side::A].forget_menu();
+                self.follow.dismiss();
+            }
             Event::ScreenCleared => {
                 self.maps[Side::A].forget_menu();
                 self.share.dismiss();
             }
-            Event::Updated(_) | Event::Refit(_) | Event::Stepped(_) | Event::Blocked(_) => {}
+            Event::Updated(_)
+            | Event::Refit(_)
+            | Event::Stepped(_)
+            | Event::Blocked(_)
+            | Event::ClientClicked(_) => {}
         }
     }
 
@@ -293,5 +309,6 @@ impl Lab {
         self.sharding.invalidate(side);
         self.meters.invalidate(side, run);
         self.why.invalidate(side);
+        self.follow.invalidate(&self.workspace.runs[Side::A]);
     }
 }

@@ -28,7 +28,10 @@ impl Lab {
             (Route::Present(list, index, audience), Some(tools)) => {
                 (tools.open_presentation)(self, &list, index, audience);
             }
-            (route, _) => self.open_route(route, run_id),
+            (route, _) => {
+                self.open_route(route, run_id);
+                self.follow_linked_request(hash);
+            }
         }
     }
 

@@ -7,7 +7,7 @@ use super::branches::Branches;
 use super::clock::{FIRST_SEEK, SEEK};
 use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
-use crate::page::route::Route;
+use crate::page::route::{Route, with_followed_request};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units;
@@ -195,6 +195,8 @@ impl Workspace {
 
     /// `None` if the run is too long for a link.
     pub fn address(&self) -> Option<String> {
-        Some(self.page.address(&self.own_route().ok()?))
+        let route = self.own_route().ok()?;
+        let followed = self.page.mode.followed.filter(|_| matches!(route, Route::Run(_)));
+        Some(self.page.address(&route) + &with_followed_request(String::new(), followed))
     }
 }

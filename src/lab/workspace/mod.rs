@@ -20,7 +20,7 @@ pub(crate) mod texts;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::Key;
+use netsplit_sim::ids::{ClientId, Key};
 use netsplit_sim::time::Time;
 
 use crate::examples;
@@ -63,6 +63,8 @@ pub(crate) enum Event {
     Navigated,
     /// A guided scene blocked a gesture. It may be the one that the scene is waiting for.
     Blocked(Action),
+    /// The user clicked a client on the map, to follow its latest request.
+    ClientClicked(ClientId),
 }
 
 pub struct Workspace {
@@ -150,6 +152,15 @@ impl Workspace {
     /// or from the viewpoint of one node.
     pub fn shows_results(&self, side: Side) -> bool {
         !(self.page.mode.hides_results || self.page.route.is_chapter()) && self.runs[side].viewpoint.is_none()
+    }
+
+    /// A trace is a result, and its view needs the lab's own layout with a single map.
+    pub fn can_follow_requests(&self) -> bool {
+        self.page.has_tools() && !self.runs.is_comparing() && self.shows_results(Side::A)
+    }
+
+    pub(crate) fn report_click(&mut self, client: ClientId) {
+        self.events.push(Event::ClientClicked(client));
     }
 
     pub(crate) fn take_events(&mut self) -> Vec<Event> {

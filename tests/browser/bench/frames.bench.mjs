@@ -1,11 +1,12 @@
 // How long a frame of the lab takes, in a real browser. NETSPLIT_BASELINE names the folder of another build to compare with.
 
 import { closePage, dist, launch } from '../support/harness.mjs';
-import { goTo, openLab, openTool, play } from '../support/lab.mjs';
+import { centre, goTo, openLab, openTool, play } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 
 const ROUNDS = 3;
 const SECONDS = 4;
+const FRAMES_TO_FOLLOW = 6;
 
 function crowded(perSecond) {
   const lines = ['title = "A crowd"', 'keys = 4', '[protocol]\nname = "quorum"\nr = 5\nw = 5'];
@@ -80,6 +81,37 @@ async function measure(browser, url, { scenario, view = '', newcomer = false }) 
   return result;
 }
 
+/** The frames from a click on a client, while the run plays, until its request is drawn on the map and in the waterfall. */
+async function framesToFollow(browser, url) {
+  const page = await openLab(browser, `${url}lab/`, crowded(240), { viewport: { width: 1280, height: 720 }, newcomer: true, pauses: 'natural' });
+  await page.waitForSelector('[data-replaying="false"]');
+  // This click also fetches the tools, which have the view.
+  await play(page, true);
+  await page.waitForTimeout(3000);
+  const counter = await page.evaluateHandle(() => ({
+    result: new Promise((done) => {
+      addEventListener('pointerup', () => {
+        const began = performance.now();
+        let count = 0;
+        const look = () => {
+          count += 1;
+          const isOpen = document.querySelector('[data-request]') && document.querySelector('[data-hop="critical"]');
+          if (isOpen || count === 600) done({ count, ms: performance.now() - began });
+          else requestAnimationFrame(look);
+        };
+        requestAnimationFrame(look);
+      }, { once: true, capture: true });
+    }),
+  }));
+  const { x, y } = await centre(page.locator('[data-client="c1"]'));
+  // The lower half of a troubled client's label opens “Why?”.
+  await page.mouse.click(x, y - 8);
+  const result = await counter.evaluate((one) => one.result);
+  await closePage(page);
+  if (result.count === 600) throw new Error('a click on a client did not open its request');
+  return result;
+}
+
 const RUNS = [
   { name: '9 nodes, the first screen', scenario: crowded(240), newcomer: true },
   { name: '9 nodes, guarantees', scenario: crowded(240), view: 'clients' },
@@ -103,6 +135,10 @@ try {
         `interval median ${own.median.toFixed(1)} ms, p95 ${own.p95.toFixed(1)} ms, main thread busy ${own.busy.toFixed(1)} ms a frame${beside}`,
     );
   }
+  const openings = [];
+  for (let round = 0; round < ROUNDS; round++) openings.push(await framesToFollow(browser, servers[0].url));
+  const { count, ms } = openings.toSorted((a, b) => a.count - b.count)[ROUNDS >> 1];
+  console.log(`9 nodes, following a request: opens in ${count} frames (${ms.toFixed(0)} ms); the aim is at most ${FRAMES_TO_FOLLOW}`);
 } finally {
   await browser.close();
   await Promise.all(servers.map((server) => server.close()));

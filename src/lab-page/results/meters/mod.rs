@@ -4,12 +4,14 @@ mod texts;
 
 use std::rc::Rc;
 
+use netsplit_lab::follow::Choice;
 use netsplit_lab::page::effect::Effect;
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
 use netsplit_lab::results::meters::strips::{Label, Strip};
 use netsplit_lab::results::meters::timeline::Flag;
 use netsplit_lab::results::meters::{Meter, MetersView};
 use netsplit_lab::run::causes::Subject;
+use netsplit_scenario::metrics::meters::Window;
 use web_sys::Element;
 
 use crate::widgets::icons::{Icon, icon};
@@ -22,7 +24,7 @@ pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 pub(crate) fn draw(
-    MetersView { ticks, flags, meters, counts, spoken, offers_play, .. }: MetersView,
+    MetersView { axis, ticks, flags, meters, counts, spoken, offers_play, .. }: MetersView,
     handle: &Handle,
 ) -> Html {
     let lab = handle.read();
@@ -41,7 +43,7 @@ pub(crate) fn draw(
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
                     { for raised.into_iter().chain(low).map(flag) }
                 </svg>
-                { for meters.map(|one| meter(one, &counts, is_comparing, handle)) }
+                { for meters.map(|one| meter(one, axis, &counts, is_comparing, handle)) }
                 if offers_play { { play_offer(handle) } }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
@@ -102,6 +104,7 @@ fn number(number: &Number, role: &'static str) -> Html {
 
 fn meter(
     Meter { kind, subtitle, headline, strip }: Meter,
+    axis: Window,
     counts: &[Count],
     is_comparing: bool,
     handle: &Handle,
@@ -148,12 +151,12 @@ fn meter(
                 </span>
             </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
-            { self::strip(strip, handle) }
+            { self::strip(strip, kind, axis, handle) }
         </div>
     }
 }
 
-fn strip(strip: Strip, handle: &Handle) -> Html {
+fn strip(strip: Strip, kind: Kind, axis: Window, handle: &Handle) -> Html {
     let label = |Label { y, name, number: value }: &Label| {
         html! {
             <text class="label" x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number(value, "client")) }</text>
@@ -165,7 +168,11 @@ fn strip(strip: Strip, handle: &Handle) -> Html {
         let area = event.target_unchecked_into::<Element>().get_bounding_client_rect();
         let x = 100.0 * (f64::from(event.client_x()) - area.left()) / area.width();
         let y = 100.0 * (f64::from(event.client_y()) - area.top()) / area.height();
-        marks.mark_at(x, y).into_iter().for_each(|why| explain(handle, why));
+        if let Some(why) = marks.mark_at(x, y) {
+            return explain(handle, why);
+        }
+        let point = marks.point_at(kind, axis, x, y);
+        handle.act(move |lab, _| lab.follow_request(Choice::Nearest(point)));
     });
     html! {
         <svg class={classes!("meter-strip", (strip.labels.len() > 4).then_some("dense"))} aria-hidden="true">
@@ -176,7 +183,7 @@ fn strip(strip: Strip, handle: &Handle) -> Html {
                 <text class={*class} x={percent(*x)} dx="0.25em" y={percent(*y)}>{ text.clone() }</text>
             }) }
             { for strip.labels.iter().map(label) }
-            if strip.has_marks() { <rect class="marks" width="100%" height="100%" {onclick} /> }
+            if strip.has_marks() || handle.read().workspace.can_follow_requests() { <rect class="marks" width="100%" height="100%" {onclick} /> }
         </svg>
     }
 }

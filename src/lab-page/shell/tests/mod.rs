@@ -146,6 +146,8 @@ const PARTS: &[(&str, Draw)] = &[
     ("caption", |handle| html! { <Caption handle={handle.clone()} /> }),
     ("status", |handle| html! { <crate::results::status::StatusLine handle={handle.to(To::A)} /> }),
     ("why", |handle| html! { <crate::results::status::WhyPanel handle={handle.to(To::A)} /> }),
+    ("follow", crate::follow::caption_frame),
+    ("waterfall", crate::follow::waterfall_frame),
     (
         "bar",
         |handle| html! { <TimeBar handle={handle.clone()} moving={crate::playback::time_bar::Moving::default()} /> },

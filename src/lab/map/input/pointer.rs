@@ -1,6 +1,6 @@
 //! Pointer gestures on the map: clicks, drags, swipes across links, and long presses.
 
-use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 
 use super::state::Gesture;
 use crate::geometry::{Point, Rect};
@@ -142,6 +142,11 @@ impl MapState {
 
     fn click_endpoint(&mut self, workspace: &mut Workspace, endpoint: Endpoint) {
         self.endpoint_stop = Some(endpoint);
+        let followed = endpoint.client().filter(|client| self.read(workspace).follows_on_click(*client));
+        if let Some(client) = followed {
+            workspace.runs[self.side].select(Some(Selected::Target(Target::Endpoint(endpoint))));
+            return workspace.report_click(client);
+        }
         let (run, page) = (&mut workspace.runs[self.side], &workspace.page);
         // With sites or shops, only the node state panel has anything to show for a selection.
         let opens =
@@ -173,6 +178,15 @@ impl MapState {
 }
 
 impl Map<'_> {
+    /// A click on a selected client opens its menu. So does a click on a shop's customer, because buying is the point there.
+    fn follows_on_click(&self, client: ClientId) -> bool {
+        let (run, operations) = (self.run, &self.run.session.cluster().history().operations);
+        self.workspace.can_follow_requests()
+            && !(run.has_shops() || self.workspace.page.is_open(Panel::NODE_STATE))
+            && run.selected_endpoint() != Some(client.into())
+            && operations.iter().any(|operation| operation.client == client)
+    }
+
     /// The node or client under the pointer, or else the nearest message, or else the element that the page found.
     fn target_at(&self, on: Option<Target>, at: Point, touch: bool) -> Option<Target> {
         let reach = if touch { FINGER_REACH } else { MOUSE_REACH };

@@ -65,6 +65,8 @@ pub struct MapPicture {
     pub ghost: Option<Ghost>,
     /// A line at the bottom of the map during a drag; otherwise empty.
     pub hint: &'static str,
+    /// The nodes and clients that have no part in the followed request.
+    pub dimmed: Vec<Endpoint>,
 }
 
 /// Where a node, a client or a site was before it was dragged.
@@ -189,6 +191,7 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         scale: (scale_pixels, units::km(scale_km)),
         swipe: map.state.swipe,
         ghost: ghost(map),
+        dimmed: Vec::new(),
         hint: if moves_clients { texts::CLIENTS_MOVE_TOO } else { "" },
     }
 }

@@ -12,7 +12,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::time::{Span, Time};
 
-use super::numbers::{Count, Headline, Number};
+use super::numbers::{Count, Headline, Kind, Number};
 use super::texts;
 use super::timeline::{Flag, position};
 use crate::run::causes::Subject;
@@ -53,6 +53,18 @@ pub struct Strip {
     /// Inside the strip: x, y, a class and a text.
     pub notes: Vec<(f64, f64, &'static str, String)>,
     marks: Vec<(f64, f64, Side, Subject)>,
+    /// The latency at the top of the latency strip.
+    pub(crate) ceiling_ms: f64,
+}
+
+/// A point on a strip, in percent, with the scales that give it a meaning.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct StripPoint {
+    pub(crate) kind: Kind,
+    pub(crate) axis: Window,
+    pub(crate) ceiling_ms: f64,
+    pub(crate) x: f64,
+    pub(crate) y: f64,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -68,6 +80,10 @@ impl Strip {
         let distance = |mark: &(f64, f64, Side, Subject)| (mark.0 - x).abs() + (mark.1 - y).abs() / 4.0;
         let near = self.marks.iter().filter(|mark| distance(mark) < 10.0);
         near.min_by(|a, b| distance(a).total_cmp(&distance(b))).map(|mark| (mark.2, mark.3))
+    }
+
+    pub fn point_at(&self, kind: Kind, axis: Window, x: f64, y: f64) -> StripPoint {
+        StripPoint { kind, axis, ceiling_ms: self.ceiling_ms, x, y }
     }
 
     pub fn has_marks(&self) -> bool {
@@ -137,6 +153,16 @@ fn groups(scenario: &Scenario) -> Vec<Group> {
     };
     groups.retain(|group| !group.clients.is_empty());
     if groups.len() > MOST_ROWS { vec![all_clients(texts::ALL_CLIENTS, scenario)] } else { groups }
+}
+
+/// The clients in each row of a strip, from the top.
+pub(crate) fn rows_of_clients(scenario: &Scenario) -> Vec<Vec<ClientId>> {
+    groups(scenario).into_iter().map(|group| group.clients).collect()
+}
+
+/// In percent, from the top of the latency strip.
+pub(crate) fn latency_y(ms: f64, ceiling_ms: f64) -> f64 {
+    97.0 - 88.0 * (ms / ceiling_ms).min(1.0)
 }
 
 fn shortened(name: &str) -> String {
@@ -424,7 +450,8 @@ impl Drawing<'_> {
         let highest = numbers.iter().filter_map(|(_, number, _)| number.value()).fold(least, f64::max);
         let step = round_up(highest / 3.5);
         let ceiling = step * libm::ceil(highest * 1.05 / step);
-        let y = |ms: f64| 97.0 - 88.0 * (ms / ceiling).min(1.0);
+        strip.ceiling_ms = ceiling;
+        let y = |ms: f64| latency_y(ms, ceiling);
         for line in (0..).map(|count| f64::from(count) * step).take_while(|line| *line <= ceiling * 1.001) {
             strip.point("guide", false, 0.0, y(line));
             strip.point("guide", true, 100.0, y(line));

@@ -1,0 +1,58 @@
+//! Draws the followed request's messages on the map. The waterfall has the same content as text.
+
+use netsplit_lab::follow::arrows::{Arrow, Arrows, Look, StopMark};
+use netsplit_lab::geometry::{Curve, Point, Rect};
+
+use crate::widgets::prelude::*;
+use crate::widgets::shapes::{path, px, rect, symbol, text};
+
+const CROSS: &str = "M-7-7l14 14m0-14l-14 14";
+
+#[component]
+pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
+    let Some(trace) = lab.follow.trace() else { return Html::default() };
+    let (size, names) = (lab.maps[Side::A].size(), &lab.run(Side::A).names);
+    let Arrows { arrows, stop } = Arrows::of(lab.map(Side::A), size, trace);
+    let line = |Arrow { route, curve, .. }: &Arrow| {
+        let back = Curve { from: curve.to, to: curve.from, ..*curve };
+        let length = if route.look == Look::Critical { 12.0 } else { 8.0 };
+        html! {
+            <g data-hop={route.look.name()} data-from={names.endpoint(route.from).to_owned()} data-to={names.endpoint(route.to).to_owned()}>
+                { path("shaft", shaft(*curve)) }
+                if route.look == Look::Lost { { symbol("cross", CROSS, curve.to, 1.0) } } else { { head(*curve, length) } }
+                if route.is_both_ways { { head(back, length) } }
+            </g>
+        }
+    };
+    let stop = stop.map(|StopMark { endpoint, outline, label: (words, area) }| {
+        html! { <g data-stop={names.endpoint(endpoint).to_owned()}>{ rect("outline", outline, 8.0) }{ badge(words, area) }</g> }
+    });
+    html! {
+        <svg class="layer follow-arrows" viewBox={format!("0 0 {:.0} {:.0}", size.width, size.height)} aria-hidden="true">
+            { for arrows.iter().map(line) }
+            { for stop }
+            <g class="numbers">{ for arrows.iter().filter_map(|arrow| arrow.badge.as_ref()).map(|(words, area)| badge(words, *area)) }</g>
+        </svg>
+    }
+}
+
+fn coordinates(point: Point) -> String {
+    format!("{} {}", px(point.x), px(point.y))
+}
+
+fn shaft(Curve { from, control, to }: Curve) -> String {
+    format!("M{}Q{} {}", coordinates(from), coordinates(control.unwrap_or(from)), coordinates(to))
+}
+
+fn head(Curve { from, control, to }: Curve, length: f64) -> Html {
+    let behind = control.unwrap_or(from);
+    let base = to.towards(behind, length / to.distance(behind).max(1.0));
+    let (x, y) = ((to.y - base.y) * 0.45, (base.x - to.x) * 0.45);
+    let [left, right] = [1.0, -1.0].map(|side| coordinates(Point::new(base.x + side * x, base.y + side * y)));
+    path("head", format!("M{}L{left} {right}z", coordinates(to)))
+}
+
+fn badge(words: &str, area: Rect) -> Html {
+    html! { <>{ rect("badge", area, area.half_height) }{ text("label", area.centre.x, area.centre.y + 5.0, words) }</> }
+}

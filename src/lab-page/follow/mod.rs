@@ -1,0 +1,38 @@
+//! The view that follows a request. This file has its frames, which the first screen contains. Their content loads with the tools.
+
+pub(crate) mod arrows;
+pub(crate) mod caption;
+#[cfg(test)]
+mod tests;
+pub(crate) mod texts;
+pub(crate) mod waterfall;
+
+use crate::widgets::lazy;
+use crate::widgets::prelude::*;
+
+/// Covers the status line. “Done” works even if the tools fail to load.
+pub(crate) fn caption_frame(handle: &Handle) -> Html {
+    html! {
+        <section class="follow-caption" id="follow" tabindex="-1" aria-label={texts::FOLLOW}>
+            <div>
+                { lazy::show(|tools| tools.follow_caption, handle) }
+                <button type="button" class="pill main" data-control="follow-done" title={texts::DONE_HINT}
+                    onclick={handle.press(|lab, _| lab.follow.close(&mut lab.workspace))}>{ texts::DONE }</button>
+            </div>
+        </section>
+    }
+}
+
+/// Takes the place of the meters.
+pub(crate) fn waterfall_frame(handle: &Handle) -> Html {
+    html! {
+        <section class="waterfall" aria-label={texts::WATERFALL}>
+            { for lazy::here().map(|tools| (tools.follow_waterfall)(handle)) }
+        </section>
+    }
+}
+
+pub(crate) fn map_layer(handle: &Handle) -> Html {
+    let tools = lazy::here().filter(|_| handle.read().follow.is_open());
+    tools.map(|tools| (tools.follow_arrows)(handle)).unwrap_or_default()
+}

@@ -1,0 +1,18 @@
+//! The labels of the view that follows a request.
+
+use netsplit_texts::texts;
+
+texts! {
+    FOLLOW = "Follow a request";
+    FOLLOW_HINT = "see its messages, and where its time goes";
+    LATEST = "Latest";
+    new_call(kind) = "New {kind}";
+    FOLLOW_THIS = "Follow it on the map";
+    NEXT = "Next request";
+    DONE = "Done";
+    DONE_HINT = "Return to the meters (Escape)";
+    WATERFALL = "Where the request’s time went";
+    STEPS = "Steps of the request";
+    TOTALS = "Totals in milliseconds";
+    GO_TO_END = "Go to the request’s end";
+}

@@ -1,0 +1,101 @@
+//! Draws the followed request's waterfall, with its total and the stacked bar of what the time was spent on.
+
+use netsplit_lab::Effect;
+use netsplit_lab::follow::waterfall::{Bar, Row, Waterfall};
+use netsplit_scenario::request_trace::RequestTrace;
+
+use super::texts;
+use crate::widgets::buttons::link;
+use crate::widgets::prelude::*;
+
+/// With more rows than this, the rows are set closer.
+const ROOMY_ROWS: usize = 10;
+/// The narrowest bar that can be seen, in percent.
+const THINNEST: f64 = 1.0;
+
+#[component]
+pub(crate) fn FollowWaterfall(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
+    let run = lab.run(Side::A);
+    let go_to_end = handle.press(|lab, _| {
+        lab.follow.go_to_end(&mut lab.workspace);
+        // This button disappears, so the keyboard's focus needs a new place.
+        lab.workspace.out.push(Effect::Show("follow"));
+    });
+    let offer = lab.follow.reason_to_go_to_end(run).map(|reason| {
+        html! { <p class="follow-offer">{ reason }{ " " }{ link("follow-end", texts::GO_TO_END, go_to_end) }</p> }
+    });
+    match lab.follow.trace() {
+        Some(trace) => draw(trace, Waterfall::of(run, trace), offer),
+        None => offer.unwrap_or_default(),
+    }
+}
+
+fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html {
+    let Waterfall { title, subtitle, outcome, ticks, rows, totals, stop, others } = waterfall;
+    let (latency, has_failed) = (trace.latency(), trace.stop.is_some() && !trace.is_pending());
+    let tick =
+        |(x, label): &(f64, String)| html! { <text x={percent(*x)} y="0.9em">{ label.clone() }</text> };
+    let total = |bar: &Bar| {
+        html! {
+            <li data-spent={bar.spent.name()} data-value={bar.duration.0.to_string()}>
+                <svg aria-hidden="true">{ block(Bar { left: 0.0, width: 100.0, ..*bar }) }</svg>
+                <b>{ milliseconds(bar) }</b>{ " " }<span>{ bar.spent.name() }</span>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <header class={has_failed.then_some("failed")} data-request={trace.operation.id.0.to_string()} data-value={latency.0.to_string()}>
+                <h2>{ title }</h2>
+                <b>{ units::three_digits(latency.as_ms()) }<i>{ " ms" }</i></b>
+                <p>{ subtitle }{ " " }{ outcome }</p>
+            </header>
+            { for offer }
+            // It has a tab stop, so that the keyboard can scroll it.
+            <div class={classes!("follow-steps", (rows.len() > ROOMY_ROWS).then_some("dense"))} role="group" aria-label={texts::STEPS} tabindex="0">
+                if !stop.is_empty() {
+                    <p class={classes!("follow-stop", has_failed.then_some("failed"))}>{ stop.join(" ") }</p>
+                }
+                if !rows.is_empty() {
+                    <div class="follow-axis" aria-hidden="true"><svg>{ for ticks.iter().map(tick) }</svg><span>{ "ms" }</span></div>
+                    <ol>{ for rows.into_iter().map(|one| row(one, &ticks)) }</ol>
+                }
+                { for others.into_iter().map(|sentence| html! { <p>{ sentence }</p> }) }
+            </div>
+            if !totals.is_empty() {
+                <svg class="follow-stack" aria-hidden="true">
+                    <pattern id="follow-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                        <path d="M0 0h6v6H0z" opacity="0.2" /><path d="M0 0h2.5v6H0z" />
+                    </pattern>
+                    { for totals.iter().copied().map(block) }
+                </svg>
+                <ul class="follow-totals" aria-label={texts::TOTALS}>{ for totals.iter().map(total) }</ul>
+            }
+        </>
+    }
+}
+
+fn row(Row { number, label, message, kind, bar }: Row, ticks: &[(f64, String)]) -> Html {
+    let guide = |(x, _): &(f64, String)| html! { <line x1={percent(*x)} x2={percent(*x)} y2="100%" /> };
+    html! {
+        <li data-path-part={kind} data-value={bar.duration.0.to_string()}>
+            if let Some(number) = number { <i class="number">{ number }</i> }
+            <span>{ label }if !message.is_empty() { { " " }<small>{ message }</small> }</span>
+            <svg aria-hidden="true">{ for ticks.iter().map(guide) }{ block(bar) }</svg>
+            <b>{ milliseconds(&bar) }<span class="unseen">{ " ms" }</span></b>
+        </li>
+    }
+}
+
+fn block(Bar { spent, left, width, .. }: Bar) -> Html {
+    html! { <rect class={spent.name()} x={percent(left.min(100.0 - THINNEST))} width={percent(width.max(THINNEST))} y="15%" height="70%" /> }
+}
+
+fn milliseconds(bar: &Bar) -> String {
+    units::three_digits(bar.duration.as_ms())
+}
+
+fn percent(value: f64) -> String {
+    format!("{value:.2}%")
+}

@@ -1,0 +1,96 @@
+//! The line under the map, which says what took most of the request's time, or why there is no trace.
+
+use netsplit_scenario::request_trace::{PartKind, RequestTrace, Spent};
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::time::Span;
+
+use super::{Follow, Followed, texts, words};
+use crate::run::Run;
+use crate::units;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Caption {
+    pub main: String,
+    /// A second sentence, which a phone leaves out. It may be empty.
+    pub detail: String,
+}
+
+impl Follow {
+    pub fn caption(&self, run: &Run) -> Caption {
+        let main = match self.followed() {
+            Some(Followed::Traced(trace)) => return of_trace(run, trace),
+            Some(Followed::NotSent) => texts::NOT_SENT,
+            Some(Followed::Gone) => texts::GONE,
+            Some(Followed::Discarded(_)) => texts::DISCARDED,
+            Some(Followed::Searching) | None => texts::SEARCHING,
+        };
+        Caption { main: main.to_owned(), detail: String::new() }
+    }
+
+    /// Why the playhead should move to the end of the request, if it should. See [`Self::go_to_end`].
+    pub fn reason_to_go_to_end(&self, run: &Run) -> Option<&'static str> {
+        match self.followed().filter(|_| !self.is_advancing())? {
+            Followed::NotSent => Some(texts::PLAYHEAD_IS_EARLIER),
+            Followed::Discarded(_) => Some(texts::REPLAY_RESTORES),
+            Followed::Traced(trace) if trace.is_pending() => Some(texts::STILL_PENDING),
+            Followed::Traced(trace) => {
+                let mut script = run.session.scenario().script.iter();
+                let has_changed = script.any(|step| trace.end < step.at && step.at <= run.session.now());
+                has_changed.then_some(texts::MAP_IS_LATER)
+            }
+            Followed::Searching | Followed::Gone => None,
+        }
+    }
+}
+
+fn of_trace(run: &Run, trace: &RequestTrace) -> Caption {
+    let largest = Spent::ALL.into_iter().max_by_key(|spent| trace.total(*spent)).unwrap_or(Spent::Waiting);
+    let (part, total) = (units::span(trace.total(largest)), units::span(trace.latency()));
+    let share = match trace.latency() {
+        Span::ZERO => String::new(),
+        latency if latency == trace.total(largest) => texts::took_all(subject(largest), total),
+        _ if part == total => texts::took_nearly_all(subject(largest), total),
+        _ => texts::took(subject(largest), part, total),
+    };
+    if let Some(stop) = words(run).stop(trace).into_iter().next() {
+        Caption { main: stop, detail: share }
+    } else if trace.operation.is_from_cache() {
+        Caption { main: texts::from_cache(run.names.client(trace.operation.client)), detail: String::new() }
+    } else if share.is_empty() {
+        Caption { main: texts::NO_TIME.to_owned(), detail: share }
+    } else if largest == Spent::Network {
+        Caption { main: share, detail: slowest_link(run, trace).unwrap_or_default() }
+    } else {
+        let parts = trace.parts.iter().filter(|part| part.kind.spent() == largest);
+        let longest = parts.max_by_key(|part| part.duration());
+        let detail =
+            longest.map(|part| texts::longest(words(run).part(trace, part), units::span(part.duration())));
+        Caption { main: share, detail: detail.unwrap_or_default() }
+    }
+}
+
+fn subject(spent: Spent) -> &'static str {
+    match spent {
+        Spent::Network => texts::THE_NETWORK,
+        Spent::Queue => texts::QUEUEING,
+        Spent::Processing => texts::PROCESSING,
+        Spent::Disk => texts::THE_DISK,
+        Spent::Waiting => texts::WAITING,
+    }
+}
+
+/// Names the link on which the critical path spent the most time, in both directions together.
+fn slowest_link(run: &Run, trace: &RequestTrace) -> Option<String> {
+    let flights = trace.parts.iter().filter_map(|part| {
+        let PartKind::Network(index) = part.kind else { return None };
+        let hop = &trace.hops[index];
+        Some(((hop.from.min(hop.to), hop.from.max(hop.to)), part.duration()))
+    });
+    let flights: Vec<((Endpoint, Endpoint), Span)> = flights.collect();
+    let on = |link| flights.iter().filter(move |(other, _)| *other == link);
+    let total = |link| Span(on(link).map(|(_, time)| time.0).sum());
+    let link = flights.iter().map(|(link, _)| *link).max_by_key(|link| total(*link))?;
+    let messages = units::count(on(link).count() as u64, texts::MESSAGE);
+    let (a, b) = (run.names.endpoint(link.0), run.names.endpoint(link.1));
+    Some(texts::on_link(messages, a, b, units::span(total(link))))
+}
