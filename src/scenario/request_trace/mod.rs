@@ -192,7 +192,7 @@ impl PartKind {
         }
     }
 
-    /// The name in JSON and in `data-part`.
+    /// The name in JSON and in `data-path-part`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Network(_) => "network",
