@@ -40,8 +40,6 @@ pub struct Profile {
     pub drawn_timers: &'static [&'static str],
     /// The notes with which an election begins and ends, by name.
     pub election_notes: Option<[&'static str; 2]>,
-    /// The lab predicts a write's latency from this. The second argument is the number of replicas of the key.
-    pub write_quorum: fn(ParameterLookup<'_>, usize) -> WriteQuorum,
     /// How long an acknowledged write normally waits for a timer before every replica shows it, as a time parameter and a
     /// multiple of it. The lab doesn't report a replica as lagging before then.
     pub propagation_delay: Option<(&'static str, u64)>,
@@ -61,9 +59,6 @@ pub struct Profile {
     pub flaws: &'static [crate::flaws::Description],
 }
 
-/// Returns the value of a parameter, given its id.
-pub type ParameterLookup<'a> = &'a dyn Fn(&str) -> usize;
-
 impl Profile {
     /// The defaults for a new protocol. Only `presets` has to be filled in.
     pub const DEFAULT: Self = Self {
@@ -81,7 +76,6 @@ impl Profile {
         coordinator: Coordinator::AnyReplica,
         drawn_timers: &[],
         election_notes: None,
-        write_quorum: |_, _| WriteQuorum::Replicas { count: 1, rounds: 1 },
         propagation_delay: None,
         merges_states: false,
         why_not_guaranteed: |_, _, _| None,
@@ -196,7 +190,7 @@ pub enum Coordinator {
     Client,
     /// The first node of a chain. A write passes through every node, and the last one responds.
     Head,
-    /// The node that holds a lock. A write first waits for the other holders, so the lab doesn't predict its latency.
+    /// The node that holds a lock. A write first waits for the other holders.
     LockHolder,
 }
 
@@ -208,17 +202,6 @@ impl Coordinator {
             Self::AnyReplica | Self::KeyOwner | Self::Client | Self::LockHolder => false,
         }
     }
-}
-
-/// The replicas that the coordinator of a write waits for. A coordinator that is a replica counts as one of them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WriteQuorum {
-    /// The `count` fastest replicas, in `rounds` consecutive round trips.
-    Replicas { count: usize, rounds: u8 },
-    /// A majority of the replicas at the coordinator's site.
-    LocalMajority,
-    /// A majority of the replicas at every site.
-    MajorityAtEachSite,
 }
 
 /// The published number of messages per committed write, for one configuration of a protocol.

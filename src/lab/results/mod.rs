@@ -8,3 +8,6 @@ pub mod reset;
 pub mod status;
 pub(crate) mod texts;
 pub mod why;
+
+#[cfg(test)]
+mod tests;

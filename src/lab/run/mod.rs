@@ -35,6 +35,7 @@ use crate::run::large_cluster::{IN_FULL, is_large_cluster};
 use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
 use crate::run::value_colours::{ValueColours, held_writes};
+use causes::traces::Traces;
 use key_owners::Owners;
 use markers::Markers;
 use previous_protocol::PreviousProtocol;
@@ -52,6 +53,7 @@ pub struct Run {
     pub(crate) sides: Partition,
     /// The events that are marked on the time bar.
     pub markers: Markers,
+    traces: Traces,
     /// The node that has each key, if the cluster is sharded.
     pub(crate) owners: Option<Owners>,
     /// The length of the meters' time axis. `None` if clients send only scripted requests.
@@ -81,6 +83,7 @@ impl Run {
             versions: ValueColours::default(),
             sides: Partition::default(),
             markers: Markers::default(),
+            traces: Traces::default(),
             owners: None,
             previous_protocol: None,
             selected: None,
@@ -111,6 +114,7 @@ impl Run {
     pub(crate) fn invalidate(&mut self) {
         self.versions = ValueColours::default();
         self.markers = Markers::default();
+        self.traces = Traces::default();
         self.axis_span = time_scale::axis_span(self.session.scenario());
         self.names = Names::of(self.session.scenario());
         (self.owners, self.pointed_write, self.pointed) = (None, None, Pointed::default());

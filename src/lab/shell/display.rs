@@ -2,7 +2,6 @@
 
 use netsplit_checkers::Verdict;
 use netsplit_gradebook::assignment::Assignment;
-use netsplit_protocols::profile::Purpose;
 
 use super::{Lab, Preferences, To};
 use crate::geometry::Point;
@@ -125,10 +124,7 @@ impl Lab {
 
     /// The meters for a saved picture, which says nothing about playback.
     pub(crate) fn still_meters(&mut self) -> MetersView {
-        // The estimate doesn't include the round trip to a sequencer.
-        let run = self.run(Side::A);
-        let has_sequencer = run.session.purpose() == Purpose::Broadcast && run.leader().is_some();
-        let estimate_ms = self.map(Side::A).estimated_write_ms().filter(|_| !has_sequencer);
+        let estimate_ms = self.map(Side::A).estimated_write_ms();
         let mut unserved = PerSide::default();
         for &side in self.workspace.runs.sides() {
             let troubles =

@@ -1,6 +1,6 @@
 //! How the lab and the command line present the atomic register.
 
-use crate::profile::{Counted, Offered, Preset, Profile, WriteCost, WriteQuorum};
+use crate::profile::{Counted, Offered, Preset, Profile, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("abd"),
@@ -22,8 +22,6 @@ pub(crate) static PROFILE: Profile = Profile {
         expected: |n| 4 * (n - 1),
         source: "Lynch and Shvartsman (FTCS 1997): two phases, each a round trip",
     }],
-    // The first round finds the newest version, and the second stores the value.
-    write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas / 2 + 1, rounds: 2 },
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT

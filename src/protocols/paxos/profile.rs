@@ -1,6 +1,6 @@
 //! How the lab and the command line present Paxos.
 
-use crate::profile::{Counted, Offered, Preset, PresetValue, Profile, Purpose, WriteCost, WriteQuorum};
+use crate::profile::{Counted, Offered, Preset, PresetValue, Profile, Purpose, WriteCost};
 
 const PAXOS: Preset = Preset {
     id: "paxos",
@@ -41,7 +41,6 @@ pub(crate) static PROFILE: Profile = Profile {
         source: "Lamport (2001), section 2.2: two phases, each a round trip",
     }],
     scaled_timeouts: &[("retry", 6)],
-    write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas / 2 + 1, rounds: 2 },
     why_not_guaranteed: super::contract::why_not_guaranteed,
     purpose: Purpose::Consensus,
     flaws: super::Flaw::ALL,

@@ -1,8 +1,6 @@
 //! How the lab and the command line present primary-backup replication.
 
-use crate::profile::{
-    Coordinator, CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost, WriteQuorum,
-};
+use crate::profile::{Coordinator, CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
 
 const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
@@ -109,7 +107,6 @@ pub(crate) static PROFILE: Profile = Profile {
     scaled_timeouts: &[("suspect_after", 8), ("heartbeat", 2), ("resend", 4)],
     coordinator: Coordinator::Primary,
     election_notes: Some(["wants to take over", "became primary"]),
-    write_quorum: |parameter, _| WriteQuorum::Replicas { count: parameter("acks") + 1, rounds: 1 },
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT

@@ -1,6 +1,6 @@
 //! How the lab and the command line present leaderless quorum replication.
 
-use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost, WriteQuorum};
+use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
 
 const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
@@ -87,11 +87,6 @@ pub(crate) static PROFILE: Profile = Profile {
         },
     ],
     scaled_timeouts: &[("timeout", 8)],
-    write_quorum: |parameter, _| match parameter("writes") {
-        0 => WriteQuorum::Replicas { count: parameter("w"), rounds: 1 },
-        1 => WriteQuorum::LocalMajority,
-        _ => WriteQuorum::MajorityAtEachSite,
-    },
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT

@@ -1,6 +1,6 @@
 //! How the lab and the command line present Raft.
 
-use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost, WriteQuorum};
+use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("raft"),
@@ -40,7 +40,6 @@ pub(crate) static PROFILE: Profile = Profile {
     coordinator: Coordinator::ElectedLeader,
     drawn_timers: &["Silence", "Election"],
     election_notes: Some(["became candidate", "became leader"]),
-    write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas / 2 + 1, rounds: 1 },
     // A follower applies an entry when the next heartbeat says that it is committed.
     propagation_delay: Some(("heartbeat", 1)),
     why_not_guaranteed: super::contract::why_not_guaranteed,

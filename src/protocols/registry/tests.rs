@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::protocol::{Choice, Fault, Range};
 
 use super::*;
-use crate::profile::{CostValue, PresetValue, WriteQuorum};
+use crate::profile::{CostValue, PresetValue};
 
 #[test]
 fn every_protocol_describes_itself_completely() {
@@ -119,22 +119,6 @@ fn every_profile_names_parameters_of_the_right_kind() {
                     let is_count = matches!(range(&about, id), Range::Count { .. } | Range::Replicas { .. });
                     assert!(is_count, "{}: {id} is not a count", about.id);
                 }
-            }
-        }
-    }
-}
-
-#[test]
-fn every_write_quorum_fits_the_cluster() {
-    for entry in ALL {
-        let about = (entry.about)();
-        for nodes in 1..=9 {
-            let default = |id: &str| range(&about, id).default_value(nodes) as usize;
-            if let WriteQuorum::Replicas { count, rounds } =
-                (entry.profile().write_quorum)(&default, nodes.into())
-            {
-                let fits = (1..=nodes.into()).contains(&count) && rounds > 0;
-                assert!(fits, "{}: {count} of {nodes} replicas in {rounds} rounds", about.id);
             }
         }
     }

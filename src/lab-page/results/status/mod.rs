@@ -40,7 +40,7 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn sentence(lab: &mut Lab, side: Side, handle: &Handle) -> Html {
-    let Status { text, tone, why } = lab.status(side).unwrap_or_default();
+    let Status { text, tone, why, .. } = lab.status(side).unwrap_or_default();
     let tone = match tone {
         Tone::Plain => "plain",
         Tone::Latency => "latency",

@@ -9,6 +9,7 @@ use crate::geometry::{Curve, Line, Point, Rect, place_labels};
 use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail, text_width};
 use crate::map::round_trip::RoundTrip;
+use crate::run::causes::Wait;
 use crate::run::large_cluster::is_large_cluster;
 use crate::run::time_scale::milliseconds as ms;
 use crate::units;
@@ -55,6 +56,7 @@ pub struct LimitMark {
     pub font_size: f64,
     /// Empty if there is no room.
     pub caption: &'static str,
+    pub wait: Wait,
 }
 
 pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
@@ -98,7 +100,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
 fn place_among(map: Map<'_>, trip: RoundTrip, shown: &mut Vec<LinkFrame>) -> Option<usize> {
     let first_at_site =
         |end| map.card_of(end).and_then(|site| map.run.session.scenario().nodes_at(site).next());
-    let [a, b] = <[Endpoint; 2]>::from(trip.ends).map(|end| first_at_site(end).map_or(end, Endpoint::from));
+    let [a, b] = trip.wait.link.map(|end| first_at_site(end).map_or(end, Endpoint::from));
     let link = map.cable(a, b).filter(|_| map.is_drawn(a) || map.is_drawn(b))?;
     shown.iter().position(|one| (one.a, one.b) == (link.a, link.b)).or_else(|| {
         shown.push(link);
@@ -205,7 +207,7 @@ fn limit_mark(map: Map<'_>, trip: RoundTrip, marks: &[LinkMark], place: usize, t
     }
     let (cost, area, font_size, caption, anchor) = best;
     let is_shown = is_estimate || cost < area.half_width * area.half_height;
-    LimitMark { area: is_shown.then_some(area), anchor, time, font_size, caption }
+    LimitMark { area: is_shown.then_some(area), anchor, time, font_size, caption, wait: trip.wait }
 }
 
 /// Finds places for the labels, first for links of the selected endpoint, then for links between nodes. If a label has no

@@ -1,36 +1,50 @@
-//! Predicts from distances how long a write takes, and finds the round trip that limits it.
+//! Finds the round trip that limits writes, from the traces of recent writes.
 //!
-//! The prediction counts only the time on the wire. It leaves out jitter, queueing and disks, so the page calls it an
+//! A trace is timed again with the distances that the map shows, so it can follow a drag. If a write waited for the second of
+//! four replies, it then waits for the second nearest of those four nodes. Jitter is left out, so the page calls the result an
 //! estimate.
 
-use netsplit_protocols::profile::{Coordinator, WriteQuorum};
+mod legs;
+mod samples;
+
+use std::rc::Rc;
+
+use netsplit_scenario::model::StepAction;
+use netsplit_scenario::request_trace::{RequestTrace, Spent};
+use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
-use netsplit_sim::ids::{Endpoint, Key, NodeId};
-use netsplit_sim::protocol::Range;
-use netsplit_sim::setup::{Mix, Pace};
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::Map;
 use crate::map::input::state::{Drag, Dropped, Gesture};
+use crate::run::causes::Wait;
+use legs::{Leg, legs};
 
-/// The most keys whose writes are averaged, where different keys have different replicas.
-const SAMPLED_KEYS: u32 = 64;
 /// How long the map compares with the old position after a drop.
 const DROP_LASTS: Span = Span::from_s(8);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct RoundTrip {
-    pub(crate) ends: (Endpoint, Endpoint),
+    pub(crate) wait: Wait,
     pub(crate) ms: f64,
     /// Whether a write waits for a replica on this trip. Otherwise it is the client's trip to the node that takes the write.
     pub(crate) is_replication: bool,
+    /// How many replies the write waited for, including this one.
+    pub(crate) awaited: usize,
+    /// Whether it is the longest round trip to any of the nodes that were asked.
+    pub(crate) is_longest: bool,
 }
 
-#[derive(Clone, Copy)]
-struct Write {
-    ms: f64,
-    limit: Option<RoundTrip>,
+/// A traced write, timed with the distances on the map.
+pub(crate) struct Write {
+    pub(crate) trace: Rc<RequestTrace>,
+    /// The time that its critical path spends on the wire.
+    wire_ms: f64,
+    /// `None` if it only went to its client's own node, or if no single round trip limits it, as in a chain.
+    pub(crate) limit: Option<RoundTrip>,
 }
 
 struct Distances<'a> {
@@ -40,11 +54,13 @@ struct Distances<'a> {
 }
 
 impl Distances<'_> {
-    /// The one-way delay. `None` if a message can't get there and back.
+    /// `None` if a message can't get from `a` to `b`.
     fn one_way_ms(&self, a: Endpoint, b: Endpoint) -> Option<f64> {
         let map = self.map;
         let is_up = |end: Endpoint| {
-            end.node().is_none_or(|node| map.run.frame.nodes[node.index()].status == Status::Up)
+            end.node()
+                .and_then(|node| map.run.frame.nodes.get(node.index()))
+                .is_none_or(|node| node.status == Status::Up)
         };
         if !is_up(a) || !is_up(b) {
             return None;
@@ -63,131 +79,77 @@ impl Distances<'_> {
             }
             _ => map.km(&link),
         };
-        (!link.cut_forward && !link.cut_back).then(|| link.quality.floor(km).as_ms())
+        map.run.carries(a, b).then(|| link.quality.floor(km).as_ms())
     }
 
-    /// The slowest round trip among the `count` nearest of these nodes.
-    fn quorum(&self, from: Endpoint, nodes: &[NodeId], count: usize) -> Option<RoundTrip> {
-        let trip =
-            |node: &NodeId| Some((Span::from_ms_f64(2.0 * self.one_way_ms(from, (*node).into())?), *node));
-        let mut trips: Vec<(Span, NodeId)> = nodes.iter().filter_map(trip).collect();
+    /// `None` if too few of the nodes that were asked can still reply.
+    fn round_trip(&self, trace: &RequestTrace, leg: &Leg, has_moved: bool) -> Option<RoundTrip> {
+        let trip = |to: &Endpoint| {
+            let ms = self.one_way_ms(leg.from, *to)? + self.one_way_ms(*to, leg.from)?;
+            Some((Span::from_ms_f64(ms), *to))
+        };
+        let mut trips: Vec<(Span, Endpoint)> = leg.asked.iter().filter_map(trip).collect();
         trips.put_in_order();
-        let (span, node) = trips.get(count.max(1) - 1)?;
-        Some(RoundTrip { ends: (from, (*node).into()), ms: span.as_ms(), is_replication: true })
-    }
-
-    /// The nodes that store a key, and the one among them that leads.
-    fn replicas(&self, key: Key) -> (Vec<NodeId>, Option<NodeId>) {
-        let nodes = &self.map.run.frame.nodes;
-        let Some(shard) = nodes[0].replica.sharding.as_ref().and_then(|view| view.map.owner(key)) else {
-            let replicas = nodes.iter().filter(|node| self.map.run.is_replica_of(node, key));
-            return (replicas.map(|node| node.id).collect(), self.map.run.leader());
-        };
-        let leads = |node: &NodeFrame| {
-            node.replica
-                .sharding
-                .iter()
-                .flat_map(|view| &view.copies)
-                .any(|copy| copy.id == shard.id && copy.leads)
-        };
-        let running =
-            shard.members.iter().map(|node| &nodes[node.index()]).filter(|node| node.status == Status::Up);
-        (shard.members.clone(), running.rev().find(|node| leads(node)).map(|node| node.id))
-    }
-
-    /// The round trip that a coordinator waits for, and how many times.
-    fn replication(&self, from: Endpoint, replicas: &[NodeId]) -> Option<(RoundTrip, f64)> {
-        let (map, all) = (self.map, replicas.len());
-        let parameter =
-            |id: &str| map.run.parameter(from.node().unwrap_or(NodeId(0)), id).unwrap_or(0) as usize;
-        Some(match (map.run.session.profile().write_quorum)(&parameter, all) {
-            WriteQuorum::Replicas { count, rounds } => {
-                (self.quorum(from, replicas, count.min(all))?, rounds.into())
-            }
-            WriteQuorum::LocalMajority => (self.regional_quorum(from, replicas, false)?, 1.0),
-            WriteQuorum::MajorityAtEachSite => (self.regional_quorum(from, replicas, true)?, 1.0),
+        // The nearest nodes aren't always the first to reply, so the order by distance only counts after a move.
+        let by_distance = *trips.get(leg.awaited - 1)?;
+        let (span, to) = if has_moved { by_distance } else { trip(&leg.to)? };
+        Some(RoundTrip {
+            wait: Wait { op: trace.operation.id, link: [leg.from, to] },
+            ms: span.as_ms(),
+            is_replication: leg.from.node().is_some() || leg.asked.len() > 1,
+            awaited: leg.awaited,
+            is_longest: trips.iter().all(|(other, _)| *other <= span),
         })
     }
 
-    /// LOCAL_QUORUM, or EACH_QUORUM if `everywhere`.
-    fn regional_quorum(&self, from: Endpoint, replicas: &[NodeId], everywhere: bool) -> Option<RoundTrip> {
-        let region = |node: NodeId| self.map.run.session.scenario().nodes[node.index()].region;
-        let (home, mut slowest) = (region(from.node()?), None::<RoundTrip>);
-        for node in replicas.iter().filter(|node| everywhere || region(**node) == home) {
-            let local: Vec<NodeId> =
-                replicas.iter().copied().filter(|one| region(*one) == region(*node)).collect();
-            if local[0] == *node {
-                let trip = self.quorum(from, &local, local.len() / 2 + 1)?;
-                slowest = slowest.filter(|slowest| slowest.ms >= trip.ms).or(Some(trip));
-            }
-        }
-        slowest
-    }
-
-    /// `None` if the write can't succeed.
-    fn write(
-        &self,
-        client: &ClientFrame,
-        (replicas, leader): &(Vec<NodeId>, Option<NodeId>),
-    ) -> Option<Write> {
-        let (map, origin) = (self.map, Endpoint::from(client.id));
-        let is_elsewhere = map.run.session.is_sharded() && !replicas.contains(&client.home);
-        let member = if is_elsewhere { *replicas.first()? } else { client.home };
-        let coordinator = match map.run.session.profile().coordinator {
-            Coordinator::Client => {
-                let (trip, rounds) = self.replication(origin, replicas)?;
-                return Some(Write { ms: rounds * trip.ms, limit: Some(trip) });
-            }
-            Coordinator::Primary | Coordinator::ElectedLeader | Coordinator::OnlyReplica => (*leader)?,
-            Coordinator::KeyOwner => *replicas.first()?,
-            Coordinator::AnyReplica => member,
-            Coordinator::Head => {
-                let mut hops = vec![origin, client.home.into()];
-                hops.extend(replicas.iter().map(|node| Endpoint::from(*node)).chain([origin]));
-                let ms = hops.windows(2).map(|hop| self.one_way_ms(hop[0], hop[1])).sum::<Option<f64>>()?;
-                return Some(Write { ms, limit: None });
-            }
-            Coordinator::LockHolder => return None,
+    /// `None` if a fault now blocks the path that the write took.
+    fn write(&self, trace: Rc<RequestTrace>) -> Option<Write> {
+        let (run, request) = (self.map.run, &trace.operation);
+        let is_move = |action: &StepAction| {
+            matches!(action, StepAction::Do(Action::Move(..) | Action::Site(_, SiteAction::Move(_))))
         };
-        let parameters = &map.run.session.about().parameters;
-        let routing = parameters.iter().find(|parameter| parameter.id == "routing");
-        let is_redirected =
-            match (routing.map(|routing| &routing.range), map.run.parameter(client.home, "routing")) {
-                (Some(Range::Choice { of, .. }), Some(chosen)) => of[chosen as usize].id == "redirect",
-                _ => false,
+        let has_moved =
+            self.before.or(self.map.drag()).is_some() || run.last_step(&is_move) > request.invoked;
+        let response = trace.critical_hops().last()?;
+        let home = Endpoint::from(run.frame.clients.get(request.client.index())?.home);
+        let (mut wire_ms, mut limit) = (0.0, None::<RoundTrip>);
+        for leg in legs(&trace) {
+            if leg.asked.is_empty() {
+                wire_ms += self.one_way_ms(leg.from, leg.to)?;
+                continue;
+            }
+            let trip = self.round_trip(&trace, &leg, has_moved)?;
+            wire_ms += trip.ms;
+            // A write that merely passes a node twice isn't waiting for a reply there.
+            let is_limit = if trip.is_replication {
+                [response.from, response.to].contains(&leg.from)
+            } else {
+                leg.to == response.from && leg.to != home
             };
-        // The coordinator responds to the client directly, even if the request was forwarded.
-        let back = self.one_way_ms(coordinator.into(), origin)?;
-        let mut there = back;
-        if !is_redirected {
-            let hops = [origin, client.home.into(), member.into(), coordinator.into()];
-            there = hops.windows(2).map(|hop| self.one_way_ms(hop[0], hop[1])).sum::<Option<f64>>()?;
+            if is_limit && limit.is_none_or(|longest| trip.ms > longest.ms) {
+                limit = Some(trip);
+            }
         }
-        let (trip, rounds) = self.replication(coordinator.into(), replicas)?;
-        let limit = if trip.ends.0 != trip.ends.1 {
-            Some(trip)
-        } else if coordinator != client.home {
-            let ends = (client.home.into(), coordinator.into());
-            self.one_way_ms(ends.0, ends.1).map(|ms| RoundTrip { ends, ms: 2.0 * ms, is_replication: false })
-        } else {
-            None
-        };
-        Some(Write { ms: there + rounds * trip.ms + back, limit })
+        let between_nodes = trace.critical_hops().filter(|hop| hop.from.node().and(hop.to.node()).is_some());
+        let between_nodes: Vec<[Endpoint; 2]> = between_nodes.map(|hop| [hop.from, hop.to]).collect();
+        // The client's node forwarded the write, and the response came back directly.
+        if let (None, &[link]) = (limit, &between_nodes[..]) {
+            let (wait, ms) = (Wait { op: request.id, link }, self.one_way_ms(link[0], link[1])?);
+            limit =
+                Some(RoundTrip { wait, ms: 2.0 * ms, is_replication: false, awaited: 1, is_longest: true });
+        }
+        Some(Write { trace, wire_ms, limit })
     }
 
-    /// A write of each writing client, to each of the first `keys` keys. Writes that can't succeed are left out.
-    fn writes(&self, keys: u32) -> Vec<Vec<Write>> {
-        let scenario = self.map.run.session.scenario();
-        let replicas: Vec<_> = (0..keys.min(scenario.keys)).map(|key| self.replicas(Key(key))).collect();
-        let has_only_manual_requests = self.map.run.has_only_manual_requests();
-        let writers = self.map.run.frame.clients.iter().zip(&scenario.clients).filter(|(_, client)| {
-            let Mix { write, cas, add, insert, remove, delete, .. } = client.mix;
-            has_only_manual_requests
-                || client.pace != Pace::Silent && [write, cas, add, insert, remove, delete] != [0; 6]
-        });
-        writers
-            .map(|(client, _)| replicas.iter().filter_map(|key| self.write(client, key)).collect())
-            .collect()
+    /// One recent write of each client, the slowest first.
+    fn writes(&self) -> Vec<Write> {
+        let mut writes: Vec<Write> = Vec::new();
+        for write in samples::one_per_client(self.map.run).into_iter().filter_map(|trace| self.write(trace)) {
+            // A margin, so that the highlight doesn't jump between trips of the same length.
+            let place = writes.partition_point(|other| other.wire_ms + 0.01 >= write.wire_ms);
+            writes.insert(place, write);
+        }
+        writes
     }
 }
 
@@ -197,14 +159,28 @@ fn mean(values: &mut dyn Iterator<Item = f64>) -> Option<f64> {
 }
 
 impl Map<'_> {
-    /// During a drag: the write latency that the new distances predict, as the mean over the clients that can write.
+    /// During a drag: the latency that recent writes would have with the new distances, as the mean over the clients. A trace
+    /// can't tell how a long wait changes, such as for a lock or an election, so those writes are left out. Returns `None` if
+    /// that is most of them.
     pub fn estimated_write_ms(&self) -> Option<f64> {
-        self.drag().and_then(|_| self.predicted_write_ms())
+        self.drag()?;
+        let (distances, clients) =
+            (Distances { map: *self, before: None }, samples::several_per_client(self.run));
+        let has_waited = |trace: &RequestTrace| 4 * trace.total(Spent::Waiting).0 > trace.latency().0;
+        let all = clients.iter().flatten();
+        if 2 * all.clone().filter(|trace| has_waited(trace)).count() > all.count() {
+            return None;
+        }
+        let latency_ms = |trace: &Rc<RequestTrace>| {
+            let at_nodes = trace.latency().as_ms() - trace.total(Spent::Network).as_ms();
+            Some(distances.write(Rc::clone(trace)).filter(|_| !has_waited(trace))?.wire_ms + at_nodes)
+        };
+        mean(&mut clients.iter().filter_map(|writes| mean(&mut writes.iter().filter_map(latency_ms))))
     }
 
-    fn predicted_write_ms(&self) -> Option<f64> {
-        let clients = Distances { map: *self, before: None }.writes(SAMPLED_KEYS);
-        mean(&mut clients.iter().filter_map(|writes| mean(&mut writes.iter().map(|write| write.ms))))
+    /// One recent write of each client whose writes can still take the same path, the slowest first.
+    pub(crate) fn recent_writes(&self) -> Vec<Write> {
+        Distances { map: *self, before: None }.writes()
     }
 
     /// The round trip that limits the slowest client's writes, now or before a drag. With sharding, every shard has its own.
@@ -212,14 +188,7 @@ impl Map<'_> {
         if self.run.session.is_sharded() {
             return None;
         }
-        let mut slowest: Option<Write> = None;
-        for write in (Distances { map: *self, before }).writes(1).into_iter().flatten() {
-            // A margin, so that the highlight doesn't jump between trips of the same length.
-            if write.limit.is_some() && slowest.is_none_or(|slowest| write.ms > slowest.ms + 0.01) {
-                slowest = Some(write);
-            }
-        }
-        slowest?.limit
+        Distances { map: *self, before }.writes().first()?.limit
     }
 
     /// The drag in progress, if it changes distances. Carrying a node to another site changes nothing until it is dropped.
@@ -237,4 +206,4 @@ impl Map<'_> {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

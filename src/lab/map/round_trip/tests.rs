@@ -1,4 +1,4 @@
-//! Compares the predicted write latencies with real runs.
+//! Compares the highlighted round trip, and the estimates during a drag, with real runs.
 
 use netsplit_protocols::profile::Purpose;
 use netsplit_scenario::Scenario;
@@ -7,7 +7,7 @@ use netsplit_scenario::metrics::PointOutcome;
 use netsplit_scenario::model::Partitioning;
 use netsplit_scenario::model::cities::City;
 use netsplit_sim::history::CallKind;
-use netsplit_sim::ids::SiteId;
+use netsplit_sim::ids::{NodeId, SiteId};
 
 use super::*;
 use crate::Lab;
@@ -18,10 +18,10 @@ use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;
 
-/// Drags Tokyo to Singapore, and returns the function that drops it.
-fn drag_tokyo(lab: &mut Lab) -> impl Fn(&mut Lab) + use<> {
+/// Drags Tokyo to a city, and returns the function that drops it.
+pub(crate) fn drag_tokyo(lab: &mut Lab, city: &str) -> impl Fn(&mut Lab) + use<> {
     let point = |city| lab.maps[Side::A].view().point(project(City::find(city).expect("it is known").place));
-    let (from, to) = (point("Tokyo"), point("Singapore"));
+    let (from, to) = (point("Tokyo"), point(city));
     lab.apply(|lab| lab.press_map(Side::A, Some(Target::Site(SiteId(2))), from, false));
     lab.move_pointer(to);
     move |lab| lab.release(to)
@@ -66,18 +66,22 @@ fn the_estimate_during_a_drag_is_what_the_run_then_measures() {
             ..many("primary-backup", 5, &[])
         },
     ]);
+    let mut misses = Vec::new();
     for (number, scenario) in scenarios.into_iter().enumerate() {
         let mut lab = running(scenario);
         assert_eq!(lab.map(Side::A).estimated_write_ms(), None);
-        let drop = drag_tokyo(&mut lab);
-        let estimate = lab.map(Side::A).estimated_write_ms().expect("a site is being dragged");
+        let drop = drag_tokyo(&mut lab, "Singapore");
+        let estimate = lab.map(Side::A).estimated_write_ms();
         drop(&mut lab);
         assert_eq!(lab.map(Side::A).estimated_write_ms(), None);
         let measured = measured_write_ms(&mut lab);
         // Jitter and service times add a little, and with sharding the keys are drawn at random.
         let tolerance = 4.0 + if lab.run(Side::A).shows_shards() { 0.08 * measured } else { 0.0 };
-        assert!((estimate - measured).abs() < tolerance, "scenario {number}: {estimate} and {measured}");
+        if estimate.is_none_or(|estimate| (estimate - measured).abs() >= tolerance) {
+            misses.push((number, estimate, measured));
+        }
     }
+    assert_eq!(misses, []);
 }
 
 fn highlighted(lab: &Lab) -> Option<(String, String, &'static str)> {
@@ -109,7 +113,7 @@ fn each_protocol_highlights_the_round_trip_that_its_writes_wait_for() {
 fn a_drag_shows_the_old_and_the_new_time_and_renames_the_site() {
     let mut lab = running(world("primary-backup", &[("acks", "2")]));
     assert_eq!(highlighted(&lab).expect("it is there").1, "109 ms");
-    let drop = drag_tokyo(&mut lab);
+    let drop = drag_tokyo(&mut lab, "Singapore");
     let (_, time, caption) = highlighted(&lab).expect("it is there");
     assert!(time.starts_with("109 → 15") && caption.contains("estimate"), "{time} {caption}");
     assert!(lab.picture(Side::A).hint.contains("clients"));
@@ -122,4 +126,12 @@ fn a_drag_shows_the_old_and_the_new_time_and_renames_the_site() {
     assert_eq!(lab.run(Side::A).names.sites[2], "Singapore");
     play_on(&mut lab, 8_000);
     assert!(lab.picture(Side::A).ghost.is_none() && !highlighted(&lab).expect("it is there").1.contains('→'));
+}
+
+#[test]
+fn during_a_drag_the_highlight_moves_to_the_backup_that_is_now_the_farthest() {
+    let mut lab = running(world("primary-backup", &[("acks", "2")]));
+    let _drop = drag_tokyo(&mut lab, "Boardman");
+    let (link, time, _) = highlighted(&lab).expect("it is there");
+    assert_eq!([link, time], ["n1-n2", "109 → 59 ms"]);
 }

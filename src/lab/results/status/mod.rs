@@ -1,6 +1,8 @@
 //! The status line under the map: one sentence about the state of the cluster and its cause.
 
+mod faults;
 mod seat;
+mod service;
 mod steady;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -14,7 +16,7 @@ use super::replay::Replay;
 use crate::examples;
 use crate::map::MapState;
 use crate::run::Run;
-use crate::run::causes::Subject;
+use crate::run::causes::{Subject, Wait};
 use crate::run::side::Side;
 use crate::setup::headline::note;
 use crate::workspace::Workspace;
@@ -40,11 +42,13 @@ pub struct Status {
     pub tone: Tone,
     /// The subject of the “Why?” button.
     pub why: Option<Subject>,
+    /// The links that the sentence says a request waits for.
+    pub waits: Vec<Wait>,
 }
 
 impl Status {
     fn new(tone: Tone, text: impl Into<String>) -> Self {
-        Self { text: text.into(), tone, why: None }
+        Self { text: text.into(), tone, why: None, waits: Vec::new() }
     }
 
     fn about(self, why: Option<Subject>) -> Self {
@@ -75,8 +79,8 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
     if let Some(status) = trouble.or_else(|| invitation(workspace).filter(|_| map.drag().is_none())) {
         return Some(status);
     }
-    let (is_after_drag, limit) = (map.recent_drag().is_some(), map.limiting_trip(None));
-    Some(steady::steady_state(&mut workspace.runs[side], is_after_drag, limit))
+    let (is_after_drag, writes) = (map.recent_drag().is_some(), map.recent_writes());
+    Some(steady::steady_state(&mut workspace.runs[side], is_after_drag, &writes))
 }
 
 /// A suggestion of something to try, until the first thing has happened.

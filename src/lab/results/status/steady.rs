@@ -1,25 +1,45 @@
-//! Describes the protocol's cost while there are no faults: stale reads, or the round trip that writes wait for.
+//! Describes the protocol's cost while there are no faults: stale reads, or the path that recent writes took.
 
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::Needs;
+use netsplit_scenario::request_trace::{RequestTrace, Spent};
+use netsplit_sim::ids::{Endpoint, OpId};
+use netsplit_sim::time::Span;
 
-use super::trouble::{latest_stale_read, overwritten};
+use super::trouble::{overwritten, stale_reads};
 use super::{Status, Tone, texts};
-use crate::map::round_trip::RoundTrip;
+use crate::map::round_trip::{RoundTrip, Write};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::units;
 
-pub(super) fn steady_state(run: &mut Run, is_after_drag: bool, limit: Option<RoundTrip>) -> Status {
-    let stale = latest_stale_read(run);
-    if let (false, Some(Subject::StaleRead(op))) = (is_after_drag, stale) {
-        return Status::new(Tone::Stale, why_stale(run, op)).about(stale);
+/// A shorter wait isn't worth a sentence, even if it is most of a write's latency.
+const NOTICEABLE: Span = Span::from_ms(1);
+/// The most nodes of a write's path that are listed.
+const LISTED: usize = 5;
+
+/// `writes` has a recent write of each client, the slowest first.
+pub(super) fn steady_state(run: &mut Run, is_after_drag: bool, writes: &[Write]) -> Status {
+    let stale = stale_reads(run).pop();
+    let why = stale.map(Subject::StaleRead);
+    if let Some(op) = stale.filter(|_| !is_after_drag) {
+        return Status::new(Tone::Stale, why_stale(run, op)).about(why);
     }
     if let Some(overwritten) = overwritten(run).filter(|_| !is_after_drag) {
         return overwritten;
     }
-    let text = limit.map(|trip| round_trip(run, trip)).unwrap_or_else(|| write_path(run).to_owned());
-    Status::new(Tone::Latency, text).about(stale)
+    let Some(slowest) = writes.first() else {
+        return Status::new(Tone::Plain, texts::NO_RECENT_WRITE).about(why);
+    };
+    if let Some(text) = long_wait(run, &slowest.trace).filter(|_| !is_after_drag) {
+        return Status::new(Tone::Latency, text).about(why);
+    }
+    // With sharding, each key has its own path.
+    let trip = slowest.limit.filter(|_| !run.session.is_sharded());
+    let text = match trip {
+        Some(trip) => round_trip(run, trip),
+        None if writes.iter().all(|write| visited(&write.trace).len() == 1) => one_node(run).to_owned(),
+        None => path(run, &slowest.trace),
+    };
+    Status { text, tone: Tone::Latency, why, waits: trip.iter().map(|trip| trip.wait).collect() }
 }
 
 fn why_stale(run: &Run, op: OpId) -> &'static str {
@@ -34,30 +54,71 @@ fn why_stale(run: &Run, op: OpId) -> &'static str {
     }
 }
 
-/// Names the round trip that the map highlights during a drag.
+/// Describes a write that spent most of its time at nodes, so that no round trip limits it.
+fn long_wait(run: &Run, trace: &RequestTrace) -> Option<String> {
+    let is_most =
+        |spent: &Spent| trace.total(*spent) >= NOTICEABLE && 2 * trace.total(*spent).0 > trace.latency().0;
+    let spent = [Spent::Queue, Spent::Disk, Spent::Waiting].into_iter().find(is_most)?;
+    let longest =
+        trace.parts.iter().filter(|part| part.kind.spent() == spent).max_by_key(|part| part.duration())?;
+    let (client, time) = (run.names.client(trace.operation.client), units::span(trace.latency()));
+    let place = run.place_name(longest.place);
+    Some(match spent {
+        Spent::Queue => texts::mostly_queued(client, time, place),
+        Spent::Disk => texts::mostly_on_disk(client, time, place),
+        _ => texts::mostly_waiting(client, time, place),
+    })
+}
+
+/// Names the round trip that the map highlights.
 fn round_trip(run: &Run, trip: RoundTrip) -> String {
-    let ([from, to], time) = ([trip.ends.0, trip.ends.1].map(|end| run.place_name(end)), units::ms(trip.ms));
-    let waits_for_all = run.parameter(NodeId(0), "acks") == Some(run.frame.nodes.len() as u64 - 1);
-    match run.leader_word() {
-        Some(role) if !trip.is_replication => texts::travels_to_leader(from, role, time),
-        Some(texts::PRIMARY) if waits_for_all => texts::waits_for_farthest(to, time),
-        Some(texts::PRIMARY) => texts::waits_for_backup(to, time),
-        Some(_) => texts::waits_for_majority(to, time),
-        None => texts::waits_for_replica(from, to, time),
+    let ([from, to], time, nodes) = (trip.wait.link, units::ms(trip.ms), run.frame.nodes.len());
+    // The nodes of a remote site take turns at replying first, so the site is named instead.
+    let site = run.site_of(to).filter(|site| run.site_of(from) != Some(*site));
+    let (sender, receiver) =
+        (run.place_name(from), site.map_or(run.place_name(to), |site| run.names.site(site)));
+    let role_of = |end: Endpoint| run.leader_word().filter(|_| run.leader().map(Endpoint::from) == Some(end));
+    if !trip.is_replication {
+        return match role_of(to) {
+            Some(role) => texts::travels_to_leader(sender, role, time),
+            None => texts::travels_to(sender, receiver, time),
+        };
+    }
+    match role_of(from) {
+        Some(_) if run.has_primary() && trip.awaited + 1 == nodes && trip.is_longest => {
+            texts::waits_for_farthest(receiver, time)
+        }
+        Some(_) if !run.has_primary() && trip.awaited == nodes / 2 && nodes > 2 => {
+            texts::waits_for_majority(receiver, time)
+        }
+        Some(role) => texts::leader_waits_for(role, receiver, time),
+        None => texts::waits_for_replica(sender, receiver, time),
     }
 }
 
-fn write_path(run: &Run) -> &'static str {
-    match (run.session.contract().writes, run.leader_word()) {
-        _ if run.session.is_sharded() || run.session.about().transactions => texts::SHARDED,
-        _ if run.frame.nodes.len() == 1 || run.session.about().id == "single" => texts::ONE_REPLICA,
-        _ if run.session.about().id == "chain" => texts::CHAIN,
-        _ if run.session.about().id == "lock" => texts::LOCK,
-        (Needs::Any(1), None) => texts::ANY_REPLICA,
-        (Needs::Primary(_), None) => texts::SEQUENCER,
-        (_, None) => texts::QUORUM,
-        (_, Some(texts::PRIMARY)) if run.parameter(NodeId(0), "acks") == Some(0) => texts::ASYNCHRONOUS,
-        (_, Some(texts::PRIMARY)) => texts::SYNCHRONOUS,
-        (_, Some(_)) => texts::MAJORITY,
+/// The nodes on a request's critical path, in order.
+fn visited(trace: &RequestTrace) -> Vec<Endpoint> {
+    let mut nodes: Vec<Endpoint> =
+        trace.critical_hops().map(|hop| hop.to).filter(|to| to.node().is_some()).collect();
+    nodes.dedup();
+    nodes
+}
+
+fn one_node(run: &Run) -> &'static str {
+    match run.frame.nodes.len() {
+        1 => texts::ONE_REPLICA,
+        _ if run.has_primary() => texts::PRIMARY_ALONE,
+        _ => texts::NODE_ALONE,
     }
+}
+
+fn path(run: &Run, trace: &RequestTrace) -> String {
+    let nodes = visited(trace);
+    let mut names: Vec<&str> = nodes.iter().take(LISTED).map(|node| run.place_name(*node)).collect();
+    names.extend((nodes.len() > LISTED).then_some("…"));
+    texts::took_path(
+        run.names.client(trace.operation.client),
+        units::span(trace.latency()),
+        names.join(" → "),
+    )
 }

@@ -1,11 +1,15 @@
 //! The status line, checked against what the clients see.
 
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::metrics::meters::is_served;
 use netsplit_scenario::model::cities::City;
+use netsplit_scenario::model::{ParameterValue, Partitioning};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::sites::SiteAction;
 
+use crate::map::health::tests::running;
 use crate::page::emphasis::{Screens, pieces, plain};
 use crate::results::status;
 use crate::results::why::lost_writes;
@@ -14,6 +18,7 @@ use crate::results::why::tests::{
     three_cities,
 };
 use crate::run::causes::Subject;
+use crate::run::causes::unserved::is_unserved;
 use crate::run::side::Side;
 use crate::setup::headline;
 use crate::shell::tests::driver::Driver;
@@ -192,4 +197,79 @@ fn a_move_changes_the_round_trip_that_writes_wait_for() {
     assert!(said(&mut lab).contains(": a 15"), "{}", said(&mut lab));
     let mut lab = three_cities(RAFT);
     assert!(said(&mut lab).starts_with("A write needs only a majority"), "{}", said(&mut lab));
+}
+
+#[test]
+fn when_no_client_can_write_it_says_so() {
+    for protocol in [r#"name = "chain""#, r#"name = "lock""#, r#"name = "broadcast", delivery = "total""#] {
+        let mut lab = three_cities(protocol);
+        assert!(lab.act(Action::Crash(NodeId(0))));
+        play_on(&mut lab, 4_000);
+        assert_eq!(said(&mut lab), "No write succeeds, because Ashburn is down.", "{protocol}");
+    }
+}
+
+#[test]
+fn it_mentions_a_successful_failover() {
+    let mut lab = three_cities(RAFT);
+    let old = lab.run(Side::A).leader().expect("it has a leader");
+    assert!(lab.act(Action::Crash(old)));
+    play_on(&mut lab, 8_000);
+    let (text, run) = (said(&mut lab), lab.run(Side::A));
+    let new = run.place_name(run.leader().expect("it has a new leader").into());
+    assert!(
+        text.contains(" is down.") && text.contains(&format!("{new} has taken over as leader")),
+        "{text}"
+    );
+}
+
+#[test]
+fn among_nine_sharded_nodes_it_names_both_crashes_and_never_denies_a_failure() {
+    let mut partitioning = Partitioning::new("ring");
+    partitioning.parameters.insert("replicas".to_owned(), ParameterValue::Count(3));
+    let nine = round_robin("raft", THREE_CONTINENTS, 9);
+    let mut lab = running(Scenario { keys: 24, partitioning: Some(partitioning), ..nine });
+    let mut has_failed = false;
+    for node in [0, 1] {
+        assert!(lab.act(Action::Crash(NodeId(node))));
+        for _ in 0..16 {
+            play_on(&mut lab, 500);
+            let (text, run) = (said(&mut lab), lab.run(Side::A));
+            let mut requests = run.session.cluster().history().operations.iter();
+            has_failed =
+                requests.any(|one| one.invoked.as_ms() > 4_000.0 && is_unserved(one, run.session.now()));
+            assert!(!(has_failed && text.contains("no request is failing")), "{text}");
+            assert!(text.contains("n1") && (node == 0 || text.contains("n2")), "{text}");
+        }
+    }
+    assert!(has_failed);
+}
+
+#[test]
+fn a_chain_has_a_path_instead_of_a_round_trip() {
+    let mut lab = three_cities(r#"name = "chain""#);
+    assert!(said(&mut lab).ends_with("on the path London → Ashburn → London → Tokyo."), "{}", said(&mut lab));
+}
+
+#[test]
+fn a_paxos_proposer_waits_for_an_acceptor_and_not_for_the_other_proposer() {
+    let text = include_str!("../../../../static/runs/consensus/paxos-overtaken.toml");
+    let mut lab = running(netsplit_scenario::format::text::parse(text).expect("it is valid"));
+    assert_eq!(said(&mut lab), "Writes from Bo wait for n2: a 36.6 ms round trip.");
+}
+
+#[test]
+fn a_new_fault_does_not_hide_the_requests_that_have_just_timed_out() {
+    let mut lab = lab();
+    let has_transactions = |number: usize| {
+        lab.open_example(number);
+        lab.run(Side::A).session.about().transactions
+    };
+    assert!((0..examples::ALL.len()).any(has_transactions));
+    play_on(&mut lab, 340);
+    assert!(lab.act(Action::Cut(NodeId(0).into(), NodeId(2).into())));
+    for _ in 0..8 {
+        assert!(!said(&mut lab).contains("no request is failing"), "{}", said(&mut lab));
+        play_on(&mut lab, 20);
+    }
 }

@@ -39,8 +39,17 @@ texts! {
     replaced_leader(new, old) = "{new} is the new leader. «{old} can’t commit»⟦ anything, because it has no majority⟧.";
 
     // Unserved requests
-    is_unserved(client, reason) = "«{client} isn’t being served»⟦, because⟧⦃:⦄ {reason}.";
-    some_are_unserved(reason) = "«Some requests aren’t served»⟦, because⟧⦃:⦄ {reason}.";
+    CLIENT = "client";
+    NO_WRITE_SUCCEEDS = "No write succeeds";
+    is_unserved(client) = "{client} isn’t being served";
+    are_unserved(clients) = "{clients} aren’t ⟦being ⟧served";
+    cant_write(clients) = "{clients} can’t write";
+    SOME_ARE_UNSERVED = "Some requests aren’t served";
+    problem_because(problem, reason) = "«{problem}»⟦, because⟧⦃:⦄ {reason}.";
+    problem_while(problem, reason) = "«{problem}» while {reason}.";
+    and_also(reason) = "⟦ and {reason}⟧";
+    meanwhile(fault) = "⟦ Meanwhile, {fault}.⟧";
+    has_taken_over(node, role) = "⟦ {node} has taken over as {role}.⟧";
     was_unserved(client) = "«A request from {client} failed or took over a second.»";
     FAULT_IS_OVER = "The fault is over, but some requests failed or were late.";
     fault_and_unserved(fault) = "{fault}, and «some requests aren’t served».";
@@ -53,6 +62,9 @@ texts! {
     leader_commits_without(role, nodes) = "«The {role} can’t reach {nodes}», but it can still commit⟦ writes⟧.";
     link_is_unused(fault, role) = "{fault}, but the {role} doesn’t need that link.";
     PARTITIONED = "«The network is partitioned», so writes can’t reach every replica.";
+    failed_over(fault, node, role) = "{fault}. «{node} has taken over»⟦ as {role}, and writes succeed again⟧.";
+    fault_and_past_failures(fault) = "«{fault}». Some ⟦earlier ⟧requests failed or were late.";
+    fault_and_stalled(fault) = "«{fault}», and a request⟦ that lost a message⟧ is still waiting.";
     fault_without_harm(fault) = "«{fault}», but no request is failing⟦ so far⟧.";
 
     // No faults
@@ -60,16 +72,22 @@ texts! {
     STALE_FROM_LOSS = "«Some reads are stale», because a newer write was lost.";
     STALE_FROM_CACHE = "«Some reads are stale», because a client’s cache serves them.";
     waits_for_farthest(node, time) = "Every write waits for ⟦the farthest backup, ⟧{node}: a «{time}» round trip.";
-    waits_for_backup(node, time) = "The primary waits for {node}: a «{time}» round trip.";
+    leader_waits_for(role, node, time) = "The {role} waits for {node}: a «{time}» round trip.";
     waits_for_majority(node, time) = "⟦A write needs only a majority, so the⟧⦃The⦄ leader waits for {node}: a «{time}» round trip.";
     waits_for_replica(from, to, time) = "Writes from {from} wait for {to}: a «{time}» round trip.";
     travels_to_leader(from, role, time) = "Writes from {from} go to the {role}: a «{time}» round trip.";
-    SHARDED = "Each request goes to the nodes that hold its key.";
+    travels_to(from, to, time) = "Writes from {from} go to {to}: a «{time}» round trip.";
+    took_path(client, time, nodes) = "A write from {client} took «{time}»⟦, on the path {nodes}⟧.";
+    mostly_queued(client, time, node) = "A write from {client} took «{time}», mostly in {node}’s queue.";
+    mostly_on_disk(client, time, node) = "A write from {client} took «{time}», mostly on {node}’s disk.";
+    mostly_waiting(client, time, node) = "A write from {client} took «{time}», mostly waiting at {node}.";
     ONE_REPLICA = "One node holds all the data, so every request goes to that node.";
-    ANY_REPLICA = "Any replica acknowledges a write without waiting for the others.";
-    CHAIN = "Each write passes through every node, and the last one responds.";
-    LOCK = "Each write waits for the lock, and then goes to the storage node.";
-    SEQUENCER = "Every write goes through the sequencer, which decides its position.";
+    NODE_ALONE = "One node acknowledges each write, without waiting for the others.";
+    PRIMARY_ALONE = "The primary acknowledges writes without waiting for its backups.";
+    NO_RECENT_WRITE = "When a write completes, this line says what it waited for.";
+
+    // Violations
+    read_forged(client) = "«{client} read a forged value»⟦, which a Byzantine node made up⟧.";
     TWO_VALUES = "«Agreement is violated»: two different values were chosen for one key.";
     TWO_HOLDERS = "«Mutual exclusion is violated»: two workers held the lock, and neither lease had expired.";
     UNFENCED = "«Fencing is violated»: an old token was granted again, or accepted by storage.";
@@ -77,10 +95,6 @@ texts! {
     INCONSISTENT_SNAPSHOT = "«A snapshot is inconsistent»: it missed a transfer or counted one twice.";
     RETRACTED = "«An answer was retracted»: a later sale made it false.";
     WRONG_TIMESTAMP = "«The clock condition is violated»: a timestamp didn’t increase.";
-    QUORUM = "There’s no leader: each request waits for a quorum of replicas.";
-    MAJORITY = "The leader commits a write once a majority has stored it.";
-    ASYNCHRONOUS = "The primary acknowledges writes without waiting for its backups.";
-    SYNCHRONOUS = "The primary waits for backups before it acknowledges a write.";
 
     // The seat
     is_free(seat) = "No one has bought {seat} yet. Click a person, then “Buy”.";

@@ -2,24 +2,28 @@
 
 use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite, is_acknowledged};
 use netsplit_scenario::model::StepAction;
+use netsplit_scenario::request_trace::{Fate, Hop, spread};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::protocol::Promise;
-use netsplit_sim::time::Time;
+use netsplit_sim::trace::DropCause;
 
 use super::bars::{Bar, Look};
-use super::necessity::necessity;
+use super::blame::blame;
+use super::necessity::{Necessity, necessity};
+use super::symptom::Symptom;
 use super::timestamps::explain_inversion;
+use super::unserved::explain_unserved;
 use super::violation::{explain_violation, source_of};
-use super::{Why, texts, witness};
+use super::{Why, question, texts};
 use crate::run::Run;
-use crate::run::causes::Subject;
 use crate::run::causes::faults::{Fault, Faults};
 use crate::run::causes::losses::Failover;
+use crate::run::causes::{Subject, Wait, is_forged};
 use crate::run::side::Side;
+use crate::units;
 use crate::workspace::Workspace;
-use crate::{describe, units};
 
 #[derive(Debug, Default)]
 pub struct Explanation {
@@ -31,6 +35,10 @@ pub struct Explanation {
     pub terms: String,
     /// The guarantee that would rule it out. `None` for an unserved request.
     pub(super) guarantee: Option<Promise>,
+    /// The faults that it blames.
+    pub(crate) necessity: Necessity,
+    /// The links that it says a request waits for.
+    pub waits: Vec<Wait>,
 }
 
 pub(super) const GUARANTEES: [(Promise, &str, &str); 13] = [
@@ -58,25 +66,22 @@ impl Why {
 
     /// Explains a subject as of the playhead, whether the panel is open or not.
     pub(crate) fn explain(&mut self, run: &mut Run, side: Side, subject: Subject) -> Option<Explanation> {
+        let (question, known) = (question(run, subject), &mut self.necessity[side]);
+        known.take_if(|(asked, _)| *asked != question);
+        let find = || (question, necessity(run, Symptom::of(run, subject), question.1));
+        let necessity = &known.get_or_insert_with(find).1;
         let mut explanation = match subject {
-            Subject::StaleRead(op) => explain_stale_read(run, op),
+            Subject::StaleRead(op) => explain_stale_read(run, op, necessity),
             Subject::LostWrite(op) => explain_loss(run, op),
             Subject::OverwrittenWrite(op) => {
                 let by =
                     run.session.lost_writes().overwritten.iter().find(|one| one.op == op).map(|one| one.by);
-                explain_overwrite(run, op, by?)
+                explain_overwrite(run, op, by?, necessity)
             }
-            Subject::Unserved(op) => explain_unserved(run, op),
-            Subject::Violation(checker) => {
-                let until = witness(run, checker)?.at.unwrap_or(run.session.now());
-                let (question, known) =
-                    ((checker, until, run.session.edit_revision()), &mut self.necessity[side]);
-                known.take_if(|(asked, _)| *asked != question);
-                let find = || (question, necessity(run.session.scenario(), checker, until));
-                let necessity = &known.get_or_insert_with(find).1;
-                explain_violation(run, checker, necessity)
-            }
+            Subject::Unserved(op) => explain_unserved(run, op, necessity),
+            Subject::Violation(checker) => explain_violation(run, checker, necessity),
         }?;
+        blame(run, subject, &mut explanation, necessity);
         super::bars::arrange(&mut explanation.bars, run.session.now());
         Some(explanation)
     }
@@ -170,9 +175,17 @@ fn missed_writes<'a>(run: &'a Run, read: &Operation) -> Vec<&'a Operation> {
     operations.iter().filter(|_| read.call.kind() == CallKind::Read).filter(is_missed).collect()
 }
 
-fn explain_stale_read(run: &Run, op: OpId) -> Option<Explanation> {
+fn explain_stale_read(run: &Run, op: OpId, necessity: &Necessity) -> Option<Explanation> {
     let read = run.operation(op)?;
     let (missed, client) = (missed_writes(run, read), run.names.client(read.client));
+    if is_forged(read) {
+        return Some(Explanation {
+            title: texts::is_violated(texts::LINEARIZABILITY_TITLE, texts::read_made_up(client)),
+            bars: vec![Bar::of_operation(run, read, Look::Stale)],
+            says: texts::MADE_UP.to_owned(),
+            ..violation_of(run, Promise::Linearizable)
+        });
+    }
     // Linearizability leaves the order of overlapping writes open. So the read violates it only if it misses a write
     // that began after the write of its own value had ended.
     let operations = &run.session.cluster().history().operations;
@@ -194,7 +207,7 @@ fn explain_stale_read(run: &Run, op: OpId) -> Option<Explanation> {
     {
         Some(inversion) => inversion,
         None => (
-            why_missed(run, write, read)
+            why_missed(run, write, read, necessity)
                 .into_iter()
                 .chain([Bar::of_operation(run, write, Look::Plain)])
                 .collect(),
@@ -209,35 +222,47 @@ fn explain_stale_read(run: &Run, op: OpId) -> Option<Explanation> {
     })
 }
 
-/// The reason why a write missed the replica that served a later request: a fault, or else replication lag.
-pub(super) fn why_missed(run: &Run, write: &Operation, later: &Operation) -> Option<Bar> {
+/// The reason why a write missed the replicas that served a later request: a fault that lost one of its messages, or else
+/// replication lag.
+pub(super) fn why_missed(
+    run: &Run,
+    write: &Operation,
+    later: &Operation,
+    necessity: &Necessity,
+) -> Option<Bar> {
     let ((_, origin), end) = (run.origin(write)?, later.returned?);
     let lag = |text, place| {
         Some(Bar { look: Look::Lag, ..Bar::of_fault(Fault { from: write.invoked, to: end, text, place }) })
     };
-    let Some(asked) = later.node else {
+    if later.node.is_none() {
         return lag(texts::cache_is_old(run.names.client(later.client)), Some([later.client.into(); 2]));
-    };
-    // The node that was asked may have passed the request on to another replica.
-    let has_it = run.applied(write, later.invoked).any(|(_, node)| node == asked);
-    let faults = Faults::during(run, write.invoked, end);
-    if has_it || run.session.is_sharded() {
-        let holders: Vec<NodeId> = run.applied(write, later.invoked).map(|(_, node)| node).collect();
-        let mut lacking = run.frame.nodes.iter().filter(|node| !holders.contains(&node.id));
-        let fault = lacking.find_map(|node| faults.between(origin.into(), node.id.into()));
-        return fault
-            .or_else(|| faults.delay())
-            .map(Bar::of_fault)
-            .or_else(|| lag(texts::LAG.to_owned(), None));
     }
-    let (ends, name) = ([origin, asked].map(Endpoint::from), run.place_name(asked.into()));
-    match faults.between(ends[0], ends[1]) {
-        Some(fault) => Some(Bar::of_fault(Fault { text: texts::so_cant_reach(&fault.text, name), ..fault })),
-        None => faults.delay().map(Bar::of_fault).or_else(|| lag(texts::lag_to(name), Some(ends))),
+    let holders: Vec<Endpoint> = run.applied(write, later.invoked).map(|(_, node)| node.into()).collect();
+    let trace = run.request_trace(later.id);
+    let path = trace.iter().flat_map(|trace| trace.critical_hops()).map(|hop| hop.to);
+    let mut lacking: Vec<Endpoint> = path.filter(|to| to.node().is_some() && !holders.contains(to)).collect();
+    lacking.dedup();
+    let hops = spread(run.session.cluster(), write.id, end).unwrap_or_default();
+    let faults = Faults::during(run, write.invoked, end);
+    let lost_to_fault = |hop: &Hop| {
+        let Fate::Lost { why, .. } = hop.fate else { return None };
+        let fault = match why {
+            DropCause::Cut => faults.cut(hop.from, hop.to),
+            DropCause::NodeDown => faults.stopped(hop.to),
+            DropCause::Loss => faults.degradation(),
+            DropCause::Hand | DropCause::Busy => None,
+        }?;
+        Some(Fault { text: texts::so_didnt_reach(&fault.text, run.place_name(hop.to)), ..fault })
+    };
+    let mut to_lacking = hops.iter().filter(|hop| lacking.contains(&hop.to) && !necessity.is_faultless());
+    match (to_lacking.find_map(lost_to_fault), &lacking[..]) {
+        (Some(fault), _) => Some(Bar::of_fault(fault)),
+        (None, &[replica]) => lag(texts::lag_to(run.place_name(replica)), Some([origin.into(), replica])),
+        (None, _) => lag(texts::LAG.to_owned(), None),
     }
 }
 
-fn explain_overwrite(run: &Run, op: OpId, by: OpId) -> Option<Explanation> {
+fn explain_overwrite(run: &Run, op: OpId, by: OpId, necessity: &Necessity) -> Option<Explanation> {
     let (loser, winner) = (run.operation(op)?, run.operation(by)?);
     let [client, other] = [loser, winner].map(|write| run.names.client(write.client));
     let (mut overwritten, mut kept) =
@@ -246,53 +271,10 @@ fn explain_overwrite(run: &Run, op: OpId, by: OpId) -> Option<Explanation> {
     kept.text += texts::NEWER_TIMESTAMP;
     Some(Explanation {
         title: texts::write_is_overwritten(client),
-        bars: why_missed(run, loser, winner).into_iter().chain([overwritten, kept]).collect(),
+        bars: why_missed(run, loser, winner, necessity).into_iter().chain([overwritten, kept]).collect(),
         says: texts::last_write_wins(other),
         terms: texts::OVERWRITING_IS_EXPECTED.to_owned(),
         guarantee: Some(Promise::NoLostWrites),
-    })
-}
-
-fn explain_unserved(run: &Run, op: OpId) -> Option<Explanation> {
-    let request = run.operation(op)?;
-    let (client, kind) = (run.names.client(request.client), describe::call_kind(request.call.kind()));
-    let took = units::span(request.returned.unwrap_or(run.session.now()).since(request.invoked));
-    let (title, outcome) = match request.outcome {
-        Outcome::Pending => (texts::is_waiting(client, kind, took), String::new()),
-        Outcome::Refused(why) => {
-            (texts::was_refused(client, kind), texts::refusal(describe::wording::reason(why)))
-        }
-        Outcome::Unknown(why) if !describe::wording::is_timeout(why) => {
-            (texts::has_no_result(client, kind), texts::refusal(describe::wording::reason(why)))
-        }
-        Outcome::Unknown(_) if request.call.kind() == CallKind::Read => {
-            (texts::timed_out(client, kind, took), String::new())
-        }
-        Outcome::Unknown(_) => (texts::timed_out(client, kind, took), texts::outcome_unknown(client)),
-        _ => (texts::was_slow(client, kind, took), String::new()),
-    };
-    let mut bars = vec![Bar::of_operation(run, request, Look::Failed)];
-    let says = match run.obstacle(request) {
-        Some(obstacle) => {
-            let since = obstacle.fault.as_ref().map_or(Time::ZERO, |fault| fault.from).max(request.invoked);
-            let until = request.returned.unwrap_or(Time::MAX);
-            let stuck = |(node, what)| Bar { to: until, ..Bar::of_node(run, node, Look::Plain, since, what) };
-            bars.extend(obstacle.stuck.map(stuck));
-            bars.splice(0..0, obstacle.fault.map(Bar::of_fault));
-            texts::not_served_because(obstacle.reason)
-        }
-        None => {
-            bars.splice(0..0, run.faults_during(request).latest().map(Bar::of_fault));
-            let is_first_election = run.is_before_first_leader(request.invoked);
-            let says = if is_first_election { texts::NO_LEADER_YET } else { texts::NO_RESULT_IN_TIME };
-            says.to_owned()
-        }
-    };
-    Some(Explanation {
-        title,
-        bars,
-        says: says + &outcome,
-        terms: texts::ONLY_AVAILABILITY.to_owned(),
-        guarantee: None,
+        ..Explanation::default()
     })
 }

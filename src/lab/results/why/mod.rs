@@ -1,19 +1,22 @@
 //! Explains a stale read, a lost write, a failed request or a violated guarantee.
 //!
-//! This file opens and closes the panel. [`explanation`] fills it, from the causes that it looks up in the run. The status line
-//! uses the same causes.
+//! This file opens and closes the panel. [`explanation`] fills it, from the traces of requests, which the status line
+//! uses too. Only the panel replays the run, to find the faults to blame.
 
 pub(crate) mod badges;
 pub mod bars;
+mod blame;
 pub mod explanation;
 pub mod log_divergence;
 pub mod lost_writes;
-mod necessity;
+pub(crate) mod necessity;
 pub mod offer;
+mod symptom;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod texts;
 mod timestamps;
+mod unserved;
 mod violation;
 
 use netsplit_checkers::{Verdict, Witness};
@@ -28,18 +31,29 @@ use crate::run::causes::Subject;
 use crate::run::side::{PerSide, Side};
 use crate::workspace::Workspace;
 use necessity::Necessity;
+use offer::Offer;
 
 #[derive(Default)]
 pub struct Why {
     open: Option<Inquiry>,
     /// When a node's log was seen to diverge from the leader's, and at which entry.
     divergence: PerSide<Option<(Time, NodeId, u64)>>,
-    /// The faults that the last explained violation depends on. Finding them takes several replays, so they are kept.
+    /// The faults that the last subject depends on. Finding them takes several replays, so they are kept.
     necessity: PerSide<Option<(Question, Necessity)>>,
+    /// The same for the protocol that is offered.
+    offer: PerSide<Option<(Question, Option<Offer>)>>,
 }
 
-/// A checker, the moment of its violation, and the edit revision of the run.
-type Question = (&'static str, Time, u64);
+/// A subject, the moment when it became known, and the edit revision of the run.
+type Question = (Subject, Time, u64);
+
+fn question(run: &mut Run, subject: Subject) -> Question {
+    let known = match subject {
+        Subject::Violation(checker) => witness(run, checker).and_then(|witness| witness.at),
+        _ => moment_of(run, subject),
+    };
+    (subject, known.unwrap_or(run.session.now()), run.session.edit_revision())
+}
 
 /// The run is paused while the panel is open. Closing the panel returns to where the run was.
 #[derive(Clone, Copy, Debug)]
@@ -107,7 +121,7 @@ impl Why {
     }
 
     pub(crate) fn invalidate(&mut self, side: Side) {
-        (self.divergence[side], self.necessity[side]) = (None, None);
+        (self.divergence[side], self.necessity[side], self.offer[side]) = (None, None, None);
     }
 
     /// The panel explains one moment of one run, so it closes when the user plays, scrubs or changes anything.

@@ -1,53 +1,89 @@
-//! Finds the faults that a violation depends on, by replaying the run without each of them.
+//! Finds the faults that an anomaly depends on, by replaying the run without them.
 
-use netsplit_checkers::Verdict;
 use netsplit_experiments::fault_search::is_intervention;
-use netsplit_scenario::{Scenario, Session};
-use netsplit_sim::cluster::Progress;
+use netsplit_scenario::Scenario;
 use netsplit_sim::time::Time;
 
-/// The most events of all replays together, because the page waits for them.
-const EVENTS: u64 = 1_500_000;
-/// With more faults and repairs than this, none is tested.
-const STEPS: usize = 10;
+use super::symptom::{EVENTS, Symptom};
+use crate::run::Run;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Necessity {
-    /// The run violates the guarantee even without its faults.
+/// With more faults than this, only the replay without all of them is tried.
+const FAULTS: usize = 10;
+
+/// Steps are indices into the script.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Necessity {
+    /// The script has no fault before the anomaly.
     NoFault,
-    /// Without any one of these steps, it doesn't. They are indices into the script.
-    Steps(Vec<usize>),
+    /// The anomaly also happens in a replay without any faults.
+    Anyway,
+    /// It doesn't happen if any one of these steps is left out.
+    Each(Vec<usize>),
+    /// It only disappears if all of these steps are left out, because each of them is enough to cause it.
+    Together(Vec<usize>),
     /// The run is too long to replay several times.
+    #[default]
     Unknown,
 }
 
-/// `until` is the moment of the violation.
-pub(super) fn necessity(scenario: &Scenario, checker: &str, until: Time) -> Necessity {
-    let is_fault = |index: &usize| {
-        scenario.script[*index].at <= until && is_intervention(&scenario.script[*index].action)
-    };
-    let faults: Vec<usize> = (0..scenario.script.len()).filter(is_fault).collect();
+impl Necessity {
+    pub(crate) fn blamed(&self) -> &[usize] {
+        match self {
+            Self::Each(steps) | Self::Together(steps) => steps,
+            Self::NoFault | Self::Anyway | Self::Unknown => &[],
+        }
+    }
+
+    pub(super) fn is_faultless(&self) -> bool {
+        matches!(self, Self::NoFault | Self::Anyway)
+    }
+}
+
+/// `until` is the moment when the anomaly became known.
+pub(super) fn necessity(run: &Run, symptom: Symptom, until: Time) -> Necessity {
+    let played = run.session.played_scenario();
+    let past = 0..played.script.partition_point(|step| step.at <= until);
+    let all: Vec<usize> = past.filter(|step| is_intervention(&played.script[*step].action)).collect();
+    // A repair only ends a fault, and does nothing if that fault is left out.
+    let faults: Vec<usize> =
+        all.iter().copied().filter(|step| run.fault_of_step(&played.script[*step]).is_some()).collect();
+    if all.is_empty() {
+        return Necessity::NoFault;
+    }
     let mut budget = EVENTS;
-    let mut is_violated_without = |steps: &[usize]| {
-        let mut scenario = scenario.clone();
-        steps.iter().rev().for_each(|index| _ = scenario.script.remove(*index));
-        let mut session = Session::new(scenario).ok()?;
-        let has_ended = session.advance(until, budget) == Progress::Reached;
-        budget = budget.saturating_sub(session.cluster().totals().events);
-        let mut results = has_ended.then(|| session.check_results().iter())?;
-        Some(results.any(|(name, verdict)| *name == checker && matches!(verdict, Verdict::Broken(_))))
-    };
+    let mut happens_without =
+        |steps: &[usize]| symptom.appears_in(without(run.session.scenario(), steps), until, &mut budget);
     let mut test = || {
-        if faults.is_empty() || is_violated_without(&faults)? {
-            return Some(Necessity::NoFault);
+        if happens_without(&all)? {
+            return Some(Necessity::Anyway);
+        }
+        if faults.is_empty() || faults.len() > FAULTS {
+            return None;
         }
         let mut needed = Vec::new();
         for &step in &faults {
-            if faults.len() == 1 || !is_violated_without(&[step])? {
+            if faults.len() == 1 || !happens_without(&[step])? {
                 needed.push(step);
             }
         }
-        Some(Necessity::Steps(needed))
+        if !needed.is_empty() {
+            return Some(Necessity::Each(needed));
+        }
+        // Puts back one fault after another, as long as the anomaly stays away.
+        let mut left_out = faults.clone();
+        for step in faults.iter().rev() {
+            let fewer: Vec<usize> = left_out.iter().copied().filter(|other| other != step).collect();
+            if fewer.len() > 1 && !happens_without(&fewer)? {
+                left_out = fewer;
+            }
+        }
+        Some(Necessity::Together(left_out))
     };
-    if faults.len() > STEPS { Necessity::Unknown } else { test().unwrap_or(Necessity::Unknown) }
+    test().unwrap_or(Necessity::Unknown)
+}
+
+fn without(scenario: &Scenario, steps: &[usize]) -> Scenario {
+    let mut scenario = scenario.clone();
+    steps.iter().rev().for_each(|index| _ = scenario.script.remove(*index));
+    scenario
 }

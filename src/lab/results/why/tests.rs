@@ -4,7 +4,7 @@ use netsplit_checkers::VerdictKind;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{Step, StepAction};
-use netsplit_sim::action::Action;
+use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::ids::{NodeId, OpId, SiteId};
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::Pace;
@@ -13,9 +13,11 @@ use netsplit_sim::time::Time;
 
 use super::bars::Look;
 use super::explanation::Explanation;
+use super::necessity::Necessity;
 use super::{Subject, witness};
 use crate::Lab;
 use crate::page::emphasis::plain;
+use crate::results::status::tests::said;
 use crate::run::causes::unserved::is_unserved;
 use crate::run::replication_modes;
 use crate::run::side::Side;
@@ -153,7 +155,7 @@ fn a_stale_read_in_a_partition_shows_the_cut_the_write_and_the_read() {
     let why = explained(&mut lab, Subject::StaleRead(op));
     assert_eq!(why.title, "Linearizability is violated: Chie read a stale value");
     let bars = bars(&why);
-    assert!(bars[0].ends_with("Tokyo is isolated, so the write can’t reach Tokyo"), "{bars:?}");
+    assert!(bars[0].ends_with("Tokyo is isolated, so the write didn’t reach Tokyo"), "{bars:?}");
     assert!(
         bars[1].ends_with("acknowledged") && bars[2].ends_with(&format!(", {behind} behind")),
         "{bars:?}"
@@ -215,7 +217,7 @@ fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it()
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
     assert!(last.says.starts_with("The old primary, Ashburn, committed"), "{}", last.says);
     let bars = bars(&last);
-    assert_eq!(bars[..2], ["Fault: Ashburn is isolated", "London: becomes primary"]);
+    assert_eq!(bars[..2], ["Fault: Ashburn is isolated", "Operator: made London primary by force"]);
     assert!(bars[2].starts_with("Ada: writes") && bars[3] == "Ashburn: loses the write", "{bars:?}");
 }
 
@@ -226,7 +228,7 @@ fn an_unserved_write_names_what_it_waits_for_and_a_protocol_that_would_serve_it(
     let (of_ada, of_chie) = (latest_unserved(&lab, "Ada"), latest_unserved(&lab, "Chie"));
     lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, Subject::Unserved(of_ada)));
     let why = lab.why.explanation(&mut lab.workspace, Side::A).expect("it is explained");
-    assert_eq!(bars(&why)[2], "Ashburn: waits for every backup");
+    assert_eq!(bars(&why)[2], "Ashburn: waits for Tokyo");
     assert!(
         lab.why.offer(&mut lab.workspace, Side::A).expect("Ashburn has a majority").label.contains("Raft")
     );
@@ -372,4 +374,78 @@ fn a_fault_that_the_violation_does_not_depend_on_is_not_blamed() {
     play_on(&mut lab, 20_000);
     let why = explained(&mut lab, Subject::Violation("linearizable"));
     assert!(faults(&why) == 0 && why.says.contains("No fault is needed"), "{why:#?}");
+}
+
+/// Clicks the link between Ashburn and Tokyo, which also separates their clients from the other city's node.
+pub(crate) fn cut_the_pacific(lab: &mut Lab, ms: u64) {
+    lab.toggle_link(NodeId(0).into(), NodeId(2).into());
+    play_on(lab, ms);
+}
+
+#[test]
+fn a_chain_that_is_intact_is_explained_by_the_tails_lost_response() {
+    let mut lab = three_cities(r#"name = "chain""#);
+    cut_the_pacific(&mut lab, 4_000);
+    let op = latest_unserved(&lab, "Ada");
+    let why = explained(&mut lab, Subject::Unserved(op));
+    assert!(why.says.contains("because Tokyo’s responses can’t reach Ada."), "{}", why.says);
+    assert_eq!(bars(&why)[2], "Tokyo: responds, but the response is lost");
+    assert_eq!(why.necessity, Necessity::Each(vec![0]));
+}
+
+#[test]
+fn a_cut_is_not_blamed_for_a_read_that_is_stale_without_it() {
+    let mut lab = three_cities(r#"name = "gossip""#);
+    cut_the_pacific(&mut lab, 30_000);
+    let mut anyway = 0;
+    for (op, _) in stale_reads(&mut lab).into_iter().rev().take(6) {
+        let why = lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, Subject::StaleRead(op));
+        let why = why.expect("it is explained");
+        if why.necessity == Necessity::Anyway {
+            assert!(why.bars[0].look == Look::Lag && why.says.contains("No fault is to blame"), "{why:#?}");
+            assert!(why.bars.iter().all(|bar| bar.look != Look::Fault), "{why:#?}");
+            anyway += 1;
+        }
+    }
+    assert!(anyway > 0);
+}
+
+#[test]
+fn of_two_faults_that_are_each_enough_both_are_blamed_and_a_third_is_not() {
+    let mut lab = three_cities(SYNCHRONOUS);
+    for action in
+        [Action::Crash(NodeId(1)), Action::SetClock(NodeId(0), 5_000_000, 0), Action::Crash(NodeId(2))]
+    {
+        assert!(lab.act(action));
+        play_on(&mut lab, 100);
+    }
+    play_on(&mut lab, 3_000);
+    let op = latest_unserved(&lab, "Ada");
+    let why = explained(&mut lab, Subject::Unserved(op));
+    assert_eq!(why.necessity, Necessity::Together(vec![0, 2]));
+    assert_eq!(bars(&why)[..2], ["Fault: London is down", "Fault: Tokyo is down"]);
+}
+
+#[test]
+fn a_forged_read_is_in_the_status_line_and_is_blamed_on_the_byzantine_node() {
+    let mut lab = three_cities(r#"name = "masking""#);
+    assert!(lab.act(Action::Lie(NodeId(1), Some(Lie::WrongValues))));
+    play_on(&mut lab, 4_000);
+    assert!(said(&mut lab).contains("read a forged value"), "{}", said(&mut lab));
+    let subject = lab.status(Side::A).and_then(|status| status.why).expect("it has a button");
+    let why = explained(&mut lab, subject);
+    assert!(why.title.ends_with("read a value that no client wrote"), "{why:#?}");
+    assert!(bars(&why)[0].starts_with("Fault: London is Byzantine"), "{why:#?}");
+}
+
+#[test]
+fn a_broadcast_that_is_never_resent_is_blamed_on_the_cut_after_it_has_healed() {
+    let mut lab = three_cities(r#"name = "broadcast", delivery = "total", retransmit = "off""#);
+    cut_the_pacific(&mut lab, 2_000);
+    heal(&mut lab, 10_000);
+    assert_eq!(said(&mut lab), "Chie can’t write, because requests stall at Tokyo.");
+    let op = latest_unserved(&lab, "Chie");
+    let why = explained(&mut lab, Subject::Unserved(op));
+    assert_eq!(bars(&why)[0], "Fault: A partition separates Ashburn from Tokyo for 2,000 ms");
+    assert!(why.says.contains(" at Tokyo."), "{}", why.says);
 }

@@ -22,7 +22,7 @@ texts! {
     has_dropped(node, leader) = "{node} has replaced its old entries with {leader}’s.";
 
     sentence(clause) = "{clause}.";
-    so_cant_reach(fault, node) = "{fault}⟦, so the write can’t reach {node}⟧";
+    so_didnt_reach(fault, node) = "{fault}⟦, so the write didn’t reach {node}⟧";
     LAG = "Replication lag⟦: one replica doesn’t have the write yet⟧";
     lag_to(node) = "Replication lag⟦: the write hasn’t reached {node} yet⟧";
     cache_is_old(client) = "{client}’s cache holds an old value";
@@ -53,6 +53,8 @@ texts! {
     MADE_UP = "A Byzantine node made the value up, and the protocol trusted it.";
     NOTHING_REPAIRS = "The cluster is idle and no link is cut, but nothing brings the two replicas back in sync.";
     NO_FAULT_NEEDED = " «No fault is needed» to violate this guarantee.";
+    HAPPENS_ANYWAY = " «No fault is to blame»: this also happens in a replay without any faults.";
+    SEVERAL_CAUSES = " Leaving out only one of these faults doesn’t prevent it.";
     LINEARIZABILITY_TITLE = "Linearizability";
     LINEARIZABILITY = "linearizability";
     READ_YOUR_WRITES_TITLE = "Read-your-writes";
@@ -102,6 +104,7 @@ texts! {
     was_slow(client, kind, time) = "{client}’s {kind} took {time}";
     has_no_result(client, kind) = "{client}’s {kind} ended without a result";
     not_served_because(reason) = "The request isn’t served, because {reason}.";
+    longest_part(part, time) = "Its longest step was “{part}”, which took {time}.";
     refusal(why) = " The reason given was “{why}”.";
     outcome_unknown(client) = " {client} can’t know whether it took effect.";
     NO_LEADER_YET = "The cluster hadn’t elected its first leader yet.";

@@ -1,4 +1,4 @@
-//! Explains a violated guarantee: the operations that prove it, how they came about, and the faults that it depends on.
+//! Explains a violated guarantee: the operations that prove it, and how they came about.
 
 use netsplit_checkers::Witness;
 use netsplit_scenario::metrics::lost_writes::is_acknowledged;
@@ -16,7 +16,6 @@ use super::timestamps::explain_inversion;
 use super::{texts, witness};
 use crate::describe;
 use crate::run::Run;
-use crate::run::causes::steps::is_command;
 
 /// Only this many of a witness's last operations get a bar.
 const WITNESSED: usize = 4;
@@ -27,7 +26,7 @@ pub(super) fn explain_violation(run: &mut Run, checker: &str, necessity: &Necess
     let &(guarantee, name, _) = GUARANTEES.iter().find(|(promise, ..)| promise.checker() == checker)?;
     let witness = witness(run, checker)?.clone();
     let first_loss = run.session.lost_writes().discarded.first().map(|lost| lost.op);
-    let mut explanation = match (guarantee, first_loss) {
+    Some(match (guarantee, first_loss) {
         (Promise::NoLostWrites, Some(op)) => explain_loss(run, op)?,
         _ => {
             let Story { what, bars, says } = match guarantee {
@@ -40,16 +39,14 @@ pub(super) fn explain_violation(run: &mut Run, checker: &str, necessity: &Necess
                 | Promise::ConsistentSnapshot
                 | Promise::NoRetraction
                 | Promise::ClockCondition => None,
-                _ => wrong_read(run, &witness)
+                _ => wrong_read(run, &witness, necessity)
                     .or_else(|| read_between_writes(run, &witness))
                     .or_else(|| siblings(run, &witness)),
             }
             .unwrap_or_else(|| as_witnessed(run, &witness));
             Explanation { title: texts::is_violated(name, what), bars, says, ..violation_of(run, guarantee) }
         }
-    };
-    blame(run, &mut explanation, necessity);
-    Some(explanation)
+    })
 }
 
 struct Story {
@@ -57,40 +54,6 @@ struct Story {
     what: String,
     bars: Vec<Bar>,
     says: String,
-}
-
-/// The faults in the bars so far were merely in the way. The replays show which ones the violation depends on.
-fn blame(run: &Run, explanation: &mut Explanation, necessity: &Necessity) {
-    let played = run.session.played_scenario();
-    let (bars, script) = (&mut explanation.bars, &played.script);
-    let is_scripted =
-        |bar: &Bar| bar.from > Time::ZERO || script.first().is_some_and(|step| step.at == Time::ZERO);
-    match necessity {
-        Necessity::Steps(steps) if !steps.is_empty() => {
-            bars.retain(|bar| bar.look != Look::Lag && !(bar.look == Look::Fault && is_scripted(bar)));
-            for step in steps.iter().map(|index| &script[*index]) {
-                let Some(mut bar) = run.fault_of_step(step).map(Bar::of_fault) else { continue };
-                if is_command(step) {
-                    // A promotion and the takeover that it causes are one event.
-                    bars.retain(|other| {
-                        (other.from, other.place, other.look) != (bar.from, bar.place, Look::Plain)
-                    });
-                    texts::OPERATOR.clone_into(&mut bar.who);
-                }
-                bars.push(bar);
-            }
-        }
-        Necessity::NoFault if !has_faults_from_start(run) => explanation.says += texts::NO_FAULT_NEEDED,
-        _ => {}
-    }
-}
-
-/// Whether the settings themselves have a wrong clock or an unreliable link.
-fn has_faults_from_start(run: &Run) -> bool {
-    let setup = run.session.setup();
-    let mut qualities = setup.links.iter().map(|link| link.quality).chain([setup.network]);
-    qualities.any(|link| link.loss + link.duplicate + link.reorder > 0.0)
-        || setup.nodes.iter().any(|node| node.clock_skew_ns != 0 || node.clock_drift_ppm != 0)
 }
 
 fn operations<'a>(run: &'a Run, witness: &Witness) -> Vec<&'a Operation> {
@@ -123,7 +86,7 @@ pub(super) fn source_of<'a>(run: &'a Run, read: &Operation) -> Option<&'a Operat
 }
 
 /// A read that returned a made-up value, or missed a write that was acknowledged or had been read before.
-fn wrong_read(run: &mut Run, witness: &Witness) -> Option<Story> {
+fn wrong_read(run: &mut Run, witness: &Witness, necessity: &Necessity) -> Option<Story> {
     let losses = run.session.lost_writes().discarded.clone();
     let all = operations(run, witness);
     let read = **all.iter().filter(|one| one.returned.is_some()).max_by_key(|one| one.returned_event)?;
@@ -156,7 +119,13 @@ fn wrong_read(run: &mut Run, witness: &Witness) -> Option<Story> {
         None => {
             let (takeover, says) = missed_because(run, &missed, &read)?;
             let write = Bar::of_operation(run, &missed, Look::Plain);
-            ([why_missed(run, &missed, &read), takeover, Some(write)].into_iter().flatten().collect(), says)
+            (
+                [why_missed(run, &missed, &read, necessity), takeover, Some(write)]
+                    .into_iter()
+                    .flatten()
+                    .collect(),
+                says,
+            )
         }
     };
     bars.extend(earlier_read.into_iter().chain([stale]));

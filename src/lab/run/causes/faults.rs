@@ -5,12 +5,13 @@ use netsplit_scenario::describe::fault_spans::{self, FaultSpan, fault_spans};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId};
+use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId, SiteId};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
 use super::texts;
+use crate::describe::Names;
 use crate::run::Run;
 use crate::units;
 
@@ -48,28 +49,25 @@ impl<'a> Faults<'a> {
 
     /// The fault that stops messages between two endpoints: one of them is down or paused, or their link is cut.
     pub(crate) fn between(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
-        let stopped = self.bands.iter().find(|band| {
-            matches!(band.fault, fault_spans::Fault::Down | fault_spans::Fault::Paused)
-                && [Some(a), Some(b)].contains(&band.endpoint)
-        });
-        stopped.map(|band| self.of_band(band)).or_else(|| self.cut(a, b))
+        self.stopped(a).or_else(|| self.stopped(b)).or_else(|| self.cut(a, b))
+    }
+
+    /// The latest crash or pause of a node.
+    pub(crate) fn stopped(&self, node: Endpoint) -> Option<Fault> {
+        let stops = [fault_spans::Fault::Down, fault_spans::Fault::Paused];
+        let own = self.bands.iter().filter(|band| stops.contains(&band.fault) && band.endpoint == Some(node));
+        own.max_by_key(|band| band.from).map(|band| self.of_band(band))
+    }
+
+    /// When the first of these faults began.
+    pub(crate) fn start(&self) -> Option<Time> {
+        self.bands.iter().map(|band| band.from).min()
     }
 
     /// A fault that lets messages through, such as a slow node or message loss.
     pub(crate) fn degradation(&self) -> Option<Fault> {
         let stops = [fault_spans::Fault::Cut, fault_spans::Fault::Down, fault_spans::Fault::Paused];
         self.bands.iter().rfind(|band| !stops.contains(&band.fault)).map(|band| self.of_band(band))
-    }
-
-    /// A fault that can make a write arrive late: a slow node, or lost or reordered messages.
-    pub(crate) fn delay(&self) -> Option<Fault> {
-        let delays = [
-            fault_spans::Fault::Slow,
-            fault_spans::Fault::SlowDisk,
-            fault_spans::Fault::Loss,
-            fault_spans::Fault::Reorder,
-        ];
-        self.bands.iter().rfind(|band| delays.contains(&band.fault)).map(|band| self.of_band(band))
     }
 
     /// The fault that began last.
@@ -99,7 +97,7 @@ impl<'a> Faults<'a> {
         Fault { from: band.from, to: band.to, text, place: band.endpoint.map(|node| [node; 2]) }
     }
 
-    pub(super) fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
+    pub(crate) fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
         let (mut since, mut until) = (None, Time::MAX);
         let played = self.run.session.played_scenario();
         for step in played.script.iter().filter(|_| a != b) {
@@ -117,6 +115,17 @@ impl<'a> Faults<'a> {
         let text = match step.action {
             StepAction::Do(Action::Isolate(endpoint)) => texts::is_isolated(self.run.place_name(endpoint)),
             StepAction::Do(Action::Site(site, _)) => texts::is_isolated(self.run.names.site(site)),
+            StepAction::Do(Action::Partition(ref groups)) => {
+                // A click on the link between two sites separates all of their nodes and clients.
+                let [one, other] = [(a.min(b), one), (a.max(b), other)].map(|(end, name)| {
+                    let is_together = |site: &SiteId| {
+                        let members = played.members(*site);
+                        groups.iter().any(|group| members.iter().all(|member| group.contains(member)))
+                    };
+                    self.run.site_of(end).filter(is_together).map_or(name, |site| self.run.names.site(site))
+                });
+                texts::link_is_cut(one, other)
+            }
             _ => texts::link_is_cut(one, other),
         };
         Some(Fault { from: step.at, to: until, text, place: Some([a, b]) })
@@ -159,11 +168,24 @@ impl Run {
         self.names.place(self.session.scenario(), endpoint)
     }
 
+    /// The names of all endpoints as [`Self::place_name`] gives them.
+    pub(crate) fn map_names(&self) -> Names {
+        let mut names = self.names.clone();
+        for node in &self.frame.nodes {
+            self.place_name(node.id.into()).clone_into(&mut names.nodes[node.id.index()]);
+        }
+        names
+    }
+
+    /// The site that consists of exactly these nodes.
+    fn whole_site(&self, nodes: &[NodeId]) -> Option<SiteId> {
+        let site = self.site_of((*nodes.first()?).into())?;
+        self.session.scenario().nodes_at(site).eq(nodes.iter().copied()).then_some(site)
+    }
+
     /// One or two names, a site, or a count: short enough for the status line.
     pub(crate) fn place_names(&self, nodes: &[NodeId]) -> String {
-        let site = nodes.first().and_then(|first| self.site_of((*first).into()));
-        let is_whole = |site: &_| self.session.scenario().nodes_at(*site).eq(nodes.iter().copied());
-        match (nodes, site.filter(is_whole)) {
+        match (nodes, self.whole_site(nodes)) {
             (_, Some(site)) => self.names.site(site).to_owned(),
             ([one], _) => self.place_name((*one).into()).to_owned(),
             ([one, other], _) => {
@@ -171,6 +193,33 @@ impl Run {
             }
             _ => units::count(nodes.len() as u64, texts::NODE),
         }
+    }
+
+    /// Such as `n1 and n2 are down`.
+    pub(crate) fn are_down(&self, nodes: &[NodeId]) -> String {
+        let is_plural = nodes.len() > 1 && self.whole_site(nodes).is_none();
+        if is_plural {
+            texts::are_down(self.place_names(nodes))
+        } else {
+            texts::is_down(self.place_names(nodes))
+        }
+    }
+
+    /// The time of the last step of some kind that the script has taken, or zero.
+    pub(crate) fn last_step(&self, is_wanted: &dyn Fn(&StepAction) -> bool) -> Time {
+        let mut steps = self.session.scenario().script.iter();
+        let last = steps.rfind(|step| step.at <= self.session.now() && is_wanted(&step.action));
+        last.map_or(Time::ZERO, |step| step.at)
+    }
+
+    /// When the script last did something other than send a request.
+    pub(crate) fn last_change(&self) -> Time {
+        self.last_step(&|action| !matches!(action, StepAction::Do(Action::Operate(..) | Action::Ask(..))))
+    }
+
+    /// Whether one primary orders all writes.
+    pub(crate) fn has_primary(&self) -> bool {
+        self.session.profile().coordinator == Coordinator::Primary && !self.session.is_sharded()
     }
 
     /// The protocol's name for the node that orders writes. `None` if it has no such node, or one for each shard.
@@ -200,9 +249,10 @@ impl Run {
         takeovers.collect()
     }
 
-    /// The last node to take over by this time. Only Raft starts without a leader.
+    /// The last node to take over by this time. A cluster that elects its leader starts without one.
     pub(crate) fn leader_at(&self, at: Time) -> Option<NodeId> {
-        let first = (self.leader_word()? != texts::LEADER).then_some(NodeId(0));
+        self.leader_word()?;
+        let first = (self.session.profile().coordinator != Coordinator::ElectedLeader).then_some(NodeId(0));
         self.takeovers().iter().find(|(since, _)| *since <= at).map(|(_, node)| *node).or(first)
     }
 
@@ -223,8 +273,7 @@ impl Run {
     pub(crate) fn origin(&self, write: &Operation) -> Option<(Time, NodeId)> {
         let acknowledged = write.returned?;
         // A primary that waits for its backups applies a write after they do.
-        let primary =
-            write.version.filter(|_| self.leader_word() == Some(texts::PRIMARY)).map(|version| version.node);
+        let primary = write.version.filter(|_| self.has_primary()).map(|version| version.node);
         let first = self
             .applied(write, acknowledged)
             .find(|(_, node)| primary.is_none_or(|primary| primary == *node));

@@ -54,9 +54,7 @@ impl Run {
             (LossCause::Gone(LossKind::Replaced), Some(wiped)) => {
                 texts::resynced_after_wipe(self.place_name(wiped.into()), node)
             }
-            (LossCause::Gone(LossKind::Replaced), None) if self.leader_word() == Some(texts::PRIMARY) => {
-                texts::stepped_down(node)
-            }
+            (LossCause::Gone(LossKind::Replaced), None) if self.has_primary() => texts::stepped_down(node),
             (LossCause::Gone(LossKind::Replaced), None) => texts::resynced(node),
             (LossCause::Gone(LossKind::Unsynced), _) => texts::crashed_before_flush(node),
             (LossCause::Gone(LossKind::NeverKept), _) => texts::never_stored(node),

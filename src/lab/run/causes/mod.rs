@@ -5,13 +5,24 @@ pub(crate) mod labels;
 pub(crate) mod losses;
 pub(crate) mod steps;
 pub(crate) mod texts;
+pub(crate) mod traces;
 pub(crate) mod unserved;
 
-use netsplit_sim::ids::OpId;
+use netsplit_sim::history::{Operation, Outcome};
+use netsplit_sim::ids::{Endpoint, OpId};
+
+/// A link that a sentence or the map says is waited for, and the request whose trace shows that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Wait {
+    pub op: OpId,
+    /// The sender of one of the request's messages, and its receiver.
+    pub link: [Endpoint; 2],
+}
 
 /// The thing that the user asked about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
+    /// It missed an acknowledged write, or returned a forged value.
     StaleRead(OpId),
     /// Acknowledged, and later discarded.
     LostWrite(OpId),
@@ -21,4 +32,9 @@ pub enum Subject {
     Unserved(OpId),
     /// The name of the checker.
     Violation(&'static str),
+}
+
+/// Whether a read returned a value that a Byzantine node made up.
+pub(crate) fn is_forged(read: &Operation) -> bool {
+    matches!(read.outcome, Outcome::Read(Some(value)) if value.is_forged())
 }

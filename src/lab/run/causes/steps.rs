@@ -145,11 +145,7 @@ impl Run {
 
     /// The script's own words, such as `made London primary by force`, with the names that the map shows.
     fn as_in_script(&self, step: &Step) -> Fault {
-        let mut names = self.names.clone();
-        for node in &self.frame.nodes {
-            self.place_name(node.id.into()).clone_into(&mut names.nodes[node.id.index()]);
-        }
-        let text = describe::step(&names, self.session.about(), &step.action, Phrasing::Past);
+        let text = describe::step(&self.map_names(), self.session.about(), &step.action, Phrasing::Past);
         Fault {
             from: step.at,
             to: Time::MAX,

@@ -25,6 +25,7 @@ texts! {
     link_is_cut(one, other) = "{one}–{other} is cut";
     is_isolated(name) = "{name} is isolated";
     is_down(node) = "{node} is down";
+    are_down(nodes) = "{nodes} are down";
     is_paused(node) = "{node} is paused";
     is_slow(node) = "{node} is slow";
     has_slow_disk(node) = "{node}’s disk is slow";
@@ -71,17 +72,23 @@ texts! {
     duplication_flag(percent) = "Duplication {percent}";
     reordering_flag(percent) = "Reordering {percent}";
 
-    own_link_is_cut(node) = "the ⟦client’s ⟧link to {node} is cut";
+    // Why a request isn't served
     cant_reach(from, to) = "{from} can’t reach {to}";
     cant_reach_the(from, role) = "{from} can’t reach the {role}";
-    cant_reach_leader(role, leader) = "can’t reach the {role}⟦, {leader}⟧";
-    DOESNT_RESPOND = "doesn’t respond";
-    waits_for(needed) = "waits for {needed}";
-    EVERY_BACKUP = "every backup";
-    MORE_BACKUPS = "more backups than it can reach";
-    A_MAJORITY = "a majority";
-    MORE_REPLICAS = "more replicas than it can reach";
-    NODES_WITH_KEY = "the nodes that hold the key";
+    responses_cant_reach(node, client) = "{node}’s responses can’t reach {client}";
     is_overloaded(node) = "{node} is overloaded";
-    has_queue(messages) = "has {messages} messages in its queue";
+    NETWORK_DROPS_MESSAGES = "the network drops messages";
+    MESSAGE_WAS_DROPPED = "a message was dropped";
+    responds_with_error(node, why) = "{node} responds with an error⟦ (“{why}”)⟧";
+    requests_stall_at(node) = "requests stall at {node}";
+
+    // What a node does with that request
+    waits_for(nodes) = "waits for {nodes}";
+    is_cut_off_from(nodes) = "can’t reach {nodes}";
+    DOESNT_GET_IT = "doesn’t get the request";
+    RESPONSE_IS_LOST = "responds, but the response is lost";
+    RESPONDS_WITH_ERROR = "responds with an error";
+    KEEPS_IT_QUEUED = "has the request in its queue";
+    CRASHES_WITH_IT = "crashes before it responds";
+    HOLDS_IT = "has the request, but doesn’t complete it";
 }

@@ -1,26 +1,53 @@
-//! Finds out why a request failed, or why it has to wait.
+//! Reads from a request's trace why the request failed, or why it has to wait.
 
 use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
-use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Needs;
+use netsplit_scenario::request_trace::{Fate, Hop, RequestTrace};
+use netsplit_sim::collections::sorting::InOrder;
+use netsplit_sim::history::{Operation, Outcome};
+use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::time::Time;
+use netsplit_sim::trace::{DropCause, EventKind};
 
 use super::faults::{Fault, Faults};
-use super::texts;
+use super::{Wait, texts};
+use crate::describe::wording;
 use crate::run::Run;
 
-/// A node with this many messages in its queue is overloaded.
-const LONG_QUEUE: usize = 20;
+/// How many events before a request's end are searched for other lost messages.
+const LOOK_BACK: usize = 2_000;
 
+/// How much a trace says about the cause, from the most to the least.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Evidence {
+    /// One of the request's own messages was lost or held up.
+    #[default]
+    Own,
+    /// Only other messages of the node that held the request were lost, such as heartbeats. That may be a coincidence.
+    Nearby,
+    /// No message was lost, so the trace only shows where the request ended.
+    Place,
+}
+
+#[derive(Debug, Default)]
 pub(crate) struct Obstacle {
+    pub(crate) evidence: Evidence,
     pub(crate) fault: Option<Fault>,
-    /// Follows “because”, such as `London can’t reach the primary`.
+    /// A clause, such as `London can’t reach the primary`.
     pub(crate) reason: String,
+    /// The crashed nodes that `reason` names.
+    pub(crate) down: Vec<NodeId>,
     /// The node where the request is stuck, and a description of its state.
     pub(crate) stuck: Option<(NodeId, String)>,
-    /// Whether the request reached a running node, so that another protocol might have served it.
-    pub(crate) is_between_nodes: bool,
+    /// The links on which the request's own messages were lost.
+    pub(crate) waits: Vec<Wait>,
+}
+
+/// A lost message.
+#[derive(Clone, Copy)]
+struct Dropped {
+    from: Endpoint,
+    to: Endpoint,
+    why: DropCause,
 }
 
 pub(crate) fn is_unserved(request: &Operation, now: Time) -> bool {
@@ -28,84 +55,146 @@ pub(crate) fn is_unserved(request: &Operation, now: Time) -> bool {
     has_failed || request.returned.unwrap_or(now).since(request.invoked) > DEADLINE
 }
 
+/// Whether a pending request has lost a message, and has none left that could bring it further.
+pub(crate) fn is_stalled(trace: &RequestTrace) -> bool {
+    trace.hops.iter().any(|hop| matches!(hop.fate, Fate::Lost { .. }))
+        && trace.hops.iter().all(|hop| matches!(hop.fate, Fate::Lost { .. } | Fate::Handled { .. }))
+}
+
 impl Run {
-    pub(crate) fn faults_during(&self, request: &Operation) -> Faults<'_> {
-        Faults::during(self, request.invoked, request.returned.unwrap_or(self.session.now()))
+    /// `None` if the request has no trace, or if it was merely slow.
+    pub(crate) fn obstacle(&self, op: OpId) -> Option<Obstacle> {
+        let trace = self.request_trace(op)?;
+        let faults = Faults::during(self, trace.operation.invoked, trace.end);
+        self.queued(&trace, &faults)
+            .or_else(|| self.crashed(&trace, &faults))
+            .or_else(|| self.lost_own(&trace, &faults))
+            .or_else(|| self.lost_nearby(&trace, &faults))
+            .or_else(|| self.ended_at(&trace))
     }
 
-    /// The nodes that a node can't exchange messages with, and the first of the faults that separate them.
-    pub(crate) fn out_of_reach(&self, node: NodeId, faults: &Faults<'_>) -> (Vec<NodeId>, Option<Fault>) {
-        let (mut nodes, mut first) = (Vec::new(), None);
-        for other in self.frame.nodes.iter().map(|other| other.id).filter(|other| *other != node) {
-            if let Some(fault) = faults.between(node.into(), other.into()) {
-                nodes.push(other);
-                first.get_or_insert(fault);
-            }
-        }
-        (nodes, first)
-    }
-
-    /// Follows the request from its client to the node that it asked, on to the leader, and on to the other replicas.
-    /// `None` if no fault and no queue explains it.
-    pub(crate) fn obstacle(&self, request: &Operation) -> Option<Obstacle> {
-        let (asked, faults) = (request.node?, self.faults_during(request));
-        let name = |node: NodeId| self.place_name(node.into());
-        let obstacle = |fault, reason, stuck| Some(Obstacle { fault, reason, stuck, is_between_nodes: true });
-        if let Some(fault) = faults.between(request.client.into(), asked.into()) {
-            let reason =
-                if fault.is_cut() { texts::own_link_is_cut(name(asked)) } else { fault.text.clone() };
-            let stuck = Some((asked, texts::DOESNT_RESPOND.to_owned()));
-            return Some(Obstacle { fault: Some(fault), reason, stuck, is_between_nodes: false });
-        }
-        let leader = self.leader_at(request.invoked).zip(self.leader_word());
-        if let Some((leader, word)) = leader
-            && let Some(fault) = faults.between(asked.into(), leader.into())
-        {
-            let stuck = Some((asked, texts::cant_reach_leader(word, name(leader))));
-            let reason =
-                if fault.is_cut() { texts::cant_reach_the(name(asked), word) } else { fault.text.clone() };
-            return obstacle(Some(fault), reason, stuck);
-        }
-        let hub = leader.map_or(asked, |(leader, _)| leader);
-        if let (missing, Some(fault)) = self.out_of_reach(hub, &faults)
-            && let Some(needed) = self.lacking(request, missing.len())
-        {
-            let reason = texts::cant_reach(name(hub), self.place_names(&missing));
-            return obstacle(Some(fault), reason, Some((hub, texts::waits_for(needed))));
-        }
-        let (degradation, queue) =
-            (faults.degradation(), |node: NodeId| self.frame.nodes[node.index()].queue);
-        if let Some(busy) = [asked, hub].into_iter().find(|node| queue(*node) >= LONG_QUEUE) {
-            // Retries can keep a node overloaded long after the fault that started it.
-            let fault = degradation.filter(|fault| fault.to > self.session.now());
-            let stuck = Some((busy, texts::has_queue(queue(busy))));
-            return Some(Obstacle {
-                fault,
-                reason: texts::is_overloaded(name(busy)),
-                stuck,
-                is_between_nodes: false,
-            });
-        }
-        let fault = degradation?;
-        // Node names keep their case, but “Messages are being dropped” continues the sentence.
-        let reason = if fault.place.is_some() { fault.text.clone() } else { fault.text.to_ascii_lowercase() };
-        Some(Obstacle { fault: Some(fault), reason, stuck: None, is_between_nodes: false })
-    }
-
-    /// The responses that a request needs and can't get while this many nodes are out of reach.
-    fn lacking(&self, request: &Operation, missing: usize) -> Option<&'static str> {
-        if self.session.is_sharded() || self.session.about().transactions {
-            return Some(texts::NODES_WITH_KEY);
-        }
-        let (contract, nodes) = (self.session.contract(), self.frame.nodes.len());
-        let needs = if request.call.kind() == CallKind::Read { contract.reads } else { contract.writes };
-        let (needed, words) = match needs {
-            Needs::Primary(backups) if usize::from(backups) + 1 == nodes => (nodes, texts::EVERY_BACKUP),
-            Needs::Primary(backups) => (usize::from(backups) + 1, texts::MORE_BACKUPS),
-            Needs::Any(needed) if usize::from(needed) == nodes / 2 + 1 => (needed.into(), texts::A_MAJORITY),
-            Needs::Any(needed) => (needed.into(), texts::MORE_REPLICAS),
-            Needs::Roles(roles) => (nodes, roles),
+    /// One of its messages spent much of the request's time at a node that was paused or busy.
+    fn queued(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {
+        let wait = |hop: &Hop| match hop.fate {
+            Fate::Queued { arrived } => trace.end.0.saturating_sub(arrived.0),
+            Fate::Handled { arrived, at, .. } => at.min(trace.end).0.saturating_sub(arrived.0),
+            Fate::InFlight | Fate::Lost { .. } => 0,
         };
-        (nodes - missing < needed).then_some(words)
+        let hop = trace.hops.iter().max_by_key(|hop| wait(hop))?;
+        let node = hop.to.node().filter(|_| 4 * wait(hop) > trace.latency().0)?;
+        let (name, queue) = (self.place_name(hop.to), self.frame.nodes.get(node.index())?.queue);
+        let (fault, reason) = match faults.stopped(hop.to) {
+            Some(fault) => (Some(fault.clone()), fault.text),
+            // A lost message explains more than a short queue does.
+            None if queue <= 1 && trace.stop.as_ref().is_some_and(|stop| !stop.lost.is_empty()) => {
+                return None;
+            }
+            None => (
+                // Retries can keep a node overloaded long after the fault that started it.
+                faults.degradation().filter(|fault| fault.to > self.session.now()),
+                if queue > 1 { texts::is_overloaded(name) } else { texts::is_slow(name) },
+            ),
+        };
+        let stuck = Some((node, texts::KEEPS_IT_QUEUED.to_owned()));
+        Some(Obstacle { fault, reason, stuck, ..Obstacle::default() })
+    }
+
+    fn crashed(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {
+        let node = trace.stop.as_ref().filter(|stop| stop.crashed.is_some())?.place.node()?;
+        Some(Obstacle {
+            fault: faults.stopped(node.into()),
+            reason: self.are_down(&[node]),
+            down: vec![node],
+            stuck: Some((node, texts::CRASHES_WITH_IT.to_owned())),
+            ..Obstacle::default()
+        })
+    }
+
+    fn lost_own(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {
+        let lost = trace.hops.iter().filter_map(|hop| match hop.fate {
+            Fate::Lost { at, why } if at <= trace.end => Some(Dropped { from: hop.from, to: hop.to, why }),
+            _ => None,
+        });
+        let (lost, place): (Vec<Dropped>, _) = (lost.collect(), trace.stop.as_ref().map(|stop| stop.place));
+        // After a lost response, the request needed nothing else.
+        let main = *lost.iter().min_by_key(|one| (one.to.client().is_none(), Some(one.from) != place))?;
+        let (obstacle, peers) = self.lost(trace, faults, main, &lost);
+        let stuck = match (main.from.node(), main.to.node()) {
+            (Some(node), Some(_)) => Some((node, texts::waits_for(self.place_names(&peers)))),
+            (Some(node), None) => Some((node, texts::RESPONSE_IS_LOST.to_owned())),
+            (None, node) => node.map(|node| (node, texts::DOESNT_GET_IT.to_owned())),
+        };
+        let ends = peers.into_iter().map(Endpoint::from).chain(main.to.client().map(Endpoint::from));
+        let waits = ends.map(|to| Wait { op: trace.operation.id, link: [main.from, to] }).collect();
+        Some(Obstacle { stuck, waits, ..obstacle })
+    }
+
+    /// A node that knows no leader may refuse a request immediately, so messages from just before the request count too.
+    fn lost_nearby(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {
+        let node = trace.stop.as_ref()?.place.node()?;
+        let (events, from) = (self.session.cluster().trace(), Endpoint::from(node));
+        let earlier = events.before(events.partition_point(|event| event.at <= trace.end)).take(LOOK_BACK);
+        let recent = earlier.take_while(|(_, event)| trace.end.since(event.at) <= DEADLINE);
+        let lost = recent.filter_map(|(_, event)| match event.kind {
+            EventKind::Dropped {
+                from: a, to: b, why: why @ (DropCause::Cut | DropCause::NodeDown), ..
+            } if a.node().and(b.node()).is_some() && (a == from || b == from && why == DropCause::Cut) => {
+                Some(Dropped { from, to: if a == from { b } else { a }, why })
+            }
+            _ => None,
+        });
+        let lost: Vec<Dropped> = lost.collect();
+        let (obstacle, peers) = self.lost(trace, faults, *lost.iter().min_by_key(|one| one.to)?, &lost);
+        let stuck = Some((node, texts::is_cut_off_from(self.place_names(&peers))));
+        // The fault may have ended before the request began.
+        obstacle.fault.is_some().then_some(Obstacle { evidence: Evidence::Nearby, stuck, ..obstacle })
+    }
+
+    /// Describes a lost message together with the others that its sender lost for the same reason. Also returns the nodes
+    /// that didn't get them.
+    fn lost(
+        &self,
+        trace: &RequestTrace,
+        faults: &Faults<'_>,
+        Dropped { from, to, why }: Dropped,
+        all: &[Dropped],
+    ) -> (Obstacle, Vec<NodeId>) {
+        let alike = all.iter().filter(|one| (one.from, one.why) == (from, why) && to.node().is_some());
+        let mut peers: Vec<NodeId> = alike.filter_map(|one| one.to.node()).collect();
+        peers.put_in_order();
+        peers.dedup();
+        let (sender, leader) = (self.place_name(from), self.leader_at(trace.operation.invoked));
+        let role = self.leader_word().filter(|_| leader.is_some_and(|leader| peers == [leader]));
+        let (fault, reason) = match why {
+            DropCause::NodeDown => (faults.stopped(to), self.are_down(&peers)),
+            DropCause::Cut => {
+                let reason = match role {
+                    _ if peers.is_empty() => texts::responses_cant_reach(sender, self.place_name(to)),
+                    Some(role) => texts::cant_reach_the(sender, role),
+                    None => texts::cant_reach(sender, self.place_names(&peers)),
+                };
+                (faults.cut(from, to), reason)
+            }
+            DropCause::Busy => (None, texts::is_overloaded(self.place_name(to))),
+            DropCause::Loss => (faults.degradation(), texts::NETWORK_DROPS_MESSAGES.to_owned()),
+            DropCause::Hand => (None, texts::MESSAGE_WAS_DROPPED.to_owned()),
+        };
+        let down = if why == DropCause::NodeDown { peers.clone() } else { Vec::new() };
+        (Obstacle { fault, reason, down, ..Obstacle::default() }, peers)
+    }
+
+    fn ended_at(&self, trace: &RequestTrace) -> Option<Obstacle> {
+        let place = trace.stop.as_ref()?.place;
+        let (name, node) = (self.place_name(place), place.node());
+        let (reason, what) = match trace.operation.outcome {
+            Outcome::Refused(why) if node.is_none() => (wording::reason(why).to_owned(), ""),
+            _ if node.is_none() => return None,
+            Outcome::Refused(why) | Outcome::Unknown(why) if !wording::is_timeout(why) => {
+                (texts::responds_with_error(name, wording::reason(why)), texts::RESPONDS_WITH_ERROR)
+            }
+            _ => (texts::requests_stall_at(name), texts::HOLDS_IT),
+        };
+        let stuck = node.map(|node| (node, what.to_owned()));
+        Some(Obstacle { evidence: Evidence::Place, reason, stuck, ..Obstacle::default() })
     }
 }

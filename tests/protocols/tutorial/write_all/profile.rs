@@ -1,6 +1,6 @@
 //! How the lab and the command line present write-all replication.
 
-use netsplit_protocols::profile::{Coordinator, Counted, Preset, Profile, WriteCost, WriteQuorum};
+use netsplit_protocols::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
 
 pub(crate) static PROFILE: Profile = Profile {
     presets: &[Preset {
@@ -24,7 +24,6 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     scaled_timeouts: &[("resend", 4)],
     coordinator: Coordinator::Primary,
-    write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas, rounds: 1 },
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT

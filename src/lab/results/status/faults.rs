@@ -1,0 +1,110 @@
+//! Describes a fault that is active while most requests are still served.
+
+use netsplit_scenario::metrics::lost_writes::is_acknowledged;
+use netsplit_sim::frame::Status as NodeStatus;
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::{NodeId, OpId};
+use netsplit_sim::time::{Span, Time};
+
+use super::service::Service;
+use super::{Status, Tone, texts};
+use crate::run::Run;
+use crate::run::causes::Subject;
+use crate::run::causes::faults::Faults;
+
+/// A client's label shows a failure for this long, so the status line mustn't deny it before then.
+const FAILURE_LASTS: Span = Span::from_s(3);
+/// How many stale reads are examined, and how many operations before each.
+const EXAMINED: (usize, usize) = (8, 500);
+
+/// `stale` are the recent stale reads, in order. Returns `None` if there is no fault.
+pub(super) fn under_fault(
+    run: &Run,
+    faults: &Faults<'_>,
+    service: &Service<'_>,
+    stale: &[OpId],
+) -> Option<Status> {
+    let link = run.cut_links().next().and_then(|link| faults.between(link.a, link.b));
+    let fault = link.or_else(|| faults.latest())?;
+    let down: Vec<NodeId> =
+        run.frame.nodes.iter().filter(|node| node.status == NodeStatus::Down).map(|node| node.id).collect();
+    let is_crash = down.iter().any(|node| fault.place == Some([(*node).into(); 2]));
+    let (name, more) = match &down[..] {
+        _ if is_crash => (run.are_down(&down), String::new()),
+        [] => (fault.text.clone(), String::new()),
+        _ => (fault.text.clone(), texts::meanwhile(run.are_down(&down))),
+    };
+    let lately = Time(run.session.now().0.saturating_sub(FAILURE_LASTS.0));
+    let harmed = service.unserved_since(faults.start().map_or(lately, |start| start.min(lately)));
+    let (is_failing, stalled) = (service.example().is_some(), service.stalled());
+    let leader = run.leader().zip(run.leader_word());
+    let missing = leader.map(|(leader, _)| unreachable_from(run, leader)).unwrap_or_default();
+    let is_partitioned = run.sides.of_node(NodeId(0)).is_some();
+    let mut reads = stale.iter().rev().take(EXAMINED.0).filter_map(|op| run.operation(*op));
+    let across = reads.clone().find(|read| is_partitioned && missed_across_partition(run, read));
+    let cut_off = reads
+        .clone()
+        .find(|read| read.node.is_some_and(|node| missing.contains(&node) && !down.contains(&node)));
+    let stale = |text: String, read: &Operation| {
+        Status::new(Tone::Stale, text).about(Some(Subject::StaleRead(read.id)))
+    };
+    let commits = service.has_written_since(fault.from.max(run.last_change()));
+    let mut status = match (across, cut_off.zip(leader), reads.next(), leader) {
+        (Some(read), ..) if is_failing || !down.is_empty() => {
+            stale(texts::STALE_IN_PARTITION.to_owned(), read)
+        }
+        (Some(read), ..) => stale(texts::STALE_BUT_AVAILABLE.to_owned(), read),
+        (_, Some((read, (_, role))), ..) => {
+            stale(texts::stale_without_leader(run.place_names(&missing), role), read)
+        }
+        (_, _, Some(read), _) => stale(texts::fault_and_stale(name), read),
+        _ if is_failing => Status::new(Tone::Failed, texts::fault_and_unserved(name)),
+        (.., Some((leader, role))) if commits && took_over(run, faults).is_some() => {
+            Status::new(Tone::Plain, texts::failed_over(name, run.place_name(leader.into()), role))
+        }
+        (.., Some((_, role))) if commits && !missing.is_empty() => {
+            Status::new(Tone::Failed, texts::leader_commits_without(role, run.place_names(&missing)))
+        }
+        _ if harmed.is_some() => Status::new(Tone::Plain, texts::fault_and_past_failures(name)),
+        _ if stalled.is_some() => Status::new(Tone::Plain, texts::fault_and_stalled(name)),
+        (.., Some((_, role)))
+            if missing.is_empty()
+                && fault.is_cut()
+                && run.cut_links().all(|link| link.b.node().is_some()) =>
+        {
+            Status::new(Tone::Plain, texts::link_is_unused(name, role))
+        }
+        _ if is_partitioned => Status::new(Tone::Plain, texts::PARTITIONED),
+        _ => Status::new(Tone::Plain, texts::fault_without_harm(name)),
+    };
+    status.text += &more;
+    status.why = status.why.or(service.example().map(|request| request.id).or(harmed).map(Subject::Unserved));
+    Some(status)
+}
+
+/// The current leader and its role, if it replaced another node during one of these faults.
+pub(super) fn took_over(run: &Run, faults: &Faults<'_>) -> Option<(NodeId, &'static str)> {
+    let (leader, old) = (run.leader()?, run.leader_at(Time(faults.start()?.0.saturating_sub(1)))?);
+    (leader != old).then_some(leader).zip(run.leader_word())
+}
+
+/// The nodes that a node can't exchange messages with now.
+pub(super) fn unreachable_from(run: &Run, node: NodeId) -> Vec<NodeId> {
+    let others = run.frame.nodes.iter().filter(|other| other.id != node);
+    let missing = others
+        .filter(|other| other.status != NodeStatus::Up || !run.is_connected(node.into(), other.id.into()));
+    missing.map(|other| other.id).collect()
+}
+
+/// Whether a read missed a write that was sent to the other side of the partition.
+fn missed_across_partition(run: &Run, read: &Operation) -> bool {
+    let side = |request: &Operation| request.node.and_then(|node| run.sides.of_node(node));
+    let earlier = run.session.cluster().history().operations[..read.id.index()].iter().rev();
+    earlier.take(EXAMINED.1).any(|write| {
+        is_acknowledged(write)
+            && write.call.key() == read.call.key()
+            && write.returned_event < read.invoked_event
+            && write.version > read.version
+            && side(write) != side(read)
+    })
+}
