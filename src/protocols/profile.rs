@@ -59,6 +59,9 @@ pub struct Profile {
     pub flaws: &'static [crate::flaws::Description],
 }
 
+/// Returns the value of a parameter, given its id.
+pub type ParameterLookup<'a> = &'a dyn Fn(&str) -> usize;
+
 impl Profile {
     /// The defaults for a new protocol. Only `presets` has to be filled in.
     pub const DEFAULT: Self = Self {

@@ -26,7 +26,7 @@ fn describe_without_replication(contract: &mut Contract) {
     for tolerance in &mut contract.tolerances {
         match tolerance.fault {
             Fault::Wipe => {
-                tolerance.then = "A wiped node loses the keys of every shard that has no other replica."
+                tolerance.then = "A wiped node loses the keys of every shard that has no other replica.";
             }
             // The reason for a limit is still the protocol's own.
             Fault::Cut | Fault::OneWayCut | Fault::Loss | Fault::Crash | Fault::Pause | Fault::Slow

@@ -253,7 +253,7 @@ impl Parts<'_> {
         match self.list.last_mut() {
             Some(last) if (last.place, last.kind) == (place, kind) => last.end = end,
             _ if end > start || matches!(kind, PartKind::Network(_)) => {
-                self.list.push(Part { start, end, place, kind })
+                self.list.push(Part { start, end, place, kind });
             }
             _ => {}
         }

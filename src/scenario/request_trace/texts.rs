@@ -26,7 +26,7 @@ texts! {
     waits_at(node) = "The request is waiting at {node}.";
     responded(node) = "{node} responded, but the response didn’t arrive in time.";
     responding(node) = "{node} has responded, but the response hasn’t arrived.";
-    failed_at(node) = "{node} responded with an error.";
+    failed_at(node) = "{node} responded, but didn’t report a success.";
     incomplete(node) = "{node} responded without a result for every key.";
     too_few_responses(client) = "The responses that {client} got didn’t complete the request.";
     was_paused(node) = "The request waited while {node} was paused.";

@@ -2,6 +2,7 @@
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::metrics::meters::is_forged;
 use netsplit_sim::frame::{Leaderless, Status as NodeStatus};
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::Promise;
@@ -11,8 +12,8 @@ use super::faults::{took_over, under_fault, unreachable_from};
 use super::service::{Extent, Service};
 use super::{Status, Tone, texts};
 use crate::run::Run;
+use crate::run::causes::Subject;
 use crate::run::causes::faults::Faults;
-use crate::run::causes::{Subject, is_forged};
 use crate::units;
 
 /// How long a stale read or an overwritten write counts as the current state.
@@ -61,7 +62,9 @@ pub(super) fn trouble(run: &mut Run) -> Option<Status> {
 
 fn forged_read(run: &Run) -> Option<Status> {
     let (since, requests) = (since(run), run.session.cluster().history().operations.iter().rev());
-    let read = requests.take_while(|request| request.invoked >= since).find(|read| is_forged(read))?;
+    let read = requests
+        .take_while(|request| request.invoked >= since)
+        .find(|read| is_forged(run.session.cluster().history(), read))?;
     let text = texts::read_forged(run.names.client(read.client));
     Some(Status::new(Tone::Stale, text).about(Some(Subject::StaleRead(read.id))))
 }

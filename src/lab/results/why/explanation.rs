@@ -1,6 +1,7 @@
 //! The content of the “Why?” panel: the fault and the operations as bars, a title and a sentence.
 
 use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite, is_acknowledged};
+use netsplit_scenario::metrics::meters::is_forged;
 use netsplit_scenario::model::StepAction;
 use netsplit_scenario::request_trace::{Fate, Hop, spread};
 use netsplit_sim::action::Action;
@@ -20,7 +21,7 @@ use super::{Why, question, texts};
 use crate::run::Run;
 use crate::run::causes::faults::{Fault, Faults};
 use crate::run::causes::losses::Failover;
-use crate::run::causes::{Subject, Wait, is_forged};
+use crate::run::causes::{Subject, Wait};
 use crate::run::side::Side;
 use crate::units;
 use crate::workspace::Workspace;
@@ -178,7 +179,7 @@ fn missed_writes<'a>(run: &'a Run, read: &Operation) -> Vec<&'a Operation> {
 fn explain_stale_read(run: &Run, op: OpId, necessity: &Necessity) -> Option<Explanation> {
     let read = run.operation(op)?;
     let (missed, client) = (missed_writes(run, read), run.names.client(read.client));
-    if is_forged(read) {
+    if is_forged(run.session.cluster().history(), read) {
         return Some(Explanation {
             title: texts::is_violated(texts::LINEARIZABILITY_TITLE, texts::read_made_up(client)),
             bars: vec![Bar::of_operation(run, read, Look::Stale)],

@@ -2,6 +2,7 @@
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::metrics::meters::is_forged;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::history::{CallKind, Operation};
@@ -9,8 +10,8 @@ use netsplit_sim::ids::Key;
 use netsplit_sim::time::{Span, Time};
 
 use crate::run::Run;
+use crate::run::causes::Subject;
 use crate::run::causes::unserved::is_unserved;
-use crate::run::causes::{Subject, is_forged};
 
 /// The most events of all replays for one answer, because the page waits for them.
 pub(super) const EVENTS: u64 = 1_500_000;
@@ -24,6 +25,7 @@ pub(super) struct Symptom {
     subject: Subject,
     /// The request in the original run. `None` for a violation.
     request: Option<Operation>,
+    was_forged: bool,
 }
 
 impl Symptom {
@@ -35,7 +37,8 @@ impl Symptom {
             | Subject::Unserved(op) => run.operation(op).copied(),
             Subject::Violation(_) => None,
         };
-        Self { subject, request }
+        let was_forged = request.is_some_and(|read| is_forged(run.session.cluster().history(), &read));
+        Self { subject, request, was_forged }
     }
 
     /// Plays a scenario up to an instant. Returns `None` if it is invalid, or if it needs more events than the budget has left.
@@ -70,10 +73,10 @@ impl Symptom {
         }
         let (request, now) = (request(&session), session.now());
         Some(match self.subject {
-            Subject::StaleRead(_) if is_forged(&request) => true,
+            Subject::StaleRead(_) if is_forged(session.cluster().history(), &request) => true,
             Subject::StaleRead(_) => {
                 let requests = session.requests(Window { from: request.invoked, to: now });
-                !is_forged(&original)
+                !self.was_forged
                     && requests.iter().any(|read| read.op == op && read.versions_behind > Some(0))
             }
             Subject::OverwrittenWrite(_) => session.lost_writes().overwritten.iter().any(|one| one.op == op),

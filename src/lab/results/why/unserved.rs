@@ -48,7 +48,7 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
         }
         // The request lost a message to a fault, but it would have failed without that.
         Some(obstacle) if obstacle.fault.is_some() && *necessity == Necessity::Anyway => {
-            sentences.truncate(1)
+            sentences.truncate(1);
         }
         Some(obstacle) => {
             let since = obstacle.fault.as_ref().map_or(Time::ZERO, |fault| fault.from).max(request.invoked);

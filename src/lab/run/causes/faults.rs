@@ -240,7 +240,8 @@ impl Run {
     /// Each time a node became the leader or primary, the latest first.
     pub(crate) fn takeovers(&self) -> Vec<(Time, NodeId)> {
         let notes = &self.session.about().notes;
-        let took_over = notes.iter().position(|note| matches!(note.name, "became leader" | "became primary"));
+        let elected = self.session.profile().election_notes.map(|[_, end]| end);
+        let took_over = notes.iter().position(|note| Some(note.name) == elected);
         let events = self.markers.latest(self.session.cluster().trace());
         let takeovers = events.filter_map(|(_, event)| match event.kind {
             EventKind::Noted { node, note } if Some(note.into()) == took_over => Some((event.at, node)),

@@ -1,10 +1,12 @@
 //! Finds out why an acknowledged write was lost, or is about to be.
 
+use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::observe::lost_writes::LossKind;
+use netsplit_sim::protocol::Needs;
 use netsplit_sim::time::Time;
 
 use super::texts;
@@ -85,8 +87,8 @@ impl Run {
 
     /// With automatic failover, the old primary may win a later election, and keep its writes.
     pub(crate) fn is_discard_certain(&self) -> bool {
-        let mut parameters = self.session.about().parameters.iter().zip(self.session.parameters(NodeId(0)));
-        !parameters.any(|(parameter, value)| parameter.id == "failover" && value == 1)
+        let has_primary = self.session.profile().coordinator == Coordinator::Primary;
+        !(has_primary && matches!(self.session.contract().writes, Needs::Any(_)))
     }
 
     pub(crate) fn will_or_may(&self) -> &'static str {

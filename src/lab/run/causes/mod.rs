@@ -8,7 +8,6 @@ pub(crate) mod texts;
 pub(crate) mod traces;
 pub(crate) mod unserved;
 
-use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, OpId};
 
 /// A link that a sentence or the map says is waited for, and the request whose trace shows that.
@@ -32,9 +31,4 @@ pub enum Subject {
     Unserved(OpId),
     /// The name of the checker.
     Violation(&'static str),
-}
-
-/// Whether a read returned a value that a Byzantine node made up.
-pub(crate) fn is_forged(read: &Operation) -> bool {
-    matches!(read.outcome, Outcome::Read(Some(value)) if value.is_forged())
 }
