@@ -11,8 +11,9 @@
 //! last, and storage rejects a write whose token is lower than the highest that it has seen.
 //!
 //! An addition is a **read-modify-write**, as in Kleppmann's *How to do distributed locking* (2016): the worker reads the number
-//! from storage, adds to it and writes the sum. That read carries the token too, and raises storage's highest token. Otherwise
-//! an earlier holder's write could arrive between the read and the write, be accepted, and then be overwritten: a **lost update**.
+//! from storage, adds to it and writes the sum. Kleppmann puts the token only on the write. Here the read carries it too, as
+//! Chubby's sequencers allow, and raises storage's highest token. Otherwise an earlier holder's write could arrive between the read
+//! and the write, be accepted, and then be overwritten: a **lost update**.
 //!
 //! Deviations from the paper:
 //!

@@ -68,7 +68,7 @@ reasons! {
     WRITE_ONCE = "a chosen value can't change" => "Paxos chooses one value for each key, and can’t change it";
     OLD_TOKEN = "the token is too old" => "storage has already seen a higher fencing token";
     NOT_UNDER_LOCK = "the lock's workers only read, write and add"
-        => "the lock’s workers support only reads, writes and additions";
+        => "the lock’s workers support only reads, writes, deletes and additions";
 }
 
 // Why a node refuses or delays a command, and what happens to a pending change.

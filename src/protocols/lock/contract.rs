@@ -40,7 +40,7 @@ fn tolerance(fault: Fault) -> Tolerance {
         }
         Fault::Loss => "If a grant or a release is lost, the next worker waits until the lease expires.",
         Fault::Pause | Fault::Slow | Fault::Reordering | Fault::ClockDrift => {
-            "A write can arrive after its lease has expired. Storage rejects it if it has seen a higher token."
+            "A write can arrive after its lease has expired. Storage rejects it if it has seen a higher token. An addition fails if its read takes longer than the lease."
         }
         Fault::Crash | Fault::UnsyncedCrash => "The lock service and storage keep their last tokens on disk.",
         Fault::Duplication | Fault::Retry => {

@@ -32,7 +32,9 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
     }
     let is_violated =
         |property: &&Promise| sides.iter().any(|side| violated_at(&mut runs[*side], **property).is_some());
-    let property = *purpose.properties().iter().find(is_violated).unwrap_or(main);
+    // A lock can lose an update even though its own properties hold.
+    let others = (purpose == Purpose::Lock).then_some(&Promise::NoLostWrites);
+    let property = *purpose.properties().iter().chain(others).find(is_violated).unwrap_or(main);
     consistency.subtitle = match property {
         Promise::Agreement => texts::AGREEMENT,
         Promise::Fencing => texts::FENCING,
@@ -40,6 +42,7 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
         Promise::DeliveryOrder => texts::DELIVERY_ORDER,
         Promise::ConsistentSnapshot => texts::CONSISTENT_SNAPSHOT,
         Promise::NoRetraction => texts::NO_RETRACTION,
+        Promise::NoLostWrites => texts::NO_LOST_UPDATES,
         _ => texts::CLOCK_CONDITION,
     }
     .to_owned();

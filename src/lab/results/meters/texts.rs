@@ -11,6 +11,7 @@ texts! {
     TIME_TO_DELIVER = "time to deliver locally";
     TIME_TO_DECIDE = "time to decide";
     AGREEMENT = "agreement";
+    NO_LOST_UPDATES = "no lost updates";
     FENCING = "fencing";
     MUTUAL_EXCLUSION = "mutual exclusion";
     DELIVERY_ORDER = "delivery order";
