@@ -30,7 +30,7 @@ pub(crate) struct RunOptions {
     /// Print the event log.
     #[arg(long)]
     pub(crate) events: bool,
-    /// Trace one operation: a number, `slowest` or `failed`.
+    /// Trace an operation: a number, slowest or failed.
     #[arg(long, value_name = "OPERATION", conflicts_with_all = ["events", "metrics", "window"])]
     pub(crate) explain: Option<String>,
     /// Exit with 1 on this result (see below).
