@@ -107,7 +107,7 @@ fn play_and_check(lab: &mut Lab, periods: usize, checked: &mut Checked, about: &
         let about = format!("{about} at {:?}", lab.run(Side::A).session.now());
         assert_waits_are_traced(lab, checked, &about);
         assert_status_is_true(lab, start, &about);
-        super::meters::agreement::assert_agree(lab);
+        super::meters::tests::agreement::assert_agree(lab);
     }
     assert_traces_add_up(lab.run(Side::A), start, checked, about);
     for subject in subjects(lab, start) {

@@ -226,6 +226,4 @@ pub fn crossed(links: &[LinkMark], from: Point, to: Point) -> Vec<(Endpoint, End
 }
 
 #[cfg(test)]
-mod summary_tests;
-#[cfg(test)]
 mod tests;

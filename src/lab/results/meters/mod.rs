@@ -4,8 +4,6 @@
 //! compares them with earlier ones, and [`strips`] draws each client's requests over time. [`purpose`] adapts the meters to
 //! broadcast and consensus. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
 
-#[cfg(test)]
-pub(crate) mod agreement;
 pub mod numbers;
 mod pairing;
 pub(crate) mod picture;
@@ -13,7 +11,7 @@ mod purpose;
 pub(crate) mod speech;
 pub mod strips;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod texts;
 pub mod timeline;
 

@@ -1,5 +1,7 @@
 //! The meters in real runs.
 
+pub(crate) mod agreement;
+
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::ParameterValue::Count as Setting;
 use netsplit_scenario::model::{Role, Step, StepAction};
@@ -12,7 +14,7 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
-use super::agreement::assert_agree;
+use self::agreement::assert_agree;
 use super::numbers::Number;
 use super::*;
 use crate::examples;

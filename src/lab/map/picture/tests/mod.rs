@@ -1,5 +1,7 @@
 //! Tests the picture of the map: states, labels, and a layout without overlaps.
 
+mod summary;
+
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Client, Node};
 use netsplit_sim::frame::{KeyView, ReplicaView, Status};

@@ -10,10 +10,10 @@ use netsplit_sim::ids::ClientId;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
-use super::numbers::{Count, Headline, Kind, Number};
-use super::{Meter, texts};
 use crate::map::health::Trouble;
 use crate::map::picture::ClientMark;
+use crate::results::meters::numbers::{Count, Headline, Kind, Number};
+use crate::results::meters::{Meter, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::side::Side;

@@ -7,7 +7,7 @@ use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{ClientId, Key, Value};
 use netsplit_sim::setup::Pace;
 
-use super::*;
+use super::super::*;
 use crate::Lab;
 use crate::geometry::Rect;
 use crate::map::health::tests::{running, with, world};
