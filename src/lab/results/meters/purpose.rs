@@ -70,8 +70,10 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
 }
 
 fn violated_at(run: &mut Run, property: Promise) -> Option<Time> {
+    let now = run.session.now();
     match run.session.check_results().iter().find(|(name, _)| *name == property.checker())? {
-        (_, Verdict::Broken(witness)) => witness.at,
+        // A violation that is found in the replicas' data, such as a wrong balance, has no time of its own.
+        (_, Verdict::Broken(witness)) => Some(witness.at.unwrap_or(now)),
         _ => None,
     }
 }

@@ -495,6 +495,24 @@ fn paxos_gets_unused_keys_and_shows_agreement() {
 }
 
 #[test]
+fn a_lock_shows_a_lost_update_even_though_its_tokens_are_in_order() {
+    let mut scenario = examples::ALL[examples::place_of("deposits-under-a-lock")].scenario();
+    let flaw = netsplit_scenario::model::ParameterValue::Choice("fences-only-writes".to_owned());
+    scenario.protocol.parameters.insert("flaw".to_owned(), flaw);
+    let mut lab = playing(scenario);
+    // The balance can only be checked once the deposits have stopped.
+    for client in 0..3 {
+        assert!(lab.act(Action::SetPace(netsplit_sim::ids::ClientId(client), Pace::Silent)));
+    }
+    play_on(&mut lab, 6_000);
+    let [_, consistency, _] = lab.meters_view().meters;
+    assert_eq!(words(&consistency), ("no lost updates", "violated"));
+    let (side, subject) = consistency.headline.why.expect("it can be explained");
+    let explanation = lab.why.explain(&mut lab.workspace.runs[side], side, subject).expect("an explanation");
+    assert!(explanation.says.contains("missing"), "{}", explanation.says);
+}
+
+#[test]
 fn broadcast_retransmits_when_it_is_chosen_in_the_lab() {
     let scenario = switched_to("causal-broadcast", &three_cities("raft", &[]));
     let session = netsplit_scenario::Session::new(scenario).expect("valid");
