@@ -85,7 +85,7 @@ pub(super) fn routes(trace: &RequestTrace) -> Vec<Route> {
     let mut routes: Vec<Route> = Vec::new();
     let mut add = |from: Endpoint, to: Endpoint, look: Look, number: Option<usize>| {
         let is_minor = look < Look::Lost;
-        // A more prominent arrow in the same direction stands for a minor message too.
+        // A more prominent arrow in the same direction also represents a minor message.
         let covers = |route: &Route| {
             let is_along = (route.from, route.to) == (from, to);
             let is_back = is_minor && route.look == look && (route.to, route.from) == (from, to);

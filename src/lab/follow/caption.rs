@@ -1,7 +1,6 @@
 //! The line under the map, which says what took most of the request's time, or why there is no trace.
 
 use netsplit_scenario::request_trace::{PartKind, RequestTrace, Spent};
-use netsplit_sim::ids::Endpoint;
 use netsplit_sim::time::Span;
 
 use super::{Follow, Followed, texts, words};
@@ -79,18 +78,23 @@ fn subject(spent: Spent) -> &'static str {
     }
 }
 
-/// Names the link on which the critical path spent the most time, in both directions together.
+/// Names the route on which the critical path spent the most time, in both directions together. All links between two sites
+/// count as one route, because a response may go straight to the client instead of through its node.
 fn slowest_link(run: &Run, trace: &RequestTrace) -> Option<String> {
     let flights = trace.parts.iter().filter_map(|part| {
         let PartKind::Network(index) = part.kind else { return None };
         let hop = &trace.hops[index];
-        Some(((hop.from.min(hop.to), hop.from.max(hop.to)), part.duration()))
+        let (a, b) = (hop.from.min(hop.to), hop.from.max(hop.to));
+        let ends = match run.site_of(a).zip(run.site_of(b)).filter(|(a, b)| a != b) {
+            Some((a, b)) => (run.names.site(a.min(b)), run.names.site(a.max(b))),
+            None => (run.names.endpoint(a), run.names.endpoint(b)),
+        };
+        Some((ends, part.duration()))
     });
-    let flights: Vec<((Endpoint, Endpoint), Span)> = flights.collect();
+    let flights: Vec<((&str, &str), Span)> = flights.collect();
     let on = |link| flights.iter().filter(move |(other, _)| *other == link);
     let total = |link| Span(on(link).map(|(_, time)| time.0).sum());
     let link = flights.iter().map(|(link, _)| *link).max_by_key(|link| total(*link))?;
     let messages = units::count(on(link).count() as u64, texts::MESSAGE);
-    let (a, b) = (run.names.endpoint(link.0), run.names.endpoint(link.1));
-    Some(texts::on_link(messages, a, b, units::span(total(link))))
+    Some(texts::on_link(messages, link.0, link.1, units::span(total(link))))
 }

@@ -141,8 +141,16 @@ fn a_request_sent_while_paused_is_played_to_its_end_and_described() {
     assert_eq!(waterfall.others, ["Not waited for (dashed arrows): n1 to n3 and back."]);
     let caption = lab.follow.caption(run);
     assert!(caption.main.starts_with("The network took "), "{caption:?}");
-    assert!(caption.detail.starts_with("2 messages between n1 and n2 took "), "{caption:?}");
+    assert!(caption.detail.starts_with("2 messages between Ashburn and London took "), "{caption:?}");
     assert_eq!(arrows(&lab).stop, None);
+}
+
+#[test]
+fn the_caption_adds_up_all_links_between_two_sites() {
+    let mut lab = silent(1);
+    send(&mut lab, BO);
+    let caption = lab.follow.caption(lab.run(Side::A));
+    assert!(caption.detail.starts_with("4 messages between Ashburn and London took "), "{caption:?}");
 }
 
 #[test]

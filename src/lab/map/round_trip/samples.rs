@@ -1,4 +1,4 @@
-//! Chooses the recent writes whose traces stand for each client's writes.
+//! Chooses the recent writes whose traces represent each client's writes.
 
 use std::rc::Rc;
 
