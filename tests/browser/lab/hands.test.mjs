@@ -217,6 +217,8 @@ test('the “…” beside a node opens its menu by a tap, which presses nothing
 
 test('while one holds a node, another presses pause', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, PHONE);
+  // The lines under the map change as the run plays, which would move the play button between two taps.
+  await page.locator('.caption-row').evaluate((row) => { row.style.cssText = 'height: 4rem; min-height: 4rem; overflow: hidden'; });
   await play(page, true);
   const node = page.locator('[data-node="n3"]');
   const from = await centre(node);
@@ -224,7 +226,6 @@ test('while one holds a node, another presses pause', async () => {
   const held = { x: from.x + 30, y: from.y + 20, id: 1 };
   await touch('touchStart', { ...from, id: 1 });
   await touch('touchMove', held);
-  // The first gesture replaces the hint under the map, which moves the time bar.
   await page.getByText('Action: moved n3').first().waitFor();
   await settled(page);
   const pause = await centre(control(page, 'play'));
