@@ -166,7 +166,7 @@ impl ByzantineLimit {
     }
 }
 
-/// What a node stores in its role.
+/// The kind of data that a node stores in its role.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stores {
     /// The clients' data, or its share of that data.

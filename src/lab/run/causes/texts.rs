@@ -82,7 +82,7 @@ texts! {
     responds_with_error(node, why) = "{node} responds with an error⟦ (“{why}”)⟧";
     requests_stall_at(node) = "requests stall at {node}";
 
-    // What a node does with that request
+    // These follow the name of the node that has the request.
     waits_for(nodes) = "waits for {nodes}";
     is_cut_off_from(nodes) = "can’t reach {nodes}";
     DOESNT_GET_IT = "doesn’t get the request";
