@@ -26,6 +26,7 @@ const STYLE_SHEETS: [(&str, &[&str]); 4] = [
 const LAB_STYLES: &[&str] = &[
     "diagram",
     "lab/base",
+    "shards/base",
     "lab/guided",
     "lab/views/node_state",
     "lab/sharding",
@@ -137,7 +138,7 @@ mod tests {
         let styles = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/styles");
         let listed = STYLE_SHEETS.iter().flat_map(|(_, parts)| *parts);
         let listed: Vec<PathBuf> = listed.map(|part| styles.join(format!("{part}.css"))).collect();
-        for folder in ["lab", "lab/views", "site"] {
+        for folder in ["lab", "lab/views", "shards", "site"] {
             for sheet in files(&styles.join(folder), &["css"]).expect("the folder exists") {
                 assert!(listed.contains(&sheet), "{} is in no list", sheet.display());
             }

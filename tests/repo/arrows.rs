@@ -13,6 +13,8 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("scenario", &["sim", "texts", "protocols", "checkers"]),
     ("diagram", &["sim", "texts", "scenario"]),
     ("diagram-page", &["sim", "texts", "diagram"]),
+    ("shards", &["sim", "texts", "protocols", "scenario"]),
+    ("shards-page", &["sim", "texts", "shards"]),
     ("scenes", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
     ("scenes-page", &["texts", "diagram", "diagram-page", "scenes"]),
     ("site", &["scenario", "scenes", "scenes-page", "svg"]),
@@ -27,6 +29,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
             "checkers",
             "scenario",
             "diagram",
+            "shards",
             "scenes",
             "experiments",
             "gradebook",
@@ -45,6 +48,8 @@ const ALLOWED: &[(&str, &[&str])] = &[
             "experiments",
             "diagram",
             "diagram-page",
+            "shards",
+            "shards-page",
             "scenes-page",
             "gradebook",
             "lab",
@@ -80,7 +85,7 @@ fn no_arrow_points_up() {
 #[test]
 fn only_the_page_knows_the_web() {
     for (crate_name, _) in ALLOWED.iter().filter(|(name, _)| {
-        !["site", "diagram-page", "scenes-page", "lab-page", "bindgen-tool"].contains(name)
+        !["site", "diagram-page", "shards-page", "scenes-page", "lab-page", "bindgen-tool"].contains(name)
     }) {
         for web in ["yew", "gloo", "web-sys", "wasm-bindgen", "js-sys"] {
             let uses = manifest(crate_name).lines().any(|line| line.starts_with(web));

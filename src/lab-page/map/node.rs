@@ -5,7 +5,7 @@ use netsplit_lab::map::health::ReplicaState;
 use netsplit_lab::map::layout::cards::SIGN;
 use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
 use netsplit_lab::map::picture::{BLOCK, Housing, MapPicture, NodeMark, joined};
-use netsplit_lab::sharding::ShardReplica;
+use netsplit_shards::ShardReplica;
 
 use super::{menu_button, summary, texts};
 use crate::browser::platform::element_id;

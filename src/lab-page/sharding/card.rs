@@ -1,8 +1,8 @@
 //! The card of the selected shard: its keys, replicas and load, and a button for each change.
 
-use netsplit_lab::sharding::LabelledShard;
 use netsplit_lab::sharding::actions::toggle_shard_card;
-use netsplit_lab::sharding::space::Shape;
+use netsplit_shards::LabelledShard;
+use netsplit_shards::space::Shape;
 use netsplit_sim::action::Reshape;
 
 use super::{ShardingView, texts};

@@ -3,7 +3,7 @@
 use gloo::utils::document;
 use netsplit_lab::geometry::Point;
 use netsplit_lab::sharding::actions::{DragItem, Place};
-use netsplit_lab::sharding::space::border_at;
+use netsplit_shards::space::border_at;
 use netsplit_sim::action::Reshape;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, MouseEvent, PointerEvent};

@@ -1,8 +1,8 @@
 //! Draws the key space as a bar or a ring, with each shard coloured by its load.
 
-use netsplit_lab::sharding::LabelledShard;
 use netsplit_lab::sharding::actions::toggle_shard_card;
-use netsplit_lab::sharding::space::{Piece, Shape, Tick, points};
+use netsplit_shards::LabelledShard;
+use netsplit_shards::space::{Piece, Shape, Tick, points};
 use netsplit_sim::action::Reshape;
 
 use super::{ShardingView, at, point, texts};

@@ -10,8 +10,8 @@ mod nodes;
 mod queries;
 pub(crate) mod texts;
 
-use netsplit_lab::sharding::space::{Shape, Space};
-use netsplit_lab::sharding::{LabelledShard, Load, Shards};
+use netsplit_shards::space::{Shape, Space};
+use netsplit_shards::{LabelledShard, Shards, demand::Demand};
 use netsplit_sim::frame::Status;
 use netsplit_sim::sharding::ShardState;
 
@@ -28,7 +28,7 @@ struct ShardingView<'a> {
     handle: &'a Handle,
     lab: &'a Lab,
     sharding: Shards<'a>,
-    load: Load,
+    load: Demand,
     space: Space,
 }
 
@@ -40,10 +40,11 @@ fn ShardingPanel(HandleProps { handle }: &HandleProps) -> Html {
         handle.listen(move |handle, event| action(&mut held.borrow_mut(), &event, handle))
     };
     let lab = &*handle.read();
-    let (Some(sharding), Some(about)) = (Shards::shown(lab.shown_run()), lab.shown_run().scheme()) else {
+    let (Some(sharding), Some(about)) = (lab.shown_run().shards(), lab.shown_run().scheme()) else {
         return html! {};
     };
-    let load = Load::of(lab.shown_run().session.cluster().history(), sharding.map, lab.shown_run().frame.now);
+    let load =
+        Demand::of(lab.shown_run().session.cluster().history(), sharding.map, lab.shown_run().frame.now);
     let space = Space::of(sharding.map, about.ordered, &load);
     let view = ShardingView { handle, lab, sharding, load, space };
     let (shape, caption) = match view.space.shape {

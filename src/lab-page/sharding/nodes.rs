@@ -1,9 +1,9 @@
 //! A card for each node, in the cluster or standing by, with a block for each replica that it holds.
 
-use netsplit_lab::sharding::ShardReplica;
 use netsplit_lab::sharding::actions::toggle_shard_card;
-use netsplit_lab::sharding::space::Shape;
 use netsplit_lab::workspace::editing::Reach;
+use netsplit_shards::ShardReplica;
+use netsplit_shards::space::Shape;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::sharding::ControllerRole;
 

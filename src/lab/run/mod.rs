@@ -24,6 +24,9 @@ pub mod value_colours;
 use netsplit_protocols::partitioning;
 use netsplit_scenario::model::{Lock, Locks, StepAction};
 use netsplit_scenario::{Problem, Scenario, Session};
+use netsplit_shards::Shards;
+use netsplit_shards::health::Health;
+use netsplit_shards::load::Load;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::{Endpoint, EndpointKind, Key, NodeId, OpId};
@@ -56,6 +59,9 @@ pub struct Run {
     traces: Traces,
     /// The node that has each key, if the cluster is sharded.
     pub(crate) owners: Option<Owners>,
+    /// Empty without sharding.
+    pub shard_health: Health,
+    pub load: Load,
     /// The length of the meters' time axis. `None` if clients send only scripted requests.
     pub(crate) axis_span: Option<Span>,
     pub(crate) previous_protocol: Option<PreviousProtocol>,
@@ -85,6 +91,8 @@ impl Run {
             markers: Markers::default(),
             traces: Traces::default(),
             owners: None,
+            shard_health: Health::default(),
+            load: Load::default(),
             previous_protocol: None,
             selected: None,
             pointed_write: None,
@@ -100,6 +108,9 @@ impl Run {
         self.session.frame(&mut self.frame);
         self.project_sites();
         self.follow_owners();
+        let shards = Shards::of(&self.frame, self.pointed);
+        self.shard_health = shards.map_or_else(Health::default, |shards| Health::of(&self.session, &shards));
+        self.load = Load::of(&self.session, &self.frame);
         self.sides = Partition::of(&self.frame);
         let (cluster, cast) = (self.session.cluster(), self.cast());
         self.versions.follow(cluster.history(), &cast);
@@ -189,6 +200,11 @@ impl Run {
     pub fn protocols(&self) -> impl Iterator<Item = &'static netsplit_protocols::Entry> + use<> {
         let is_sharded = self.session.scenario().partitioning.is_some();
         netsplit_protocols::ALL.iter().filter(move |entry| !is_sharded || entry.sharded.is_some())
+    }
+
+    /// `None` without sharding, and from the viewpoint of one node.
+    pub fn shards(&self) -> Option<Shards<'_>> {
+        Shards::of(&self.frame, self.pointed).filter(|_| self.shows_shards())
     }
 
     pub fn scheme(&self) -> Option<partitioning::About> {

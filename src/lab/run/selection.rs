@@ -2,10 +2,12 @@
 //! inspector its card.
 
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::{Endpoint, EventId, Key, MessageId, NodeId, OpId, SiteId};
+use netsplit_sim::ids::{Endpoint, EventId, MessageId, NodeId, OpId, SiteId};
 use netsplit_sim::trace::Event;
 
 use super::Run;
+
+pub use netsplit_shards::Pointed;
 
 /// An element of the map that can be focused, clicked or dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,15 +26,6 @@ pub enum Selected {
     Event(EventId),
     /// A message that may have arrived long ago.
     Message(MessageId),
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Pointed {
-    /// A shard, identified by one of its keys, because the key stays valid if another shard replaces it.
-    pub shard: Option<Key>,
-    pub node: Option<NodeId>,
-    /// A key of the shard whose card is open.
-    pub chosen: Option<Key>,
 }
 
 impl Run {

@@ -15,10 +15,10 @@ use crate::describe;
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::{PerSide, Side};
-use crate::sharding::{LabelledShard, Shards};
 use crate::workspace::Workspace;
 use crate::workspace::editing::Reach;
 use crate::workspace::locks::Lock;
+use netsplit_shards::LabelledShard;
 
 /// The note of a protocol that refuses a change.
 const REFUSED: &str = "refused a change";
@@ -153,7 +153,7 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some((least, most)) = Shards::shown(&workspace.runs[side]).map(|shards| shards.room(from)) else {
+        let Some((least, most)) = workspace.runs[side].shards().map(|shards| shards.room(from)) else {
             return;
         };
         let to = to.clamp(least, most);
@@ -213,8 +213,8 @@ impl Sharding {
             }
             // Dropping on a node means dropping in its zone.
             (DragItem::Node(node), Place::Node(other)) => {
-                let inside = Shards::shown(&workspace.runs[side])
-                    .is_some_and(|shards| shards.map.nodes.contains(&other));
+                let inside =
+                    workspace.runs[side].shards().is_some_and(|shards| shards.map.nodes.contains(&other));
                 self.set_membership(workspace, side, Reach::BothRuns, node, inside);
             }
             (DragItem::Shard(..), Place::Zone(_)) | (DragItem::Split(_), _) => {}
@@ -234,7 +234,7 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some(shards) = Shards::shown(&workspace.runs[side]) else { return };
+        let Some(shards) = workspace.runs[side].shards() else { return };
         let Some(held) = shards.holder(key) else { return };
         let name = workspace.runs[side].names.node(to);
         let mut owners = held.shard.members.clone();
@@ -258,7 +258,7 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some(shards) = Shards::shown(&workspace.runs[side]) else { return };
+        let Some(shards) = workspace.runs[side].shards() else { return };
         let Some(held) = shards.holder(key) else { return };
         let mut rest = held.shard.members.clone();
         rest.retain(|node| *node != gone);
@@ -278,8 +278,7 @@ impl Sharding {
         inside: bool,
     ) {
         if !workspace.allows(side, Lock::Protocol)
-            || Shards::shown(&workspace.runs[side])
-                .is_none_or(|shards| shards.map.nodes.contains(&node) == inside)
+            || workspace.runs[side].shards().is_none_or(|shards| shards.map.nodes.contains(&node) == inside)
         {
             return;
         }
@@ -317,14 +316,14 @@ pub(super) fn would_lose_a_change(run: &Run) -> bool {
 
 /// Opens or closes the card of the shard that has a key.
 pub fn toggle_shard_card(run: &mut Run, key: Key) {
-    let is_open = Shards::shown(run)
-        .is_some_and(|shards| shards.holder(key).is_some_and(|shard| shards.is_chosen(shard)));
+    let is_open =
+        run.shards().is_some_and(|shards| shards.holder(key).is_some_and(|shard| shards.is_chosen(shard)));
     run.pointed.chosen = (!is_open).then_some(key);
 }
 
 /// The current layout, with only the parts updated that decide whether a change is valid.
 fn layout_now(run: &Run) -> Option<Layout> {
-    let (shards, about) = (Shards::shown(run)?, run.scheme()?);
+    let (shards, about) = (run.shards()?, run.scheme()?);
     let mut layout = run.session.layout()?;
     layout.nodes.clone_from(&shards.map.nodes);
     if about.ordered {

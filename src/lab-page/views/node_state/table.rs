@@ -2,11 +2,11 @@
 
 use netsplit_lab::run::Run;
 use netsplit_lab::run::value_colours::HUES;
-use netsplit_lab::sharding::ShardReplica;
 use netsplit_lab::views::node_state::log::{Entry, LogRow, Slot};
 use netsplit_lab::views::node_state::values::{Stored, Values};
 use netsplit_lab::views::node_state::{Election, Overview, Row, shard_of};
 use netsplit_lab::views::replicas::keys::State;
+use netsplit_shards::ShardReplica;
 
 use super::details::chip;
 use super::shapes::{bar, fact, first, tally};

@@ -6,7 +6,7 @@ use netsplit_sim::sharding::ShardMap;
 use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::run::key_owners::Owners;
-use crate::sharding::space::turn;
+use netsplit_shards::space::turn;
 
 /// With more virtual nodes or keys than this, the ring shows only those that the last change concerns.
 const MOST_MARKS: usize = 120;

@@ -8,7 +8,6 @@ use netsplit_sim::ids::{ClientId, Key, NodeId};
 use super::model::Item;
 use super::texts;
 use crate::map::Map;
-use crate::sharding::Shards;
 use crate::{describe, units};
 
 const SCANNED: u32 = 10;
@@ -42,7 +41,7 @@ impl Map<'_> {
     }
 
     pub(crate) fn membership(&self, node: NodeId) -> Vec<Item> {
-        let Some(shards) = Shards::shown(self.run) else { return Vec::new() };
+        let Some(shards) = self.run.shards() else { return Vec::new() };
         let item = |name, text, hint, change| Item::new(name, text, hint, Action::Reshape(change));
         let leave = || item("leave", texts::LEAVE, texts::LEAVE_HINT, Reshape::Leave(node));
         let remove = texts::REMOVE_HINT;

@@ -10,8 +10,8 @@ use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
-use crate::sharding::{ShardReplica, Shards};
 use crate::{describe, units};
+use netsplit_shards::{ShardReplica, Shards};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct EndpointMark {

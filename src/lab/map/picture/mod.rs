@@ -17,9 +17,9 @@ use crate::geometry::{Point, Size};
 use crate::map::layout::cards::SiteCard;
 use crate::map::layout::detail::Detail;
 use crate::run::projection::project;
-use crate::sharding::Shards;
 use crate::{describe, units};
 use endpoints::{Marks, add_copies};
+use netsplit_shards::Shards;
 
 pub use crate::map::layout::detail::{BLOCK, CLIENT_RADIUS, NODE_RADIUS};
 

@@ -20,12 +20,12 @@ use crate::run::Run;
 use crate::run::selection::Pointed;
 use crate::run::side::Side;
 use crate::setup::headline;
-use crate::sharding::Shards;
-use crate::sharding::space::{points, turn};
 use crate::views::node_state::Overview;
 use crate::views::node_state::log::Slot;
 use crate::views::replicas::log::Logs;
 use crate::workspace::Workspace;
+use netsplit_shards::Shards;
+use netsplit_shards::space::{points, turn};
 
 /// As many logs and entries as can be read from the back of a room.
 const LOGS: usize = 7;

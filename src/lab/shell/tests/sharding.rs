@@ -15,10 +15,10 @@ use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::controls::{AppliesFrom, Entry};
 use crate::setup::settings::{self, Settings};
-use crate::sharding::Shards;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::workspace::locks::Lock;
+use netsplit_shards::Shards;
 
 fn open(title: &str) -> Lab {
     let mut lab = lab();
@@ -33,7 +33,7 @@ fn play(lab: &mut Lab, virtual_ms: u32) {
 }
 
 fn split(lab: &Lab) -> Shards<'_> {
-    Shards::shown(lab.run(Side::A)).expect("the data is split")
+    lab.run(Side::A).shards().expect("the data is split")
 }
 
 /// The shards with their owners: `A n1, B n2`.
@@ -62,7 +62,7 @@ fn only_a_sharded_run_has_shards_to_show() {
     );
     assert_eq!(shown(&lab), "A n1, B n2, C n1+n2");
     lab.open_example(0);
-    assert!(Shards::shown(lab.run(Side::A)).is_none());
+    assert!(lab.run(Side::A).shards().is_none());
 }
 
 #[test]

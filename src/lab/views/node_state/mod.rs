@@ -13,9 +13,9 @@ use netsplit_sim::time::Span;
 use super::replicas::log::Logs;
 use crate::page::announcer::describe_state;
 use crate::run::Run;
-use crate::sharding::{ShardReplica, Shards};
 pub use focus::Focus;
 use log::{LogRow, LogWindow};
+use netsplit_shards::ShardReplica;
 use values::Values;
 
 /// More nodes than this don't fit in the panel, so it begins with a census, and lists the leaders first.
@@ -82,7 +82,7 @@ pub fn is_crowded(run: &Run) -> bool {
 
 /// The label of the shard that has a key, if the cluster is sharded.
 pub fn shard_of(run: &Run, key: Key) -> Option<String> {
-    Some(Shards::shown(run)?.holder(key)?.label.clone())
+    Some(run.shards()?.holder(key)?.label.clone())
 }
 
 impl Overview {
@@ -124,7 +124,7 @@ impl Overview {
         }
         overview.add_columns(inspections, key);
         overview.drop_ages_of_concurrent_values();
-        if let Some(shards) = Shards::shown(run) {
+        if let Some(shards) = run.shards() {
             overview.rows.iter_mut().for_each(|row| row.shards = Some(shards.copies(row.id)));
         }
         (overview, more)

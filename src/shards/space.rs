@@ -5,7 +5,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::ShardMap;
 
-use super::Load;
+use crate::demand::Demand;
 
 /// With more keys than this on a bar, neighbours share a tick.
 const TICKS: usize = 160;
@@ -51,7 +51,7 @@ pub struct Tick {
 
 impl Space {
     /// `ordered`: whether the scheme keeps the order of keys.
-    pub fn of(map: &ShardMap, ordered: bool, load: &Load) -> Self {
+    pub fn of(map: &ShardMap, ordered: bool, load: &Demand) -> Self {
         let picture = &map.picture;
         let owner = |key: Key| usize::from(map.owners[key.0 as usize]);
         let mut keys: Vec<Key> = (0..map.owners.len() as u32).map(Key).collect();
@@ -91,7 +91,7 @@ impl Space {
 }
 
 /// A hash value as a fraction of the ring.
-pub(crate) fn turn(place: u64) -> f64 {
+pub fn turn(place: u64) -> f64 {
     place as f64 / 18_446_744_073_709_551_616.0
 }
 

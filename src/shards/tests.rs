@@ -11,6 +11,8 @@ use netsplit_sim::time::Time;
 
 use super::space::{Shape, Space, border_at, points};
 use super::*;
+use crate::demand::Demand;
+use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap, ShardState};
 
 fn n(number: u16) -> NodeId {
     NodeId(number - 1)
@@ -142,9 +144,9 @@ fn the_only_controllers_shard_map_is_preferred_if_available() {
 fn shards_have_letters_and_a_load() {
     let map = chapter();
     assert_eq!(labels(&map), ["A", "B", "C"]);
-    let load = Load::of(&reads(&[0, 0, 0, 4], 1_500), &map, Time(2_000_000_000));
+    let load = Demand::of(&reads(&[0, 0, 0, 4], 1_500), &map, Time(2_000_000_000));
     assert_eq!(load.by_shard, [3.0, 1.0, 0.0]);
-    assert_eq!([0, 1, 2].map(|place| load.heat(place)), [3, 1, 0], "of 5 per second");
+    assert_eq!([0, 1, 2].map(|place| load.heat(place)), [5, 2, 0]);
 }
 
 #[test]
@@ -153,17 +155,17 @@ fn only_the_last_second_counts_as_load() {
     let mut history = reads(&[8, 8], 100);
     let late = reads(&[0, 4], 1_500).operations;
     history.operations.extend(late);
-    let load = Load::of(&history, &map, Time(2_000_000_000));
+    let load = Demand::of(&history, &map, Time(2_000_000_000));
     assert_eq!(load.by_shard, [1.0, 1.0, 0.0]);
     // In a run shorter than a second, the rate is over the time so far.
-    assert_eq!(Load::of(&reads(&[0], 100), &map, Time(200_000_000)).by_shard, [5.0, 0.0, 0.0]);
+    assert_eq!(Demand::of(&reads(&[0], 100), &map, Time(200_000_000)).by_shard, [5.0, 0.0, 0.0]);
 }
 
 #[test]
-fn more_shards_than_letters_have_numbers() {
+fn double_letters_follow_z() {
     let shards: Vec<Shard> = (0..27).map(|id| shard(id + 1, &[id], &[1])).collect();
     let labels = labels(&map(shards, 27));
-    assert_eq!((labels[0].as_str(), labels[26].as_str()), ("1", "27"));
+    assert_eq!((labels[0].as_str(), labels[26].as_str()), ("A", "AA"));
 }
 
 #[test]
@@ -196,7 +198,7 @@ fn pointing_highlights_a_shards_replicas_or_a_nodes_shards() {
 #[test]
 fn ranges_are_a_bar_with_split_points_between_them() {
     let map = chapter();
-    let load = Load::of(&reads(&[0, 0, 0, 4], 1_500), &map, Time(2_000_000_000));
+    let load = Demand::of(&reads(&[0, 0, 0, 4], 1_500), &map, Time(2_000_000_000));
     let space = Space::of(&map, true, &load);
     assert_eq!(space.shape, Shape::Ranges);
     let pieces: Vec<_> = space.pieces.iter().map(|piece| (piece.shard, piece.from, piece.to)).collect();
@@ -219,7 +221,7 @@ fn ranges_are_a_bar_with_split_points_between_them() {
 fn many_keys_share_ticks_but_never_across_shards() {
     let keys: Vec<u32> = (0..1_000).collect();
     let map = map(vec![shard(1, &keys[..333], &[1]), shard(2, &keys[333..], &[2])], 1_000);
-    let ticks = Space::of(&map, true, &Load::default()).ticks;
+    let ticks = Space::of(&map, true, &Demand::default()).ticks;
     assert!((100..=160).contains(&ticks.len()), "{}", ticks.len());
     assert!(ticks.iter().all(|tick| (tick.at < 0.333) == (tick.shard == 0)));
 }
@@ -228,7 +230,7 @@ fn many_keys_share_ticks_but_never_across_shards() {
 fn hashed_keys_without_ring_positions_are_ordered_by_owner() {
     // As with modulo: even keys on n2, odd ones on n1.
     let map = map(vec![shard(1, &[0, 2, 4], &[2]), shard(2, &[1, 3, 5], &[1])], 6);
-    let space = Space::of(&map, false, &Load::default());
+    let space = Space::of(&map, false, &Demand::default());
     assert_eq!(space.shape, Shape::Owners);
     assert_eq!(space.pieces.iter().map(|piece| piece.shard).collect::<Vec<_>>(), [1, 0], "n1 first");
 }
@@ -241,7 +243,7 @@ fn a_ring_has_keys_nodes_and_the_arcs_before_them() {
         places: Rc::from([at(0.1), at(0.3), at(0.5), at(0.9)]),
         points: Rc::from([(at(0.25), n(1)), (at(0.75), n(2))]),
     };
-    let space = Space::of(&map, false, &Load::default());
+    let space = Space::of(&map, false, &Demand::default());
     assert_eq!(space.shape, Shape::Ring);
     let arcs: Vec<_> = space.pieces.iter().map(|arc| (arc.shard, arc.from, arc.to)).collect();
     assert_eq!(

@@ -1,0 +1,43 @@
+//! The letter and the colour of a shard, which it keeps in every picture.
+
+use netsplit_sim::sharding::{Shard, ShardMap};
+
+const LETTERS: usize = 26;
+/// The number of colours in `shards/base.css`.
+pub const COLOURS: usize = 6;
+/// With more shards than this, colours no longer help to tell them apart.
+const COLOURED_SHARDS: usize = 12;
+
+/// A to Z, and then AA, AB and so on.
+pub fn label(shard: &Shard) -> String {
+    let (mut rest, mut letters) = (usize::from(shard.label.0) + 1, String::new());
+    while rest > 0 {
+        letters.insert(0, char::from(b'A' + ((rest - 1) % LETTERS) as u8));
+        rest = (rest - 1) / LETTERS;
+    }
+    letters
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Colour {
+    index: usize,
+    /// Whether the map has so many shards that only selected and unhealthy ones are coloured.
+    pub is_muted: bool,
+}
+
+impl Colour {
+    pub fn of(map: &ShardMap, shard: &Shard) -> Self {
+        Self { is_muted: map.shards.len() > COLOURED_SHARDS, ..Self::nth(usize::from(shard.label.0)) }
+    }
+
+    /// The colours repeat.
+    pub fn nth(index: usize) -> Self {
+        Self { index: index % COLOURS, is_muted: false }
+    }
+
+    /// The class that sets `--shard` and `--shard-pale`.
+    pub fn class(self) -> &'static str {
+        const CLASSES: [&str; COLOURS] = ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5"];
+        CLASSES[self.index]
+    }
+}
