@@ -17,6 +17,7 @@ pub mod selection;
 mod shops;
 pub mod side;
 mod sites;
+pub(crate) mod spotlight;
 pub(crate) mod texts;
 pub mod time_scale;
 pub mod value_colours;
@@ -69,6 +70,8 @@ pub struct Run {
     /// The write that is highlighted in the replicas and in the messages that carry it.
     pub pointed_write: Option<OpId>,
     pub pointed: Pointed,
+    /// It is set while a request of a sharded cluster is followed.
+    pub(crate) spotlight: Option<spotlight::Spotlight>,
     /// If set, the page shows only what this node knows.
     pub viewpoint: Option<NodeId>,
     /// In a guided scene the map leaves out the protocol's roles.
@@ -97,6 +100,7 @@ impl Run {
             selected: None,
             pointed_write: None,
             pointed: Pointed::default(),
+            spotlight: None,
             viewpoint: None,
             is_guided: false,
         }
