@@ -1,2 +1,4 @@
 //! Draws the pictures of [`netsplit_shards`]: plain data in, markup out. The owner decides what a click or a drag does.
 //! The styles are in `static/styles/shards/`.
+
+pub mod headline;

@@ -69,13 +69,13 @@ impl MapHost {
     }
 
     /// The title is for comparisons.
-    pub(crate) fn view(&self, handle: &Handle, title: Option<&String>) -> Html {
+    pub(crate) fn view(&self, handle: &Handle, title: Option<&String>, band: fn(&Handle) -> Html) -> Html {
         let Some(picture) = &self.picture else { return html! {} };
         let handle = handle.to(self.handle.target());
 
         html! {
             <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
-                canvas={self.canvas.clone()} ground={self.element.clone()}>
+                canvas={self.canvas.clone()} ground={self.element.clone()} band={band(&handle)}>
                 { crate::results::status::why_badges(&handle) }
                 { crate::follow::map_layer(&handle) }
                 <MenuView {handle} />

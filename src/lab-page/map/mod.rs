@@ -42,6 +42,9 @@ pub(crate) struct MapProps {
     /// The run's title in a comparison.
     #[prop_or_default]
     pub(crate) title: AttrValue,
+    /// The headline and the key space of a sharded cluster.
+    #[prop_or_default]
+    pub(crate) band: Html,
     pub(crate) children: Html,
 }
 
@@ -60,6 +63,7 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
     html! {
         <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
+            { props.band.clone() }
             <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
                 aria-label={texts::MAP_HELP}>
                 <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.picture) }</svg>

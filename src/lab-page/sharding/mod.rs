@@ -1,6 +1,7 @@
 //! The sharding panel: the key space as a bar or a ring, the nodes with their replicas, moves in progress, and metrics. Every
 //! drag action also has a button.
 
+pub(crate) mod band;
 mod card;
 mod drag;
 mod key_space;

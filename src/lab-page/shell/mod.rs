@@ -37,6 +37,7 @@ use crate::results::meters::Meters;
 use crate::results::status::{StatusLine, WhyPanel};
 use crate::setup::headline::Headline;
 use crate::setup::{flaw, revision};
+use crate::sharding::band::band;
 use crate::share::{self, LockedLine, embed_caption, embed_foot};
 use crate::shell::announcer::LiveRegion;
 use crate::shell::arrival::Arrival;
@@ -190,7 +191,7 @@ impl Component for Shell {
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
                         <div class="stages">
                             { for self.maps.iter().enumerate().map(|(side, host)| {
-                                host.view(handle, titles.as_ref().map(|titles| &titles[side]))
+                                host.view(handle, titles.as_ref().map(|titles| &titles[side]), band)
                             }) }
                         </div>
                         if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) } }

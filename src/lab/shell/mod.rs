@@ -9,6 +9,7 @@ mod display;
 mod downloads;
 mod following;
 mod frame;
+mod headline;
 mod navigation;
 mod reports;
 #[cfg(test)]

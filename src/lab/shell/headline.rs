@@ -1,0 +1,24 @@
+//! Chooses the headline above the map of a sharded cluster, from the features that may have one.
+
+use netsplit_shards::headline::{self, Headline};
+
+use super::Lab;
+use crate::run::side::Side;
+
+impl Lab {
+    /// The most important thing to say about the shards. `None` without sharding, and from the viewpoint of one node.
+    pub fn band_headline(&self, side: Side) -> Option<Headline> {
+        let run = self.run(side);
+        let shards = run.shards()?;
+        let news = None
+            // A followed request.
+            .or_else(|| None)
+            // Keys that are unavailable.
+            .or_else(|| None)
+            // An overloaded node.
+            .or_else(|| None)
+            // Keys that move.
+            .or_else(|| None);
+        Some(news.unwrap_or_else(|| headline::overview(&shards)))
+    }
+}
