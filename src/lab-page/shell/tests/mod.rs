@@ -163,7 +163,7 @@ const PARTS: &[(&str, Draw)] = &[
     ("stage", |handle| {
         let mut host = MapHost::of_a(handle);
         host.renew();
-        host.view(handle, None)
+        host.view(handle, None, crate::sharding::band::band)
     }),
     ("evidence", |handle| html! { <EvidenceView handle={handle.clone()} /> }),
     ("history", |handle| html! { <HistoryView handle={handle.clone()} /> }),
