@@ -23,6 +23,9 @@ pub const WELCOME: &str = "three-cities";
 /// The ids of the other introductory examples. Like that of [`WELCOME`], their note is a hint for the first step.
 pub const BEGINNINGS: [&str; 3] = ["two-shops", "first-one-fails", "five-on-three-continents"];
 
+/// The groups that a browser's menu shows without scrolling.
+const FIRST_GROUPS: [&str; 2] = ["Replication", "Sharding"];
+
 pub struct Example {
     /// The name of its file in `static/runs`, without `.toml`.
     pub id: &'static str,
@@ -76,15 +79,19 @@ impl Example {
     /// steps are fine, because the note asks for them.
     pub(crate) fn is_true_of(&self, scenario: &Scenario) -> bool {
         let own = self.unpacked();
+        // An older link has an earlier version of the example, which its own note describes.
+        if scenario.note != own.note && scenario.keys != own.keys {
+            return true;
+        }
         (&own.protocol, &own.partitioning, own.nodes.len())
             == (&scenario.protocol, &scenario.partitioning, scenario.nodes.len())
             && own.script.iter().all(|step| scenario.script.contains(step))
     }
 }
 
-/// The menu's headings in the order of their first appearance, each with the indices in [`ALL`] of its examples.
+/// The menu's headings, first [`FIRST_GROUPS`] and then in the order of their first appearance, each with the indices in [`ALL`] of its examples.
 pub fn menu() -> Vec<(&'static str, Vec<usize>)> {
-    let mut groups: Vec<(&str, Vec<usize>)> = Vec::new();
+    let mut groups: Vec<(&str, Vec<usize>)> = FIRST_GROUPS.map(|group| (group, Vec::new())).into();
     for (number, example) in ALL.iter().enumerate() {
         match groups.iter_mut().find(|(group, _)| *group == example.group) {
             Some((_, numbers)) => numbers.push(number),

@@ -72,6 +72,38 @@ fn the_menu_lists_every_example_once_in_a_few_short_groups() {
 }
 
 #[test]
+fn the_menu_shows_the_sharding_examples_without_scrolling() {
+    // Chrome shows 20 rows, and the first may be the user's own run.
+    let groups = menu();
+    let sharding = groups.iter().position(|(heading, _)| *heading == "Sharding").expect("it is a group");
+    let rows: usize = groups[..=sharding].iter().map(|(_, numbers)| 1 + numbers.len()).sum();
+    assert!(rows < 20, "{rows}");
+}
+
+#[test]
+fn every_sharding_example_fills_the_meters_within_five_seconds() {
+    for (number, example) in ALL.iter().enumerate().filter(|(_, example)| example.group == "Sharding") {
+        let mut lab = lab();
+        lab.open_example(number);
+        settle(&mut lab);
+        play_on(&mut lab, 5 * example.ms_per_second);
+        let meters = lab.meters_view().meters;
+        assert!(meters.iter().all(|meter| !meter.headline.is_measuring), "{}", example.id);
+    }
+}
+
+#[test]
+fn a_link_to_an_earlier_version_of_an_example_keeps_its_note() {
+    let note = "By 2 s all 60 keys are written. Predict how many have to move when a fifth node joins, then click \
+        “Add a node”. Is any write lost while they move?";
+    let mut old = Scenario { note: note.to_owned(), keys: 60, ..scenario("fifth-node-ring") };
+    old.partitioning.as_mut().expect("it is sharded").parameters.remove("chunk");
+    let example = origin(&old).expect("its note is a former one");
+    assert!(example.is_true_of(&old));
+    assert!(!example.is_true_of(&Scenario { note: example.note.to_owned(), ..old }));
+}
+
+#[test]
 fn a_link_with_a_former_note_opens_as_its_example() {
     let example = &ALL[place_of("first-one-fails")];
     let note = "n1 says “done” before the others have a write. In a moment its lines will fail.".to_owned();
