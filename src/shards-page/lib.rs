@@ -2,3 +2,4 @@
 //! The styles are in `static/styles/shards/`.
 
 pub mod headline;
+pub mod key_dots;

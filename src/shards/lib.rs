@@ -5,6 +5,7 @@ pub mod demand;
 pub mod headline;
 pub mod health;
 pub mod load;
+pub mod moves;
 pub mod names;
 mod overview;
 pub mod space;

@@ -27,6 +27,7 @@ const LAB_STYLES: &[&str] = &[
     "diagram",
     "lab/base",
     "shards/base",
+    "shards/ring",
     "shards/band",
     "lab/guided",
     "lab/views/node_state",

@@ -135,7 +135,6 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
             { for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }
             { for picture.clients.iter().map(|mark| client(mark, picture, prefix, handle)) }
             { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
-            { crate::map::keys::overlay(picture) }
             { for picture.faults.iter().map(fault::tag) }
             { for picture.tolerance.iter().map(summary::tolerance) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }

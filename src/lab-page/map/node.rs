@@ -41,7 +41,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
     let blocks: Vec<&str> = mark.blocks.iter().map(|block| block.label.as_str()).collect();
     // With sharding, the node's keys are drawn on a tray that takes the place of the disc.
     let has_tray = picture.is_sharded && picture.detail != Detail::Dots;
-    let tray = netsplit_lab::map::keys::dots::tray(CENTRE, picture.detail);
+    let tray = Rect::around(CENTRE, if picture.detail == Detail::Cards { 46.0 } else { 19.0 }, radius);
     let own_card = Extent { above: mark.cell.above + SIGN, ..mark.cell }.around(CENTRE);
     html! {
         <g key={id.clone()} {class} transform={translate(endpoint.at)}>
@@ -65,7 +65,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                     { words(mark, picture) }
                     { summary::lines(mark, picture.detail) }
                     { rank(mark, picture.detail) }
-                    if picture.keys.as_ref().is_none_or(|keys| keys.has_letters) { { shards(mark) } }
+                    { shards(mark) }
                 </g>
             }
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {

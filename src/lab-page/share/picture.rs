@@ -47,7 +47,7 @@ const MAP_COLOURS: [(&str, &str); 22] = [
 
 fn style() -> String {
     let colours = COLOURS.iter().chain(&MAP_COLOURS).map(|(name, light)| [*name, ":", *light, ";"].concat());
-    ["svg{", &colours.collect::<String>(), "}", STYLE, MARKS, crate::map::keys::PICTURE_STYLE].concat()
+    ["svg{", &colours.collect::<String>(), "}", STYLE, MARKS].concat()
 }
 
 pub(super) fn svg(picture: &MapPicture, flights: &[Flight]) -> String {
@@ -141,16 +141,5 @@ mod tests {
         }
         assert_eq!(svg.matches("url(").count(), svg.matches("url(#").count());
         assert_eq!(svg.matches("<text ").count(), svg.matches("</text>").count());
-    }
-
-    #[test]
-    fn the_picture_of_a_sharded_cluster_has_its_keys_and_its_ring() {
-        let mut lab = fresh();
-        lab.open_example(netsplit_lab::examples::place_of("fifth-node-ring"));
-        lab.resize(Size { width: 800.0, height: 540.0 });
-        let svg = svg(&lab.picture(Side::A), &[]);
-        // Each key is on its node and on the ring.
-        assert_eq!(svg.matches("class=\"key-dot\"").count(), 2 * 60);
-        assert!(svg.contains(">60 keys</text>") && svg.contains(".ring-arc{"));
     }
 }

@@ -7,7 +7,6 @@
 pub mod flights;
 pub mod health;
 pub(crate) mod input;
-pub mod keys;
 pub mod layout;
 pub mod menu;
 pub mod messages;

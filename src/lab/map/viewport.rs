@@ -95,7 +95,7 @@ impl MapState {
         let clients =
             run.frame.clients.iter().filter(|client| run.is_placed(client)).map(|client| client.id.into());
         let places = nodes.chain(clients).filter(|one| map.is_drawn(*one)).map(|one| run.place_of(one));
-        let mut view = View::fit(places, self.size, map.with_room_for_keys(margin(map)));
+        let mut view = View::fit(places, self.size, margin(map));
         if map.shows_world() {
             view.scale = view.scale.min(CLOSEST_MAP);
         }

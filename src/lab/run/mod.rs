@@ -4,7 +4,6 @@
 
 pub mod causes;
 pub(crate) mod events;
-pub(crate) mod key_owners;
 pub mod large_cluster;
 pub mod markers;
 pub mod messages;
@@ -14,6 +13,7 @@ pub(crate) mod projection;
 pub(crate) mod replicas;
 pub(crate) mod replication_modes;
 pub mod selection;
+mod shard_view;
 mod shops;
 pub mod side;
 mod sites;
@@ -28,6 +28,7 @@ use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_shards::Shards;
 use netsplit_shards::health::Health;
 use netsplit_shards::load::Load;
+use netsplit_shards::moves::Moves;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::{Endpoint, EndpointKind, Key, NodeId, OpId};
@@ -40,7 +41,6 @@ use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
 use crate::run::value_colours::{ValueColours, held_writes};
 use causes::traces::Traces;
-use key_owners::Owners;
 use markers::Markers;
 use previous_protocol::PreviousProtocol;
 use selection::Pointed;
@@ -58,8 +58,10 @@ pub struct Run {
     /// The events that are marked on the time bar.
     pub markers: Markers,
     traces: Traces,
-    /// The node that has each key, if the cluster is sharded.
-    pub(crate) owners: Option<Owners>,
+    /// The node that has each key. Empty without sharding.
+    pub moves: Moves,
+    /// Whether the user has chosen the ring or the bar.
+    pub prefers_ring: Option<bool>,
     /// Empty without sharding.
     pub shard_health: Health,
     pub load: Load,
@@ -93,7 +95,8 @@ impl Run {
             sides: Partition::default(),
             markers: Markers::default(),
             traces: Traces::default(),
-            owners: None,
+            moves: Moves::default(),
+            prefers_ring: None,
             shard_health: Health::default(),
             load: Load::default(),
             previous_protocol: None,
@@ -111,8 +114,10 @@ impl Run {
         self.frame.all_links = draws_all_links(self.session.scenario());
         self.session.frame(&mut self.frame);
         self.project_sites();
-        self.follow_owners();
         let shards = Shards::of(&self.frame, self.pointed);
+        if let Some(shards) = &shards {
+            self.moves.follow(&self.session, shards);
+        }
         self.shard_health = shards.map_or_else(Health::default, |shards| Health::of(&self.session, &shards));
         self.load = Load::of(&self.session, &self.frame);
         self.sides = Partition::of(&self.frame);
@@ -132,7 +137,7 @@ impl Run {
         self.traces = Traces::default();
         self.axis_span = time_scale::axis_span(self.session.scenario());
         self.names = Names::of(self.session.scenario());
-        (self.owners, self.pointed_write, self.pointed) = (None, None, Pointed::default());
+        (self.moves, self.pointed_write, self.pointed) = (Moves::default(), None, Pointed::default());
         // Events, operations and messages have different numbers now.
         self.selected = self.selected.filter(|selected| match selected {
             Selected::Target(Target::Message(_)) => false,

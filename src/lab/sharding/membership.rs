@@ -53,7 +53,8 @@ impl Sharding {
 }
 
 pub fn can_change_membership(workspace: &Workspace, side: Side) -> bool {
-    workspace.runs[side].shown_owners().is_some()
+    workspace.runs[side].shows_shards()
+        && !workspace.runs[side].is_guided
         && !workspace.runs[side].is_locked(Lock::Protocol)
         && workspace.page.assignment().is_none()
 }

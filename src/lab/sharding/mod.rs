@@ -2,4 +2,5 @@
 
 pub mod actions;
 pub mod membership;
+pub mod moves;
 pub(crate) mod texts;

@@ -18,7 +18,7 @@ impl Lab {
             // An overloaded node.
             .or_else(|| None)
             // Keys that move.
-            .or_else(|| None);
+            .or_else(|| crate::sharding::moves::headline(&self.workspace, side));
         Some(news.unwrap_or_else(|| headline::overview(&shards)))
     }
 }

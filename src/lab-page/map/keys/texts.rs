@@ -5,5 +5,4 @@ use netsplit_texts::texts;
 texts! {
     ADD_NODE = "Add a node";
     REMOVE_NODE = "Remove a node";
-    HASH_RING = "hash ring";
 }

@@ -47,7 +47,6 @@ pub struct MapPicture {
     pub moves: Vec<MoveMark>,
     pub chain: Vec<ChainArrow>,
     pub tolerance: Option<ToleranceNote>,
-    pub keys: Option<crate::map::keys::KeysOverlay>,
     /// Why there is no leader; empty if there is one or none is needed.
     pub leaderless: String,
     /// Its length in pixels and in words.
@@ -131,9 +130,7 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
 impl Map<'_> {
     /// `latencies_ms` has each client's recent latency, as the meters show it.
     pub(crate) fn picture(&self, latencies_ms: &[Option<f64>]) -> MapPicture {
-        let mut picture = draw(*self, latencies_ms);
-        self.add_keys(&mut picture);
-        picture
+        draw(*self, latencies_ms)
     }
 
     pub(crate) fn fault_tags(&self) -> Vec<FaultTag> {
@@ -173,7 +170,6 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
     MapPicture {
         size: map.state.size,
         detail: map.detail(),
-        keys: None,
         chain: map.chain_arrows(&links),
         tolerance: tolerance::note(map, || links::endpoint_areas(map)),
         links,

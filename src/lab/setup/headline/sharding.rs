@@ -3,9 +3,9 @@
 use netsplit_protocols::partitioning;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::ParameterValue;
+use netsplit_shards::moves::VIRTUAL_NODES;
 
 use super::{Change, Choice, keep_mode, nodes, texts};
-use crate::run::key_owners::VIRTUAL_NODES;
 use crate::run::side::Side;
 use crate::run::{Run, replication_modes};
 use crate::setup::sharding::change_scheme;

@@ -29,6 +29,7 @@ mod gestures;
 mod links;
 mod long_runs;
 mod manual_actions;
+mod moving_keys;
 mod partitions;
 mod playhead;
 mod playing;

@@ -1,0 +1,1 @@
+//! Tests moving keys on real runs.

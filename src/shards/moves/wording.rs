@@ -1,0 +1,116 @@
+//! The headline and the meters of a change.
+
+use netsplit_scenario::describe::{Names, units};
+use netsplit_sim::ids::NodeId;
+
+use super::{Alternative, Cause, Change, KeyMove, Moves, texts};
+use crate::headline::Headline;
+
+/// Such as “5 of 24 keys move to n5”. A join or a leave keeps its headline until the next change.
+pub fn headline(moves: &Moves, names: &Names) -> Option<Headline> {
+    let change = moves.change.as_ref()?;
+    let gaining = moves.keys.iter().filter(|key| key.gains_replica).count();
+    if change.cause == Cause::Other && (gaining == 0 || !change.is_recent) {
+        return None;
+    }
+    let title = |count: usize, [many, one, past]: [&str; 3]| {
+        let present = if count == 1 { one } else { many };
+        texts::some_keys(count, moves.keys.len(), if change.is_done { past } else { present })
+    };
+    let only = |nodes: &[NodeId]| if let [node] = nodes { Some(names.node(*node)) } else { None };
+    if change.moved == 0 && gaining > 0 {
+        let place = only(&change.receivers).map(texts::on).unwrap_or_default();
+        let verbs = [texts::GET_A_REPLICA, texts::GETS_A_REPLICA, texts::GOT_A_REPLICA];
+        return Some(Headline { title: title(gaining, verbs) + &place, ..Headline::default() });
+    }
+    let place = only(&moves.nodes_of_moved(|key| key.to)).map(texts::to).unwrap_or_default();
+    let aside = change.alternative.map(|(other, moved)| match other {
+        Alternative::Modulo => texts::modulo_would_move(moved),
+        Alternative::Ring => texts::ring_would_move(moved),
+    });
+    Some(Headline {
+        title: title(change.moved, [texts::MOVE, texts::MOVES, texts::MOVED]) + &place,
+        aside: aside.unwrap_or_default(),
+        ..Headline::default()
+    })
+}
+
+/// The meters “Keys that move” and “Copied so far”.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Meters {
+    pub keys: usize,
+    /// Such as “when 4 nodes become 5”.
+    pub occasion: String,
+    /// The run's scheme, and then the other one. Empty unless a node joined or left.
+    pub schemes: Vec<Tally>,
+    pub copied: usize,
+    pub to_copy: usize,
+    /// Which nodes serve the keys that are being copied.
+    pub meanwhile: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tally {
+    pub scheme: String,
+    pub moved: usize,
+}
+
+impl Meters {
+    /// `None` unless a change is recent. `scheme` is the name of the run's own scheme.
+    pub fn of(moves: &Moves, names: &Names, scheme: &str) -> Option<Self> {
+        let change = moves.change.as_ref().filter(|change| change.is_recent)?;
+        let to_copy = moves.keys.iter().filter(|key| key.gains_replica).count();
+        let copied = moves.keys.iter().filter(|key| key.gains_replica && !key.is_pending).count();
+        let mut schemes = Vec::new();
+        if let Some((other, moved)) = change.alternative {
+            let other = if other == Alternative::Modulo { texts::MODULO } else { texts::HASH_RING };
+            schemes.push(Tally { scheme: scheme.to_owned(), moved: change.moved });
+            schemes.push(Tally { scheme: other.to_owned(), moved });
+        }
+        (to_copy > 0 || !schemes.is_empty()).then(|| Self {
+            keys: moves.keys.len(),
+            occasion: occasion(moves, change),
+            schemes,
+            copied,
+            to_copy,
+            meanwhile: meanwhile(moves, change, names, copied == to_copy),
+        })
+    }
+}
+
+fn occasion(moves: &Moves, change: &Change) -> String {
+    let after = moves.members.len();
+    let before = match change.cause {
+        Cause::Join(_) => after - 1,
+        Cause::Leave(_) => after + 1,
+        Cause::Other => return String::new(),
+    };
+    let verb = if before == 1 { texts::BECOMES } else { texts::BECOME };
+    let counted = if moves.is_replicated { texts::FIRST_REPLICAS } else { "" };
+    texts::when_nodes_become(units::count(before as u64, texts::NODE), verb, after) + counted
+}
+
+fn meanwhile(moves: &Moves, change: &Change, names: &Names, is_copied: bool) -> String {
+    match (&moves.nodes_of_moved(|key| key.from)[..], &change.receivers[..]) {
+        _ if moves.is_replicated => texts::NEW_REPLICAS.to_owned(),
+        (_, [node]) if change.is_done => texts::now_serves(names.node(*node)),
+        _ if change.is_done => texts::FINISHED.to_owned(),
+        _ if is_copied => texts::HANDING_OVER.to_owned(),
+        ([node], _) => texts::serves_meanwhile(names.node(*node)),
+        ([one, other], _) => texts::serve_meanwhile(names.node(*one), names.node(*other)),
+        _ => texts::OLD_NODES_SERVE.to_owned(),
+    }
+}
+
+impl Moves {
+    /// The distinct nodes at one end of the moved keys' routes, in ascending order.
+    pub fn nodes_of_moved(&self, end: fn(&KeyMove) -> NodeId) -> Vec<NodeId> {
+        let mut nodes = Vec::new();
+        for node in self.keys.iter().filter(|key| key.moves()).map(end) {
+            if let Err(place) = nodes.binary_search(&node) {
+                nodes.insert(place, node);
+            }
+        }
+        nodes
+    }
+}
