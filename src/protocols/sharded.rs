@@ -57,7 +57,7 @@ use netsplit_sim::time::Span;
 use crate::partitioning::Layout;
 use crate::portable::Portable;
 use crate::raft;
-pub use about::{about, note, with_layer};
+pub use about::{Routing, about, note, with_layer};
 pub use contract::contract;
 pub use flaws::Flaw;
 pub(crate) use member::Family;

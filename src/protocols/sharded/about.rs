@@ -69,6 +69,47 @@ const MESSAGES: &[(&str, &str)] = &[
     ("Batch", "Several messages sent as one."),
 ];
 
+/// The layer's messages and timers that a client's request can pass through.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Routing {
+    Forward,
+    Bounce,
+    QueryPart,
+    PartDone,
+    Batch,
+    Linger,
+    Deadline,
+}
+
+impl Routing {
+    /// `None` for any other message, and without sharding.
+    pub fn of_message(label: u8, about: &About) -> Option<Self> {
+        let kind = match label {
+            0 => Self::Forward,
+            1 => Self::Bounce,
+            2 => Self::QueryPart,
+            3 => Self::PartDone,
+            17 => Self::Batch,
+            _ => return None,
+        };
+        has_layer(about).then_some(kind)
+    }
+
+    /// `None` for any other timer, and without sharding.
+    pub fn of_timer(label: u8, about: &About) -> Option<Self> {
+        let kind = match label {
+            3 => Self::Linger,
+            4 => Self::Deadline,
+            _ => return None,
+        };
+        has_layer(about).then_some(kind)
+    }
+}
+
+fn has_layer(about: &About) -> bool {
+    about.messages.get(2).is_some_and(|kind| kind.name == MESSAGES[2].0)
+}
+
 /// Indices into [`LATER_NOTES`].
 pub(super) mod later_note {
     pub(in crate::sharded) const ELECTED: u8 = 0;

@@ -19,7 +19,7 @@ use super::{Sharded, Timer, note};
 #[derive(Clone, Debug)]
 pub(super) struct Query {
     ask: Ask,
-    answers: OrderedMap<OpId, Answer>,
+    pub(super) answers: OrderedMap<OpId, Answer>,
     shards: u32,
 }
 

@@ -1,10 +1,11 @@
-//! The state that the Node state panel shows.
+//! The state that the Node state panel and the trace of a query show.
 
 use std::rc::Rc;
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{Column, Inspection, ReplicaView, Shape, TableView};
-use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::history::QueryId;
+use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::sharding::{ControllerRole, ShardState, ShardView, ShardingView};
 
 use super::Sharded;
@@ -14,6 +15,11 @@ use super::disk::{Copy, State};
 const BYTES_OF_KEY: u64 = 24;
 
 impl Sharded {
+    /// Whether this node is gathering a query, and already has the response to this part of it.
+    pub fn has_gathered(&self, query: QueryId, part: OpId) -> bool {
+        self.queries.get(&query).is_some_and(|query| query.answers.contains_key(&part))
+    }
+
     pub(super) fn show(&self, view: &mut ReplicaView) {
         let map = &self.disk.records.map;
         let controller = self.controller_role();

@@ -14,7 +14,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, EventId, MessageId, NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
-use netsplit_sim::trace::DropCause;
+use netsplit_sim::trace::{DropCause, REQUEST, RESPONSE};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestTrace {
@@ -165,7 +165,14 @@ impl RequestTrace {
 
     /// The messages on the critical path, in order. The lab and the command line number them from 1.
     pub fn critical_hops(&self) -> impl Iterator<Item = &Hop> + Clone {
-        self.hops.iter().filter(|hop| hop.role == HopRole::Critical)
+        self.hops.iter().filter(|hop| hop.role == HopRole::Critical && !hop.is_local())
+    }
+
+    /// Whether a hop is a response that made the client send the request to another node.
+    pub fn is_redirect(&self, hop: &Hop) -> bool {
+        let Fate::Handled { at, event, .. } = hop.fate else { return false };
+        let is_resent = |next: &Hop| next.label == REQUEST && next.sent == at && next.sent_event > event;
+        hop.label == RESPONSE && self.hops.iter().any(|next| is_resent(next) && next.to != hop.from)
     }
 }
 
@@ -226,6 +233,11 @@ impl Spent {
 }
 
 impl Hop {
+    /// Whether a node only put work into its own queue. Such a hop has no row and no number.
+    pub fn is_local(&self) -> bool {
+        self.from == self.to
+    }
+
     pub fn arrived(&self) -> Option<Time> {
         match self.fate {
             Fate::Queued { arrived } | Fate::Handled { arrived, .. } => Some(arrived),

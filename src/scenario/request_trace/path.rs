@@ -62,7 +62,9 @@ pub(super) fn critical(
         && let Some(arrived) = hops[index].arrived()
     {
         hops[index].role = HopRole::Critical;
-        parts.add(arrived, place, PartKind::Network(index));
+        if !hops[index].is_local() {
+            parts.add(arrived, place, PartKind::Network(index));
+        }
         parts.add(end, place, PartKind::Queue);
     }
     parts.add(end, place, PartKind::NoResponse);
@@ -261,9 +263,16 @@ impl Parts<'_> {
 
     fn add_message(&mut self, hop: &Hop, index: usize) {
         let Fate::Handled { arrived, at, event } = hop.fate else { return };
-        self.add(arrived, hop.to, PartKind::Network(index));
-        if let Some(service) = self.cluster.activity().service(event) {
-            self.add(service.began, hop.to, PartKind::Queue);
+        let service = self.cluster.activity().service(event);
+        if !hop.is_local() {
+            self.add(arrived, hop.to, PartKind::Network(index));
+        } else if service.is_none() {
+            self.add(arrived, hop.to, PartKind::Processing);
+        }
+        if let Some(service) = service {
+            if service.began > arrived {
+                self.add(service.began, hop.to, PartKind::Queue);
+            }
             self.add(service.finished, hop.to, PartKind::Processing);
             // The node was still flushing the changes of another message.
             self.add(at, hop.to, PartKind::Disk);

@@ -14,7 +14,18 @@ texts! {
     waiting(node) = "waiting at {node}";
     batch(client) = "{client} fills a batch";
     retry(client) = "{client} waits, then retries";
+    deadline(node) = "{node} waits until the deadline";
     NO_RESPONSE = "no response";
+}
+
+// The messages that route a request to its shards.
+texts! {
+    REDIRECT = "redirect";
+    FORWARDED_REQUEST = "forwarded request";
+    RETURNED_REQUEST = "returned request";
+    SUBQUERY = "subquery";
+    SHARDS_RESULT = "shard’s result";
+    BATCH = "batch of messages";
 }
 
 // Sentences about a request that didn't succeed.

@@ -1,5 +1,6 @@
 //! Describes a request's trace in English, for the lab and the command line.
 
+use netsplit_protocols::sharded::Routing;
 use netsplit_sim::history::{History, Outcome};
 use netsplit_sim::protocol::About;
 use netsplit_sim::trace::RESPONSE;
@@ -25,9 +26,11 @@ impl Words<'_> {
             PartKind::Paused => texts::paused(place),
             PartKind::Processing => texts::processing(place),
             PartKind::Disk => texts::disk(place),
-            PartKind::Timer { node, label } => {
-                texts::timer(describe::timer_kind(label, self.about), self.names.node(node))
-            }
+            PartKind::Timer { node, label } => match Routing::of_timer(label, self.about) {
+                Some(Routing::Linger) => texts::batch(self.names.node(node)),
+                Some(Routing::Deadline) => texts::deadline(self.names.node(node)),
+                _ => texts::timer(describe::timer_kind(label, self.about), self.names.node(node)),
+            },
             PartKind::Behind(op) => self.history.operations.get(op.index()).map_or_else(
                 || texts::waiting(place),
                 |other| texts::behind(self.names.client(other.client), other.call.kind().name(), place),
@@ -43,10 +46,26 @@ impl Words<'_> {
         texts::hop(self.names.endpoint(hop.from), self.names.endpoint(hop.to))
     }
 
+    /// What a message is. A protocol's messages keep the names from its paper, and those of the routing get plain words.
+    pub fn message(&self, trace: &RequestTrace, hop: &Hop) -> &'static str {
+        if trace.is_redirect(hop) { texts::REDIRECT } else { self.kind(hop.label) }
+    }
+
+    fn kind(&self, label: u8) -> &'static str {
+        match Routing::of_message(label, self.about) {
+            Some(Routing::Forward) => texts::FORWARDED_REQUEST,
+            Some(Routing::Bounce) => texts::RETURNED_REQUEST,
+            Some(Routing::QueryPart) => texts::SUBQUERY,
+            Some(Routing::PartDone) => texts::SHARDS_RESULT,
+            Some(Routing::Batch) => texts::BATCH,
+            _ => describe::message_kind(label, self.about),
+        }
+    }
+
     /// A sentence that names a lost message, and why it was lost.
     pub fn loss(&self, loss: &Loss) -> String {
         let (from, to) = (self.names.endpoint(loss.from), self.names.endpoint(loss.to));
-        texts::lost(describe::message_kind(loss.label, self.about), from, to, describe::drop_cause(loss.why))
+        texts::lost(self.kind(loss.label), from, to, describe::drop_cause(loss.why))
     }
 
     /// Sentences that say where an unsuccessful request stopped, and which messages didn't arrive. Empty if it succeeded.
@@ -82,7 +101,7 @@ impl Words<'_> {
         if stop.lost.is_empty() {
             sentences.extend(stop.lost_nearby.iter().map(|loss| {
                 let (from, to) = (self.names.endpoint(loss.from), self.names.endpoint(loss.to));
-                let kind = describe::message_kind(loss.label, self.about);
+                let kind = self.kind(loss.label);
                 texts::lost_nearby(kind, from, to, describe::drop_cause(loss.why))
             }));
         }
@@ -92,7 +111,7 @@ impl Words<'_> {
     /// A sentence about a hop that hadn't been handled when its request ended.
     fn unfinished(&self, trace: &RequestTrace, hop: &Hop) -> Option<String> {
         let (from, to) = (self.names.endpoint(hop.from), self.names.endpoint(hop.to));
-        let kind = describe::message_kind(hop.label, self.about);
+        let kind = self.kind(hop.label);
         match hop.fate {
             Fate::Handled { at, .. } | Fate::Lost { at, .. } if at <= trace.end => None,
             Fate::Queued { arrived } | Fate::Handled { arrived, .. } if arrived <= trace.end => {

@@ -4,7 +4,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::describe::Names;
 use netsplit_scenario::format::text;
 use netsplit_scenario::request_trace::words::Words;
-use netsplit_scenario::request_trace::{Fate, HopRole, RequestTrace, Spent, spread};
+use netsplit_scenario::request_trace::{Fate, HopRole, Part, PartKind, RequestTrace, Spent, spread};
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 
@@ -177,6 +177,38 @@ fn a_participant_that_inquires_does_not_hold_the_transaction() {
         script = [{ at = '1s', action = 'pair', client = 'Ada', first = 2, second = 3 }, { at_ms = 1015, action = 'crash', node = 'n1' }]",
     );
     assert_eq!(explained(&session, 1)[2], "n1 crashed while it held the request.");
+}
+
+/// The critical path of Ada's first request with each kind of message. Ada uses n1, which has k1, and n2 has k2.
+fn routed(partitioning: &str, steps: &str) -> Vec<String> {
+    let session = played(&format!(
+        "keys = 2\nprotocol = {{ name = 'single' }}\nnetwork = {{ base_ms = 10 }}
+        partitioning = {{ scheme = 'range', replicas = 1{partitioning} }}
+        nodes = [{{ name = 'n1', service_ms = 1 }}, {{ name = 'n2' }}]
+        clients = [{{ name = 'Ada', home = 'n1', pace = {{ kind = 'silent' }} }}]\nscript = [{steps}]"
+    ));
+    let (names, trace) = (Names::of(session.scenario()), trace(&session, 0));
+    let words = Words { names: &names, about: session.about(), history: session.cluster().history() };
+    let row = |part: &Part| match part.kind {
+        PartKind::Network(index) => Some(words.message(&trace, &trace.hops[index]).to_owned()),
+        PartKind::Timer { .. } => Some(words.part(&trace, part)),
+        _ => None,
+    };
+    trace.parts.iter().filter_map(row).collect()
+}
+
+#[test]
+fn the_routing_between_shards_is_told_in_plain_words() {
+    let write = "{ at_ms = 1100, action = 'write', client = 'Ada', key = 2 }";
+    assert_eq!(routed("", write), ["request", "forwarded request", "response"]);
+    assert_eq!(routed(", routing = 'redirect'", write), ["request", "redirect", "request", "response"]);
+    assert!(routed(", linger_ms = 300", write).contains(&"n1 fills a batch".to_owned()));
+    let all = "{ at_ms = 1100, action = 'query-all', client = 'Ada' }";
+    assert_eq!(routed("", all), ["request", "subquery", "shard’s result", "response"]);
+    let crash = format!("{{ at_ms = 1000, action = 'crash', node = 'n2' }}, {all}");
+    assert_eq!(routed("", &crash), ["request", "n1 waits until the deadline", "response"]);
+    let own = "{ at_ms = 1100, action = 'scan', client = 'Ada', key = 1, count = 1 }";
+    assert_eq!(routed("", own), ["request", "response"], "n1 sends no message to itself");
 }
 
 /// Unlike the lab's clients, these send batches, retries, hedged requests and queries to busy nodes.
