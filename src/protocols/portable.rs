@@ -10,7 +10,9 @@
 use std::hash::Hash;
 use std::rc::Rc;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::protocol::Protocol;
 
@@ -56,6 +58,17 @@ pub trait Portable: Protocol {
     /// Whether a group accepts a command. A command that changes the members would make [`Self::sealed_by`]
     /// wrong.
     fn allows(_command: u8) -> bool {
+        true
+    }
+
+    /// Whether this replica believes that it leads, as in its view. It is called around every handler, so it has to be cheap.
+    fn leads(&self) -> bool {
+        false
+    }
+
+    /// Whether this replica can complete an operation that it doesn't [forward](Protocol::forwards), if it can exchange messages
+    /// with only the members in `reached`, which include itself. The lab shows a shard as unavailable if no replica can.
+    fn completes(&self, _call: Call, _reached: Nodes) -> bool {
         true
     }
 }

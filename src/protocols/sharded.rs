@@ -34,6 +34,7 @@ mod replicas;
 mod routing;
 mod scatter_gather;
 mod shard_map;
+mod survey;
 mod view;
 
 use netsplit_watch_macro::watched;
@@ -46,6 +47,7 @@ use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::{Call, QueryId};
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::lost_writes::Written;
+use netsplit_sim::observe::service::{Surroundings, Survey};
 use netsplit_sim::protocol::{
     About, Answer, Ask, Context, Environment, Fault, Label, Load, Protocol, Request, Survives, TimerId,
 };
@@ -228,6 +230,7 @@ impl Sharded {
     /// Syncs the changed records to disk before any of this handler's messages leave the node.
     fn save(&mut self, context: &mut Context<'_, Self>) {
         context.sync();
+        context.request_survey();
     }
 
     /// This node's index among the shard's members.
@@ -270,6 +273,9 @@ impl Sharded {
         context.hand_on(asked.fates);
         if asked.synced {
             context.sync();
+        }
+        if asked.changed_role {
+            context.request_survey();
         }
         for (to, wire) in asked.sends {
             self.send(members[to.index()], Message::Member { shard: id, wire }, context);
@@ -579,6 +585,10 @@ impl Protocol for Sharded {
 
     fn inspect(&self, inspection: &mut Inspection) {
         self.fill_inspection(inspection);
+    }
+
+    fn survey(nodes: &[Option<Self>], surroundings: &Surroundings<'_>) -> Option<Rc<Survey>> {
+        survey::survey(nodes, surroundings)
     }
 
     fn keeps_key(&self, key: Key) -> bool {

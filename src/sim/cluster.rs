@@ -227,6 +227,7 @@ impl Cluster {
             let cause = cluster.record(EventId::NONE, EventKind::Started { node });
             cluster.start(node, cause);
         }
+        cluster.survey(None);
         for c in 0..cluster.state.clients.len() {
             cluster.schedule_first_tick(ClientId(c as u16));
         }
@@ -603,6 +604,9 @@ impl Cluster {
         watch::begin(cause);
         self.state.replicas.handle(id, task, environment);
         watch::end();
+        if std::mem::take(&mut self.effects.needs_survey) {
+            self.survey(Some(id));
+        }
     }
 
     fn timer_due(&mut self, slot: u32, generation: u32) {

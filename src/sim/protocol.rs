@@ -15,6 +15,7 @@ use crate::ids::{ClientId, Key, NodeId, OpId, Value, Version};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::{Name, Written};
 use crate::observe::milestone::Milestone;
+use crate::observe::service::{Surroundings, Survey};
 use crate::random::Random;
 use crate::reasons;
 use crate::replicas::MessageSlot;
@@ -156,6 +157,12 @@ pub trait Protocol: Clone + Sized + 'static {
         _replicas: &[Option<&Self>],
         _carries: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Option<Leaderless> {
+        None
+    }
+
+    /// What the shards of a sharded cluster can serve, or `None` if that hasn't changed. Replicas are by node, `None` while
+    /// down. It is called after every action, and after a handler that has called [`Context::request_survey`].
+    fn survey(_replicas: &[Option<Self>], _surroundings: &Surroundings<'_>) -> Option<Rc<Survey>> {
         None
     }
 
@@ -345,6 +352,7 @@ pub(crate) struct Effects {
     pub(crate) timers: Vec<(Span, TimerId, u8)>,
     pub(crate) cancelled: Vec<TimerId>,
     pub(crate) synced: bool,
+    pub(crate) needs_survey: bool,
     pub(crate) fates: Fates,
     /// Each with the number of messages that were sent before it.
     pub(crate) milestones: Vec<(usize, Milestone)>,
@@ -546,6 +554,11 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// Put the stable state on disk before anything of this handler leaves the node. Takes the node's fsync time.
     pub fn sync(&mut self) {
         self.environment.effects.synced = true;
+    }
+
+    /// Reports that this handler may have changed what a shard can serve. Not part of the run hash.
+    pub fn request_survey(&mut self) {
+        self.environment.effects.needs_survey = true;
     }
 
     /// This replica's copy of `key` now shows what `op` wrote.

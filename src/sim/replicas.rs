@@ -18,6 +18,7 @@ use crate::history::Call;
 use crate::ids::{Key, NodeId, OpId, Value};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
+use crate::observe::service::{Surroundings, Survey};
 use crate::protocol::Load;
 use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
 use crate::sharding::{ControllerStatus, ShardMap};
@@ -95,6 +96,8 @@ pub(crate) trait Replicas: Any {
         works: &dyn Fn(NodeId) -> bool,
         carries: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Option<Leaderless>;
+    /// See [`Protocol::survey`].
+    fn survey(&self, surroundings: &Surroundings<'_>) -> Option<Rc<Survey>>;
     /// Whether a node is running and is responsible for storing a key.
     fn keeps_key(&self, node: NodeId, key: Key) -> bool;
     /// Removes the writes that a node's disk stores from the list.
@@ -337,6 +340,10 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         let working: Vec<Option<&P>> =
             working.map(|(node, replica)| replica.as_ref().filter(|_| works(node))).collect();
         P::leaderless(&working, carries)
+    }
+
+    fn survey(&self, surroundings: &Surroundings<'_>) -> Option<Rc<Survey>> {
+        P::survey(&self.running, surroundings)
     }
 
     fn keeps_key(&self, node: NodeId, key: Key) -> bool {

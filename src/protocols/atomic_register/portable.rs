@@ -7,7 +7,9 @@
 //! A write that reached none of the sealed members was never acknowledged. If it is retried, it keeps the tag
 //! that its coordinator chose if that is remembered, and otherwise gets a new tag.
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::durable::Durable;
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::NodeId;
 
 use super::{AtomicRegister, Disk, newer};
@@ -80,5 +82,9 @@ impl Portable for AtomicRegister {
             Parcel::Cell(_) => 28,
             Parcel::Memory(memory) => memory.wire_bytes(),
         }
+    }
+
+    fn completes(&self, _call: Call, reached: Nodes) -> bool {
+        reached.count() >= self.majority()
     }
 }

@@ -17,9 +17,11 @@
 //! epoch, and the first member is primary. So the group needs no election or promotion to start. If its first
 //! member is down, the usual failover applies.
 
+use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::NodeId;
 
-use super::about::Settings;
+use super::about::{ReadAt, Settings};
 use super::disk::{Disk, Epoch};
 use super::{PrimaryBackup, Role};
 use crate::parts::pieces::Piece;
@@ -75,5 +77,21 @@ impl Portable for PrimaryBackup {
 
     fn bytes(parcel: &Piece) -> u32 {
         parcel.bytes()
+    }
+
+    fn leads(&self) -> bool {
+        self.role == Role::Primary
+    }
+
+    fn completes(&self, call: Call, reached: Nodes) -> bool {
+        let commits = self.leads() && reached.count() as usize > self.settings.acks;
+        match call {
+            Call::Read { .. } if self.settings.reads == ReadAt::Any => true,
+            Call::Read { .. } => {
+                let is_confirmed = !self.settings.confirms_reads() || reached.count() >= self.majority();
+                is_confirmed && (commits || self.leads() && self.has_committed_inherited_log())
+            }
+            _ => commits,
+        }
     }
 }

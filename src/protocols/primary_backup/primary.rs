@@ -259,7 +259,7 @@ impl PrimaryBackup {
     // Reads.
 
     fn read(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        if self.disk.committed.get() < self.leading.barrier {
+        if !self.has_committed_inherited_log() {
             self.leading.reads.held.push(request);
         } else if !self.settings.confirms_reads() {
             context.reply(request, self.machine.read(request.call.key()));
@@ -269,6 +269,11 @@ impl PrimaryBackup {
         } else {
             self.leading.reads.next.push(request);
         }
+    }
+
+    /// Until then, a new primary can't know which of its entries were acknowledged.
+    pub(super) fn has_committed_inherited_log(&self) -> bool {
+        self.disk.committed.get() >= self.leading.barrier
     }
 
     /// Tries all waiting reads again.

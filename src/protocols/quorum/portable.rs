@@ -10,8 +10,10 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId};
 
 use super::content::{Content, Versions};
@@ -153,5 +155,14 @@ impl Portable for Quorum {
             Parcel::Content(content) => 4 + content.bytes(),
             Parcel::Rest { memory, .. } => 8 + memory.wire_bytes(),
         }
+    }
+
+    fn completes(&self, call: Call, reached: Nodes) -> bool {
+        let (key, is_read) = (call.key(), matches!(call, Call::Read { .. }));
+        let level = if is_read { self.rules.reads } else { self.rules.writes };
+        let replicas: Nodes = self.list(key).filter(|node| reached.contains(*node)).collect();
+        let counted = if self.rules.sloppy { reached } else { replicas };
+        let has_quorum = self.is_enough(level, key, counted) || self.rules.accepts && !counted.is_empty();
+        has_quorum && self.can_coordinate(level, key)
     }
 }

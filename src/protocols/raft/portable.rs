@@ -14,11 +14,13 @@
 //! The size of a majority has to be known without asking the group. So a shard's group can't add or remove
 //! members, but it can transfer leadership.
 
+use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::NodeId;
 
 use super::about::{ReadMode, Settings, command, first_members};
 use super::disk::{Disk, Members, Snapshot, What};
-use super::{Raft, version};
+use super::{Raft, Role, version};
 use crate::parts::pieces::Piece;
 use crate::portable::{Parcels, Part, Portable};
 
@@ -73,5 +75,15 @@ impl Portable for Raft {
 
     fn allows(command: u8) -> bool {
         command == command::TRANSFER
+    }
+
+    fn leads(&self) -> bool {
+        self.role == Role::Leader
+    }
+
+    /// A lease doesn't count, because it expires within an election timeout.
+    fn completes(&self, call: Call, reached: Nodes) -> bool {
+        let is_local = matches!(call, Call::Read { .. }) && self.settings.reads == ReadMode::Any;
+        is_local || self.members().majority_in(reached)
     }
 }

@@ -6,10 +6,11 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 use std::sync::OnceLock;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::frame::{Inspection, ReplicaView};
+use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::lost_writes::Written;
@@ -79,10 +80,12 @@ pub struct MemberEffects {
     pub synced: bool,
     /// What happened to earlier writes.
     pub fates: Fates,
+    /// Whether the replica began or ceased to lead.
+    pub changed_role: bool,
 }
 
 /// A type-erased replica of one shard.
-pub trait Member {
+pub trait Member: Any {
     fn copied(&self) -> Box<dyn Member>;
     /// Restarts after a crash of its node.
     fn reboot(&mut self, me: NodeId, members: u16, parameters: &[u64]);
@@ -113,6 +116,16 @@ pub trait Member {
     fn keeps_key(&self, key: Key) -> bool;
     /// See [`Protocol::forwards`].
     fn forwards(&self, call: Call) -> bool;
+    /// See [`Portable::leads`].
+    fn leads(&self) -> bool;
+    /// See [`Portable::completes`].
+    fn completes(&self, call: Call, reached: Nodes) -> bool;
+    /// [`Protocol::leaderless`] for the group that this replica belongs to.
+    fn leaderless(
+        &self,
+        group: &[Option<&dyn Member>],
+        carries: &dyn Fn(NodeId, NodeId) -> bool,
+    ) -> Option<Leaderless>;
     /// See [`Protocol::keeps`].
     fn keeps(&self, written: &Written) -> bool;
     /// See [`Protocol::remembers`].
@@ -150,7 +163,7 @@ impl<P: Portable> Live<P> {
         token: Option<Token>,
         handler: &dyn Fn(&mut P, &mut Context<'_, P>),
     ) -> MemberEffects {
-        let replica = &mut self.replica;
+        let (led, replica) = (self.replica.leads(), &mut self.replica);
         let effects: InnerEffects<P> = environment.within(token, |inner| handler(replica, inner));
         for (_, timer, id) in &effects.timers {
             self.timers.push((*id, *timer));
@@ -166,6 +179,7 @@ impl<P: Portable> Live<P> {
             cancelled: effects.cancelled,
             synced: effects.synced,
             fates: effects.fates,
+            changed_role: self.replica.leads() != led,
         }
     }
 }
@@ -243,6 +257,23 @@ impl<P: Portable> Member for Live<P> {
         self.replica.forwards(call)
     }
 
+    fn leads(&self) -> bool {
+        self.replica.leads()
+    }
+
+    fn completes(&self, call: Call, reached: Nodes) -> bool {
+        self.replica.completes(call, reached)
+    }
+
+    fn leaderless(
+        &self,
+        group: &[Option<&dyn Member>],
+        carries: &dyn Fn(NodeId, NodeId) -> bool,
+    ) -> Option<Leaderless> {
+        let replicas: Vec<Option<&P>> = group.iter().map(|member| member.and_then(replica_of::<P>)).collect();
+        P::leaderless(&replicas, carries)
+    }
+
     fn keeps(&self, written: &Written) -> bool {
         self.replica.keeps(written)
     }
@@ -280,6 +311,11 @@ pub(super) fn register(protocol: u16, family: &'static Family) {
 
 pub(super) fn family(protocol: u16) -> &'static Family {
     FAMILIES[usize::from(protocol)].get().expect("building the cluster has registered its protocol")
+}
+
+fn replica_of<P: Protocol>(member: &dyn Member) -> Option<&P> {
+    let member: &dyn Any = member;
+    member.downcast_ref::<Live<P>>().map(|live| &live.replica)
 }
 
 fn digest(content: &impl Hash) -> u64 {

@@ -46,4 +46,8 @@ impl Portable for SingleCopy {
     fn bytes(parcel: &Piece) -> u32 {
         parcel.bytes()
     }
+
+    fn leads(&self) -> bool {
+        self.me == SERVER
+    }
 }

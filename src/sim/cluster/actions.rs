@@ -27,6 +27,7 @@ impl Cluster {
             self.idle.push(cause);
         }
         self.apply(action, cause);
+        self.survey(None);
         self.settle_missing();
     }
 

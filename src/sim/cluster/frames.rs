@@ -7,6 +7,7 @@ use super::{Cluster, State};
 use crate::collections::sorting::InOrder;
 use crate::frame::{ClientFrame, FlightFrame, Frame, Inspection, LinkFrame, NodeFrame, ReplicaView, Status};
 use crate::ids::{ClientId, Endpoint, NodeId};
+use crate::observe::service::Surroundings;
 use crate::protocol::Answer;
 use crate::time::Time;
 
@@ -14,6 +15,23 @@ impl Cluster {
     /// Describes the cluster now, reusing the buffers of `frame`.
     pub fn frame(&self, frame: &mut Frame) {
         self.state.frame(frame);
+    }
+
+    /// Records what the shards can serve, if the cluster has shards and that has changed.
+    pub(super) fn survey(&mut self, changed: Option<NodeId>) {
+        let State { now, nodes, clients, network, replicas, .. } = &self.state;
+        let survey = replicas.survey(&Surroundings {
+            now: *now,
+            changed,
+            last: self.activity.surveys.last().map(|last| &**last),
+            clients: clients.len(),
+            is_up: &|node| nodes[node.index()].status() == Status::Up,
+            carries: &|from, to| network.carries(from, to),
+            nearest: &|client| network.nearest_node(client),
+        });
+        if let Some(survey) = survey {
+            self.activity.surveys.push(survey);
+        }
     }
 
     /// Whether clients send each request to every node, and combine the responses.

@@ -4,9 +4,12 @@
 //! was sent and when it was handled. This record adds when it joined its node's queue, and when the node
 //! started to process it. Nothing is recorded for a node whose processing and disk take no time.
 
+use std::rc::Rc;
+
 use crate::collections::tail::Tail;
 use crate::frame::Status;
 use crate::ids::{ClientId, EventId, MessageId, NodeId, OpId};
+use crate::observe::service::Survey;
 use crate::time::{Span, Time};
 
 // Earlier names, for code outside this repository.
@@ -27,6 +30,8 @@ pub struct Activity {
     pub services: Tail<Service>,
     /// Every pause, resumption and crash of a node, in order.
     pub statuses: Vec<(Time, NodeId, Status)>,
+    /// Every change in what the shards can serve, in order. It is empty without sharding.
+    pub surveys: Vec<Rc<Survey>>,
 }
 
 /// The stages of one message at its receiver. It is handled after `finished`, once the disk is free.
@@ -48,6 +53,7 @@ pub(crate) struct Lengths {
     carried: usize,
     services: usize,
     statuses: usize,
+    surveys: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,6 +104,7 @@ impl Activity {
             carried: self.carried.end(),
             services: self.services.end(),
             statuses: self.statuses.len(),
+            surveys: self.surveys.len(),
         }
     }
 
@@ -108,6 +115,7 @@ impl Activity {
         self.carried.truncate(lengths.carried);
         self.services.truncate(lengths.services);
         self.statuses.truncate(lengths.statuses);
+        self.surveys.truncate(lengths.surveys);
     }
 
     /// The operations that a message carries, according to its protocol. One may be listed twice.

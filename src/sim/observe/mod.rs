@@ -4,5 +4,6 @@ pub mod activity;
 pub mod caption;
 pub mod lost_writes;
 pub mod milestone;
+pub mod service;
 pub mod stamp;
 pub mod watch;
