@@ -40,7 +40,7 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn sentence(lab: &mut Lab, side: Side, handle: &Handle) -> Html {
-    let Status { text, tone, why, .. } = lab.status(side).unwrap_or_default();
+    let Status { text, detail, tone, why, .. } = lab.status(side).unwrap_or_default();
     let tone = match tone {
         Tone::Plain => "plain",
         Tone::Latency => "latency",
@@ -58,6 +58,7 @@ fn sentence(lab: &mut Lab, side: Side, handle: &Handle) -> Html {
             <p data-status={tone} data-lost={lost}>
                 if lab.is_comparing() { { texts::of_side(side.letter()) } }
                 { marked(&text) }
+                if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail) }</small> }
             </p>
             if let Some(onclick) = open { { why_button(onclick) } }
         </>

@@ -39,6 +39,8 @@ pub enum Tone {
 pub struct Status {
     /// With the markup of [`crate::page::emphasis`].
     pub text: String,
+    /// A second, quieter line, with the same markup. Narrow screens leave it out.
+    pub detail: String,
     pub tone: Tone,
     /// The subject of the “Why?” button.
     pub why: Option<Subject>,
@@ -48,7 +50,7 @@ pub struct Status {
 
 impl Status {
     fn new(tone: Tone, text: impl Into<String>) -> Self {
-        Self { text: text.into(), tone, why: None, waits: Vec::new() }
+        Self { text: text.into(), tone, ..Self::default() }
     }
 
     fn about(self, why: Option<Subject>) -> Self {

@@ -181,7 +181,7 @@ impl<'a> Service<'a> {
         if !others.is_empty() {
             text += &texts::meanwhile(run.are_down(&others));
         }
-        Some((extent, Status { text, tone: Tone::Failed, why: Some(Subject::Unserved(*op)), waits }))
+        Some((extent, Status { why: Some(Subject::Unserved(*op)), waits, ..Status::new(Tone::Failed, text) }))
     }
 
     /// One or two names, or a count.

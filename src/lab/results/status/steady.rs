@@ -39,7 +39,7 @@ pub(super) fn steady_state(run: &mut Run, is_after_drag: bool, writes: &[Write])
         None if writes.iter().all(|write| visited(&write.trace).len() == 1) => one_node(run).to_owned(),
         None => path(run, &slowest.trace),
     };
-    Status { text, tone: Tone::Latency, why, waits: trip.iter().map(|trip| trip.wait).collect() }
+    Status { why, waits: trip.iter().map(|trip| trip.wait).collect(), ..Status::new(Tone::Latency, text) }
 }
 
 fn why_stale(run: &Run, op: OpId) -> &'static str {
