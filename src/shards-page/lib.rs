@@ -3,3 +3,4 @@
 
 pub mod headline;
 pub mod key_dots;
+pub mod load;

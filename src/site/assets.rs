@@ -28,6 +28,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/base",
     "shards/base",
     "shards/ring",
+    "shards/load",
     "shards/band",
     "lab/guided",
     "lab/views/node_state",

@@ -27,7 +27,7 @@ use netsplit_scenario::model::{Lock, Locks, StepAction};
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_shards::Shards;
 use netsplit_shards::health::Health;
-use netsplit_shards::load::Load;
+use netsplit_shards::load::{self, Load};
 use netsplit_shards::moves::Moves;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
@@ -119,7 +119,8 @@ impl Run {
             self.moves.follow(&self.session, shards);
         }
         self.shard_health = shards.map_or_else(Health::default, |shards| Health::of(&self.session, &shards));
-        self.load = Load::of(&self.session, &self.frame);
+        let window = self.scaled(load::WINDOW);
+        self.load.update(&self.session, &self.frame, window);
         self.sides = Partition::of(&self.frame);
         let (cluster, cast) = (self.session.cluster(), self.cast());
         self.versions.follow(cluster.history(), &cast);
@@ -135,6 +136,7 @@ impl Run {
         self.versions = ValueColours::default();
         self.markers = Markers::default();
         self.traces = Traces::default();
+        self.load = Load::default();
         self.axis_span = time_scale::axis_span(self.session.scenario());
         self.names = Names::of(self.session.scenario());
         (self.moves, self.pointed_write, self.pointed) = (Moves::default(), None, Pointed::default());

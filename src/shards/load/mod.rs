@@ -1,0 +1,157 @@
+//! How busy each node has been recently, and what limits the cluster's throughput. This doesn't depend on sharding.
+
+pub mod capacity;
+mod measure;
+mod texts;
+
+use netsplit_scenario::Session;
+use netsplit_scenario::describe::units;
+use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::{Frame, Status};
+use netsplit_sim::ids::OpId;
+use netsplit_sim::time::{Span, Time};
+
+/// How far back the rates look, unless the caller chooses.
+pub const WINDOW: Span = Span::from_s(2);
+/// How often the rates are measured in the length of a window.
+const UPDATES: u64 = 8;
+/// If the playhead moves less than this, the viewer is stepping or watching in slow motion, and can follow a queue.
+const SMALL_STEP: Span = Span::from_ms(2);
+/// From this fraction of its capacity on, a node's queue grows quickly.
+pub const HIGH: f64 = 0.8;
+/// A node with an unlimited queue never refuses, so it counts as overloaded if it is never idle and this many requests wait.
+const LONG_QUEUE: usize = 10;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct NodeLoad {
+    /// The fraction of its capacity that is in use, in whole percent. `None` if its capacity is unlimited.
+    pub busy: Option<f64>,
+    /// Successful responses to clients, per second.
+    pub served: f64,
+    /// The part of `served` that is reads.
+    pub reads: f64,
+    /// Requests per second that it dropped, because its queue was full or too slow.
+    pub refused: f64,
+    /// The requests in its queue, without those that it is working on.
+    pub waiting: usize,
+    /// `None` if the queue is unlimited.
+    pub queue_limit: Option<usize>,
+    /// The first operation that it refused in the window.
+    pub first_refused: Option<OpId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Level {
+    Normal,
+    High,
+    Overloaded,
+}
+
+impl NodeLoad {
+    pub fn level(&self) -> Level {
+        let busy = self.busy.unwrap_or_default();
+        if self.refused > 0.0 || busy >= 0.98 && self.waiting >= LONG_QUEUE {
+            Level::Overloaded
+        } else if busy >= HIGH {
+            Level::High
+        } else {
+            Level::Normal
+        }
+    }
+
+    /// Whether its queue is worth drawing. Even a node with little load has a request waiting now and then.
+    pub fn has_queue(&self) -> bool {
+        self.level() != Level::Normal || self.waiting >= LONG_QUEUE
+    }
+
+    /// Such as `56%`. Empty if its capacity is unlimited.
+    pub fn percent(&self) -> String {
+        self.busy.map(percent).unwrap_or_default()
+    }
+
+    /// Such as `serves 140/s`.
+    pub fn caption(&self) -> String {
+        texts::serves(units::grouped(self.served))
+    }
+
+    /// Such as `25 waiting`, `queue is full` and `190/s refused`. The last two are empty while it refuses nothing.
+    pub fn queue_labels(&self) -> [String; 3] {
+        let waiting = texts::waiting(units::grouped(self.waiting as f64));
+        if self.refused == 0.0 {
+            return [waiting, String::new(), String::new()];
+        }
+        let state = if self.queue_limit.is_some() { texts::QUEUE_IS_FULL } else { texts::QUEUE_IS_SLOW };
+        [waiting, state.to_owned(), texts::refused(units::grouped(self.refused.max(1.0)))]
+    }
+
+    /// For screen readers, such as `100% busy, 25 waiting, 190/s refused`. Empty if its capacity is unlimited.
+    pub fn spoken(&self) -> String {
+        let mut text = self.busy.map(|busy| texts::busy(percent(busy))).unwrap_or_default();
+        let [waiting, _, refused] = self.queue_labels();
+        for label in [waiting, refused].iter().filter(|label| self.has_queue() && !label.is_empty()) {
+            text += if text.is_empty() { "" } else { ", " };
+            text += label;
+        }
+        text
+    }
+}
+
+/// A fraction in whole percent, such as `56%`.
+pub fn percent(fraction: f64) -> String {
+    format!("{:.0}%", 100.0 * fraction)
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Load {
+    /// By the node's index.
+    pub nodes: Vec<NodeLoad>,
+    /// The time that the rates cover, without its end.
+    pub window: Window,
+    /// The time of the last update.
+    updated: Time,
+}
+
+impl Load {
+    pub fn of(session: &Session, frame: &Frame) -> Self {
+        let mut load = Self::default();
+        load.update(session, frame, WINDOW);
+        load
+    }
+
+    /// Cheap enough for every frame, because it measures only a few times in each `length`. If the run's past changes, start
+    /// again from the default.
+    pub fn update(&mut self, session: &Session, frame: &Frame, length: Span) {
+        let window = window(session, frame.now, length);
+        let is_new = window != self.window || self.nodes.len() != frame.nodes.len();
+        if is_new {
+            (self.nodes, self.window) = (measure::nodes(session, frame, window), window);
+        }
+        if is_new || frame.now.0.abs_diff(self.updated.0) < SMALL_STEP.0 {
+            for ((load, node), setup) in self.nodes.iter_mut().zip(&frame.nodes).zip(&session.setup().nodes) {
+                let at_work = if node.status == Status::Up { setup.workers.into() } else { 0 };
+                // Timers and replication messages wait too, and the limit doesn't apply to them.
+                load.waiting = node.queue.saturating_sub(at_work).min(load.queue_limit.unwrap_or(usize::MAX));
+            }
+        }
+        self.updated = frame.now;
+    }
+
+    /// The fraction of its capacity that the busiest node uses.
+    pub fn busiest(&self) -> f64 {
+        self.nodes.iter().filter_map(|node| node.busy).fold(0.0, f64::max)
+    }
+}
+
+/// It starts at the script's last change, once enough time has passed since then, so that the rates follow a change quickly.
+fn window(session: &Session, now: Time, length: Span) -> Window {
+    let interval = (length.0 / UPDATES).max(1);
+    let to = Time(now.0 - now.0 % interval);
+    let script = &session.scenario().script;
+    let mut past = script[..script.partition_point(|step| step.at < to)].iter().rev();
+    let change =
+        past.find(|step| !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..))));
+    let since = change.map_or(0, |step| step.at.0).min(to.0.saturating_sub(2 * interval));
+    Window { from: Time(to.0.saturating_sub(length.0).max(since)), to }
+}
