@@ -3,6 +3,7 @@
 use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::setup::headline::{self, Choice, FOCUSED_CHOICE, Part, Phrase};
 
+use super::texts;
 use crate::widgets::prelude::*;
 
 /// A sentence with more characters than this gets a smaller font, so that it stays on one line.
@@ -21,7 +22,7 @@ pub(crate) fn Headline(HandleProps { handle }: &HandleProps) -> Html {
                 // The backdrop catches the click that closes the menu, which would otherwise cut a link below.
                 <div class="backdrop" onclick={handle.press(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))}></div>
                 <ul data-word={word.name()} aria-labelledby={word.name()}>
-                    { for headline::choices(lab.shown_run(), word).into_iter().enumerate().map(|(number, choice)| entry(word, number, choice, handle)) }
+                    { entries(word, headline::choices(lab.shown_run(), word), handle) }
                 </ul>
             }
             { crate::setup::revision::offer(lab, handle) }
@@ -43,14 +44,30 @@ fn phrase(Part { text, word, end }: Part, open: Option<Phrase>, handle: &Handle)
     html! { <><span class="phrase">{ text }{ end }</span>{ " " }</> }
 }
 
+fn entries(word: Phrase, choices: Vec<Choice>, handle: &Handle) -> Html {
+    let is_open = choices.iter().any(|choice| choice.is_under_more && choice.is_chosen);
+    let (mut common, mut more) = (Vec::new(), Vec::new());
+    for (number, choice) in choices.into_iter().enumerate() {
+        if choice.is_under_more {
+            more.push(entry(word, number, choice, handle));
+        } else {
+            common.push(html! { <li>{ entry(word, number, choice, handle) }</li> });
+        }
+    }
+    if !more.is_empty() {
+        common.push(html! {
+            <li><details open={is_open}><summary data-control="more-choices">{ texts::MORE_CHOICES }</summary>{ more }</details></li>
+        });
+    }
+    common.into_iter().collect()
+}
+
 fn entry(word: Phrase, number: usize, choice: Choice, handle: &Handle) -> Html {
     let onclick = handle.needing(Needs::ALL_PROTOCOLS).press(move |lab, _| lab.choose_phrase(word, number));
     html! {
-        <li>
-            <button type="button" id={choice.is_chosen.then_some(FOCUSED_CHOICE)} data-choice={choice.id}
-                aria-pressed={choice.is_chosen.to_string()} {onclick}>
-                <b>{ choice.says }</b><small>{ choice.system }</small><span>{ choice.explains }</span>
-            </button>
-        </li>
+        <button type="button" id={choice.is_chosen.then_some(FOCUSED_CHOICE)} data-choice={choice.id}
+            aria-pressed={choice.is_chosen.to_string()} {onclick}>
+            <b>{ choice.says }</b><small>{ choice.system }</small><span>{ choice.explains }</span>
+        </button>
     }
 }

@@ -1,5 +1,7 @@
 // How long a frame of the lab takes, in a real browser. NETSPLIT_BASELINE names the folder of another build to compare with.
 
+import { readFileSync } from 'node:fs';
+
 import { closePage, dist, launch } from '../support/harness.mjs';
 import { centre, goTo, openLab, openTool, play } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
@@ -7,6 +9,7 @@ import { serve } from '../../../src/tools/site/serve.mjs';
 const ROUNDS = 3;
 const SECONDS = 4;
 const FRAMES_TO_FOLLOW = 6;
+const SHARDED_RATIO = 1.2;
 
 function crowded(perSecond) {
   const lines = ['title = "A crowd"', 'keys = 4', '[protocol]\nname = "quorum"\nr = 5\nw = 5'];
@@ -119,6 +122,19 @@ const RUNS = [
   { name: '32 nodes at 9 sites, the first screen', scenario: worldwide(3), newcomer: true },
 ];
 
+const SIX_SHARDS = readFileSync(new URL('../../../static/runs/sharding/six-shards.toml', import.meta.url), 'utf8');
+const HUNDRED_RANGES = Array.from({ length: 100 }, (_, n) => `{ first = ${n * 4 + 1} }`).join(', ');
+
+/** Each scenario ends with its `[partitioning]`. Without that table, it is the same cluster under the same load, unsharded. */
+const SHARDED_RUNS = [
+  { name: '9 nodes, 6 shards', scenario: SIX_SHARDS, aim: `; the aim is at most ${SHARDED_RATIO}` },
+  {
+    name: '32 nodes, 100 shards',
+    scenario: `keys = 400\n${worldwide(3)}\n[partitioning]\nscheme = "range"\nplacement = "spread"\nblocks = [${HUNDRED_RANGES}]`,
+    aim: '',
+  },
+];
+
 const servers = await Promise.all([dist, process.env.NETSPLIT_BASELINE].filter(Boolean).map((folder) => serve(folder)));
 const browser = await launch();
 try {
@@ -133,6 +149,20 @@ try {
     console.log(
       `${run.name}, ${own.inFlight} messages in flight, 1280x720: ${own.fps.toFixed(1)} frames per second, ` +
         `interval median ${own.median.toFixed(1)} ms, p95 ${own.p95.toFixed(1)} ms, main thread busy ${own.busy.toFixed(1)} ms a frame${beside}`,
+    );
+  }
+  for (const { name, scenario, aim } of SHARDED_RUNS) {
+    const scenarios = [scenario, scenario.slice(0, scenario.indexOf('[partitioning]'))];
+    const results = scenarios.map(() => []);
+    for (let round = 0; round < ROUNDS; round++) {
+      for (const [index, text] of scenarios.entries()) {
+        results[index].push((await measure(browser, servers[0].url, { scenario: text, newcomer: true })).busy);
+      }
+    }
+    const [sharded, unsharded] = results.map((rounds) => rounds.toSorted((a, b) => a - b)[ROUNDS >> 1]);
+    console.log(
+      `${name}: main thread busy ${sharded.toFixed(1)} ms a frame, unsharded ${unsharded.toFixed(1)} ms, ` +
+        `ratio ${(sharded / unsharded).toFixed(2)}${aim}`,
     );
   }
   const openings = [];

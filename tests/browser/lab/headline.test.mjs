@@ -27,6 +27,7 @@ journey('each menu changes its phrase, and the sentence stays on one line', asyn
     ['sharding', 'bounded', 'bounded-load hashing.'], ['places', 'europe', 'across Europe,'],
   ]) {
     await page.click(`#word-${word}`);
+    if (choice === 'bounded') await page.click('[data-control="more-choices"]');
     await page.click(`[data-choice="${choice}"]`);
     await sentence(page).filter({ hasText: phrase }).waitFor();
     await settled(page);

@@ -60,6 +60,8 @@ pub struct Choice {
     /// Names the nearest real system; may be empty.
     pub system: String,
     pub is_chosen: bool,
+    /// Whether the menu hides it until the user clicks “More”.
+    pub is_under_more: bool,
     change: Change,
 }
 
@@ -81,7 +83,7 @@ impl Choice {
         change: Change,
     ) -> Self {
         let system = if system.is_empty() { String::new() } else { texts::nearest_system(system) };
-        Self { id, says: says.to_owned(), explains, system, is_chosen, change }
+        Self { id, says: says.to_owned(), explains, system, is_chosen, is_under_more: false, change }
     }
 
     fn custom(says: String, explains: &'static str, system: &'static str) -> Self {

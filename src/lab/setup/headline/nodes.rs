@@ -6,14 +6,15 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::setup::Failover;
 
-use super::{Change, Choice, keep_mode, texts};
+use super::{Change, Choice, keep_mode, sharding, texts};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
-const SIZES: [(usize, &str, &str, &str); 4] = [
+const SIZES: [(usize, &str, &str, &str); 5] = [
     (3, "3", texts::NODES_3_EXPLAINED, texts::NODES_3_SYSTEM),
     (5, "5", texts::NODES_5_EXPLAINED, texts::NODES_5_SYSTEM),
+    (6, "6", texts::NODES_6_EXPLAINED, texts::NODES_6_SYSTEM),
     (9, "9", texts::NODES_9_EXPLAINED, texts::NODES_9_SYSTEM),
     (32, "32", texts::NODES_32_EXPLAINED, texts::NODES_32_SYSTEM),
 ];
@@ -53,6 +54,7 @@ pub(super) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize
         let without = scenario.clients.iter_mut().filter(|client| client.failover == Failover::Off);
         without.for_each(|client| client.failover = Failover::OwnSite);
     }
+    sharding::follow_growth(workspace, side, &mut scenario);
     keep_mode(&workspace.runs[side], &mut scenario);
     workspace.edit_from_start(side, scenario);
 }

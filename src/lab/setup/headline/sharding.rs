@@ -2,7 +2,7 @@
 
 use netsplit_protocols::partitioning;
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::ParameterValue;
+use netsplit_scenario::model::{Lock, ParameterValue};
 use netsplit_shards::moves::VIRTUAL_NODES;
 
 use super::{Change, Choice, keep_mode, nodes, texts};
@@ -14,13 +14,22 @@ use crate::workspace::Workspace;
 /// Enough keys to spread over a few nodes, and few enough to count on the map.
 const KEYS: u32 = 24;
 
+/// From this many nodes on, shards with three replicas each still differ in their nodes.
+const LARGE_CLUSTER: usize = 6;
+const LARGE_CLUSTER_KEYS: u32 = 60;
+/// On a ring, each virtual node can start a shard of its own, and the map has room for only a few on each node.
+const LARGE_CLUSTER_VIRTUAL_NODES: u64 = 2;
+
+/// How many of [`SCHEMES`] the menu shows before “More”.
+const COMMON_SCHEMES: usize = 3;
+
 const OFF: [&str; 3] = [texts::NO_SHARDING, texts::NO_SHARDING_EXPLAINED, texts::NO_SHARDING_SYSTEM];
 
 /// By the id of the scheme, the best known first.
 static SCHEMES: [(&str, [&str; 3]); 8] = [
+    ("range", [texts::RANGE, texts::RANGE_EXPLAINED, texts::RANGE_SYSTEM]),
     ("ring", [texts::RING, texts::RING_EXPLAINED, texts::RING_SYSTEM]),
     ("modulo", [texts::MODULO, texts::MODULO_EXPLAINED, texts::MODULO_SYSTEM]),
-    ("range", [texts::RANGE, texts::RANGE_EXPLAINED, texts::RANGE_SYSTEM]),
     ("rendezvous", [texts::RENDEZVOUS, texts::RENDEZVOUS_EXPLAINED, texts::RENDEZVOUS_SYSTEM]),
     ("jump", [texts::JUMP, texts::JUMP_EXPLAINED, texts::JUMP_SYSTEM]),
     ("bounded", [texts::BOUNDED, texts::BOUNDED_EXPLAINED, texts::BOUNDED_SYSTEM]),
@@ -62,8 +71,9 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     }
     let chosen = current(run).id;
     let mut choices = vec![Choice::new("off", OFF, chosen == "off", Change::Sharding(None))];
-    for (id, texts) in &SCHEMES {
-        choices.push(Choice::new(id, *texts, chosen == *id, Change::Sharding(Some(id))));
+    for (place, (id, texts)) in SCHEMES.iter().enumerate() {
+        let choice = Choice::new(id, *texts, chosen == *id, Change::Sharding(Some(id)));
+        choices.push(Choice { is_under_more: place >= COMMON_SCHEMES, ..choice });
     }
     choices
 }
@@ -76,6 +86,7 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
     if !was_sharded {
         forget_protocol_placement(&mut scenario, scheme.is_none());
     }
+    let is_large = replication_modes::initial_nodes(&scenario) >= LARGE_CLUSTER;
     if let Some(chosen) = &mut scenario.partitioning {
         let mut default = |id: &str, value| {
             if !chosen.parameters.contains_key(id) {
@@ -83,7 +94,8 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
             }
         };
         if matches!(scheme, Some("ring" | "bounded")) {
-            default("virtual_nodes", ParameterValue::Count(VIRTUAL_NODES));
+            let count = if is_large { LARGE_CLUSTER_VIRTUAL_NODES } else { VIRTUAL_NODES };
+            default("virtual_nodes", ParameterValue::Count(count));
         }
         if !was_sharded {
             let replicas = replication_modes::current(&workspace.runs[side].session)
@@ -91,6 +103,9 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
             default("replicas", ParameterValue::Count(replicas.into()));
             default("placement", ParameterValue::Choice("spread".to_owned()));
             scenario.keys = scenario.keys.max(KEYS);
+            if is_large {
+                scale_up(&mut scenario);
+            }
         }
     }
     scenario.clamp_counts();
@@ -99,6 +114,33 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
         workspace.example = None;
         // The map needs room for the count of moved keys.
         workspace.refit(side);
+    }
+}
+
+/// Gives a sharded cluster that has just become large the settings that the menu chooses for a large one. Settings that
+/// differ from the menu's own for a small cluster were chosen on purpose, so they stay.
+pub(super) fn follow_growth(workspace: &Workspace, side: Side, scenario: &mut Scenario) {
+    let run = &workspace.runs[side];
+    let has_grown = run.members().len() < LARGE_CLUSTER && scenario.nodes.len() >= LARGE_CLUSTER;
+    // An assignment or a lock would refuse the whole change.
+    let is_free = workspace.page.assignment().is_none()
+        && !run.is_locked(Lock::Protocol)
+        && !run.is_locked(Lock::Workload);
+    if has_grown && is_free && scenario.keys == KEYS {
+        scale_up(scenario);
+    }
+}
+
+/// More keys, fewer virtual nodes, and a third replica if the shards are replicated.
+fn scale_up(scenario: &mut Scenario) {
+    let Some(chosen) = &mut scenario.partitioning else { return };
+    scenario.keys = scenario.keys.max(LARGE_CLUSTER_KEYS);
+    for (id, small, large) in
+        [("replicas", 2, 3), ("virtual_nodes", VIRTUAL_NODES, LARGE_CLUSTER_VIRTUAL_NODES)]
+    {
+        if chosen.parameters.get(id) == Some(&ParameterValue::Count(small)) {
+            chosen.parameters.insert(id.to_owned(), ParameterValue::Count(large));
+        }
     }
 }
 

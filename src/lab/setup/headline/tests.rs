@@ -172,6 +172,53 @@ fn changing_one_phrase_keeps_the_others_and_the_faults() {
 }
 
 #[test]
+fn the_sharding_menu_starts_with_three_schemes() {
+    let choices = headline::choices(begun(WELCOME, 0).run(Side::A), Phrase::Sharding);
+    let common: Vec<&str> = choices.iter().filter(|one| !one.is_under_more).map(|one| one.id).collect();
+    assert_eq!(common, ["off", "range", "ring", "modulo"]);
+}
+
+#[test]
+fn six_or_nine_sharded_nodes_have_a_replica_of_each_shard_in_each_city() {
+    for (nodes, scheme) in [("6", "range"), ("6", "ring"), ("9", "range"), ("9", "ring"), ("9", "modulo")] {
+        let steps = [(Phrase::Nodes, nodes), (Phrase::Sharding, scheme)];
+        let [one, other] = [steps, [steps[1], steps[0]]].map(|order| {
+            let mut lab = begun(WELCOME, 0);
+            for (word, id) in order {
+                choose(&mut lab, word, id);
+            }
+            lab
+        });
+        let (run, scenario) = (one.run(Side::A), one.run(Side::A).session.scenario());
+        assert_eq!(
+            scenario,
+            other.run(Side::A).session.scenario(),
+            "the order of the choices doesn't matter"
+        );
+        assert!(sentence_of(&one).contains(", synchronous replication,"), "{}", sentence_of(&one));
+        let shards = run.shards().expect("it is sharded").shards;
+        assert!(
+            scenario.keys == 60 && (6..=18).contains(&shards.len()),
+            "{nodes}, {scheme}: {}",
+            shards.len()
+        );
+        for shard in &shards {
+            let mut cities: Vec<u16> =
+                shard.shard.members.iter().map(|node| scenario.nodes[node.index()].region).collect();
+            cities.sort_unstable();
+            assert_eq!(cities, [0, 1, 2], "{nodes}, {scheme}");
+        }
+    }
+}
+
+#[test]
+fn more_nodes_leave_unreplicated_shards_unreplicated() {
+    let mut lab = begun("fifth-node-ring", 0);
+    choose(&mut lab, Phrase::Nodes, "9");
+    assert_eq!(lab.run(Side::A).session.group_size(), 1);
+}
+
+#[test]
 fn the_placement_follows_the_nodes() {
     let mut scenario = templates::round_robin("raft", templates::THREE_CONTINENTS, 3);
     scenario.relocate(NodeId(0).into(), SiteId(1));

@@ -14,6 +14,8 @@ texts! {
     NODES_3_SYSTEM = "a typical MongoDB replica set";
     NODES_5_EXPLAINED = "A majority is left after two failures.";
     NODES_5_SYSTEM = "etcd for a production Kubernetes cluster";
+    NODES_6_EXPLAINED = "Enough to shard the keys and still give each shard three replicas. Without sharding, a majority survives only two failures, as with five.";
+    NODES_6_SYSTEM = "the smallest recommended Redis Cluster";
     NODES_9_EXPLAINED = "A majority is left after four failures, but more replicas mean more messages.";
     NODES_9_SYSTEM = "Cassandra with three nodes in each of three data centres";
     NODES_32_EXPLAINED = "A cluster of this size is usually sharded, with only a few replicas of each key.";
@@ -63,7 +65,7 @@ texts! {
     ROUND_ROBIN_EXPLAINED = "Keys are assigned to the nodes in turn. That spreads them evenly, but a new node moves most keys.";
     ROUND_ROBIN_SYSTEM = "round-robin tables in Azure Synapse";
     DIRECTORY = "directory sharding";
-    DIRECTORY_EXPLAINED = "A lookup table says where each key is. You edit it in the Shards panel.";
+    DIRECTORY_EXPLAINED = "A lookup table says where each key is. You edit it by dragging shards between nodes.";
     DIRECTORY_SYSTEM = "the Google File System’s master";
     ONE_SHARD = "a single shard";
     ONE_SHARD_EXPLAINED = "One shard holds all keys. Nodes that aren’t its replicas only forward requests.";
