@@ -385,6 +385,11 @@ fn a_split_cluster_is_offered_what_can_be_split() {
 fn a_label_stays_with_its_data_when_a_node_joins_or_leaves() {
     for example in [RING, "A fifth node joins: modulo"] {
         let mut lab = open(example);
+        // With few keys, modulo can leave more of a shard's keys on the new node than on the old one.
+        let mut scenario = lab.run(Side::A).session.scenario().clone();
+        scenario.keys = 60;
+        scenario.partitioning.as_mut().expect("it is sharded").parameters.remove("chunk");
+        assert!(lab.load(scenario));
         let labels = |lab: &Lab| {
             let mut labels: Vec<String> = shown(lab).split(", ").map(str::to_owned).collect();
             labels.sort();
