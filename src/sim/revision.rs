@@ -55,6 +55,9 @@ pub enum Fix {
     SpareAsksSeveralMembers,
     /// A lock's worker executes an addition by reading the number and writing the sum. Without this fix, it refuses additions.
     LockWorkerAdds,
+    /// A client of a sharded cluster doesn't fail over from a node that responds to its other requests. Without this fix,
+    /// timeouts at one failed shard make it give up on every healthy node in turn, and go back to a crashed one.
+    ClientKeepsResponsiveNode,
 }
 
 impl Revision {
@@ -75,7 +78,7 @@ impl Revision {
             | Fix::AddedReplicasCount
             | Fix::ExpiredTombstonesMove
             | Fix::SpareAsksSeveralMembers => Self(6),
-            Fix::LockWorkerAdds => Self(7),
+            Fix::LockWorkerAdds | Fix::ClientKeepsResponsiveNode => Self(7),
         };
         self >= since
     }

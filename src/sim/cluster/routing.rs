@@ -10,6 +10,7 @@ use crate::collections::node_set::Nodes;
 use crate::history::Call;
 use crate::ids::{ClientId, EventId, NodeId};
 use crate::protocol::Label;
+use crate::revision::Fix;
 use crate::setup::Failover;
 use crate::sharding::ShardMap;
 use crate::time::{Span, Time};
@@ -27,6 +28,8 @@ pub(crate) struct Routing {
     pub(super) unresponsive: Nodes,
     /// The node that it uses while its own is unresponsive.
     fallback: Option<NodeId>,
+    /// When each node last responded. Only a client with failover records this.
+    last_heard: Vec<Option<Time>>,
     next_check: Time,
     map: Option<Rc<ShardMap>>,
 }
@@ -77,15 +80,27 @@ impl Cluster {
         let client = &mut self.state.clients[id.index()];
         let avoids = (client.setup.failover != Failover::Off || client.setup.caches_map)
             && !self.state.replicas.asks_all();
-        if avoids {
+        // If the node responded while this request waited, then the request's shard has failed, not the node.
+        let last_heard = client.routing.last_heard.get(node.index()).copied().flatten();
+        let is_responsive = last_heard.is_some_and(|heard| heard + client.setup.timeout > self.state.now)
+            && !client.setup.caches_map
+            && (0..self.state.nodes.len() as u16)
+                .any(|one| self.state.replicas.shard_map(NodeId(one)).is_some())
+            && self.revision.has(Fix::ClientKeepsResponsiveNode);
+        if avoids && !is_responsive {
             client.routing.unresponsive.insert(node);
         }
         avoids
     }
 
     pub(super) fn heard_from(&mut self, id: ClientId, node: NodeId) {
-        let routing = &mut self.state.clients[id.index()].routing;
+        let client = &mut self.state.clients[id.index()];
+        let routing = &mut client.routing;
         routing.unresponsive = routing.unresponsive.without(node);
+        if client.setup.failover != Failover::Off {
+            routing.last_heard.resize(self.state.nodes.len(), None);
+            routing.last_heard[node.index()] = Some(self.state.now);
+        }
     }
 
     /// Asks the unresponsive nodes whether they have recovered. A real request would be lost if they haven't.
