@@ -8,6 +8,7 @@ pub mod load;
 pub mod moves;
 pub mod names;
 mod overview;
+pub mod route;
 pub mod space;
 
 pub use overview::{LabelledShard, Pointed, ShardReplica, Shards};

@@ -55,7 +55,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
             "lab",
         ],
     ),
-    ("cli", &["sim", "protocols", "checkers", "scenario", "scenes", "experiments", "gradebook"]),
+    ("cli", &["sim", "protocols", "checkers", "scenario", "shards", "scenes", "experiments", "gradebook"]),
     ("bindgen-tool", &[]),
 ];
 

@@ -7,6 +7,8 @@ mod tests;
 pub(crate) mod texts;
 pub(crate) mod waterfall;
 
+use netsplit_lab::follow::shards;
+
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 
@@ -20,6 +22,16 @@ pub(crate) fn caption_frame(handle: &Handle) -> Html {
                     onclick={handle.press(|lab, _| lab.follow.close(&mut lab.workspace))}>{ texts::DONE }</button>
             </div>
         </section>
+    }
+}
+
+/// The button beside the status line of a sharded cluster.
+pub(crate) fn shards_button(lab: &Lab, handle: &Handle) -> Html {
+    html! {
+        if lab.workspace.can_follow_requests() && shards::is_offered(lab.run(Side::A)) {
+            <button type="button" class="pill main" data-control="follow" title={texts::FOLLOW_SAYS}
+                onclick={handle.press(|lab, _| lab.follow_through_shards())}>{ texts::FOLLOW }</button>
+        }
     }
 }
 

@@ -5,6 +5,7 @@ use netsplit_texts::texts;
 texts! {
     FOLLOW = "Follow a request";
     FOLLOW_HINT = "see its messages, and where its time goes";
+    FOLLOW_SAYS = "See a request go from its key to its shard and replicas. Select a key or a shard to choose which.";
     LATEST = "Latest";
     new_call(kind) = "New {kind}";
     FOLLOW_THIS = "Follow it on the map";

@@ -1,8 +1,10 @@
 //! Draws the followed request's waterfall, with its total and the stacked bar of what the time was spent on.
 
 use netsplit_lab::Effect;
+use netsplit_lab::follow::fan_out::{FanOutRows, ShardRow};
 use netsplit_lab::follow::waterfall::{Bar, Row, Waterfall};
 use netsplit_scenario::request_trace::RequestTrace;
+use netsplit_shards::names::Colour;
 
 use super::texts;
 use crate::widgets::buttons::link;
@@ -26,13 +28,13 @@ pub(crate) fn FollowWaterfall(HandleProps { handle }: &HandleProps) -> Html {
         html! { <p class="follow-offer">{ reason }{ " " }{ link("follow-end", texts::GO_TO_END, go_to_end) }</p> }
     });
     match lab.follow.trace() {
-        Some(trace) => draw(trace, Waterfall::of(run, trace), offer),
+        Some(trace) => draw(trace, Waterfall::of(run, trace, lab.follow.route()), offer),
         None => offer.unwrap_or_default(),
     }
 }
 
 fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html {
-    let Waterfall { title, subtitle, outcome, ticks, rows, totals, stop, others } = waterfall;
+    let Waterfall { title, subtitle, outcome, ticks, rows, fan_out, totals, stop, others } = waterfall;
     let (latency, has_failed) = (trace.latency(), trace.stop.is_some() && !trace.is_pending());
     let tick =
         |(x, label): &(f64, String)| html! { <text x={percent(*x)} y="0.9em">{ label.clone() }</text> };
@@ -44,6 +46,15 @@ fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html
             </li>
         }
     };
+    let FanOutRows { shards, steps } = fan_out;
+    let is_dense = rows.len() + shards.len() > ROOMY_ROWS;
+    let mut list: Vec<Html> = Vec::new();
+    for (index, one) in rows.into_iter().enumerate() {
+        list.push(row(one, steps.contains(&index), &ticks));
+    }
+    for (index, shard) in (steps.start..).zip(shards) {
+        list.insert(index, shard_row(shard, &ticks));
+    }
     html! {
         <>
             <header class={has_failed.then_some("failed")} data-request={trace.operation.id.0.to_string()} data-value={latency.0.to_string()}>
@@ -53,13 +64,13 @@ fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html
             </header>
             { for offer }
             // It has a tab stop, so that the keyboard can scroll it.
-            <div class={classes!("follow-steps", (rows.len() > ROOMY_ROWS).then_some("dense"))} role="group" aria-label={texts::STEPS} tabindex="0">
+            <div class={classes!("follow-steps", is_dense.then_some("dense"))} role="group" aria-label={texts::STEPS} tabindex="0">
                 if !stop.is_empty() {
                     <p class={classes!("follow-stop", has_failed.then_some("failed"))}>{ stop.join(" ") }</p>
                 }
-                if !rows.is_empty() {
+                if !list.is_empty() {
                     <div class="follow-axis" aria-hidden="true"><svg>{ for ticks.iter().map(tick) }</svg><span>{ "ms" }</span></div>
-                    <ol>{ for rows.into_iter().map(|one| row(one, &ticks)) }</ol>
+                    <ol>{ for list }</ol>
                 }
                 { for others.into_iter().map(|sentence| html! { <p>{ sentence }</p> }) }
             </div>
@@ -76,15 +87,39 @@ fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html
     }
 }
 
-fn row(Row { number, label, message, kind, bar }: Row, ticks: &[(f64, String)]) -> Html {
-    let guide = |(x, _): &(f64, String)| html! { <line x1={percent(*x)} x2={percent(*x)} y2="100%" /> };
+/// A nested row is a step of the shard above it.
+fn row(Row { number, label, message, kind, bar }: Row, is_nested: bool, ticks: &[(f64, String)]) -> Html {
     html! {
-        <li data-path-part={kind} data-value={bar.duration.0.to_string()}>
+        <li class={is_nested.then_some("nested")} data-path-part={kind} data-value={bar.duration.0.to_string()}>
             if let Some(number) = number { <i class="number">{ number }</i> }
             <span>{ label }if !message.is_empty() { { " " }<small>{ message }</small> }</span>
+            { timing(bar, ticks) }
+        </li>
+    }
+}
+
+fn shard_row(
+    ShardRow { shard, label, keys, mark, is_missing, bar }: ShardRow,
+    ticks: &[(f64, String)],
+) -> Html {
+    let (letter, colour) = shard.unzip();
+    let class = classes!("of-shard", colour.map(Colour::class), is_missing.then_some("missing"));
+    html! {
+        <li {class} data-query-shard={letter.clone().unwrap_or_default()} data-mark={mark} data-value={bar.duration.0.to_string()}>
+            if let Some(letter) = letter { <i aria-hidden="true">{ letter }</i> }
+            <span>{ label }{ " " }if mark.is_empty() { <small>{ keys }</small> } else { <strong>{ mark }</strong> }</span>
+            { timing(bar, ticks) }
+        </li>
+    }
+}
+
+fn timing(bar: Bar, ticks: &[(f64, String)]) -> Html {
+    let guide = |(x, _): &(f64, String)| html! { <line x1={percent(*x)} x2={percent(*x)} y2="100%" /> };
+    html! {
+        <>
             <svg aria-hidden="true">{ for ticks.iter().map(guide) }{ block(bar) }</svg>
             <b>{ milliseconds(&bar) }<span class="unseen">{ " ms" }</span></b>
-        </li>
+        </>
     }
 }
 

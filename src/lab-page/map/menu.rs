@@ -72,6 +72,9 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
     let lines = menu.facts.len() + menu.items.len() + menu.groups.len();
     let leading: Vec<_> = menu.facts.drain(..menu.leading_facts).collect();
     let places = lab.map(side).places_for(target);
+    // With shards, following is the main reason to send a request, and the map is too low to show the whole menu.
+    let mut follow_last = follow_choices(lab, target, handle);
+    let follow_first = follow_last.take_if(|_| lab.run(side).shows_shards());
     let escape = handle.keys(|sign, _| {
         if sign == "Escape" { act(|lab, side| lab.maps[side].close_menu(&mut lab.workspace)) } else { None }
     });
@@ -84,7 +87,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
                 { closer(None, handle.press(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))) }
             </header>
             if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
-            <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }{ for follow_choices(lab, target, handle) }</div>
+            <div class="items">{ for follow_first }{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }{ for follow_last }</div>
             if !places.is_empty() {
                 <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={handle.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }

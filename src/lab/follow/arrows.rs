@@ -1,5 +1,6 @@
 //! Lays out a request's messages on the map, as arrows that bend around nodes, clients and each other's numbers.
 
+use netsplit_protocols::sharded::Routing;
 use netsplit_scenario::request_trace::{Fate, HopRole, PartKind, RequestTrace};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Endpoint;
@@ -9,6 +10,7 @@ use crate::geometry::{Curve, Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::{CLIENT_LINES, Detail, Extent, text_width};
+use crate::run::Run;
 
 /// The most arrows without a number. More would hide the critical path.
 const MOST_OTHERS: usize = 24;
@@ -80,8 +82,12 @@ pub struct StopMark {
     pub label: (&'static str, Rect),
 }
 
+pub(super) fn is_fan_out(run: &Run, trace: &RequestTrace) -> bool {
+    trace.operation.query.is_some() && run.session.scenario().partitioning.is_some()
+}
+
 /// The critical path comes first, in order.
-pub(super) fn routes(trace: &RequestTrace) -> Vec<Route> {
+pub(super) fn routes(run: &Run, trace: &RequestTrace) -> Vec<Route> {
     let mut routes: Vec<Route> = Vec::new();
     let mut add = |from: Endpoint, to: Endpoint, look: Look, number: Option<usize>| {
         let is_minor = look < Look::Lost;
@@ -112,7 +118,14 @@ pub(super) fn routes(trace: &RequestTrace) -> Vec<Route> {
         add(hop.from, hop.to, look(hop.fate, hop.role), Some(number));
     }
     for hop in &trace.hops {
-        add(hop.from, hop.to, look(hop.fate, hop.role), None);
+        let look = look(hop.fate, hop.role);
+        if look >= Look::Lost || !is_fan_out(run, trace) {
+            add(hop.from, hop.to, look, None);
+        } else if Routing::of_message(hop.label, run.session.about()).is_some() {
+            // A query waits for every shard. The messages within the faster shards would hide its fan-out.
+            let is_in_time = matches!(hop.fate, Fate::Handled { at, .. } if at <= trace.end);
+            add(hop.from, hop.to, if is_in_time { Look::Early } else { Look::NotWaitedFor }, None);
+        }
     }
     // As in the sentences about the stop, other traffic matters only if none of the request's own messages was lost.
     for loss in trace.stop.iter().filter(|stop| stop.lost.is_empty()).flat_map(|stop| &stop.lost_nearby) {
@@ -128,7 +141,7 @@ impl Arrows {
             Space { size, bodies: drawn.map(|endpoint| body(map, endpoint)).collect(), taken: Vec::new() };
         let stop = trace.stop.as_ref().filter(|_| !trace.is_pending());
         let stop = stop.map(|stop| space.mark_stop(stop.place, body(map, stop.place)));
-        let (mut routes, mut others) = (routes(trace), 0);
+        let (mut routes, mut others) = (routes(map.run, trace), 0);
         routes.put_in_order_by(|a, b| b.look.cmp(&a.look));
         routes.retain(|route| {
             others += usize::from(route.numbers.is_empty());

@@ -1,6 +1,7 @@
 //! The line under the map, which says what took most of the request's time, or why there is no trace.
 
 use netsplit_scenario::request_trace::{PartKind, RequestTrace, Spent};
+use netsplit_shards::route::Route;
 use netsplit_sim::time::Span;
 
 use super::{Follow, Followed, texts, words};
@@ -17,7 +18,10 @@ pub struct Caption {
 impl Follow {
     pub fn caption(&self, run: &Run) -> Caption {
         let main = match self.followed() {
-            Some(Followed::Traced(trace)) => return of_trace(run, trace),
+            Some(Followed::Traced(trace)) => {
+                let of_query = self.route().and_then(|route| of_query(run, trace, route));
+                return of_query.unwrap_or_else(|| of_trace(run, trace));
+            }
             Some(Followed::NotSent) => texts::NOT_SENT,
             Some(Followed::Gone) => texts::GONE,
             Some(Followed::Discarded(_)) => texts::DISCARDED,
@@ -35,11 +39,23 @@ impl Follow {
             Followed::Traced(trace) => {
                 let mut script = run.session.scenario().script.iter();
                 let has_changed = script.any(|step| trace.end < step.at && step.at <= run.session.now());
-                has_changed.then_some(texts::MAP_IS_LATER)
+                let has_moved =
+                    self.route().zip(run.shards()).is_some_and(|(route, now)| route.has_moved_in(now.map));
+                (has_changed || has_moved).then_some(texts::MAP_IS_LATER)
             }
             Followed::Searching | Followed::Gone => None,
         }
     }
+}
+
+/// Names the shards that a query lacks, or else the slowest one. `None` if there is nothing to say about its shards.
+fn of_query(run: &Run, trace: &RequestTrace, route: &Route) -> Option<Caption> {
+    let Some(main) = route.describe_missing(trace, words(run)).into_iter().next() else {
+        let slowest = route.describe_slowest().filter(|_| trace.stop.is_none());
+        return slowest.map(|(main, detail)| Caption { main, detail });
+    };
+    let loss = trace.stop.as_ref().and_then(|stop| stop.lost.first());
+    Some(Caption { main, detail: loss.map(|loss| words(run).loss(loss)).unwrap_or_default() })
 }
 
 fn of_trace(run: &Run, trace: &RequestTrace) -> Caption {

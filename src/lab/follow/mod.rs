@@ -2,11 +2,13 @@
 //!
 //! This file opens and closes the view, and is all that the lab's first download contains. The rest loads with the tools:
 //! `choose` finds the request that the user means, `tracking` keeps its trace up to date, and [`waterfall`], [`caption`] and
-//! [`arrows`] turn that trace into what the page draws.
+//! [`arrows`] turn that trace into what the page draws. [`shards`] and [`fan_out`] add what a sharded cluster needs.
 
 pub mod arrows;
 pub mod caption;
 mod choose;
+pub mod fan_out;
+pub mod shards;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -15,6 +17,8 @@ pub mod waterfall;
 
 use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_scenario::request_trace::words::Words;
+use netsplit_shards::headline::Headline;
+use netsplit_shards::route::{Recorder, Route};
 use netsplit_sim::ids::{ClientId, Endpoint, OpId};
 use netsplit_sim::time::Time;
 
@@ -67,6 +71,9 @@ struct Open {
     choice: Option<Choice>,
     request: Option<Identity>,
     followed: Followed,
+    /// The traced request's way through the shards, if the cluster is sharded.
+    route: Option<Route>,
+    recorder: Recorder,
     /// The playhead and the number of events when `followed` was derived.
     derived_at: Option<(Time, usize)>,
     /// The nodes and clients that the request didn't involve.
@@ -89,6 +96,15 @@ impl Follow {
 
     pub fn trace(&self) -> Option<&RequestTrace> {
         if let Some(Followed::Traced(trace)) = self.followed() { Some(trace) } else { None }
+    }
+
+    pub fn route(&self) -> Option<&Route> {
+        self.open.as_ref()?.route.as_ref()
+    }
+
+    /// The line above the map of a sharded cluster.
+    pub(crate) fn headline(&self, run: &Run) -> Option<Headline> {
+        Some(self.route()?.headline(self.trace()?, words(run)))
     }
 
     /// The number of the followed operation, if the run has it at the playhead.
@@ -151,6 +167,7 @@ impl Follow {
     pub(crate) fn invalidate(&mut self, run: &Run) {
         if let Some(open) = &mut self.open {
             (open.followed, open.derived_at, open.deadline) = (Followed::Searching, None, None);
+            (open.route, open.recorder) = (None, Recorder::default());
             open.bystanders.clear();
             open.steps = steps(run);
         }

@@ -42,6 +42,9 @@ texts! {
     not_waited_for(messages) = "Not waited for (dashed arrows): {messages}.";
     other_messages(messages) = "Other messages (dashed arrows): {messages}.";
     lost(messages) = "Lost (crosses): {messages}.";
+    fan_out(messages) = "To and from the other shards (thin arrows): {messages}.";
+    faster_shards(number) = "{number} faster shards";
+    KEY = "key";
     STOPPED_HERE = "stopped here";
 }
 

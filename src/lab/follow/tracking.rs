@@ -2,12 +2,13 @@
 
 use netsplit_scenario::model::{Lock, limits};
 use netsplit_scenario::request_trace::{Fate, RequestTrace};
+use netsplit_shards::route::Route;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::time::{Span, Time};
 
 use super::choose::{Identity, NotFound, choose};
-use super::{Choice, Follow, Followed, Open, arrows, caption, texts};
+use super::{Choice, Follow, Followed, Open, arrows, caption, shards, texts};
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::Side;
@@ -24,6 +25,12 @@ const SLICE: u32 = 64;
 impl Follow {
     /// Does one frame's work. `has_time` returns whether this frame may do more.
     pub(crate) fn tick(&mut self, workspace: &mut Workspace, has_time: &mut dyn FnMut() -> bool) {
+        self.track(workspace, has_time);
+        let run = &mut workspace.runs[Side::A];
+        run.spotlight = self.route().and_then(|route| shards::spotlight(run, route));
+    }
+
+    fn track(&mut self, workspace: &mut Workspace, has_time: &mut dyn FnMut() -> bool) {
         let Some(open) = &mut self.open else { return };
         if workspace.runs.is_replaying() {
             return open.derive(&workspace.runs[Side::A]);
@@ -43,8 +50,10 @@ impl Follow {
                 self.close(workspace);
             }
         } else if was_busy && open.deadline.is_none() {
-            let caption::Caption { main, detail } = self.caption(&workspace.runs[Side::A]);
-            workspace.out.announce(format!("{main} {detail}"));
+            let run = &workspace.runs[Side::A];
+            let caption::Caption { main, detail } = self.caption(run);
+            let headline = self.headline(run).map_or_else(String::new, |headline| headline.title + ". ");
+            workspace.out.announce(format!("{headline}{main} {detail}"));
         }
     }
 
@@ -133,10 +142,11 @@ impl Open {
             None => Followed::NotSent,
         };
         self.derived_at = (!session.is_replaying()).then_some(moment);
-        self.bystanders = match &self.followed {
-            Followed::Traced(trace) => bystanders(run, trace),
-            _ => Vec::new(),
-        };
+        (self.route, self.bystanders) = (None, Vec::new());
+        if let Followed::Traced(trace) = &self.followed {
+            self.route = Route::of(session, trace, &mut self.recorder);
+            self.bystanders = bystanders(run, trace, self.route.as_ref());
+        }
     }
 
     /// Whether playing on can't change a trace that was derived at this time.
@@ -166,9 +176,10 @@ fn play_next_instant(run: &mut Run, deadline: Time) -> bool {
     now < deadline && run.session.advance(next.max(now), u64::MAX) == Progress::Reached
 }
 
-fn bystanders(run: &Run, trace: &RequestTrace) -> Vec<Endpoint> {
-    let ends = arrows::routes(trace).into_iter().flat_map(|route| [route.from, route.to]);
+fn bystanders(run: &Run, trace: &RequestTrace, route: Option<&Route>) -> Vec<Endpoint> {
+    let ends = arrows::routes(run, trace).into_iter().flat_map(|route| [route.from, route.to]);
     let places = trace.parts.iter().map(|part| part.place);
-    let involved: Vec<Endpoint> = ends.chain(places).chain([trace.operation.client.into()]).collect();
+    let mut involved: Vec<Endpoint> = ends.chain(places).chain([trace.operation.client.into()]).collect();
+    involved.extend(route.iter().flat_map(|route| &route.roles).map(|(node, _)| Endpoint::from(*node)));
     run.names.endpoints().into_iter().filter(|endpoint| !involved.contains(endpoint)).collect()
 }

@@ -1,10 +1,12 @@
 //! The waterfall: a row for each step of the request's critical path, and the totals by what the time was spent on.
 
 use netsplit_scenario::request_trace::{Part, PartKind, RequestTrace, Spent};
-use netsplit_sim::history::Outcome;
+use netsplit_shards::route::Route;
+use netsplit_sim::history::{Many, Outcome};
 use netsplit_sim::time::Span;
 
-use super::arrows::{Look, routes};
+use super::arrows::{Look, is_fan_out, routes};
+use super::fan_out::FanOutRows;
 use super::{texts, words};
 use crate::geometry::nice_at_least;
 use crate::run::Run;
@@ -20,6 +22,7 @@ pub struct Waterfall {
     /// The labels of the time axis in milliseconds, each with its position in percent.
     pub ticks: Vec<(f64, String)>,
     pub rows: Vec<Row>,
+    pub fan_out: FanOutRows,
     /// The categories in which time was spent, laid end to end.
     pub totals: Vec<Bar>,
     /// Where an unsuccessful request stopped, and which messages didn't arrive.
@@ -49,19 +52,25 @@ pub struct Bar {
     pub width: f64,
 }
 
-impl Waterfall {
-    pub fn of(run: &Run, trace: &RequestTrace) -> Self {
-        let (words, operation) = (words(run), &trace.operation);
+impl Bar {
+    /// `start` counts from the call.
+    pub(super) fn of(trace: &RequestTrace, spent: Spent, start: Span, duration: Span) -> Self {
         let percent = |span: Span| 100.0 * span.0 as f64 / trace.latency().0.max(1) as f64;
-        let bar =
-            |spent, start, duration| Bar { spent, duration, left: percent(start), width: percent(duration) };
+        Self { spent, duration, left: percent(start), width: percent(duration) }
+    }
+}
+
+impl Waterfall {
+    pub fn of(run: &Run, trace: &RequestTrace, route: Option<&Route>) -> Self {
+        let (words, operation) = (words(run), &trace.operation);
+        let bar = |spent, start, duration| Bar::of(trace, spent, start, duration);
         let mut numbers = 1..;
         let row = |part: &Part| {
             let hop = if let PartKind::Network(index) = part.kind { Some(&trace.hops[index]) } else { None };
             Row {
                 number: hop.and_then(|_| numbers.next()),
                 label: words.part(trace, part),
-                message: hop.map_or("", |hop| describe::message_kind(hop.label, words.about)),
+                message: hop.map_or("", |hop| words.message(trace, hop)),
                 kind: part.kind.name(),
                 bar: bar(part.kind.spent(), part.start.since(operation.invoked), part.duration()),
             }
@@ -71,27 +80,34 @@ impl Waterfall {
             totals.push(bar(spent, Span(start), trace.total(spent)));
             start += trace.total(spent).0;
         }
-        let (call, outcome) =
-            match operation.query.and_then(|query| words.history.queries.get(query.0 as usize)) {
-                Some(query) if query.returned.is_some() => (
-                    queries::request(query.many),
-                    queries::outcome_event(query, words.history, words.about, words.names),
-                ),
-                Some(query) => (queries::request(query.many), queries::request_event(query, words.names)),
-                // The general sentence would only repeat the title.
-                None if operation.outcome == Outcome::Written => {
-                    (describe::call(operation.call), texts::ACKNOWLEDGED.to_owned())
-                }
-                None => {
-                    (describe::call(operation.call), describe::outcome(operation, words.history, words.names))
-                }
-            };
+        let (call, outcome) = match operation
+            .query
+            .and_then(|query| words.history.queries.get(query.0 as usize))
+        {
+            // The headline already counts the keys and the shards.
+            Some(query) if query.done > 0 && route.is_some() && !matches!(query.many, Many::Pair { .. }) => {
+                (queries::request(query.many), Route::describe_values(trace, words))
+            }
+            Some(query) if query.returned.is_some() => (
+                queries::request(query.many),
+                queries::outcome_event(query, words.history, words.about, words.names),
+            ),
+            Some(query) => (queries::request(query.many), queries::request_event(query, words.names)),
+            // The general sentence would only repeat the title.
+            None if operation.outcome == Outcome::Written => {
+                (describe::call(operation.call), texts::ACKNOWLEDGED.to_owned())
+            }
+            None => {
+                (describe::call(operation.call), describe::outcome(operation, words.history, words.names))
+            }
+        };
         Self {
             title: texts::title(run.names.client(operation.client), call),
             subtitle: texts::subtitle(operation.id.0, units::playhead(operation.invoked)),
             outcome,
             ticks: ticks(trace.latency().as_ms()),
             rows: trace.parts.iter().map(row).collect(),
+            fan_out: route.map(|route| FanOutRows::of(run, trace, route)).unwrap_or_default(),
             totals,
             stop: words.stop(trace),
             others: others(run, trace),
@@ -107,7 +123,8 @@ fn ticks(total_ms: f64) -> Vec<(f64, String)> {
 
 /// One sentence for each way in which the map draws such messages.
 fn others(run: &Run, trace: &RequestTrace) -> Vec<String> {
-    let routes = routes(trace);
+    let routes = routes(run, trace);
+    let early: fn(String) -> String = if is_fan_out(run, trace) { texts::fan_out } else { texts::early };
     let sentence = |look: Look, text: fn(String) -> String| {
         let names = routes.iter().filter(|route| route.look == look).map(|route| {
             let (from, to) = (run.names.endpoint(route.from), run.names.endpoint(route.to));
@@ -118,10 +135,10 @@ fn others(run: &Run, trace: &RequestTrace) -> Vec<String> {
     };
     // A request that didn't succeed may well have waited for these, and its stop already lists the lost ones.
     let sentences = if trace.stop.is_some() {
-        [sentence(Look::Early, texts::early), sentence(Look::NotWaitedFor, texts::other_messages), None]
+        [sentence(Look::Early, early), sentence(Look::NotWaitedFor, texts::other_messages), None]
     } else {
         [
-            sentence(Look::Early, texts::early),
+            sentence(Look::Early, early),
             sentence(Look::NotWaitedFor, texts::not_waited_for),
             sentence(Look::Lost, texts::lost),
         ]

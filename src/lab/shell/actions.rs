@@ -32,6 +32,12 @@ impl Lab {
 
     /// Performs the command of a menu item. For an item with several choices, the page passes the chosen one.
     pub fn run_command(&mut self, side: Side, command: &Command) {
+        if let Command::One(query @ Action::Ask(client, _)) = command
+            && self.maps[side].menu().is_some()
+            && self.workspace.can_follow_requests()
+        {
+            return self.act_and_follow(*client, query.clone());
+        }
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
         if let Command::One(_) | Command::All(_) = command {
             map.close_menu(workspace);

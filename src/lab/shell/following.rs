@@ -3,10 +3,10 @@
 use netsplit_scenario::link;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, Value};
+use netsplit_sim::ids::{ClientId, Key, Value};
 
 use super::Lab;
-use crate::follow::Choice;
+use crate::follow::{Choice, shards};
 use crate::page::panels::PanelHeight;
 use crate::page::route::{Route, followed_request};
 use crate::run::side::Side;
@@ -27,8 +27,11 @@ impl Lab {
 
     /// The calls that a client's menu offers to send and follow: a write and a read, if the protocol has them.
     pub fn calls_to_follow(&self) -> Vec<Call> {
-        let (key, supported) = (self.workspace.watched(), self.run(Side::A).session.supported_calls());
-        let value = Value::FRESH;
+        self.calls_for(self.workspace.watched())
+    }
+
+    fn calls_for(&self, key: Key) -> Vec<Call> {
+        let (value, supported) = (Value::FRESH, self.run(Side::A).session.supported_calls());
         let writes = [Call::Write { key, value }, Call::Add { key, amount: 1 }, Call::Insert { key, value }];
         let is_supported = |call: &Call| supported.contains(&call.kind());
         let write = writes.into_iter().find(is_supported);
@@ -37,8 +40,26 @@ impl Lab {
 
     /// Sends a request, and follows it to its end.
     pub fn send_and_follow(&mut self, client: ClientId, call: Call) {
+        self.act_and_follow(client, Action::Operate(client, call));
+    }
+
+    /// Follows a recent request for the selected key or shard, or for any key if none is selected. If there is no such request,
+    /// the first client sends one.
+    pub fn follow_through_shards(&mut self) {
+        let run = self.run(Side::A);
+        let keys = shards::selected_keys(run);
+        if let Some(op) = shards::recent_request(run, &keys) {
+            self.follow_request(Choice::Operation(op));
+        } else if let Some(call) =
+            self.calls_for(keys.first().copied().unwrap_or(self.workspace.watched())).first()
+        {
+            self.send_and_follow(ClientId(0), *call);
+        }
+    }
+
+    pub(super) fn act_and_follow(&mut self, client: ClientId, action: Action) {
         let was_playing = self.clock().playing;
-        if self.workspace.act(Side::A, Action::Operate(client, call)) {
+        if self.workspace.act(Side::A, action) {
             self.workspace.clock.playing = was_playing;
             self.follow_request(Choice::Sent(client));
         }

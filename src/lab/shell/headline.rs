@@ -12,7 +12,7 @@ impl Lab {
         let shards = run.shards()?;
         let news = None
             // A followed request.
-            .or_else(|| None)
+            .or_else(|| self.follow.headline(run))
             // Keys that are unavailable.
             .or_else(|| None)
             // An overloaded node.

@@ -221,6 +221,9 @@ impl Lab {
             self.workspace.page.mode.hides_results = self.present.hides();
             self.workspace.page.mode.scene_allows_gestures = self.guided.allows_gestures(&self.workspace);
             self.workspace.page.mode.followed = self.follow.operation();
+            if self.follow.route().is_none() {
+                self.workspace.runs[Side::A].spotlight = None;
+            }
             let events = self.workspace.take_events();
             if events.is_empty() {
                 return;

@@ -4,8 +4,10 @@ use netsplit_scenario::describe::{self, Names, units};
 use netsplit_scenario::request_trace::words::Words;
 use netsplit_scenario::request_trace::{Fate, Hop, HopRole, Loss, Part, PartKind, RequestTrace, Spent};
 use netsplit_scenario::{Scenario, Session};
+use netsplit_shards::route::{Branch, Recorder, Route};
 use netsplit_sim::history::{Operation, Outcome};
-use netsplit_sim::time::Span;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::DropCause;
 use serde_json::{Map, Value, json};
 
@@ -41,7 +43,9 @@ pub(super) fn explain(
     };
     let names = Names::of(session.scenario());
     let words = Words { names: &names, about: session.about(), history: session.cluster().history() };
-    Ok(if as_json { json::print(to_json(&trace, words)) } else { to_text(&trace, words) })
+    let route = Route::of(session, &trace, &mut Recorder::default());
+    let route = route.as_ref();
+    Ok(if as_json { json::print(to_json(&trace, route, words)) } else { to_text(&trace, route, words) })
 }
 
 fn choose(operations: &[Operation], wanted: &str) -> Result<Operation, String> {
@@ -69,7 +73,7 @@ fn choose(operations: &[Operation], wanted: &str) -> Result<Operation, String> {
     })
 }
 
-fn to_text(trace: &RequestTrace, words: Words<'_>) -> String {
+fn to_text(trace: &RequestTrace, route: Option<&Route>, words: Words<'_>) -> String {
     let operation = &trace.operation;
     let query = operation.query.and_then(|query| words.history.queries.get(query.0 as usize));
     let outcome = query.map_or_else(
@@ -80,16 +84,17 @@ fn to_text(trace: &RequestTrace, words: Words<'_>) -> String {
         &format!("Operation {}, at {}: {outcome}", operation.id.0, units::playhead(operation.invoked)),
         0,
     );
+    out.extend(route.map(|route| shards(trace, route, words)));
     let mut numbers = 1..;
     let row = |part: &Part| {
         let (number, label) = match part.kind {
             PartKind::Network(index) => {
-                let kind = describe::message_kind(trace.hops[index].label, words.about);
+                let kind = words.message(trace, &trace.hops[index]);
                 (numbers.next().unwrap_or(0).to_string(), format!("{} ({kind})", words.part(trace, part)))
             }
             _ => (String::new(), words.part(trace, part)),
         };
-        vec![number, label, format!("{:>9.3} ms", part.duration().as_ms()), bar(trace, part)]
+        vec![number, label, format!("{:>9.3} ms", part.duration().as_ms()), bar(trace, part.start, part.end)]
     };
     if !trace.parts.is_empty() {
         out += &heading("Critical path");
@@ -105,12 +110,33 @@ fn to_text(trace: &RequestTrace, words: Words<'_>) -> String {
         out += &heading("Where it stopped");
         out.extend(words.stop(trace).iter().map(|sentence| wrapped(sentence, 2)));
     }
-    let others = trace.hops.iter().filter(|hop| hop.role != HopRole::Critical);
-    let rows: Vec<Vec<String>> = others.map(|hop| other_hop(trace, hop, words)).collect();
+    let others = trace.hops.iter().filter(|hop| hop.role != HopRole::Critical && !hop.is_local());
+    let mut rows: Vec<Vec<String>> = others.map(|hop| other_hop(trace, hop, words)).collect();
+    if operation.query.is_some() {
+        // A shard may pass on each key in a message of its own.
+        rows.dedup();
+    }
     if !rows.is_empty() {
         out += &heading("Other messages");
         out += &table(&rows);
     }
+    out
+}
+
+/// The request's shards. A query has a row for each.
+fn shards(trace: &RequestTrace, route: &Route, words: Words<'_>) -> String {
+    let mut out = heading("Shards") + &wrapped(&route.headline(trace, words).title, 2);
+    let Some(fan_out) = route.fan_out else { return out };
+    let row = |(index, branch): (usize, &Branch)| {
+        let ((label, mark), wait) = (route.describe_branch(index, trace, words), fan_out.wait_for(branch));
+        let bar = bar(trace, fan_out.start, fan_out.start + wait);
+        let keys = units::count(branch.keys.len() as u64, "key");
+        vec![label, keys, format!("{:>9.3} ms", wait.as_ms()), bar, mark.to_owned()]
+    };
+    out += &table(&route.branches.iter().enumerate().map(row).collect::<Vec<_>>());
+    let sentences =
+        route.describe_missing(trace, words).into_iter().chain([Route::describe_values(trace, words)]);
+    out.extend(sentences.filter(|sentence| !sentence.is_empty()).map(|sentence| wrapped(&sentence, 2)));
     out
 }
 
@@ -120,19 +146,23 @@ fn other_hop(trace: &RequestTrace, hop: &Hop, words: Words<'_>) -> Vec<String> {
         (Fate::Handled { at, .. }, _) if trace.stop.is_some() && at <= trace.end => "arrived".to_owned(),
         _ if trace.stop.is_some() => "not handled in time".to_owned(),
         (_, HopRole::Early) => "arrived earlier".to_owned(),
+        // A query waits for every shard, so these may well have been needed.
+        (Fate::Handled { at, .. }, _) if trace.operation.query.is_some() && at <= trace.end => {
+            "arrived".to_owned()
+        }
         _ => "not waited for".to_owned(),
     };
-    vec![format!("{} ({})", words.hop(hop), describe::message_kind(hop.label, words.about)), fate]
+    vec![format!("{} ({})", words.hop(hop), words.message(trace, hop)), fate]
 }
 
-fn bar(trace: &RequestTrace, part: &Part) -> String {
+fn bar(trace: &RequestTrace, start: Time, end: Time) -> String {
     let column = |at: Span| (at.0 * WIDTH / trace.latency().0.max(1)) as usize;
-    let start = column(part.start.since(trace.operation.invoked)).min(WIDTH as usize - 1);
-    let end = column(part.end.since(trace.operation.invoked));
+    let start = column(start.since(trace.operation.invoked)).min(WIDTH as usize - 1);
+    let end = column(end.since(trace.operation.invoked));
     format!("{}{}", "·".repeat(start), "█".repeat(end.saturating_sub(start).max(1)))
 }
 
-fn to_json(trace: &RequestTrace, words: Words<'_>) -> Value {
+fn to_json(trace: &RequestTrace, route: Option<&Route>, words: Words<'_>) -> Value {
     let (operation, name) = (&trace.operation, |endpoint| words.names.endpoint(endpoint));
     let kind = |label| describe::message_kind(label, words.about);
     let part = |part: &Part| {
@@ -182,8 +212,21 @@ fn to_json(trace: &RequestTrace, words: Words<'_>) -> Value {
         "outcome": outcome, "invoked_ns": operation.invoked.0, "latency_ns": trace.latency().0, "totals_ns": totals,
         "parts": trace.parts.iter().map(part).collect::<Vec<_>>(),
         "hops": trace.hops.iter().map(hop).collect::<Vec<_>>(),
-        "stop": stop,
+        "stop": stop, "shards": route.map(|route| shards_to_json(route, words)),
     })
+}
+
+fn shards_to_json(route: &Route, words: Words<'_>) -> Vec<Value> {
+    let name = |node: NodeId| words.names.node(node);
+    let shard = |(index, branch): (usize, &Branch)| {
+        json!({
+            "shard": branch.label, "keys": branch.keys.iter().copied().map(describe::key).collect::<Vec<_>>(),
+            "replicas": branch.replicas.iter().copied().map(name).collect::<Vec<_>>(), "leader": branch.leader.map(name),
+            "replied_ns": branch.reply.map(|reply| reply.at.0),
+            "slowest": route.fan_out.is_some_and(|fan_out| fan_out.slowest == Some(index)),
+        })
+    };
+    route.branches.iter().enumerate().map(shard).collect()
 }
 
 fn cause_name(why: DropCause) -> &'static str {

@@ -346,3 +346,23 @@ fn explain_traces_one_operation_and_names_the_choices_for_an_unknown_one() {
         );
     }
 }
+
+#[test]
+fn explain_tells_a_query_shard_by_shard() {
+    let source = "keys = 6\nprotocol = { name = 'single' }\npartitioning = { scheme = 'range', replicas = 1 }
+        nodes = [{ name = 'n1' }, { name = 'n2' }]\nclients = [{ name = 'Ada', home = 'n1', pace = { kind = 'silent' } }]
+        script = [{ at = '1s', action = 'query-all', client = 'Ada' }]";
+    let explain = |words: &[&str]| {
+        let words = [&["run", "query.toml", "--until", "2s", "--explain", "4"], words].concat();
+        let words: Vec<String> = words.into_iter().map(str::to_owned).collect();
+        perform(&words, &|_| Ok(Some(source.to_owned())))
+    };
+    let text = explain(&[]).out;
+    assert!(text.contains("6 keys from 2 shards in ") && text.contains("6 keys have no value."), "{text}");
+    assert!(text.lines().any(|line| line.contains("shard B on n2") && line.ends_with("slowest")), "{text}");
+    let shard = &json(&explain(&["--json"]))["shards"][1];
+    assert_eq!(
+        (&shard["keys"][0], &shard["replicas"][0], &shard["slowest"]),
+        (&"k4".into(), &"n2".into(), &true.into())
+    );
+}

@@ -35,7 +35,8 @@ impl Map<'_> {
             return Some(menu);
         }
         self.operations(id, &mut menu);
-        menu.items.extend(self.queries(id));
+        // The menu scrolls, and these are what a sharded cluster adds.
+        menu.items = self.queries(id).into_iter().chain(menu.items).collect();
         if self.run.scenario_now().clients[id.index()].pace == Pace::Silent {
             let work = Action::SetPace(id, Pace::Closed { think: Span::from_ms(20) });
             menu.item("go", texts::WORK, texts::WORK_HINT, work);

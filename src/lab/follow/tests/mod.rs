@@ -1,5 +1,7 @@
 //! Tests of following a request, through the lab's own actions.
 
+mod shards;
+
 use netsplit_scenario::format::text;
 use netsplit_scenario::request_trace::Spent;
 use netsplit_sim::action::Action;
@@ -132,7 +134,7 @@ fn a_request_sent_while_paused_is_played_to_its_end_and_described() {
     let (run, trace) = (lab.run(Side::A), trace(&lab));
     assert!(trace.operation.outcome.is_success() && !lab.clock().playing);
     assert_eq!(run.session.now(), trace.end);
-    let waterfall = Waterfall::of(run, trace);
+    let waterfall = Waterfall::of(run, trace, None);
     let hops = waterfall.rows.iter().filter_map(|row| Some((row.number?, row.label.as_str())));
     assert_eq!(
         hops.collect::<Vec<_>>(),
@@ -162,7 +164,7 @@ fn a_failed_request_shows_its_loss_and_where_it_stopped() {
     assert_eq!(stop.map(|stop| stop.endpoint), Some(node(1)));
     let lost = arrows.iter().map(|arrow| &arrow.route).filter(|route| route.look == Look::Lost);
     assert_eq!(lost.map(|route| (route.from, route.to)).collect::<Vec<_>>(), [(node(1), node(3))]);
-    let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab));
+    let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.follow.route());
     assert!(waterfall.stop.iter().any(|sentence| sentence.contains("from n1 to n3 was lost")));
     let caption = lab.follow.caption(lab.run(Side::A));
     assert!(caption.main == waterfall.stop[0] && caption.detail.starts_with("Waiting took "), "{caption:?}");
@@ -183,7 +185,7 @@ fn the_map_and_the_waterfall_agree_in_every_example_and_at_every_size() {
         let Some(call) = lab.calls_to_follow().first().copied() else { continue };
         lab.dispatch(To::A, &|lab, _| lab.send_and_follow(ADA, call));
         draw(&mut lab);
-        let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab));
+        let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.follow.route());
         let sum = |bars: &mut dyn Iterator<Item = Span>| bars.map(|span| span.0).sum::<u64>();
         assert_eq!(
             sum(&mut waterfall.rows.iter().map(|row| row.bar.duration)),
