@@ -1,6 +1,6 @@
 //! Draws the followed request's messages on the map. The waterfall has the same content as text.
 
-use netsplit_lab::follow::arrows::{Arrow, Arrows, Look, StopMark};
+use netsplit_lab::follow::arrows::{Arrow, Arrows, Look, Plan, StopMark};
 use netsplit_lab::geometry::{Curve, Point, Rect};
 
 use crate::widgets::prelude::*;
@@ -11,21 +11,23 @@ const CROSS: &str = "M-7-7l14 14m0-14l-14 14";
 #[component]
 pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
-    let Some(trace) = lab.follow.trace() else { return Html::default() };
     let (size, names) = (lab.maps[Side::A].size(), &lab.run(Side::A).names);
-    let Arrows { arrows, stop } = Arrows::of(lab.map(Side::A), size, trace);
+    let plan = lab.follow.arrow_plan(lab.map(Side::A), size);
+    let laid_out = use_memo(plan, |plan| plan.as_ref().map(Plan::lay_out));
+    let Some(Arrows { arrows, stop }) = &*laid_out else { return Html::default() };
     let line = |Arrow { route, curve, .. }: &Arrow| {
         let back = Curve { from: curve.to, to: curve.from, ..*curve };
         let length = if route.look == Look::Critical { 12.0 } else { 8.0 };
         html! {
             <g data-hop={route.look.name()} data-from={names.endpoint(route.from).to_owned()} data-to={names.endpoint(route.to).to_owned()}>
+                { path("halo", shaft(*curve)) }
                 { path("shaft", shaft(*curve)) }
                 if route.look == Look::Lost { { symbol("cross", CROSS, curve.to, 1.0) } } else { { head(*curve, length) } }
                 if route.is_both_ways { { head(back, length) } }
             </g>
         }
     };
-    let stop = stop.map(|StopMark { endpoint, outline, label: (words, area) }| {
+    let stop = stop.clone().map(|StopMark { endpoint, outline, label: (words, area) }| {
         html! { <g data-stop={names.endpoint(endpoint).to_owned()}>{ rect("outline", outline, 8.0) }{ badge(words, area) }</g> }
     });
     html! {

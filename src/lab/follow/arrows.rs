@@ -1,35 +1,22 @@
-//! Lays out a request's messages on the map, as arrows that bend around nodes, clients and each other's numbers.
+//! Chooses the arrows that show a request's messages on the map. `placement` finds room for them.
 
 use netsplit_protocols::sharded::Routing;
 use netsplit_scenario::request_trace::{Fate, HopRole, PartKind, RequestTrace};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Endpoint;
 
-use super::texts;
-use crate::geometry::{Curve, Point, Rect, Size};
+use super::Follow;
+use crate::geometry::{Curve, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
-use crate::map::layout::detail::{CLIENT_LINES, Detail, Extent, text_width};
+use crate::map::layout::detail::{CLIENT_LINES, Detail, Extent};
 use crate::run::Run;
 
 /// The most arrows without a number. More would hide the critical path.
 const MOST_OTHERS: usize = 24;
-/// The most numbers on one arrow.
-const MOST_NUMBERS: usize = 3;
-/// The offsets of a curve's control point that are tried, in pixels to either side.
-const BENDS: [f64; 8] = [14.0, 28.0, 50.0, 75.0, 105.0, 150.0, 210.0, 280.0];
-/// The places along an arrow that are tried for its badge.
-const BADGE_PLACES: [f64; 3] = [0.5, 0.35, 0.65];
-/// A badge is on its arrow if there is room, and otherwise this many pixels beside it.
-const BADGE_OFFSETS: [f64; 3] = [0.0, 15.0, -15.0];
-/// The number of points at which a curve is checked for obstacles.
-const SAMPLES: u32 = 12;
-const BADGE_RADIUS: f64 = 12.0;
-/// A shorter arrow would be little more than its head, or would be hidden by a badge on it.
-const SHORTEST: f64 = 26.0;
-const SHORTEST_UNDER_BADGE: f64 = 56.0;
-/// The gap between an arrow and its ends.
-const GAP: f64 = 3.0;
+/// The same on a map that is narrower than `NARROW` pixels.
+const MOST_OTHERS_IF_NARROW: usize = 10;
+const NARROW: f64 = 480.0;
 
 /// How an arrow is drawn, from back to front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,6 +43,17 @@ pub struct Route {
     /// The numbers of those that are on the critical path.
     pub numbers: Vec<usize>,
     pub is_both_ways: bool,
+}
+
+/// Everything that the arrows' layout depends on. Laying them out is slow, so do it only when this changes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plan {
+    pub(super) size: Size,
+    /// The areas of the nodes and clients, and whether each is dimmed.
+    pub(super) bodies: Vec<(Rect, bool)>,
+    /// From front to back, each with the areas of its ends.
+    pub(super) routes: Vec<(Route, [Rect; 2])>,
+    pub(super) stop: Option<(Endpoint, Rect)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -134,26 +132,27 @@ pub(super) fn routes(run: &Run, trace: &RequestTrace) -> Vec<Route> {
     routes
 }
 
-impl Arrows {
-    pub fn of(map: Map<'_>, size: Size, trace: &RequestTrace) -> Self {
+impl Follow {
+    /// `None` without a trace.
+    pub fn arrow_plan(&self, map: Map<'_>, size: Size) -> Option<Plan> {
+        let trace = self.trace()?;
         let drawn = map.run.names.endpoints().into_iter().filter(|endpoint| map.is_drawn(*endpoint));
-        let mut space =
-            Space { size, bodies: drawn.map(|endpoint| body(map, endpoint)).collect(), taken: Vec::new() };
+        let bodies =
+            drawn.map(|endpoint| (body(map, endpoint), self.bystanders().contains(&endpoint))).collect();
         let stop = trace.stop.as_ref().filter(|_| !trace.is_pending());
-        let stop = stop.map(|stop| space.mark_stop(stop.place, body(map, stop.place)));
+        let most = if size.width < NARROW { MOST_OTHERS_IF_NARROW } else { MOST_OTHERS };
         let (mut routes, mut others) = (routes(map.run, trace), 0);
         routes.put_in_order_by(|a, b| b.look.cmp(&a.look));
         routes.retain(|route| {
             others += usize::from(route.numbers.is_empty());
-            others <= MOST_OTHERS || !route.numbers.is_empty()
+            others <= most || !route.numbers.is_empty()
         });
-        let place = |route: Route| {
+        let with_ends = |route: Route| {
             let ends = [route.from, route.to].map(|end| body(map, end));
-            space.place(route, ends)
+            (route, ends)
         };
-        let mut arrows: Vec<Arrow> = routes.into_iter().filter_map(place).collect();
-        arrows.reverse();
-        Self { arrows, stop }
+        let stop = stop.map(|stop| (stop.place, body(map, stop.place)));
+        Some(Plan { size, bodies, routes: routes.into_iter().map(with_ends).collect(), stop })
     }
 }
 
@@ -170,132 +169,4 @@ fn body(map: Map<'_>, endpoint: Endpoint) -> Rect {
         Detail::Cards => Extent { side: cell.side * 0.7, ..cell }.around(at),
         detail => Rect::around(at, detail.radius(), detail.radius()),
     }
-}
-
-struct Space {
-    size: Size,
-    bodies: Vec<Rect>,
-    /// The badges and labels so far, and a few points along each arrow.
-    taken: Vec<Rect>,
-}
-
-impl Space {
-    fn mark_stop(&mut self, endpoint: Endpoint, body: Rect) -> StopMark {
-        let outline = Rect::around(body.centre, body.half_width + GAP, body.half_height + GAP);
-        let (half_width, half_height) = (text_width(texts::STOPPED_HERE, 14.0) / 2.0 + 7.0, 11.0);
-        let (right, down) = (outline.half_width + half_width, outline.half_height + half_height);
-        let places = [(0.0, -down), (0.0, down), (right, 0.0), (-right, 0.0)].map(|(x, y)| {
-            Rect::around(Point::new(body.centre.x + x, body.centre.y + y), half_width, half_height)
-        });
-        let label = places.into_iter().min_by(|a, b| self.cost_of(a).total_cmp(&self.cost_of(b)));
-        let label = label.unwrap_or(places[0]);
-        self.taken.push(label);
-        StopMark { endpoint, outline, label: (texts::STOPPED_HERE, label) }
-    }
-
-    /// Chooses the bend and the badge's place that cover the least. `None` if the ends are drawn at the same point.
-    fn place(&mut self, route: Route, [from, to]: [Rect; 2]) -> Option<Arrow> {
-        let text = badge_text(&route.numbers);
-        let half_width = BADGE_RADIUS.max(text_width(&text, 15.0) / 2.0 + 4.0);
-        let is_lost = route.look == Look::Lost;
-        let offsets = if text.is_empty() { &BADGE_OFFSETS[..1] } else { &BADGE_OFFSETS[..] };
-        let mut best: Option<(f64, Curve, Rect)> = None;
-        // Arrows prefer to bend to their right, which separates a message from its reply.
-        for (bend, cost) in BENDS.into_iter().flat_map(|bend| [(bend, 0.0), (-bend, 10.0)]) {
-            let Some(whole) = bent(from, to, bend) else { continue };
-            let length = whole.from.distance(whole.at(0.5)) + whole.at(0.5).distance(whole.to);
-            let cost = cost + self.cost_of_curve(whole, length) + 12.0 * (SHORTEST - length).max(0.0);
-            for (place, &offset) in
-                BADGE_PLACES.into_iter().flat_map(|place| offsets.iter().map(move |one| (place, one)))
-            {
-                let badge = Rect::around(
-                    beside(whole.at(place), whole.from, whole.to, offset),
-                    half_width,
-                    BADGE_RADIUS,
-                );
-                let hidden = if offset.abs() < 1.0 && !text.is_empty() {
-                    (SHORTEST_UNDER_BADGE - length).max(0.0)
-                } else {
-                    0.0
-                };
-                let cost = cost
-                    + self.cost_of(&badge)
-                    + 40.0 * (place - 0.5).abs()
-                    + 8.0 * hidden
-                    + 4.0 * offset.abs();
-                // The cross of a lost message takes the place of a badge, unless the message has a number.
-                let end = match (is_lost, text.is_empty()) {
-                    (true, true) => place,
-                    (true, false) => f64::midpoint(place, 1.0),
-                    (false, _) => 1.0,
-                };
-                if best.is_none_or(|(least, ..)| cost < least) {
-                    best = Some((cost, part_of(whole, 0.0, end), badge));
-                }
-            }
-        }
-        let (_, curve, badge) = best?;
-        self.taken.extend([0.25, 0.5, 0.75].map(|place| Rect::around(curve.at(place), 4.0, 4.0)));
-        self.taken.extend((is_lost || !text.is_empty()).then_some(badge));
-        Some(Arrow { route, curve, badge: (!text.is_empty()).then_some((text, badge)) })
-    }
-
-    fn cost_of(&self, area: &Rect) -> f64 {
-        let covered = |others: &[Rect]| others.iter().map(|other| other.overlap(area)).sum::<f64>();
-        let outside = if area.inside(self.size) { 0.0 } else { 2_000.0 };
-        covered(&self.bodies) / 2.0 + 4.0 * covered(&self.taken) + outside
-    }
-
-    /// Its length, in which the stretches that cross something or leave the map count several times.
-    fn cost_of_curve(&self, curve: Curve, length: f64) -> f64 {
-        let points = (1..SAMPLES).map(|sample| curve.at(f64::from(sample) / f64::from(SAMPLES)));
-        let weight = |point: Point| {
-            let hits =
-                self.bodies.iter().chain(&self.taken).filter(|area| contains(area, point, 0.0)).count();
-            3.0 * hits as f64 + if Rect::around(point, 0.0, 0.0).inside(self.size) { 1.0 } else { 20.0 }
-        };
-        points.map(weight).sum::<f64>() * length / f64::from(SAMPLES)
-    }
-}
-
-/// Moves a point to the right of the direction from `start` to `end`.
-fn beside(point: Point, start: Point, end: Point, pixels: f64) -> Point {
-    let scale = pixels / start.distance(end).max(1.0);
-    Point::new(point.x - (end.y - start.y) * scale, point.y + (end.x - start.x) * scale)
-}
-
-fn badge_text(numbers: &[usize]) -> String {
-    let shown: Vec<String> = numbers.iter().take(MOST_NUMBERS).map(ToString::to_string).collect();
-    shown.join(", ") + if numbers.len() > MOST_NUMBERS { "…" } else { "" }
-}
-
-fn contains(area: &Rect, point: Point, margin: f64) -> bool {
-    (point.x - area.centre.x).abs() < area.half_width + margin
-        && (point.y - area.centre.y).abs() < area.half_height + margin
-}
-
-/// The part of a curve between two centres that lies outside both areas. `None` if there is no such part.
-fn bent(from: Rect, to: Rect, bend: f64) -> Option<Curve> {
-    let (start, end) = (from.centre, to.centre);
-    let control = beside(start.towards(end, 0.5), start, end, bend);
-    let curve = Curve { from: start, control: Some(control), to: end };
-    // Bisects between a position inside the area and one outside it.
-    let edge = |area: &Rect, mut inside: f64, mut outside: f64| {
-        for _ in 0..12 {
-            let between = f64::midpoint(inside, outside);
-            if contains(area, curve.at(between), GAP) { inside = between } else { outside = between }
-        }
-        outside
-    };
-    let (leaves, enters) = (edge(&from, 0.0, 1.0), edge(&to, 1.0, 0.0));
-    (leaves < enters && !contains(&from, curve.at(leaves), 0.0) && !contains(&to, curve.at(enters), 0.0))
-        .then(|| part_of(curve, leaves, enters))
-}
-
-/// The part of a quadratic curve between two positions, by de Casteljau's construction.
-fn part_of(curve: Curve, start: f64, end: f64) -> Curve {
-    let control = curve
-        .control
-        .map(|control| curve.from.towards(control, start).towards(control.towards(curve.to, start), end));
-    Curve { from: curve.at(start), control, to: curve.at(end) }
 }

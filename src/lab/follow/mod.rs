@@ -7,7 +7,9 @@
 pub mod arrows;
 pub mod caption;
 mod choose;
+mod clutter;
 pub mod fan_out;
+mod placement;
 pub mod shards;
 #[cfg(test)]
 mod tests;

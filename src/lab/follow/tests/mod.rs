@@ -96,7 +96,7 @@ fn operations(lab: &Lab) -> &[Operation] {
 }
 
 fn arrows(lab: &Lab) -> Arrows {
-    Arrows::of(lab.map(Side::A), lab.maps[Side::A].size(), trace(lab))
+    lab.follow.arrow_plan(lab.map(Side::A), lab.maps[Side::A].size()).expect("a trace").lay_out()
 }
 
 fn notice(lab: &Lab) -> &str {
