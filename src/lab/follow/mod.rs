@@ -106,7 +106,7 @@ impl Follow {
 
     /// The line above the map of a sharded cluster.
     pub(crate) fn headline(&self, run: &Run) -> Option<Headline> {
-        Some(self.route()?.headline(self.trace()?, words(run)))
+        Some(self.route()?.headline(self.trace()?, words(run), !run.shows_ring()))
     }
 
     /// The number of the followed operation, if the run has it at the playhead.

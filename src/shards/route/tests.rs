@@ -173,7 +173,7 @@ fn a_write_says_its_key_shard_and_replicas_and_what_each_node_did() {
         let session = played(&scenario("primary-backup", &partitioning, &script), 3_000);
         let (trace, route) = &routes(&session)[0];
         assert_eq!(
-            told(&session, |words| route.headline(trace, words).title),
+            told(&session, |words| route.headline(trace, words, true).title),
             "Ada writes k4 → shard B → n2, n3"
         );
         assert_eq!(route.roles, [(NodeId(0), role), (NodeId(1), Role::Leader), (NodeId(2), Role::Follower)]);
@@ -192,7 +192,7 @@ fn a_query_says_its_slowest_shard_its_values_and_what_is_missing() {
     let session = played(&scenario("single", "scheme = 'range', replicas = 1", &script), 3_000);
     let [_, (whole, slow), (partial, broken)] = &routes(&session)[..] else { panic!("three requests") };
     told(&session, |words| {
-        let headline = slow.headline(whole, words);
+        let headline = slow.headline(whole, words, true);
         assert!(headline.title.starts_with("12 keys from 4 shards in 6"), "{headline:?}");
         assert_eq!(headline.aside, "Ada reads all keys.");
         let marks = [0, 1, 2, 3].map(|index| slow.describe_branch(index, whole, words));
@@ -202,7 +202,7 @@ fn a_query_says_its_slowest_shard_its_values_and_what_is_missing() {
         assert_eq!(Route::describe_values(whole, words), "Result: k2 = v1. 11 keys have no value.");
         assert!(slow.describe_missing(whole, words).is_empty());
 
-        assert_eq!(broken.headline(partial, words).title, "9 of 12 keys: shard B is missing");
+        assert_eq!(broken.headline(partial, words, true).title, "9 of 12 keys: shard B is missing");
         assert_eq!(broken.describe_branch(1, partial, words), ("shard B".to_owned(), "no response"));
         let missing = broken.describe_missing(partial, words);
         assert_eq!(missing, ["Ada has no result for 3 keys, because shard B didn’t respond in time."]);

@@ -14,13 +14,15 @@ const MOST_NAMES: usize = 4;
 const MOST_VALUES: usize = 10;
 
 impl Route {
-    /// Such as “Ada writes k25 → shard C → n2, n7, n3”, or “60 keys from 4 shards in 19 ms”.
-    pub fn headline(&self, trace: &RequestTrace, words: Words<'_>) -> Headline {
+    /// Such as “Ada writes k25 → shard C → n2, n7, n3”, or “60 keys from 4 shards in 19 ms”. Above a picture that has no
+    /// letters, a key leads straight to its replicas.
+    pub fn headline(&self, trace: &RequestTrace, words: Words<'_>, has_letters: bool) -> Headline {
         let request = self.request(trace, words);
         let Some(query) = query(words.history, trace) else {
             let title = self.branches.iter().fold(request, |request, branch| {
                 let replicas = branch.replicas.iter().map(|node| words.names.node(*node).to_owned());
-                let shard = texts::route(request, texts::shard(&branch.label));
+                let shard =
+                    if has_letters { texts::route(request, texts::shard(&branch.label)) } else { request };
                 texts::route(shard, first_few(&replicas.collect::<Vec<_>>(), MOST_NAMES + 1))
             });
             let aside = if trace.stop.is_some() && !trace.is_pending() { texts::DID_NOT_SUCCEED } else { "" };

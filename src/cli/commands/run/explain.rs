@@ -125,7 +125,7 @@ fn to_text(trace: &RequestTrace, route: Option<&Route>, words: Words<'_>) -> Str
 
 /// The request's shards. A query has a row for each.
 fn shards(trace: &RequestTrace, route: &Route, words: Words<'_>) -> String {
-    let mut out = heading("Shards") + &wrapped(&route.headline(trace, words).title, 2);
+    let mut out = heading("Shards") + &wrapped(&route.headline(trace, words, true).title, 2);
     let Some(fan_out) = route.fan_out else { return out };
     let row = |(index, branch): (usize, &Branch)| {
         let ((label, mark), wait) = (route.describe_branch(index, trace, words), fan_out.wait_for(branch));

@@ -124,14 +124,7 @@ fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     lab.choose_speed(10);
     for _ in 0..100 {
         frames(&mut lab, 100);
-        moving += lab
-            .picture(Side::A)
-            .keys
-            .expect("it is sharded")
-            .dots
-            .iter()
-            .filter(|dot| dot.at != dot.to)
-            .count();
+        moving += split(&lab).map.moves.len();
     }
     lab.toggle_play();
     assert!(moving > 0, "data was seen to move to n5");
