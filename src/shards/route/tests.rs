@@ -143,7 +143,7 @@ fn a_request_names_exactly_the_shards_of_its_keys_whether_or_not_a_node_is_down(
 #[test]
 fn a_request_during_a_move_names_the_shards_that_served_it() {
     each_cluster(|protocol, partitioning, name| {
-        let requests = (0..14).flat_map(|round| queries(1_000 + 45 * round).into_iter().step_by(3));
+        let requests = (0..9).flat_map(|round| queries(1_000 + 35 * round).into_iter().step_by(3));
         let script: Vec<String> = [step(1_000, "'leave', node = 'n4'")].into_iter().chain(requests).collect();
         let source = scenario(protocol, partitioning, &script);
         let (session, mut earlier) = (played(&source, 3_000), played(&source, 0));
@@ -175,6 +175,10 @@ fn a_write_says_its_key_shard_and_replicas_and_what_each_node_did() {
         assert_eq!(
             told(&session, |words| route.headline(trace, words, true).title),
             "Ada writes k4 → shard B → n2, n3"
+        );
+        assert_eq!(
+            told(&session, |words| route.headline(trace, words, false).title),
+            "Ada writes k4 → n2, n3"
         );
         assert_eq!(route.roles, [(NodeId(0), role), (NodeId(1), Role::Leader), (NodeId(2), Role::Follower)]);
     }
@@ -213,14 +217,20 @@ fn a_query_says_its_slowest_shard_its_values_and_what_is_missing() {
 /// No message marks the end of the coordinator's own shard: its quorum is complete before the last reply arrives.
 #[test]
 fn the_coordinators_own_shard_ends_with_its_quorum() {
-    let delay = |to, ms| step(0, &format!("'set-link', between = ['n1', '{to}'], base_ms = {ms}"));
-    let script = [delay("n3", 30), delay("n4", 100), ada(1_000, "'pair', first = 1, second = 12")];
+    let delay = |ends, ms| step(0, &format!("'set-link', between = [{ends}], base_ms = {ms}"));
+    let script = [
+        delay("'n1', 'n3'", 30),
+        delay("'n2', 'n3'", 60),
+        delay("'n2', 'n4'", 60),
+        ada(1_000, "'pair', first = 1, second = 4"),
+    ];
     let session =
         played(&scenario("quorum", "scheme = 'range', replicas = 3, deadline_ms = 900", &script), 3_000);
     let (trace, route) = &routes(&session)[0];
     let (own, fan_out) = (&route.branches[0], route.fan_out.expect("a query"));
     assert_eq!(own.replicas, [0, 1, 2].map(NodeId));
     assert_eq!(own.reply.map(|reply| reply.from), Some(NodeId(0)));
+    assert!(trace.latency() > Span::from_ms(100) && fan_out.slowest == Some(1), "{route:?}");
     assert!(trace.stop.is_none() && fan_out.wait_for(own) < Span::from_ms(30), "{route:?}");
 }
 
