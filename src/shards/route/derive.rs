@@ -35,8 +35,7 @@ pub(super) fn route(session: &Session, trace: &RequestTrace, recorder: &mut Reco
         let surveys = request.surveys_until(served);
         let map = &surveys.last()?.map;
         let shard = map.owner(key)?;
-        let label = label(shard);
-        if let Some((known, latest)) = branches.iter_mut().find(|(known, _)| known.label == label) {
+        if let Some((known, latest)) = branches.iter_mut().find(|(known, _)| known.id == shard.id) {
             known.keys.push(key);
             known.reply = known.reply.zip(reply).map(|(old, new)| Reply {
                 has_failed: old.has_failed || new.has_failed,
@@ -45,7 +44,8 @@ pub(super) fn route(session: &Session, trace: &RequestTrace, recorder: &mut Reco
             *latest = event.max(*latest);
         } else {
             let leader = request.leader(surveys, shard.id, responder);
-            let (id, colour, replicas) = (shard.id, Colour::of(map, shard), replicas(shard, leader));
+            let (id, label, colour) = (shard.id, label(shard), Colour::of(map, shard));
+            let replicas = replicas(shard, leader);
             branches.push((Branch { id, label, colour, keys: vec![key], replicas, leader, reply }, event));
         }
     }

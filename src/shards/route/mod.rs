@@ -21,7 +21,8 @@ pub use recorder::Recorder;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Route {
-    /// One for each shard that has some of the request's keys, in the order of their first keys.
+    /// One for each shard that has some of the request's keys, in the order of their first keys. During a move, a shard
+    /// and its replacement may each serve some keys, so two branches can have the same label.
     pub branches: Vec<Branch>,
     /// `None` unless the request is a query, and a node has received it.
     pub fan_out: Option<FanOut>,

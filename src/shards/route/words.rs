@@ -29,7 +29,7 @@ impl Route {
             return Headline { title, aside: aside.to_owned(), aside_tone: Tone::Bad, ..Headline::default() };
         };
         let keys = units::count(query.parts.into(), texts::KEY);
-        let shards = units::count(self.branches.len() as u64, texts::SHARD);
+        let shards = units::count(labels(self.branches.iter()).len() as u64, texts::SHARD);
         if trace.is_pending() {
             return Headline { title: texts::route(request, shards), ..Headline::default() };
         }
@@ -45,7 +45,7 @@ impl Route {
         } else {
             let keys = texts::some_keys(query.done, keys);
             let missing: Vec<&Branch> = self.missing(trace).collect();
-            let title = match missing.len() {
+            let title = match labels(missing.iter().copied()).len() {
                 0 => texts::no_response(keys),
                 1 => texts::one_is_missing(keys, named(&missing)),
                 _ => texts::several_are_missing(keys, named(&missing)),
@@ -105,7 +105,7 @@ impl Route {
     pub fn describe_slowest(&self) -> Option<(String, String)> {
         let fan_out = self.fan_out?;
         let slowest = &self.branches[fan_out.slowest?];
-        let others = self.branches.iter().filter(|branch| branch.label != slowest.label);
+        let others = self.branches.iter().filter(|branch| branch.id != slowest.id);
         let second = others.max_by_key(|branch| fan_out.wait_for(branch))?;
         let time = |branch| units::span(fan_out.wait_for(branch));
         let others = match self.branches.len() - 1 {
@@ -180,12 +180,23 @@ impl Role {
 
 /// Such as “shard B”, “shards B and C”, or “7 shards”.
 fn named(branches: &[&Branch]) -> String {
-    let labels: Vec<&str> = branches.iter().map(|branch| branch.label.as_str()).collect();
+    let labels = labels(branches.iter().copied());
     match labels.as_slice() {
         [only] => texts::shard(only),
         [first @ .., last] if labels.len() < MOST_NAMES => texts::shards(texts::and(first.join(", "), last)),
         _ => units::count(labels.len() as u64, texts::SHARD),
     }
+}
+
+/// Without repetitions.
+fn labels<'a>(branches: impl Iterator<Item = &'a Branch>) -> Vec<&'a str> {
+    let mut labels = Vec::new();
+    for label in branches.map(|branch| branch.label.as_str()) {
+        if !labels.contains(&label) {
+            labels.push(label);
+        }
+    }
+    labels
 }
 
 fn first_few(all: &[String], most: usize) -> String {
