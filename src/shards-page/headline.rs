@@ -1,14 +1,26 @@
 //! Draws the large line above the key space, with its aside.
 
 use netsplit_shards::headline::{Headline, Tone};
+use netsplit_shards::names::Colour;
 use yew::prelude::*;
 
-pub fn view(headline: &Headline) -> Html {
+const SIZE_CLASSES: [&str; 6] = ["size-0", "size-1", "size-2", "size-3", "size-4", "size-5"];
+
+/// `room` is the width for the title. If the title is a route such as “k25 → shard C → n2”, its shard gets `colour`.
+pub fn view(headline: &Headline, room: f64, colour: Option<Colour>) -> Html {
+    let is_route = headline.title.contains(" → ");
+    let part = |(index, words): (usize, &str)| {
+        let is_shard = is_route && (words.starts_with("shard ") || words.starts_with("Shard "));
+        let class = colour.filter(|_| is_shard).map(|colour| classes!("its-shard", colour.class()));
+        html! { <>if index > 0 { <span class="arrow">{ " → " }</span> }<span {class}>{ words.to_owned() }</span></> }
+    };
     html! {
-        <div class="band-line">
-            <h2 data-headline={tone(headline.tone)}>{ headline.title.clone() }</h2>
+        <>
+            <h2 class={SIZE_CLASSES[headline.size_step(room)]} data-headline={tone(headline.tone)}>
+                { for headline.title.split(" → ").enumerate().map(part) }
+            </h2>
             <p data-aside={tone(headline.aside_tone)}>{ headline.aside.clone() }</p>
-        </div>
+        </>
     }
 }
 

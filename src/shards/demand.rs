@@ -1,51 +1,102 @@
-//! The requests per second that clients ask of each key and each shard.
+//! The requests per second that clients ask of each key and each shard, and the split that would divide a hot shard evenly.
 
 use netsplit_sim::history::History;
+use netsplit_sim::ids::Key;
 use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::{Span, Time};
 
-/// How many steps the load's scale has above zero. The style sheet names them `heat-1` and so on.
-const STEPS: u8 = 5;
-/// How far back operations count as load.
-const WINDOW: Span = Span::from_s(1);
-const LOOK_BACK: usize = 20_000;
+use crate::Shards;
 
-/// Operations per second that clients asked for in the last second.
+const WINDOW: Span = Span::from_s(1);
+/// A single key gets few requests, so its rate needs a longer window.
+const STEADY_WINDOW: Span = Span::from_s(2);
+const STEADY_STEP: Span = Span::from_ms(500);
+/// The most operations that are counted. At a high rate, the window is shorter instead.
+const LOOK_BACK: usize = 20_000;
+/// A shard is hot if it gets this many times an even share of the requests.
+const HOT: f64 = 1.75;
+/// With fewer requests than this, a shard may look hot by chance.
+const LEAST_SAMPLE: usize = 40;
+
+/// The operations per second that clients have recently asked for.
 #[derive(Default)]
 pub struct Demand {
     pub by_key: Vec<f64>,
     /// By the shard's index in the map.
     pub by_shard: Vec<f64>,
-    /// The load of the busiest shard.
+    /// The rate of the busiest shard.
     pub most: f64,
+    /// The number of operations that were counted.
+    sample: usize,
+}
+
+/// The split that divides a shard's requests most evenly.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Split {
+    pub label: String,
+    /// The first key of the second half.
+    pub at: Key,
+    /// The requests per second for each half.
+    pub halves: [f64; 2],
 }
 
 impl Demand {
-    /// The load of the last second, or of the whole run if it is shorter.
+    /// Over the last second, or over the whole run if it is shorter.
     pub fn of(history: &History, map: &ShardMap, now: Time) -> Self {
-        let mut load =
-            Self { by_key: vec![0.0; map.owners.len()], by_shard: vec![0.0; map.shards.len()], most: 0.0 };
-        let length = WINDOW.0.min(now.0).max(1);
-        let latest = history.operations.iter().rev().take(LOOK_BACK);
-        for operation in latest.take_while(|operation| operation.invoked.0 >= now.0.saturating_sub(length)) {
-            if let Some(rate) = load.by_key.get_mut(operation.call.key().0 as usize) {
-                *rate += 1e9 / length as f64;
-            }
-        }
-        for (rate, owner) in load.by_key.iter().zip(map.owners.iter()) {
-            load.by_shard[usize::from(*owner)] += rate;
-        }
-        let most = load.by_shard.iter().copied().fold(0.0, f64::max);
-        Self { most, ..load }
+        Self::until(history, map, now.0, WINDOW)
     }
 
-    /// A shard's step on the scale, by its index in the map: 0 for no load.
-    pub fn heat(&self, place: usize) -> u8 {
-        match self.by_shard.get(place) {
-            Some(&rate) if rate > 0.0 => {
-                (libm::ceil(rate / self.most * f64::from(STEPS)) as u8).clamp(1, STEPS)
-            }
-            _ => 0,
+    /// Over a longer window that advances in steps, so that a histogram doesn't flicker.
+    pub fn steady(history: &History, map: &ShardMap, now: Time) -> Self {
+        let end = if now.0 < STEADY_STEP.0 { now.0 } else { now.0 - now.0 % STEADY_STEP.0 };
+        Self::until(history, map, end, STEADY_WINDOW)
+    }
+
+    fn until(history: &History, map: &ShardMap, end: u64, window: Span) -> Self {
+        let all = &history.operations;
+        let all = &all[..all.partition_point(|operation| operation.invoked.0 <= end)];
+        let mut start = end.saturating_sub(window.0);
+        let mut recent = &all[all.partition_point(|operation| operation.invoked.0 < start)..];
+        if recent.len() > LOOK_BACK {
+            recent = &recent[recent.len() - LOOK_BACK..];
+            start = recent[0].invoked.0;
         }
+        let (mut by_key, mut by_shard) = (vec![0.0; map.owners.len()], vec![0.0; map.shards.len()]);
+        for operation in recent {
+            if let Some(rate) = by_key.get_mut(operation.call.key().0 as usize) {
+                *rate += 1e9 / (end - start).max(1) as f64;
+            }
+        }
+        for (rate, owner) in by_key.iter().zip(map.owners.iter()) {
+            by_shard[usize::from(*owner)] += rate;
+        }
+        let most = by_shard.iter().copied().fold(0.0, f64::max);
+        Self { by_key, by_shard, most, sample: recent.len() }
+    }
+
+    /// The rate of a range of keys.
+    pub fn between(&self, first: Key, end: Key) -> f64 {
+        self.by_key.iter().take(end.0 as usize).skip(first.0 as usize).sum()
+    }
+
+    /// The best split of the hottest shard that has more than one key, if that shard is hot. The shards must be ranges.
+    pub fn hot_split(&self, shards: &Shards<'_>) -> Option<Split> {
+        let (mut hottest, mut rate) = (None, 0.0);
+        for shard in shards.shards.iter().filter(|shard| shard.keys > 1) {
+            if *self.by_shard.get(shard.place)? > rate {
+                (hottest, rate) = (Some(shard), self.by_shard[shard.place]);
+            }
+        }
+        let even = self.by_shard.iter().sum::<f64>() / shards.shards.len().max(shards.map.nodes.len()) as f64;
+        let shard = hottest.filter(|_| self.sample >= LEAST_SAMPLE && rate >= HOT * even)?;
+        let (mut best, mut before) = (None::<(u32, f64)>, 0.0);
+        for key in shard.first.0 + 1..shard.first.0 + shard.keys {
+            before += self.by_key.get(key as usize - 1)?;
+            if best.is_none_or(|(_, known)| (2.0 * before - rate).abs() < (2.0 * known - rate).abs()) {
+                best = Some((key, before));
+            }
+        }
+        let (at, before) = best?;
+        Some(Split { label: shard.label.clone(), at: Key(at), halves: [before, (rate - before).max(0.0)] })
     }
 }

@@ -1,6 +1,8 @@
 //! The pictures of a sharded cluster, as plain data, shared by scenes and the lab. It knows no protocol, and nothing of the web.
 //! `netsplit-shards-page` draws them.
 
+pub mod bar;
+pub mod carried;
 pub mod demand;
 pub mod headline;
 pub mod health;

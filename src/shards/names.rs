@@ -1,5 +1,7 @@
 //! The letter and the colour of a shard, which it keeps in every picture.
 
+use netsplit_scenario::describe;
+use netsplit_sim::ids::Key;
 use netsplit_sim::sharding::{Shard, ShardMap};
 
 const LETTERS: usize = 26;
@@ -18,6 +20,23 @@ pub fn label(shard: &Shard) -> String {
     letters
 }
 
+/// Such as `k11–k22`, or `k11` for a single key.
+pub fn key_range(first: Key, last: Key) -> String {
+    if first == last { describe::key(first) } else { [describe::key(first), describe::key(last)].join("–") }
+}
+
+/// An estimate, because there are no fonts to measure with.
+pub(crate) fn text_width(text: &str, size: f64) -> f64 {
+    let em = |letter: char| match letter {
+        ' ' | '.' | ',' | '!' => 0.25,
+        'i' | 'l' | 'j' | 't' | 'f' | 'r' | 'I' | '/' => 0.36,
+        'm' | 'w' | 'M' | 'W' | '→' => 0.9,
+        'A'..='Z' => 0.67,
+        _ => 0.54,
+    };
+    text.chars().map(em).sum::<f64>() * size
+}
+
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Colour {
     index: usize,
@@ -27,7 +46,25 @@ pub struct Colour {
 
 impl Colour {
     pub fn of(map: &ShardMap, shard: &Shard) -> Self {
-        Self { is_muted: map.shards.len() > COLOURED_SHARDS, ..Self::nth(usize::from(shard.label.0)) }
+        let own = usize::from(shard.label.0);
+        let is_muted = map.shards.len() > COLOURED_SHARDS;
+        let (Some(first), Some(last)) = (shard.keys.first(), shard.keys.last()) else {
+            return Self::nth(own);
+        };
+        let is_range = (last.0 - first.0) as usize + 1 == shard.keys.len();
+        if is_muted || own < COLOURS || !is_range {
+            return Self { is_muted, ..Self::nth(own) };
+        }
+        // A range that repeats a colour avoids those of its older neighbours.
+        let neighbours = [first.0.wrapping_sub(1), last.0 + 1].map(|key| {
+            map.owner(Key(key))
+                .filter(|other| other.label.0 < shard.label.0)
+                .map(|other| Self::of(map, other))
+        });
+        (own..own + COLOURS)
+            .map(Self::nth)
+            .find(|colour| !neighbours.contains(&Some(*colour)))
+            .unwrap_or_default()
     }
 
     /// The colours repeat.

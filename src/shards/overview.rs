@@ -13,8 +13,53 @@ pub struct Pointed {
     /// A shard, identified by one of its keys, because the key stays valid if another shard replaces it.
     pub shard: Option<Key>,
     pub node: Option<NodeId>,
-    /// A key of the shard whose card is open.
+    /// The selected key, or a key of the selected shard.
     pub chosen: Option<Key>,
+    /// Whether `shard` stands for the whole shard, and not for that key.
+    pub points_at_shard: bool,
+    /// The same for `chosen`.
+    pub chose_shard: bool,
+}
+
+impl Pointed {
+    pub fn point_at_key(&mut self, key: Option<Key>) {
+        (self.shard, self.points_at_shard) = (key, false);
+    }
+
+    pub fn point_at_shard(&mut self, key: Option<Key>) {
+        (self.shard, self.points_at_shard) = (key, key.is_some());
+    }
+
+    pub fn select_key(&mut self, key: Option<Key>) {
+        (self.chosen, self.chose_shard) = (key, false);
+    }
+
+    pub fn select_shard(&mut self, key: Key) {
+        (self.chosen, self.chose_shard) = (Some(key), true);
+    }
+
+    /// Selects a key, or clears the selection if it is that key.
+    pub fn toggle_key(&mut self, key: Key) {
+        self.select_key(Some(key).filter(|_| self.chose_shard || self.chosen != Some(key)));
+    }
+
+    /// Only the selection, which outlasts the pointer.
+    pub fn selection(self) -> Self {
+        Self { chosen: self.chosen, chose_shard: self.chose_shard, ..Self::default() }
+    }
+
+    /// The key under the pointer or else the selected one, and whether it stands for its whole shard.
+    pub fn subject(self) -> Option<(Key, bool)> {
+        self.shard.map(|key| (key, self.points_at_shard)).or(self.chosen.map(|key| (key, self.chose_shard)))
+    }
+
+    /// The keys that are pointed at or selected as such, and not for their shards.
+    pub fn named_keys(self) -> impl Iterator<Item = Key> {
+        self.shard
+            .filter(|_| !self.points_at_shard)
+            .into_iter()
+            .chain(self.chosen.filter(|_| !self.chose_shard))
+    }
 }
 
 pub struct Shards<'a> {
@@ -76,6 +121,18 @@ impl<'a> Shards<'a> {
         Some(Self { frame, map, shards, pointed })
     }
 
+    pub fn pointed(&self) -> Pointed {
+        self.pointed
+    }
+
+    /// Where the selected range would be split: at the selected key, or else in the middle. `None` if it has one key.
+    pub fn selected_split(&self) -> Option<Key> {
+        let key = self.pointed.chosen?;
+        let shard = self.holder(key).filter(|shard| shard.keys > 1)?;
+        let is_inside = !self.pointed.chose_shard && key != shard.first;
+        Some(if is_inside { key } else { Key(shard.first.0 + shard.keys / 2) })
+    }
+
     pub fn holder(&self, key: Key) -> Option<&LabelledShard<'a>> {
         self.at(usize::from(*self.map.owners.get(key.0 as usize)?))
     }
@@ -91,9 +148,10 @@ impl<'a> Shards<'a> {
         view.copies.iter().find(|copy| copy.id == id)
     }
 
-    /// Whether a shard, or a node that holds it, is pointed at.
+    /// Whether a shard is selected, or it or a node that holds it is pointed at.
     pub fn is_lit(&self, shard: &LabelledShard<'_>) -> bool {
         self.is_at(self.pointed.shard, shard)
+            || self.is_chosen(shard)
             || self.pointed.node.is_some_and(|node| shard.shard.members.contains(&node))
     }
 
@@ -135,21 +193,23 @@ impl<'a> Shards<'a> {
             })
         };
         let in_use = self.shards.iter().filter_map(|one| {
-            let lit = self.is_at(self.pointed.shard, one) || self.pointed.node == Some(node);
+            let lit =
+                self.is_at(self.pointed.shard, one) || self.is_chosen(one) || self.pointed.node == Some(node);
             copy(one.shard, Some(one.place), &one.label, one.first, lit)
         });
         let coming = self.map.moves.iter().filter_map(|coming| {
             let keys = &coming.to.keys;
-            let lit = self.pointed.shard.is_some_and(|key| keys.contains(&key));
+            let lit =
+                [self.pointed.shard, self.pointed.chosen].iter().flatten().any(|key| keys.contains(key));
             copy(&coming.to, None, &label(&coming.to), *keys.first()?, lit)
         });
         in_use.chain(coming).collect()
     }
 
-    /// Whether a node, or a shard that it holds, is pointed at.
+    /// Whether a node, or a shard that it holds, is pointed at or selected.
     pub fn is_node_lit(&self, node: NodeId) -> bool {
         self.pointed.node == Some(node)
-            || (self.pointed.shard.is_some() && self.copies(node).iter().any(|copy| copy.lit))
+            || (self.pointed.subject().is_some() && self.copies(node).iter().any(|copy| copy.lit))
     }
 
     /// The label of the shard that a new one replaces, if all its keys come from there.

@@ -9,7 +9,6 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::sharding::{Picture, ShardView, ShardingView, Traffic};
 use netsplit_sim::time::Time;
 
-use super::space::{Shape, Space, border_at, points};
 use super::*;
 use crate::demand::Demand;
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap, ShardState};
@@ -18,7 +17,7 @@ fn n(number: u16) -> NodeId {
     NodeId(number - 1)
 }
 
-fn shard(id: u32, keys: &[u32], members: &[u16]) -> Shard {
+pub(crate) fn shard(id: u32, keys: &[u32], members: &[u16]) -> Shard {
     Shard {
         id: ShardId(id),
         label: netsplit_sim::sharding::ShardLabel(id as u16 - 1),
@@ -27,7 +26,7 @@ fn shard(id: u32, keys: &[u32], members: &[u16]) -> Shard {
     }
 }
 
-fn map(shards: Vec<Shard>, keys: u32) -> ShardMap {
+pub(crate) fn map(shards: Vec<Shard>, keys: u32) -> ShardMap {
     let place = |key: u32| shards.iter().position(|shard| shard.keys.contains(&Key(key)));
     let owners: Vec<u16> = (0..keys).map(|key| place(key).expect("every key has a shard") as u16).collect();
     ShardMap {
@@ -101,7 +100,7 @@ pub(crate) fn frame(map: &ShardMap, nodes: u16) -> Frame {
 }
 
 /// Reads of these keys, one each millisecond.
-fn reads(keys: &[u32], from_ms: u64) -> History {
+pub(crate) fn reads(keys: &[u32], from_ms: u64) -> History {
     let mut history = History::default();
     for (place, key) in keys.iter().enumerate() {
         history.operations.push(Operation {
@@ -146,7 +145,6 @@ fn shards_have_letters_and_a_load() {
     assert_eq!(labels(&map), ["A", "B", "C"]);
     let load = Demand::of(&reads(&[0, 0, 0, 4], 1_500), &map, Time(2_000_000_000));
     assert_eq!(load.by_shard, [3.0, 1.0, 0.0]);
-    assert_eq!([0, 1, 2].map(|place| load.heat(place)), [5, 2, 0]);
 }
 
 #[test]
@@ -196,63 +194,11 @@ fn pointing_highlights_a_shards_replicas_or_a_nodes_shards() {
 }
 
 #[test]
-fn ranges_are_a_bar_with_split_points_between_them() {
-    let map = chapter();
-    let load = Demand::of(&reads(&[0, 0, 0, 4], 1_500), &map, Time(2_000_000_000));
-    let space = Space::of(&map, true, &load);
-    assert_eq!(space.shape, Shape::Ranges);
-    let pieces: Vec<_> = space.pieces.iter().map(|piece| (piece.shard, piece.from, piece.to)).collect();
-    assert_eq!(pieces, [(0, 0.0, 4.0 / 12.0), (1, 4.0 / 12.0, 8.0 / 12.0), (2, 8.0 / 12.0, 1.0)]);
-    assert_eq!(space.ticks.len(), 12);
-    assert_eq!(
-        (space.ticks[0].tall, space.ticks[1].tall),
-        (1.0, 0.0),
-        "the hottest key has the tallest tick"
-    );
-    let frame = frame(&map, 2);
+fn a_split_point_stays_between_its_neighbours() {
+    let frame = frame(&chapter(), 2);
     let room = |key| split(&frame, Pointed::default()).room(Key(key));
     assert_eq!(room(4), (Key(1), Key(7)), "a split point stays before the next one");
     assert_eq!(room(8), (Key(5), Key(11)), "and no range is empty");
-    assert_eq!(border_at(0.26, 12), Key(3));
-    assert_eq!((border_at(-1.0, 12), border_at(2.0, 12)), (Key(1), Key(11)), "no range is empty");
-}
-
-#[test]
-fn many_keys_share_ticks_but_never_across_shards() {
-    let keys: Vec<u32> = (0..1_000).collect();
-    let map = map(vec![shard(1, &keys[..333], &[1]), shard(2, &keys[333..], &[2])], 1_000);
-    let ticks = Space::of(&map, true, &Demand::default()).ticks;
-    assert!((100..=160).contains(&ticks.len()), "{}", ticks.len());
-    assert!(ticks.iter().all(|tick| (tick.at < 0.333) == (tick.shard == 0)));
-}
-
-#[test]
-fn hashed_keys_without_ring_positions_are_ordered_by_owner() {
-    // As with modulo: even keys on n2, odd ones on n1.
-    let map = map(vec![shard(1, &[0, 2, 4], &[2]), shard(2, &[1, 3, 5], &[1])], 6);
-    let space = Space::of(&map, false, &Demand::default());
-    assert_eq!(space.shape, Shape::Owners);
-    assert_eq!(space.pieces.iter().map(|piece| piece.shard).collect::<Vec<_>>(), [1, 0], "n1 first");
-}
-
-#[test]
-fn a_ring_has_keys_nodes_and_the_arcs_before_them() {
-    let at = |share: f64| (share * 18_446_744_073_709_551_616.0) as u64;
-    let mut map = map(vec![shard(1, &[0, 3], &[1]), shard(2, &[1, 2], &[2])], 4);
-    map.picture = Picture {
-        places: Rc::from([at(0.1), at(0.3), at(0.5), at(0.9)]),
-        points: Rc::from([(at(0.25), n(1)), (at(0.75), n(2))]),
-    };
-    let space = Space::of(&map, false, &Demand::default());
-    assert_eq!(space.shape, Shape::Ring);
-    let arcs: Vec<_> = space.pieces.iter().map(|arc| (arc.shard, arc.from, arc.to)).collect();
-    assert_eq!(
-        arcs,
-        [(0, -0.25, 0.25), (1, 0.25, 0.75)],
-        "a key belongs to the next point, over the top too"
-    );
-    assert_eq!(space.ticks.iter().map(|tick| tick.at).collect::<Vec<_>>().len(), 4);
-    assert_eq!(points(&map), [(0.25, n(1), true), (0.75, n(2), true)]);
 }
 
 #[test]

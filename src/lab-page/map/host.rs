@@ -6,6 +6,7 @@ use gloo::events::EventListener;
 use netsplit_lab::map::flights::Flight;
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::workspace::links::hex;
+use netsplit_shards::carried::Carried;
 use web_sys::{Element, HtmlCanvasElement};
 
 use super::input;
@@ -30,6 +31,8 @@ pub(crate) struct MapHost {
     canvas: NodeRef,
     /// `None` for the second map when there is no comparison.
     picture: Option<Rc<MapPicture>>,
+    /// The chip that is being dragged.
+    carried: Option<Carried>,
     attached: Option<Attached>,
     flights: Vec<Flight>,
 }
@@ -50,6 +53,7 @@ impl MapHost {
             element: NodeRef::default(),
             canvas: NodeRef::default(),
             picture: None,
+            carried: None,
             attached: None,
             flights: Vec::new(),
         }
@@ -65,7 +69,8 @@ impl MapHost {
         if is_new {
             self.picture = Some(picture.into());
         }
-        is_new
+        let carried = self.handle.look(|lab, side| lab.map(side).carried());
+        std::mem::replace(&mut self.carried, carried) != self.carried || is_new
     }
 
     /// The title is for comparisons.
@@ -78,6 +83,10 @@ impl MapHost {
                 canvas={self.canvas.clone()} ground={self.element.clone()} band={band(&handle)}>
                 { crate::results::status::why_badges(&handle) }
                 { crate::follow::map_layer(&handle) }
+                if let Some(carried) = &self.carried {
+                    <svg class="layer carried" viewBox={format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height)} aria-hidden="true">
+                        { netsplit_shards_page::carried::view(carried) }</svg>
+                }
                 <MenuView {handle} />
             </MapView>
         }

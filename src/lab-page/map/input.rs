@@ -54,7 +54,12 @@ pub(crate) fn listeners(element: &Element, handle: &Handle) -> Vec<EventListener
                 None => {}
             }
         }),
-        listen(element, "pointerup", &map, |map, event| {
+        listen(element, "pointerleave", &map, |map, _: &Event| {
+            map.handle.follow(|lab, side| lab.run_mut(side).pointed = lab.run(side).pointed.selection());
+        }),
+        listen(element, "pointerup", &map, |map, event: &PointerEvent| {
+            let copies = event.alt_key() || event.shift_key();
+            map.handle.follow(move |lab, _| lab.sharding.set_copying(copies));
             map.left(event, |lab, side, at| lab.maps[side].release(&mut lab.workspace, at));
         }),
         listen(element, "pointercancel", &map, |map, event| {

@@ -1,21 +1,94 @@
-//! The band above the map of a sharded cluster: the headline and the key-space bar.
+//! The band above the map of a sharded cluster: the headline, the controls of the selection, and the key-space bar.
 
-use netsplit_shards_page::headline;
+use netsplit_lab::sharding::{band, gestures};
+use netsplit_shards::bar::NARROW;
+use netsplit_shards::bar::histogram::suggestion;
+use netsplit_shards::bar::input::Input;
+use netsplit_shards_page::{bar, headline};
+use web_sys::Element;
 
+use super::{card, texts};
+use crate::browser::diagram_input::watch;
+use crate::browser::platform::type_scale;
+use crate::widgets::fields::typed;
 use crate::widgets::prelude::*;
+
+/// The width until the page has measured the band.
+const DEFAULT_WIDTH: u32 = 788;
+/// The room that the title leaves beside it, for an aside, for the selection's buttons, and for the field that finds a key.
+const ASIDE_ROOM: f64 = 190.0;
+const BUTTONS_ROOM: f64 = 190.0;
+const FIELD_ROOM: f64 = 48.0;
 
 /// Empty without sharding.
 pub(crate) fn band(handle: &Handle) -> Html {
-    let is_sharded = {
-        let lab = handle.read();
-        lab.run(handle.side(&lab)).shows_shards()
-    };
+    let is_sharded = handle.look(|lab, side| lab.run(side).shows_shards());
     html! { if is_sharded { <Band handle={handle.clone()} /> } }
 }
 
 #[component]
 fn Band(HandleProps { handle }: &HandleProps) -> Html {
-    let lab = &*handle.read();
-    let Some(line) = lab.band_headline(handle.side(lab)) else { return html! {} };
-    html! { <div class="band">{ headline::view(&line) }</div> }
+    let (place, width) = (use_node_ref(), use_state_eq(|| DEFAULT_WIDTH));
+    use_effect_with((), {
+        let (place, width) = (place.clone(), width.setter());
+        move |()| {
+            // A hidden band has no width, and keeps its last one.
+            let measure = move |band: &Element| {
+                if band.client_width() > 0 {
+                    width.set((f64::from(band.client_width()) / type_scale()) as u32);
+                }
+            };
+            let watch = place.cast::<Element>().and_then(|band| watch(&band, measure));
+            move || drop(watch)
+        }
+    });
+    let (lab, width) = (&*handle.read(), f64::from(*width));
+    let (side, workspace) = (handle.side(lab), &lab.workspace);
+    let run = lab.run(side);
+    let (Some(line), Some(shards)) = (lab.band_headline(side), run.shards()) else { return html! {} };
+    let controls = card::controls(lab, handle, &shards);
+    let beside =
+        [(!line.aside.is_empty(), ASIDE_ROOM), (controls.is_some(), BUTTONS_ROOM), (true, FIELD_ROOM)];
+    let taken: f64 =
+        beside.iter().filter(|(is_there, _)| *is_there && width >= NARROW).map(|(_, room)| room).sum();
+    let on_bar = handle.listen(|handle, input: Input| {
+        let action = move |lab: &mut Lab, side| lab.sharding.on_bar(&mut lab.workspace, side, input);
+        if matches!(input, Input::Move(_)) { handle.follow(action) } else { handle.act(action) }
+    });
+    let spoken = band::location(workspace, side).map(|location| [location.title, location.aside].join(". "));
+    let class = classes!(
+        "shard-band",
+        (width < NARROW).then_some("narrow"),
+        controls.is_some().then_some("has-selection")
+    );
+    html! {
+        <div {class} ref={place} data-map-version={shards.map.version.to_string()} data-moves={shards.map.moves.len().to_string()}>
+            { headline::view(&line, width - taken, band::headline_colour(run)) }
+            if let Some(picture) = lab.sharding.bar(workspace, side, width) { { bar::view(&picture, spoken, Some(&on_bar)) } }
+            <div class="band-controls">{ controls.unwrap_or_default() }{ finder(handle) }</div>
+        </div>
+    }
+}
+
+fn finder(handle: &Handle) -> Html {
+    let onchange = handle.enter(|lab, side, name| gestures::find(&mut lab.workspace, side, &name));
+    html! {
+        <label class="find-key" title={texts::FIND_A_KEY}>
+            <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M15.5 15.5 21 21" /></svg>
+            { typed(html! {
+                <input type="text" data-control="find-key" aria-label={texts::FIND_A_KEY} placeholder={texts::FIND_A_KEY} maxlength="12"
+                    autocomplete="off" autocapitalize="none" spellcheck="false" enterkeyhint="search" value="" {onchange} />
+            }) }
+        </label>
+    }
+}
+
+/// The button that splits the hottest range where its requests divide evenly. Empty if no range is hot.
+pub(crate) fn split_button(handle: &Handle) -> Html {
+    let Some(split) = handle.look(|lab, side| band::hot_split(&lab.workspace, side)) else { return html! {} };
+    let at = split.at;
+    let onclick = handle.press(move |lab, side| lab.sharding.split(&mut lab.workspace, side, at));
+    html! {
+        <button type="button" class="pill main" data-control="split-hot" title={suggestion(&split)} {onclick}>{ texts::split(&split.label) }</button>
+    }
 }

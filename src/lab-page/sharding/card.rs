@@ -1,67 +1,98 @@
-//! The card of the selected shard: its keys, replicas and load, and a button for each change.
+//! The controls of the selected shard: the button that splits it, and a card with a button for every other change.
 
-use netsplit_lab::sharding::actions::toggle_shard_card;
-use netsplit_shards::LabelledShard;
-use netsplit_shards::space::Shape;
+use netsplit_lab::sharding::band::{has_ranges, is_editable};
+use netsplit_shards::{LabelledShard, Shards};
 use netsplit_sim::action::Reshape;
 
-use super::{ShardingView, texts};
+use super::texts;
 use crate::map::menu::{choices, single};
-use crate::widgets::icons::closer;
+use crate::widgets::handle::act;
+use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
-use crate::widgets::tables::facts;
 
-impl ShardingView<'_> {
-    /// The selected shard's card, with every action on it, for users who would rather not drag.
-    pub(super) fn card(&self, shard: &LabelledShard<'_>) -> Html {
-        let Self { handle, sharding, load, space, .. } = self;
-        let (key, members, up) = (shard.first, &shard.shard.members, self.running(shard));
-        let keys: Vec<Key> = sharding.map.held(shard.shard.id).collect();
-        let others: Vec<NodeId> =
-            sharding.map.nodes.iter().copied().filter(|node| !members.contains(node)).collect();
-        let ordered = space.shape == Shape::Ranges;
-        let change = |name, text: &str, hint, change: Reshape| {
-            single(
-                name,
-                text.to_owned(),
-                hint,
-                false,
-                handle.press(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, change.clone())),
-            )
-        };
-        let mut rows = vec![
-            (texts::KEYS_OF_SHARD.to_owned(), format!("{} ({})", describe_keys(&keys), keys.len())),
-            (texts::ON_NODES.to_owned(), self.names(members)),
-            (texts::LOAD.to_owned(), texts::per_second(units::three_digits(load.by_shard[shard.place]))),
-        ];
-        if up < members.len() {
-            rows.push((texts::REPLICAS_UP.to_owned(), texts::place_of(up, members.len())));
+/// `None` if nothing is selected.
+pub(super) fn controls(lab: &Lab, handle: &Handle, shards: &Shards<'_>) -> Option<Html> {
+    let (side, shard) = (handle.side(lab), shards.holder(shards.pointed().chosen?)?);
+    let (run, is_editable) = (lab.run(side), is_editable(&lab.workspace, side));
+    let split = shards.selected_split().filter(|_| is_editable && has_ranges(run));
+    let deselect = handle.press(|lab, side| lab.run_mut(side).pointed.select_key(None));
+    let card = if is_editable { Card { lab, handle, shards, shard }.view() } else { Html::default() };
+    Some(html! {
+        <div class="selection" data-chosen={shard.label.clone()}>
+            if let Some(at) = split {
+                <button type="button" class="pill" data-action="split-shard" onclick={handle.press(move |lab, side| lab.sharding.split(&mut lab.workspace, side, at))}>
+                    { texts::split_at(describe::key(at)) }</button>
+            }
+            { card }
+            { button(Icon::CLOSE, texts::DESELECT, "deselect", false, deselect) }
+        </div>
+    })
+}
+
+struct Card<'a> {
+    lab: &'a Lab,
+    handle: &'a Handle,
+    shards: &'a Shards<'a>,
+    shard: &'a LabelledShard<'a>,
+}
+
+impl Card<'_> {
+    fn view(&self) -> Html {
+        let Self { lab, handle, shards, shard } = *self;
+        let side = handle.side(lab);
+        let is_open = lab.sharding.is_card_open(side);
+        html! {
+            <>
+                <button type="button" class="pill" data-control="change-shard" aria-expanded={is_open.to_string()}
+                    onclick={handle.press(move |lab, side| lab.sharding.show_card(side, !is_open))}>{ texts::CHANGE }</button>
+                if is_open {
+                    <div class="shard-card" role="group" aria-label={texts::CHANGE} onkeydown={handle.keys(|name, _| {
+                        if name == "Escape" { act(|lab, side| lab.sharding.show_card(side, false)) } else { None }
+                    })}>
+                        if has_ranges(lab.run(side)) {
+                            { for shard.first.0.checked_sub(1).and_then(|key| shards.holder(Key(key))).map(|previous| self.merge("merge-shard", previous, shard.first)) }
+                            { for shards.holder(Key(shard.first.0 + shard.keys)).map(|next| self.merge("merge-next", next, next.first)) }
+                        }
+                        { self.replicas() }
+                    </div>
+                }
+            </>
         }
-        let move_from = |from: NodeId| {
-            let text = texts::move_from(self.names(&[from]));
-            self.choices("move-shard", text, &others, move |lab, side, to| {
+    }
+
+    fn merge(&self, name: &'static str, other: &LabelledShard<'_>, at: Key) -> Html {
+        let onclick = self
+            .handle
+            .press(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, Reshape::Merge(at)));
+        single(name, texts::merge_with(&other.label), String::new(), false, onclick)
+    }
+
+    fn replicas(&self) -> Html {
+        let (key, members) = (self.shard.first, &self.shard.shard.members);
+        let others: Vec<NodeId> =
+            self.shards.map.nodes.iter().copied().filter(|node| !members.contains(node)).collect();
+        let move_from = |from: &NodeId| {
+            let from = *from;
+            self.choices("move-shard", texts::move_from(self.name(from)), &others, move |lab, side, to| {
                 lab.sharding.assign_shard(&mut lab.workspace, side, key, Some(from), to, false);
             })
         };
-        let middle = keys.get(keys.len() / 2).copied().filter(|_| ordered && keys.len() > 1);
+        let add = move |lab: &mut Lab, side, to| {
+            lab.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true)
+        };
+        let remove =
+            move |lab: &mut Lab, side, gone| lab.sharding.remove_replica(&mut lab.workspace, side, key, gone);
         html! {
-            <section class="chosen-shard" aria-label={texts::shard(&shard.label)} data-chosen={shard.label.clone()}>
-                <header><h3>{ texts::shard(&shard.label) }</h3>
-                    { closer(None, handle.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))) }</header>
-                { facts(rows) }
-                <div class="items">
-                    { for members.iter().copied().map(move_from) }
-                    { self.choices("copy-shard", texts::ADD_REPLICA.to_owned(), &others, move |lab, side, to| lab.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true)) }
-                    if members.len() > 1 {
-                        { self.choices("remove-copy", texts::REMOVE_REPLICA.to_owned(), members, move |lab, side, gone| lab.sharding.remove_replica(&mut lab.workspace, side, key, gone)) }
-                    }
-                    if let Some(middle) = middle {
-                        { change("split-shard", texts::SPLIT_IN_MIDDLE, texts::new_range(describe::key(middle)), Reshape::Split(middle)) }
-                    }
-                    if ordered && key.0 > 0 { { change("merge-shard", texts::MERGE, texts::WITH_RANGE_BEFORE.to_owned(), Reshape::Merge(key)) } }
-                </div>
-            </section>
+            <>
+                { for members.iter().map(move_from) }
+                { self.choices("copy-shard", texts::ADD_REPLICA.to_owned(), &others, add) }
+                if members.len() > 1 { { self.choices("remove-copy", texts::REMOVE_REPLICA.to_owned(), members, remove) } }
+            </>
         }
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.lab.run(self.handle.side(self.lab)).names.node(node).to_owned()
     }
 
     fn choices(
@@ -71,26 +102,12 @@ impl ShardingView<'_> {
         nodes: &[NodeId],
         action: impl Fn(&mut Lab, Side, NodeId) + Copy + 'static,
     ) -> Html {
-        let choice = |&node: &NodeId| {
-            (self.names(&[node]), self.handle.press(move |lab, side| action(lab, side, node)))
-        };
+        let choice =
+            |&node: &NodeId| (self.name(node), self.handle.press(move |lab, side| action(lab, side, node)));
         if nodes.is_empty() {
             html! {}
         } else {
             choices(name, text, String::new(), nodes.iter().map(choice))
         }
-    }
-}
-
-/// Such as `k1 to k15`, or `k3, k9 and 4 more`.
-pub(super) fn describe_keys(keys: &[Key]) -> String {
-    let follow = keys.windows(2).all(|pair| pair[1].0 == pair[0].0 + 1);
-    let name = |key: &Key| describe::key(*key);
-    match keys {
-        [] => texts::NO_KEY.to_owned(),
-        [one] => name(one),
-        [first, .., last] if follow => texts::keys_to(name(first), name(last)),
-        [first, second] => texts::keys_and(name(first), name(second)),
-        [first, second, rest @ ..] => texts::keys_and_more(name(first), name(second), rest.len()),
     }
 }

@@ -1,19 +1,17 @@
-//! Tests the sharding panel, driving the lab as the page does.
+//! Tests the band and the sharding panel, driving the lab as the page does.
 
 use netsplit_lab::run::side::Side;
 use netsplit_lab::setup::controls::{Entry, Field};
 use netsplit_lab::setup::settings::{self, Settings};
 use netsplit_lab::setup::sharding::scheme_control;
-use netsplit_lab::sharding::actions::toggle_shard_card;
 use netsplit_lab::workspace::editing::Reach;
 use netsplit_lab::{Lab, examples};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
-use super::card::describe_keys;
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{fresh, keep, picture, play};
+use crate::shell::tests::{fresh, keep, picture, play, values};
 
 fn open(title: &str) -> Lab {
     let mut lab = fresh();
@@ -42,9 +40,9 @@ fn it_is_drawn_in_every_state() {
     for title in [FIGURE, RING, MODULO, RANGES] {
         let name = |what: &str| format!("{title}, {what}");
         let mut lab = open(title);
-        toggle_shard_card(lab.run_mut(Side::A), Key(8));
+        lab.run_mut(Side::A).pointed.select_key(Some(Key(8)));
         lab.run_mut(Side::A).pointed.shard = Some(Key(0));
-        lab.sharding.set_copying(true);
+        lab.sharding.show_card(Side::A, true);
         shoot(&mut lab, &name("chosen"));
         lab.run_mut(Side::A).pointed.shard = None;
         lab.run_mut(Side::A).pointed.node = Some(NodeId(1));
@@ -103,7 +101,7 @@ fn it_is_drawn_in_every_state() {
 fn shards_show_their_owners_and_running_replicas() {
     let mut lab = open(FIGURE);
     lab.act_by_menu(Action::Crash(NodeId(1)));
-    let (_, html) = picture(lab, "split");
+    let (_, html) = picture(lab, "band");
     let shards = html.split("<g ").filter(|group| group.contains("data-reach"));
     let read = |shard: &str, name: &str| {
         let value = shard.split_once(&format!(r#"{name}=""#)).expect("it has one").1;
@@ -113,51 +111,28 @@ fn shards_show_their_owners_and_running_replicas() {
         .map(|shard| ["data-shard", "data-owner", "data-reach"].map(|name| read(shard, name)))
         .collect();
     assert_eq!(shards, [["A", "n1", "all"], ["B", "n2", "none"], ["C", "n1, n2", "some"]]);
-    assert!(html.contains("no replica is up") && html.contains("1 of 2 replicas are up"));
 }
 
 #[test]
-fn a_shard_card_has_a_button_for_each_drag_action() {
+fn the_selected_shard_has_a_button_for_each_gesture() {
     let mut lab = open(RANGES);
-    toggle_shard_card(lab.run_mut(Side::A), Key(0));
-    let (mut lab, html) = picture(lab, "split");
-    let items = html.split(r#"class="chosen-shard""#).nth(1).and_then(|card| card.split("</section>").next());
-    let items = items.expect("its card is open");
-    for (item, there) in [
-        ("move-shard", true),
-        ("copy-shard", true),
-        ("remove-copy", false),
-        ("split-shard", true),
-        ("merge-shard", false),
-    ] {
-        assert_eq!(items.contains(&format!(r#"data-action="{item}""#)), there, "{item}");
-    }
-    toggle_shard_card(lab.run_mut(Side::A), Key(1));
-    assert!(!picture(lab, "split").1.contains("chosen-shard"), "a second press closes it");
+    lab.run_mut(Side::A).pointed.select_key(Some(Key(4)));
+    let (mut lab, html) = picture(lab, "band");
+    assert_eq!(values(&html, "data-action"), ["split-shard"]);
+    assert!(html.contains("Split at k5") && html.contains("k5 → shard A → n1"), "{html}");
+    lab.sharding.show_card(Side::A, true);
+    let (mut lab, html) = picture(lab, "band");
+    let mut actions = values(&html, "data-action");
+    actions.dedup();
+    assert_eq!(actions, ["split-shard", "merge-next", "move-shard", "copy-shard"]);
+    lab.run_mut(Side::A).pointed.select_key(None);
+    assert!(!picture(lab, "band").1.contains("data-action"));
 }
 
 #[test]
-fn a_move_shows_its_source_target_and_progress() {
-    let mut lab = open(RING);
-    lab.apply(|lab| {
-        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
-    });
-    lab.choose_speed(10);
-    let moving = (0..100).find_map(|_| {
-        play(&mut lab, 2);
-        let html;
-        (lab, html) = picture(std::mem::replace(&mut lab, fresh()), "split");
-        html.contains(r#"data-move=""#).then_some(html)
-    });
-    let moving = moving.expect("something moves");
-    assert!(moving.contains(" → n5</span>") && moving.contains(" keys</span>"), "{moving}");
-}
-
-#[test]
-fn keys_are_described_briefly() {
-    let of = |keys: &[u32]| describe_keys(&keys.iter().copied().map(Key).collect::<Vec<_>>());
-    assert_eq!(of(&[3]), "k4");
-    assert_eq!(of(&[3, 4, 5]), "k4 to k6");
-    assert_eq!(of(&[0, 2]), "k1 and k3");
-    assert_eq!(of(&[0, 2, 4, 8]), "k1, k3 and 2 more");
+fn the_ring_view_has_a_headline_but_no_bar() {
+    let (_, html) = picture(open(RING), "band");
+    assert!(html.contains("data-headline") && !html.contains("data-bar"), "{html}");
+    assert!(picture(open(MODULO), "band").1.contains("data-bar"));
+    assert_eq!(picture(fresh(), "band").1, "");
 }

@@ -8,8 +8,9 @@ use crate::widgets::prelude::*;
 pub(crate) fn Caption(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let (side, run, page) = (lab.shown_side(), lab.shown_run(), lab.page());
-    // An open panel has the button in its own header, and runs with sites or from scenes keep their first screen plain.
-    let is_plain = !page.shows_all_controls() && (run.has_sites() || run.is_from_scene());
+    // An open panel has the button in its own header, and runs with sites or shards, or from scenes, keep their first screen plain.
+    let is_plain =
+        !page.shows_all_controls() && (run.has_sites() || run.shows_shards() || run.is_from_scene());
     html! {
         <>
             if page.shows_all_controls() { <WatchedKey handle={handle.clone()} /> }

@@ -73,7 +73,13 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
         "Escape" if lab.why.subject().is_some() => {
             request(|lab, side| lab.why.close(&mut lab.workspace, side))
         }
+        "Escape" if lab.maps[Side::A].is_dragging_chip() => {
+            request(|lab, side| lab.maps[side].cancel(&mut lab.workspace))
+        }
         "Escape" if ends_following => request(|lab, _| lab.follow.close(&mut lab.workspace)),
+        "Escape" if lab.run(Side::A).pointed.chosen.is_some() => {
+            request(|lab, side| lab.run_mut(side).pointed.select_key(None))
+        }
         _ => None,
     });
     if closed.is_some() || !lab.page().shortcuts || tag == "select" || lab.page().route.is_page() {

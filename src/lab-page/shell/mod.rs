@@ -342,7 +342,9 @@ impl Shell {
     }
 
     fn dispatch(&mut self, ctx: &Context<Self>, command: &Request) {
-        let pointed = self.handle.read().maps[Side::A].pointed_message();
+        // The caption names the message under the pointer, and the band names the key.
+        let pointing = |lab: &Lab| (lab.maps[Side::A].pointed_message(), lab.pointing(command.to.side(lab)));
+        let pointed = pointing(&self.handle.read());
         let before = self.handle.read().run(Side::A).session.seek_target();
         let effects = self.handle.write().dispatch(command.to, &*command.action);
         self.perform(ctx, effects);
@@ -351,9 +353,7 @@ impl Shell {
         if went_back(&self.handle.read().run(Side::A).session) {
             self.frame_rate.hold(platform::clock_ms());
         }
-        // The caption names the message under the pointer.
-        self.frame_rate.dirty |=
-            !command.follows || pointed != self.handle.read().maps[Side::A].pointed_message();
+        self.frame_rate.dirty |= !command.follows || pointed != pointing(&self.handle.read());
         self.wake(ctx);
     }
 

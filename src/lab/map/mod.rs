@@ -152,7 +152,7 @@ impl MapState {
 
     /// Whether the user is dragging something. A resting finger counts, because it may be about to open a menu.
     pub(crate) fn is_held(&self) -> bool {
-        self.moving.is_some() || matches!(self.hold, Gesture::Press { touch: true, .. })
+        self.moving.is_some() || matches!(self.hold, Gesture::Press { touch: true, .. } | Gesture::Chip(_))
     }
 
     pub fn read<'a>(&'a self, workspace: &'a Workspace) -> Map<'a> {

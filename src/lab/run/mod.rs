@@ -139,7 +139,7 @@ impl Run {
         self.load = Load::default();
         self.axis_span = time_scale::axis_span(self.session.scenario());
         self.names = Names::of(self.session.scenario());
-        (self.moves, self.pointed_write, self.pointed) = (Moves::default(), None, Pointed::default());
+        (self.moves, self.pointed_write, self.pointed) = (Moves::default(), None, self.pointed.selection());
         // Events, operations and messages have different numbers now.
         self.selected = self.selected.filter(|selected| match selected {
             Selected::Target(Target::Message(_)) => false,

@@ -1,5 +1,5 @@
-//! Changes to a sharded cluster: dragging a split point, assigning a shard to a node, and moving a node into or out of the cluster.
-//! Each becomes one step of the script. If the cluster refuses it, a notice explains why.
+//! Changes to a sharded cluster: splitting a range, dragging a split point, assigning a shard to a node, and moving a node into or
+//! out of the cluster. Each is undone in one step. If the cluster refuses it, a notice explains why.
 
 use netsplit_protocols::partitioning::{Block, Layout};
 use netsplit_sim::action::{Action, Reshape};
@@ -10,6 +10,8 @@ use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::ControllerRole;
 use netsplit_sim::trace::{Event, EventKind};
 
+use super::band::demand;
+use super::gestures::Press;
 use super::texts;
 use crate::describe;
 use crate::page::outbox::Tone;
@@ -24,21 +26,6 @@ use netsplit_shards::LabelledShard;
 const REFUSED: &str = "refused a change";
 /// The delay after the last key press before a moved split point takes effect.
 const REST_MS: f64 = 700.0;
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum DragItem {
-    /// The split point before this key.
-    Split(Key),
-    /// The shard that has this key, and the node whose replica it is.
-    Shard(Key, Option<NodeId>),
-    Node(NodeId),
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Place {
-    Node(NodeId),
-    Zone(bool),
-}
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct SplitDrag {
@@ -63,7 +50,10 @@ struct PendingChange {
 pub struct Sharding {
     drags: PerSide<Option<SplitDrag>>,
     pending: PerSide<Option<PendingChange>>,
-    /// Whether dragging a shard copies it, instead of moving it.
+    pub(super) presses: PerSide<Option<Press>>,
+    /// The side whose band shows the card of the selected shard.
+    card: Option<Side>,
+    /// Whether dropping a chip adds a replica, instead of moving one.
     is_copying: bool,
 }
 
@@ -73,8 +63,12 @@ impl Sharding {
         self.drags[side]
     }
 
-    pub fn is_copying(&self) -> bool {
-        self.is_copying
+    pub fn is_card_open(&self, side: Side) -> bool {
+        self.card == Some(side)
+    }
+
+    pub fn show_card(&mut self, side: Side, is_open: bool) {
+        self.card = is_open.then_some(side);
     }
 
     pub fn set_copying(&mut self, is_copying: bool) {
@@ -83,12 +77,28 @@ impl Sharding {
 
     /// Drops state that is stale after the run's past has changed.
     pub(crate) fn invalidate(&mut self, side: Side) {
-        (self.drags[side], self.pending[side]) = (None, None);
+        (self.drags[side], self.pending[side], self.presses[side]) = (None, None, None);
     }
 
     /// Changes the cluster's members or its shards, in both runs of a comparison.
     pub fn reshape(&mut self, workspace: &mut Workspace, side: Side, change: Reshape) {
         self.change(workspace, side, Reach::BothRuns, change);
+    }
+
+    /// Splits a range before a key. If the scheme would give the new half to a node that has no room for it, both halves stay
+    /// where they are, so that the next node to join takes one.
+    pub fn split(&mut self, workspace: &mut Workspace, side: Side, at: Key) {
+        let crowded = crowded_receiver(&workspace.runs[side], at).filter(|_| !workspace.runs.is_comparing());
+        let steps = |workspace: &Workspace| workspace.runs[side].session.scenario().script.len();
+        let before = steps(workspace);
+        self.reshape(workspace, side, Reshape::Split(at));
+        if let Some((receiver, owners)) = crowded.filter(|_| steps(workspace) > before) {
+            let names = &workspace.runs[side].names;
+            let text = texts::halves_stay(names.node(owners[0]), names.node(receiver));
+            if workspace.act_in_group(side, Reach::ThisRun, Action::Reshape(Reshape::Assign(at, owners))) {
+                workspace.out.notify(Tone::Plain, text);
+            }
+        }
     }
 
     pub(super) fn change(&mut self, workspace: &mut Workspace, side: Side, reach: Reach, change: Reshape) {
@@ -101,7 +111,7 @@ impl Sharding {
         }
         let why = layout_now(run).and_then(|mut layout| layout.reshape(&change).err());
         let seen = run.session.cluster().trace().len();
-        self.pending[side] = None;
+        (self.pending[side], self.card) = (None, None);
         workspace.begin_undo_group();
         if workspace.act_in_group(side, reach, Action::Reshape(change)) {
             self.pending[side] = Some(PendingChange { seen, why, refused: false });
@@ -186,39 +196,23 @@ impl Sharding {
             self.drop_split_point(workspace, side);
         }
         self.check_refusal(workspace, side);
+        self.card.take_if(|open| *open == side && workspace.runs[side].pointed.chosen.is_none());
     }
 
     pub fn cancel_drag(&mut self, side: Side) {
         self.drags[side] = None;
     }
 
-    pub fn drop_on(
+    /// A chip was dropped on another node.
+    pub(crate) fn drop_replica(
         &mut self,
         workspace: &mut Workspace,
         side: Side,
-        thing: DragItem,
-        place: Place,
-        copies: bool,
+        key: Key,
+        from: NodeId,
+        to: NodeId,
     ) {
-        match (thing, place) {
-            (DragItem::Shard(key, from), Place::Node(to)) => {
-                self.assign_shard(workspace, side, key, from, to, copies || self.is_copying);
-            }
-            // Outside the cluster, a replica is removed.
-            (DragItem::Shard(key, Some(from)), Place::Zone(false)) => {
-                self.remove_replica(workspace, side, key, from);
-            }
-            (DragItem::Node(node), Place::Zone(inside)) => {
-                self.set_membership(workspace, side, Reach::BothRuns, node, inside);
-            }
-            // Dropping on a node means dropping in its zone.
-            (DragItem::Node(node), Place::Node(other)) => {
-                let inside =
-                    workspace.runs[side].shards().is_some_and(|shards| shards.map.nodes.contains(&other));
-                self.set_membership(workspace, side, Reach::BothRuns, node, inside);
-            }
-            (DragItem::Shard(..), Place::Zone(_)) | (DragItem::Split(_), _) => {}
-        }
+        self.assign_shard(workspace, side, key, Some(from), to, self.is_copying);
     }
 
     /// Puts the shard that has a key on a node, instead of another one or as one more replica.
@@ -242,7 +236,13 @@ impl Sharding {
             return workspace.out.notify(Tone::Plain, texts::is_on_standby(name));
         }
         if owners.contains(&to) {
-            return workspace.out.announce(texts::already_has_shard(name, &held.label));
+            return workspace.out.notify(Tone::Plain, texts::already_has_shard(name, &held.label));
+        }
+        if shards.frame.nodes[to.index()].status == Status::Down {
+            return workspace.out.notify(Tone::Plain, texts::is_down(name));
+        }
+        if from.is_some_and(|from| !owners.contains(&from)) {
+            return workspace.out.notify(Tone::Plain, texts::STILL_ARRIVING);
         }
         let gone = owners.iter().position(|owner| Some(*owner) == from).unwrap_or(owners.len() - 1);
         if copies {
@@ -314,11 +314,18 @@ pub(super) fn would_lose_a_change(run: &Run) -> bool {
     !waits && is_only_controller(run, NodeId(0)) && run.frame.nodes[0].status != Status::Up
 }
 
-/// Opens or closes the card of the shard that has a key.
-pub fn toggle_shard_card(run: &mut Run, key: Key) {
-    let is_open =
-        run.shards().is_some_and(|shards| shards.holder(key).is_some_and(|shard| shards.is_chosen(shard)));
-    run.pointed.chosen = (!is_open).then_some(key);
+/// The node that a split before this key would give the new half to, if that would overload it. Also the range's nodes now.
+fn crowded_receiver(run: &Run, at: Key) -> Option<(NodeId, Vec<NodeId>)> {
+    let (shards, mut layout) = (run.shards()?, layout_now(run)?);
+    let shard = shards.holder(at)?;
+    layout.reshape(&Reshape::Split(at)).ok()?;
+    let half = layout.place().into_iter().find(|wanted| wanted.keys[0] == at)?;
+    let receiver = *half.owners.first().filter(|node| !shard.shard.members.contains(node))?;
+    // A node without shards is the best place there is.
+    let has_shards = shards.shards.iter().any(|other| other.shard.members.contains(&receiver));
+    let load = run.load.nodes.get(receiver.index()).filter(|load| has_shards && load.served > 0.0)?;
+    let added = demand(run, &shards).between(at, Key(shard.first.0 + shard.keys));
+    (load.busy? * (load.served + added) / load.served > 1.0).then(|| (receiver, shard.shard.members.clone()))
 }
 
 /// The current layout, with only the parts updated that decide whether a change is valid.

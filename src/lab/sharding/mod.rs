@@ -1,6 +1,8 @@
 //! Changes to a sharded cluster. `netsplit_shards` has its pictures.
 
 pub mod actions;
+pub mod band;
+pub mod gestures;
 pub mod membership;
 pub mod moves;
 pub(crate) mod texts;

@@ -14,7 +14,9 @@ use crate::results::meters::MetersView;
 use crate::results::status::{self, Status};
 use crate::results::why::badges::badges;
 use crate::run::Run;
+use crate::run::selection::Pointed;
 use crate::run::side::{PerSide, Side};
+use crate::sharding::actions::SplitDrag;
 use crate::views::Views;
 use crate::workspace::clock::Clock;
 
@@ -84,6 +86,11 @@ impl Lab {
         let explained = self.why.explanation(&mut self.workspace, side).map(|explanation| explanation.bars);
         let bars = explained.as_deref().or_else(|| self.replay.bars(self.run(side).session.now()));
         badges(self.map(side), self.maps[side].size(), bars.unwrap_or_default())
+    }
+
+    /// Everything that a pointer changes in the band by moving, so that the page can tell when to draw it again.
+    pub fn pointing(&self, side: Side) -> (Pointed, Option<SplitDrag>) {
+        (self.run(side).pointed, self.sharding.drag(side))
     }
 
     pub fn has_caption(&self, side: Side) -> bool {

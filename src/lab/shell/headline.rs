@@ -1,6 +1,6 @@
 //! Chooses the headline above the map of a sharded cluster, from the features that may have one.
 
-use netsplit_shards::headline::{self, Headline};
+use netsplit_shards::headline::Headline;
 
 use super::Lab;
 use crate::run::side::Side;
@@ -9,7 +9,9 @@ impl Lab {
     /// The most important thing to say about the shards. `None` without sharding, and from the viewpoint of one node.
     pub fn band_headline(&self, side: Side) -> Option<Headline> {
         let run = self.run(side);
-        let shards = run.shards()?;
+        if !run.shows_shards() {
+            return None;
+        }
         let news = None
             // A followed request.
             .or_else(|| self.follow.headline(run))
@@ -19,6 +21,6 @@ impl Lab {
             .or_else(|| None)
             // Keys that move.
             .or_else(|| crate::sharding::moves::headline(&self.workspace, side));
-        Some(news.unwrap_or_else(|| headline::overview(&shards)))
+        crate::sharding::band::headline(&self.workspace, side, news)
     }
 }

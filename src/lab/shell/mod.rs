@@ -248,6 +248,9 @@ impl Lab {
                 match event {
                     Event::Blocked(gesture) => self.guided.on_blocked_gesture(&mut self.workspace, gesture),
                     Event::ClientClicked(client) => self.follow_request(Choice::Latest(*client)),
+                    &Event::ReplicaDropped { side, key, from, to } => {
+                        self.sharding.drop_replica(&mut self.workspace, side, key, from, to)
+                    }
                     _ => {}
                 }
             }
@@ -259,7 +262,6 @@ impl Lab {
             Event::Replaced => {
                 self.reset(Side::A);
                 self.headline.dismiss_menu();
-                self.sharding.set_copying(false);
                 self.why.dismiss();
                 self.follow.dismiss();
                 (self.checks, self.replay) = Default::default();
@@ -289,7 +291,8 @@ impl Lab {
             | Event::Refit(_)
             | Event::Stepped(_)
             | Event::Blocked(_)
-            | Event::ClientClicked(_) => {}
+            | Event::ClientClicked(_)
+            | Event::ReplicaDropped { .. } => {}
         }
     }
 

@@ -20,7 +20,7 @@ pub(crate) mod texts;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{ClientId, Key};
+use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::time::Time;
 
 use crate::examples;
@@ -65,6 +65,8 @@ pub(crate) enum Event {
     Blocked(Action),
     /// The user clicked a client on the map, to follow its latest request.
     ClientClicked(ClientId),
+    /// The user dragged the chip of a key’s shard from one node to another.
+    ReplicaDropped { side: Side, key: Key, from: NodeId, to: NodeId },
 }
 
 pub struct Workspace {
@@ -161,6 +163,10 @@ impl Workspace {
 
     pub(crate) fn report_click(&mut self, client: ClientId) {
         self.events.push(Event::ClientClicked(client));
+    }
+
+    pub(crate) fn report(&mut self, event: Event) {
+        self.events.push(event);
     }
 
     pub(crate) fn take_events(&mut self) -> Vec<Event> {

@@ -2,9 +2,17 @@
 
 mod texts;
 
-use netsplit_scenario::describe::units;
+use netsplit_scenario::describe::{self, Names, units};
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::{Key, NodeId};
 
-use crate::Shards;
+use crate::names::{key_range, text_width};
+use crate::{LabelledShard, Shards};
+
+/// The font sizes of a title, from the largest. `shards/band.css` has the same.
+const SIZES: [f64; 6] = [36.0, 32.0, 28.0, 24.0, 20.0, 17.0];
+/// The most replicas that a headline names.
+const NAMED: usize = 5;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
@@ -25,9 +33,67 @@ pub struct Headline {
     pub aside_tone: Tone,
 }
 
+/// How the picture below the headline shows the keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    Ranges,
+    Hashed,
+    /// The ring has no letters, so the headline names no shard.
+    Ring,
+}
+
+impl Headline {
+    /// The index of the largest font size at which the title fits.
+    pub fn size_step(&self, room: f64) -> usize {
+        SIZES.iter().position(|size| text_width(&self.title, *size) <= room).unwrap_or(SIZES.len() - 1)
+    }
+}
+
 /// Such as “60 keys in 6 shards”.
-pub fn overview(shards: &Shards<'_>) -> Headline {
+pub fn overview(shards: &Shards<'_>, form: Form) -> Headline {
     let keys = units::count(shards.map.owners.len() as u64, "key");
+    if form == Form::Ring {
+        let title = texts::keys_on_nodes(keys, units::count(shards.map.nodes.len() as u64, "node"));
+        return Headline { title, ..Headline::default() };
+    }
     let title = texts::keys_in_shards(keys, units::count(shards.shards.len() as u64, "shard"));
-    Headline { title, ..Headline::default() }
+    Headline { title, aside: texts::CLICK_A_SHARD.to_owned(), ..Headline::default() }
+}
+
+/// Where the key or the shard lives that the reader points at or has selected, such as “k25 → shard C → n2, n7, n3”.
+/// The leader comes first, unless `names_leader` is false.
+pub fn location(shards: &Shards<'_>, names: &Names, form: Form, names_leader: bool) -> Option<Headline> {
+    let (key, is_shard) = shards.pointed().subject()?;
+    let shard = shards.holder(key)?;
+    let leader = leader(shards, shard).filter(|_| names_leader && shard.shard.members.len() > 1);
+    let others = shard.shard.members.iter().copied().filter(|node| Some(*node) != leader);
+    let all: Vec<&str> = leader.into_iter().chain(others).map(|node| names.node(node)).collect();
+    let nodes = if all.len() > NAMED {
+        texts::and_more(all[..NAMED - 2].join(", "), all.len() + 2 - NAMED)
+    } else {
+        all.join(", ")
+    };
+    let title = match form {
+        Form::Ring => texts::key_on(describe::key(key), nodes),
+        _ if is_shard => texts::shard_on(&shard.label, nodes),
+        _ => texts::key_in_shard(describe::key(key), &shard.label, nodes),
+    };
+    let keys = match form {
+        Form::Ranges => Some(key_range(shard.first, Key(shard.first.0 + shard.keys - 1))),
+        Form::Hashed => Some(units::count(shard.keys.into(), "key")),
+        Form::Ring => None,
+    };
+    let has = keys.map(|keys| texts::shard_has(&shard.label, keys));
+    let sentences: Vec<String> =
+        has.into_iter().chain(leader.map(|node| texts::is_leader(names.node(node)))).collect();
+    Some(Headline { title, aside: sentences.join(" "), ..Headline::default() })
+}
+
+/// A replica that is cut off may still believe that it leads, so the latest term counts.
+fn leader(shards: &Shards<'_>, shard: &LabelledShard<'_>) -> Option<NodeId> {
+    let running =
+        shard.shard.members.iter().filter(|node| shards.frame.nodes[node.index()].status == Status::Up);
+    let leading = running
+        .filter_map(|node| Some((shards.view(*node, shard.shard.id).filter(|view| view.leads)?.term, *node)));
+    leading.max().map(|(_, node)| node)
 }

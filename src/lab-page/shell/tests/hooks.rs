@@ -67,47 +67,52 @@ fn keys_of(split: &str, node: &str) -> u32 {
     shards(split).iter().filter(|(_, owner, ..)| owner == node).map(|(_, _, keys, _)| keys).sum()
 }
 
-/// The nodes in the cluster, and those that stand by.
-fn zones(split: &str) -> [Vec<&str>; 2] {
-    let (inside, outside) = split.split_once(r#"data-inside="false""#).expect("two zones");
-    [inside, outside].map(|zone| values(zone, "data-card"))
+/// The key-space bar, also where the ring would take its place, followed by the Shards panel.
+fn bar_and_panel(lab: &mut Lab) -> String {
+    lab.run_mut(Side::A).prefers_ring = Some(false);
+    html(lab, "band") + &html(lab, "split")
+}
+
+fn on_standby(lab: &mut Lab) -> Vec<String> {
+    let stage = html(lab, "stage");
+    tags(&stage, r#"data-standing-by="true""#)
+        .iter()
+        .map(|node| value(node, "data-node").to_owned())
+        .collect()
 }
 
 #[test]
 fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     let mut lab = open("A fifth node joins: hash ring");
     play(&mut lab, 150);
-    let before = html(&mut lab, "split");
-    assert_eq!(zones(&before), [vec!["n1", "n2", "n3", "n4"], vec!["n5"]]);
+    let before = bar_and_panel(&mut lab);
+    assert_eq!(on_standby(&mut lab), ["n5"]);
     lab.apply(|lab| {
         lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
     });
     lab.choose_speed(12);
-    let (mut moves, mut arriving, mut routes) = (0.0f64, false, false);
+    let (mut moves, mut arriving) = (0.0f64, false);
     let mut after = before.clone();
     for step in 0..1_000 {
         play(&mut lab, 4);
-        after = html(&mut lab, "split");
+        after = bar_and_panel(&mut lab);
         assert!(
             !tags(&after, "data-verdict=").iter().any(|check| check.contains(r#"data-state="broken""#)),
             "{after}"
         );
         moves = moves.max(number(&after, "data-moves=", "data-moves"));
-        let copies = tags(&after, "data-copy=");
-        arriving |=
-            copies.iter().any(|copy| copy.contains(r#""arriving""#) && value(copy, "data-owner") == "n5");
-        routes |= html(&mut lab, "stage").contains("key-route");
+        arriving |= values(&after, "data-transfer").contains(&"n5");
         let rests = number(&after, "data-moves=", "data-moves") == 0.0
-            && copies.iter().all(|copy| copy.contains(r#"data-copy="serving""#));
+            && shards(&after).iter().all(|(.., reach)| reach == "all");
         if keys_of(&after, "n5") > 0 && rests {
             break;
         }
         assert!(step < 999, "n5 never has its share");
     }
-    assert!(moves > 0.0 && arriving && routes, "what moves is seen: {moves} {arriving} {routes}");
+    assert!(moves > 0.0 && arriving, "what moves is seen: {moves} {arriving}");
     let version = |split: &str| number(split, "data-map-version=", "data-map-version");
     assert!(version(&after) > version(&before));
-    assert_eq!(zones(&after), [vec!["n1", "n2", "n3", "n4", "n5"], vec![]]);
+    assert!(on_standby(&mut lab).is_empty());
     for split in [&before, &after] {
         assert_eq!(
             shards(split).iter().map(|(_, _, keys, _)| keys).sum::<u32>(),
@@ -145,7 +150,7 @@ fn the_chapters_figure_says_what_can_be_read_while_n2_is_down_and_after() {
     let mut lab = open("Shard and replicate: A, B and C");
     play(&mut lab, 20);
     let reach = |lab: &mut Lab| {
-        let split = html(lab, "split");
+        let split = bar_and_panel(lab);
         let reach: Vec<String> = shards(&split).into_iter().map(|(.., reach)| reach).collect();
         (reach.join(" "), number(&split, r#"data-metric="keys_available""#, "data-value"))
     };
@@ -277,7 +282,7 @@ fn a_change_that_the_cluster_refuses_says_why() {
     let refusal = "The controller refused this change: there would be fewer nodes than replicas";
     assert!(tags(&split, "data-refused=")[0].contains(refusal), "{split}");
     assert!(html(&mut lab, "notices").contains("The controller refused"));
-    assert_eq!(zones(&split)[0].len(), 3);
+    assert!(on_standby(&mut lab).is_empty());
 }
 
 #[test]

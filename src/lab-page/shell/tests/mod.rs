@@ -165,6 +165,7 @@ const PARTS: &[(&str, Draw)] = &[
         host.renew();
         host.view(handle, None, crate::sharding::band::band)
     }),
+    ("band", crate::sharding::band::band),
     ("evidence", |handle| html! { <EvidenceView handle={handle.clone()} /> }),
     ("history", |handle| html! { <HistoryView handle={handle.clone()} /> }),
     ("menu", |handle| html! { <MenuView handle={handle.to(To::A)} /> }),

@@ -29,6 +29,9 @@ impl Map<'_> {
             state => self.state_description(node, state),
         };
         menu.fact(&texts::replica(self.run.names.node(node.id)), state);
+        if self.run.shows_shards() {
+            return self.add_shard_facts(node.id, menu);
+        }
         let mut missing = vec![0; self.state.health.writes.keys.len()];
         let lag = Lag::new(self.run, &self.state.health.writes, &self.state.health.divergence);
         lag.missing(node, &mut |write| missing[write.call.key().0 as usize] += 1);

@@ -51,13 +51,15 @@ impl MapState {
     fn escape(&mut self, workspace: &mut Workspace) {
         if self.menu.is_some() {
             self.close_menu(workspace);
+        } else if self.is_dragging_chip() {
+            self.cancel(workspace);
         } else if self.grabbed {
             let names = &workspace.runs[self.side].names;
             let text = texts::put_back(self.moving.map_or("", |(endpoint, _)| names.endpoint(endpoint)));
             self.revert_drag(workspace);
             workspace.out.announce(text);
         } else {
-            workspace.runs[self.side].selected = None;
+            self.clear_selection(workspace);
         }
     }
 

@@ -1,5 +1,6 @@
 //! Input on the map: [`pointer`](mod@pointer) and [`keyboard`] recognise gestures, and this file has the steps that they share.
 
+mod chips;
 mod keyboard;
 mod pointer;
 pub(crate) mod state;
@@ -56,6 +57,12 @@ impl MapState {
             self.dismiss_menu(&mut workspace.clock);
             workspace.out.push(Effect::Focus(self.side, target));
         }
+    }
+
+    fn clear_selection(&self, workspace: &mut Workspace) {
+        let run = &mut workspace.runs[self.side];
+        run.selected = None;
+        run.pointed.select_key(None);
     }
 
     pub(crate) fn toggle_link(&mut self, workspace: &mut Workspace, a: Endpoint, b: Endpoint) {

@@ -1,8 +1,8 @@
 //! Pointer gestures on the map: clicks, drags, swipes across links, and long presses.
 
-use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
+use netsplit_sim::ids::{ClientId, Endpoint};
 
-use super::state::Gesture;
+use super::state::{ChipDrag, Gesture};
 use crate::geometry::{Point, Rect};
 use crate::map::messages::{FINGER_REACH, MOUSE_REACH};
 use crate::map::picture::crossed;
@@ -51,20 +51,21 @@ impl MapState {
     pub fn move_pointer(&mut self, workspace: &mut Workspace, at: Point) {
         match self.hold {
             Gesture::Nothing => {
-                let map = self.read(workspace);
-                let (message, node) = (map.message_at(at, MOUSE_REACH), map.sharded_node_at(at));
-                (self.hovered, workspace.runs[self.side].pointed.node) = (message, node);
+                self.hovered = self.read(workspace).message_at(at, MOUSE_REACH);
+                self.point_at_shards(workspace, at);
             }
             Gesture::Press { at: began, .. } if began.distance(at) < SLACK => {}
             Gesture::Press { on, at: began, .. } => {
                 // This resumes the run if a message under the finger had paused it.
                 self.dismiss_menu(&mut workspace.clock);
-                match on.and_then(|target| self.read(workspace).draggable(target)) {
-                    Some((endpoint, centre, with_site)) => {
+                let map = self.read(workspace);
+                match (map.chip_at(began), on.and_then(|target| map.draggable(target))) {
+                    (Some(chip), _) => self.pick_up_chip(workspace, chip, at),
+                    (None, Some((endpoint, centre, with_site))) => {
                         let grip = Point::new(centre.x - began.x, centre.y - began.y);
                         self.start_drag(workspace, endpoint, grip, with_site);
                     }
-                    None => self.hold = Gesture::Swipe(began),
+                    (None, None) => self.hold = Gesture::Swipe(began),
                 }
                 self.move_pointer(workspace, at);
             }
@@ -72,6 +73,7 @@ impl MapState {
                 let place = self.view.place(Point::new(at.x + drag.grip.x, at.y + drag.grip.y));
                 self.moving = Some((drag.endpoint, place));
             }
+            Gesture::Chip(drag) => self.hold = Gesture::Chip(ChipDrag { at, ..drag }),
             Gesture::Swipe(began) => self.swipe = Some((began, at)),
         }
     }
@@ -80,15 +82,18 @@ impl MapState {
         self.move_pointer(workspace, at);
         match self.hold {
             Gesture::Nothing => {}
-            Gesture::Press { on, .. } => {
+            Gesture::Press { on, at: began, .. } => {
                 self.hold = Gesture::Nothing;
+                if self.click_chip(workspace, began) {
+                    return;
+                }
                 match on {
                     Some(Target::Endpoint(endpoint)) => self.click_endpoint(workspace, endpoint),
                     Some(Target::Link(a, b)) => self.toggle_link(workspace, a, b),
                     Some(target @ (Target::Site(_) | Target::Message(_))) => {
                         self.open_menu(workspace, target);
                     }
-                    None => workspace.runs[self.side].selected = None,
+                    None => self.clear_selection(workspace),
                 }
             }
             Gesture::Endpoint(drag) if drag.site.is_none() && self.read(workspace).shows_world() => {
@@ -96,6 +101,7 @@ impl MapState {
                 self.relocate(workspace, drag.endpoint, at);
             }
             Gesture::Endpoint(_) => self.finish_drag(workspace),
+            Gesture::Chip(drag) => self.drop_chip(workspace, drag),
             Gesture::Swipe(began) => {
                 let links = crossed(&self.read(workspace).link_marks(), began, at);
                 (self.hold, self.swipe) = (Gesture::Nothing, None);
@@ -148,9 +154,10 @@ impl MapState {
             return workspace.report_click(client);
         }
         let (run, page) = (&mut workspace.runs[self.side], &workspace.page);
-        // With sites or shops, only the node state panel has anything to show for a selection.
-        let opens =
-            page.has_tools() && !page.is_open(Panel::NODE_STATE) && (run.has_sites() || run.has_shops());
+        // With sites, shops or shards, only the node state panel has anything to show for a selection.
+        let opens = page.has_tools()
+            && !page.is_open(Panel::NODE_STATE)
+            && (run.has_sites() || run.has_shops() || run.shows_shards());
         if opens || run.selected_endpoint() == Some(endpoint) {
             self.open_menu(workspace, Target::Endpoint(endpoint));
         } else {
@@ -221,11 +228,5 @@ impl Map<'_> {
             self.point_of(endpoint)
         };
         Some((endpoint, centre, with_site))
-    }
-
-    /// With sharding, the shards of the node under the pointer are highlighted.
-    fn sharded_node_at(&self, at: Point) -> Option<NodeId> {
-        let mut nodes = self.run.frame.nodes.iter().map(|node| node.id).filter(|_| self.run.shows_shards());
-        nodes.find(|node| self.point_of((*node).into()).distance(at) <= self.radius_of((*node).into()))
     }
 }

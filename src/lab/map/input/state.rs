@@ -1,6 +1,6 @@
 //! The state of a gesture in progress.
 
-use netsplit_sim::ids::{Endpoint, SiteId};
+use netsplit_sim::ids::{Endpoint, Key, NodeId, SiteId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 use netsplit_sim::time::Time;
@@ -22,6 +22,7 @@ pub(crate) enum Gesture {
         touch: bool,
     },
     Endpoint(Drag),
+    Chip(ChipDrag),
     /// A line from here, which cuts every link that it crosses. If a finger scrolls the page instead, the browser
     /// cancels it.
     Swipe(Point),
@@ -38,4 +39,13 @@ pub(crate) struct Drag {
     /// The position that was last applied to the run.
     pub(crate) committed: Position,
     pub(crate) committed_ms: f64,
+}
+
+/// A replica that is being dragged to another node.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct ChipDrag {
+    /// One of its shard's keys.
+    pub(crate) key: Key,
+    pub(crate) from: NodeId,
+    pub(crate) at: Point,
 }

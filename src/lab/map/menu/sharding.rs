@@ -1,11 +1,11 @@
-//! The menu items of a sharded cluster: queries over several keys, and joining or leaving.
+//! The menu items of a sharded cluster: queries over several keys, the keys on a node, and joining or leaving.
 
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::frame::Status;
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
-use super::model::Item;
+use super::model::{Item, Menu};
 use super::texts;
 use crate::map::Map;
 use crate::{describe, units};
@@ -38,6 +38,30 @@ impl Map<'_> {
             items.push(Item::new("pair", texts::WRITE_TWO, both, pair));
         }
         items
+    }
+
+    /// The keys are counted in the shard map, like those in every picture, so a node that is down still has them.
+    pub(crate) fn add_shard_facts(&self, node: NodeId, menu: &mut Menu) {
+        let Some(shards) = self.run.shards() else { return };
+        let (mut labels, mut keys, mut first) = (Vec::new(), 0, 0);
+        for shard in shards.shards.iter().filter(|shard| shard.shard.members.contains(&node)) {
+            labels.push(shard.label.as_str());
+            keys += shard.keys;
+            first += if shard.shard.members[0] == node { shard.keys } else { 0 };
+        }
+        // The ring has no letters, and draws each key only on its first replica.
+        let shows_ring = self.run.shows_ring();
+        if !shows_ring {
+            menu.fact(
+                texts::SHARDS,
+                if labels.is_empty() { texts::NO_SHARDS.to_owned() } else { labels.join(", ") },
+            );
+        }
+        menu.fact(
+            texts::KEYS,
+            if shows_ring && first < keys { texts::keys_with_first(keys, first) } else { keys.to_string() },
+        );
+        menu.leading_facts = menu.facts.len();
     }
 
     pub(crate) fn membership(&self, node: NodeId) -> Vec<Item> {

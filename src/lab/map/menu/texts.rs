@@ -53,6 +53,10 @@ texts! {
     UTILISATION = "utilisation";
     WAITING = "queue";
     MESSAGE = "message";
+    SHARDS = "Shards";
+    NO_SHARDS = "none";
+    KEYS = "Keys";
+    keys_with_first(keys, first) = "{keys} (first replica of {first})";
     HOLDS = "stores";
     of_keys(count, most) = "{count} of {most} keys";
     COMMANDS = "Protocol commands";

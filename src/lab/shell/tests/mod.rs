@@ -21,6 +21,7 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::{Lab, Preferences};
 
 mod back_button;
+mod band;
 mod controls;
 pub(crate) mod driver;
 pub(crate) mod faulty_runs;

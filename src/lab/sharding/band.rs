@@ -1,0 +1,108 @@
+//! The content of the band above the map: where the selected key lives, the key-space bar, and the split that it suggests.
+
+use netsplit_shards::Shards;
+use netsplit_shards::bar::{Bar, Source};
+use netsplit_shards::demand::{Demand, Split};
+use netsplit_shards::headline::{self, Form, Headline};
+use netsplit_shards::health::Health;
+use netsplit_shards::names::Colour;
+use netsplit_sim::setup::KeyPick;
+
+use super::actions::Sharding;
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+use crate::workspace::locks::Lock;
+
+impl Sharding {
+    /// `None` if the ring shows the keys instead.
+    pub fn bar(&self, workspace: &Workspace, side: Side, width: f64) -> Option<Bar> {
+        let run = &workspace.runs[side];
+        let shards = run.shards().filter(|_| !run.shows_ring())?;
+        let (shows_results, no_health) = (workspace.shows_results(side), Health::default());
+        // The settings decide this, not the measurements, so that the map doesn't jump while the run plays.
+        let has_histogram =
+            is_skewed(run) && workspace.page.panel.is_none() && !workspace.page.route.is_chapter();
+        let demand =
+            has_histogram.then(|| if shows_results { demand(run, &shards) } else { Demand::default() });
+        Some(Bar::of(&Source {
+            shards: &shards,
+            names: &run.names,
+            has_ranges: has_ranges(run),
+            health: if shows_results { &run.shard_health } else { &no_health },
+            demand: demand.as_ref(),
+            spotlight: run.lit_shards(),
+            marked: run.marked_keys(),
+            is_editable: is_editable(workspace, side),
+            drag: self.drag(side).map(|drag| (drag.from, drag.to)),
+            width,
+        }))
+    }
+}
+
+/// Combines the news about the shards with the selection. News keeps the title, and the selection then takes the aside.
+pub(crate) fn headline(workspace: &Workspace, side: Side, news: Option<Headline>) -> Option<Headline> {
+    let run = &workspace.runs[side];
+    Some(match (news, location(workspace, side)) {
+        (Some(news), Some(location)) => Headline { aside: location.title, aside_tone: location.tone, ..news },
+        (Some(one), None) | (None, Some(one)) => one,
+        (None, None) => headline::overview(&run.shards()?, form(run)),
+    })
+}
+
+/// Where the key or the shard lives that the user points at or has selected.
+pub fn location(workspace: &Workspace, side: Side) -> Option<Headline> {
+    let run = &workspace.runs[side];
+    headline::location(&run.shards()?, &run.names, form(run), workspace.shows_results(side))
+}
+
+/// The colour of the one shard that the headline names.
+pub fn headline_colour(run: &Run) -> Option<Colour> {
+    let shards = run.shards()?;
+    let shard = match run.lit_shards() {
+        Some(&[place]) => shards.at(place),
+        Some(_) => None,
+        None => shards.holder(run.pointed.subject()?.0),
+    };
+    shard.map(|shard| shard.colour)
+}
+
+/// The split to offer, if one range gets far more requests than the others.
+pub fn hot_split(workspace: &Workspace, side: Side) -> Option<Split> {
+    let run = &workspace.runs[side];
+    let is_offered = has_ranges(run) && is_editable(workspace, side) && workspace.shows_results(side);
+    // Until a change has finished, the shard map still shows the problem that it solves.
+    let shards = run.shards().filter(|shards| is_offered && shards.map.moves.is_empty())?;
+    demand(run, &shards).hot_split(&shards)
+}
+
+pub(super) fn demand(run: &Run, shards: &Shards<'_>) -> Demand {
+    Demand::steady(run.session.cluster().history(), shards.map, run.frame.now)
+}
+
+/// Whether the band offers changes to the shards.
+pub fn is_editable(workspace: &Workspace, side: Side) -> bool {
+    !workspace.runs[side].is_locked(Lock::Protocol) && !workspace.page.route.is_chapter()
+}
+
+pub fn has_ranges(run: &Run) -> bool {
+    run.scheme().is_some_and(|scheme| scheme.ordered)
+}
+
+fn form(run: &Run) -> Form {
+    if run.shows_ring() {
+        Form::Ring
+    } else if has_ranges(run) {
+        Form::Ranges
+    } else {
+        Form::Hashed
+    }
+}
+
+fn is_skewed(run: &Run) -> bool {
+    run.session.scenario().clients.iter().any(|client| match client.keys {
+        KeyPick::Uniform => false,
+        KeyPick::Zipf { exponent } | KeyPick::Tenants { exponent, .. } => exponent > 0.0,
+        KeyPick::Sequential | KeyPick::Growing { .. } => true,
+    })
+}
