@@ -30,6 +30,7 @@ const LAB_STYLES: &[&str] = &[
     "shards/ring",
     "shards/load",
     "shards/band",
+    "shards/bar",
     "lab/guided",
     "lab/views/node_state",
     "lab/sharding",
