@@ -42,6 +42,17 @@ fn open(title: &str) -> Lab {
     lab
 }
 
+/// The ring's example with enough keys for their shares to be near the average, and with transfers at full speed.
+fn ring_of_60_keys() -> Lab {
+    let example = open("A fifth node joins: hash ring");
+    let mut scenario = example.run(Side::A).session.scenario().clone();
+    scenario.keys = 60;
+    let parameters = &mut scenario.partitioning.as_mut().expect("it is sharded").parameters;
+    parameters.retain(|name, _| !["chunk", "pause"].contains(&name.as_str()));
+    parameters.insert("virtual_nodes".to_owned(), netsplit_scenario::model::ParameterValue::Count(4));
+    open_text(&netsplit_scenario::format::text::write(&scenario))
+}
+
 /// Plays until something is true, for a minute at most.
 fn play_until(lab: &mut Lab, what: &str, is_true: impl Fn(&mut Lab) -> bool) {
     for _ in 0..600 {
@@ -83,7 +94,7 @@ fn on_standby(lab: &mut Lab) -> Vec<String> {
 
 #[test]
 fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
-    let mut lab = open("A fifth node joins: hash ring");
+    let mut lab = ring_of_60_keys();
     play(&mut lab, 150);
     let before = bar_and_panel(&mut lab);
     assert_eq!(on_standby(&mut lab), ["n5"]);
@@ -207,7 +218,7 @@ fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
 
 #[test]
 fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
-    let mut lab = open("A fifth node joins: hash ring");
+    let mut lab = ring_of_60_keys();
     // Before the client itself gives up.
     lab.apply(|lab| {
         lab.setup.enter(&mut lab.workspace, Side::A, "partitioning.deadline_ms", &Entry::Number(100.0), true);

@@ -7,6 +7,7 @@ mod lands;
 mod links;
 mod summary;
 mod texts;
+mod tiles;
 mod tolerance;
 
 use netsplit_sim::frame::LinkFrame;

@@ -274,8 +274,9 @@ fn pointing_lights_the_stage_and_the_panel() {
     lab.run_mut(Side::A).pointed.shard = Some(Key(0));
     assert!(lab.picture(Side::A).nodes[0].lit && !lab.picture(Side::A).nodes[1].lit);
     lab.run_mut(Side::A).pointed.shard = None;
-    let at = lab.picture(Side::A).nodes[1].endpoint.at;
-    lab.move_pointer(at);
+    // Its upper edge, because a chip would highlight only its own shard.
+    let node = lab.map(Side::A).footprint(n(2));
+    lab.move_pointer(super::beside(node.centre, 0.0, 2.0 - node.half_height));
     let split = split(&lab);
     let lit: Vec<bool> = split.shards.iter().map(|shard| split.is_lit(shard)).collect();
     assert_eq!(lit, [false, true, true], "the shards of n2");
