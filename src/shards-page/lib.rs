@@ -3,6 +3,8 @@
 
 pub mod bar;
 pub mod carried;
+pub mod chip;
 pub mod headline;
 pub mod key_dots;
 pub mod load;
+pub mod tile;

@@ -12,6 +12,7 @@ pub mod names;
 mod overview;
 pub mod route;
 pub mod space;
+pub mod tile;
 
 pub use overview::{LabelledShard, Pointed, ShardReplica, Shards};
 

@@ -50,6 +50,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/share",
     "lab/assignments",
     "lab/map-marks",
+    "shards/tiles",
     "lab/map",
     "lab/shell",
     "lab/panels",

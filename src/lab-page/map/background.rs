@@ -2,6 +2,7 @@
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::cards::{SIGN, SiteCard};
+use netsplit_lab::map::layout::tiles::COUNT_LINE;
 use netsplit_lab::map::picture::{Ghost, MapPicture};
 
 use crate::browser::platform::{element_id, file_address};
@@ -61,6 +62,7 @@ pub(crate) fn site_card(site: &SiteCard, prefix: &str) -> Html {
             <g {id} data-site={site.name.clone()} role="button" tabindex="-1" aria-haspopup="dialog">
                 { rect("reach", Rect::around(header, half_width, SIGN), 0.0) }
                 { card(site.ground, &site.title) }
+                { text("count", centre.x, header.y + SIGN / 2.0 + COUNT_LINE - 3.0, &site.count) }
             </g>
         </g>
     }

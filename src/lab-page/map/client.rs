@@ -5,12 +5,12 @@ use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::layout::detail::{CLIENT_LINES, text_width};
 use netsplit_lab::map::picture::{ClientMark, MapPicture};
 
-use super::{menu_button, texts};
+use super::{menu_button, texts, tiles};
 use crate::browser::platform::element_id;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::{fitted, rect, symbol, translate};
 
-const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
+pub(super) const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
 /// The width of the person icon, including the gap after it.
 const ICON: f64 = 18.0;
 const FONT_SIZE: f64 = 16.0;
@@ -18,10 +18,12 @@ const FONT_SIZE: f64 = 16.0;
 const LABEL_ROOM: f64 = 110.0;
 
 pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
-    let (endpoint, (first, second), scale) = (&mark.endpoint, CLIENT_LINES, picture.detail.client_scale());
+    let (endpoint, (first, second)) = (&mark.endpoint, CLIENT_LINES);
+    let scale = if picture.is_tiled { 1.0 } else { picture.detail.client_scale() };
     let class = classes!(
         "site",
         "client",
+        picture.is_tiled.then_some("tiled"),
         mark.trouble.map(Trouble::id),
         mark.trouble.map(|trouble| if trouble.is_unserved() { "troubled unserved" } else { "troubled" }),
         endpoint.selected.then_some("selected"),
@@ -33,14 +35,33 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
     let heading = ICON + text_width(&endpoint.name, FONT_SIZE) + text_width(&latency, FONT_SIZE);
     let side = heading.max(text_width(&mark.label, FONT_SIZE).min(LABEL_ROOM)) / 2.0 + 8.0;
     let (more, corner) = if mark.label.is_empty() { (0.0, first / 2.0) } else { (second / 2.0, 10.0) };
-    let area = |margin: f64| Rect::around(Point::new(0.0, more), side + margin, first / 2.0 + more + margin);
-    let label = fitted("outcome", first / 2.0 + second - 9.0, &mark.label, FONT_SIZE, LABEL_ROOM);
+    let (body, corner, (heading, label, reach)) = match mark.area {
+        Some(area) => {
+            (Rect { centre: Point::default(), ..area }, area.half_height.min(15.0), tiles::client(mark, area))
+        }
+        None => {
+            let heading = html! {
+                <>
+                    { symbol("person", PERSON, Point::new(7.0 - heading / 2.0, 0.0), 1.0) }
+                    <text class="name" x="9" y="5.5">{ endpoint.name.clone() }<tspan class="latency">{ latency }</tspan></text>
+                </>
+            };
+            let label = fitted("outcome", first / 2.0 + second - 9.0, &mark.label, FONT_SIZE, LABEL_ROOM);
+            // The hit area extends below the label, so that it is large enough for a finger.
+            let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 4.0), side, second - 2.0);
+            (Rect::around(Point::new(0.0, more), side, first / 2.0 + more), corner, (heading, label, reach))
+        }
+    };
+    let area = |margin: f64| Rect::around(body.centre, body.half_width + margin, body.half_height + margin);
+    let button = if picture.is_tiled {
+        Point::new(body.half_width, -body.half_height)
+    } else {
+        Point::new(side + 16.0, -10.0)
+    };
     let label = match (mark.trouble, handle) {
         (Some(trouble), Some(handle)) => {
             let (onclick, onkeydown) = handle
                 .press_or_key(move |lab, side| lab.why.open(&mut lab.workspace, side, trouble.subject()));
-            // The hit area extends below the label, so that it is large enough for a finger.
-            let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 4.0), side, second - 2.0);
             html! {
                 <g class="why-button" role="button" data-why={endpoint.name.clone()} {onclick} {onkeydown}
                     tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={texts::why_client(&endpoint.name, &mark.label)}>
@@ -54,17 +75,15 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
         <g key={id.clone()} {class} transform={format!("{} scale({scale})", translate(endpoint.at))}>
             <g {id} data-client={endpoint.name.clone()} role="button"
                 data-state={(!mark.concealed).then(|| mark.trouble.map_or("ok", Trouble::id))}
+                data-moved={mark.has_moved.then_some("true")}
                 tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={endpoint.spoken.clone()}
                 aria-pressed={endpoint.selected.to_string()}>
                 { rect("halo", area(3.0), corner + 3.0) }{ rect("body", area(0.0), corner) }
             </g>
-            <g aria-hidden="true">
-                { symbol("person", PERSON, Point::new(7.0 - heading / 2.0, 0.0), 1.0) }
-                <text class="name" x="9" y="5.5">{ endpoint.name.clone() }<tspan class="latency">{ latency }</tspan></text>
-            </g>
+            <g aria-hidden="true">{ heading }</g>
             { label }
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
-                { menu_button(Target::Endpoint(mark.client.into()), &endpoint.name, Point::new(side + 16.0, -10.0), handle) }
+                { menu_button(Target::Endpoint(mark.client.into()), &endpoint.name, button, handle) }
             }
         </g>
     }

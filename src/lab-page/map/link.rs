@@ -16,6 +16,7 @@ pub(super) fn link(mark: &LinkMark, prefix: &str) -> Html {
     let class = classes!(
         "link",
         mark.b.client().map(|_| "home"),
+        mark.is_in_use.then_some("in-use"),
         cut.then_some("cut"),
         mark.is_cable.then_some("cable"),
         mark.is_partly_cut.then_some("frayed"),
@@ -24,8 +25,11 @@ pub(super) fn link(mark: &LinkMark, prefix: &str) -> Html {
         mark.lit.then_some("lit"),
     );
     // A one-way cut has an arrow head where messages still arrive.
-    let arrows = [(Cut::Forward, "url(#one-way-start)"), (Cut::Back, "url(#one-way-end)")]
+    let mut arrows = [(Cut::Forward, "url(#one-way-start)"), (Cut::Back, "url(#one-way-end)")]
         .map(|(side, marker)| (mark.cut == side).then_some(marker));
+    if mark.is_in_use && !cut {
+        arrows[0] = Some("url(#in-use)");
+    }
     html! {
         <g key={mark.id.clone()} {class} {id} data-link={mark.id.clone()} role="button"
             data-limiting={mark.limit.as_ref().map(|limit| limit.time.clone())}

@@ -12,6 +12,7 @@ pub(crate) mod menu;
 mod node;
 mod summary;
 pub(crate) mod texts;
+mod tiles;
 
 use std::rc::Rc;
 
@@ -64,7 +65,7 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
         <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
             { props.band.clone() }
-            <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
+            <div class={classes!("stage", props.picture.is_tiled.then_some("with-tiles"))} id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
                 aria-label={texts::MAP_HELP}>
                 <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.picture) }</svg>
                 <svg class="layer links" viewBox={view_box.clone()} role="group" aria-label={texts::LINKS}>
@@ -81,7 +82,7 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
                     <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, handle.press(|lab, side| lab.maps[side].go_inside(&mut lab.workspace, None))) }{ texts::inside(site) }</p>
                 }
                 if !props.picture.leaderless.is_empty() { <p class="leaderless">{ props.picture.leaderless.clone() }</p> }
-                if has_buttons {
+                if has_buttons && !props.picture.is_tiled {
                 <button type="button" class="quiet closer" data-control="closer" title={texts::ZOOM_IN_WITH_KEY}
                     aria-label={texts::ZOOM_IN} onclick={closer}>{ icon(Icon::CLOSER) }</button>
                 <button type="button" class="quiet further" data-control="further" title={texts::ZOOM_OUT_WITH_KEY}
@@ -111,6 +112,9 @@ pub(crate) fn lower_layer(picture: &MapPicture, prefix: &str) -> Html {
                             <path {d} class="arrow" />
                         </marker>
                     }) }
+                    <marker id="in-use" viewBox="0 0 10 10" refX="1" refY="5" markerWidth="5.5" markerHeight="5.5" orient="auto">
+                        <path d="M10 0 0 5 10 10z" class="in-use-head" />
+                    </marker>
                     <marker id="moving" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="3" markerHeight="3" orient="auto">
                         <path d="M0 0 10 5 0 10z" class="move-head" />
                     </marker>
@@ -138,16 +142,18 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
             { for picture.faults.iter().map(fault::tag) }
             { for picture.tolerance.iter().map(summary::tolerance) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
+            if picture.is_tiled { { netsplit_shards_page::tile::legend(&picture.legend) } }
             // A map of the world has no scale that is right everywhere.
-            if picture.cards.is_empty() || picture.inside.is_some() { { scale(picture) } }
+            if !picture.is_tiled && (picture.cards.is_empty() || picture.inside.is_some()) { { scale(picture) } }
         </>
     }
 }
 
 fn moving(mark: &MoveMark) -> Html {
     html! {
-        <line key={format!("move-{}", mark.id)} class="move-arrow" data-moving={mark.id.clone()} marker-end="url(#moving)"
-            x1={px(mark.from.x)} y1={px(mark.from.y)} x2={px(mark.to.x)} y2={px(mark.to.y)} />
+        <g key={format!("move-{}", mark.id)} data-moving={mark.id.clone()}>
+            { link::stroke("move-arrow", mark.curve, [None, Some("url(#moving)")]) }
+        </g>
     }
 }
 

@@ -1,17 +1,17 @@
 //! A node on the map: its disc with its state, its role, and the crown of a leader.
 
-use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::geometry::Point;
 use netsplit_lab::map::health::ReplicaState;
 use netsplit_lab::map::layout::cards::SIGN;
 use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
-use netsplit_lab::map::picture::{BLOCK, Housing, MapPicture, NodeMark, joined};
-use netsplit_shards::ShardReplica;
+use netsplit_lab::map::picture::{Housing, MapPicture, NodeMark, joined};
+use netsplit_shards_page::load;
 
-use super::{menu_button, summary, texts};
+use super::{menu_button, summary, texts, tiles};
 use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{circle, fitted, px, rect, symbol, text, translate};
+use crate::widgets::shapes::{circle, fitted, symbol, text, translate};
 
 const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
 const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";
@@ -26,7 +26,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
     let (endpoint, radius) = (&mark.endpoint, picture.detail.radius());
     let class = classes!(
         "site",
-        "node",
+        if picture.is_tiled { "tiled" } else { "node" },
         (picture.detail != Detail::Cards).then_some("compact"),
         (picture.detail == Detail::Dots).then_some("disc"),
         mark.state.map(ReplicaState::id),
@@ -38,38 +38,39 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
         picture.dimmed.contains(&mark.node.into()).then_some("dimmed"),
     );
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.node.into()));
-    let blocks: Vec<&str> = mark.blocks.iter().map(|block| block.label.as_str()).collect();
-    // With sharding, the node's keys are drawn on a tray that takes the place of the disc.
-    let has_tray = picture.is_sharded && picture.detail != Detail::Dots;
-    let tray = Rect::around(CENTRE, if picture.detail == Detail::Cards { 46.0 } else { 19.0 }, radius);
+    let corner = match &mark.tile {
+        Some(tile) => Point::new(tile.shape.width / 2.0 - 6.0, -tile.shape.height / 2.0 - 4.0),
+        None => Point::new(radius + 20.0, 8.0 - radius),
+    };
     let own_card = Extent { above: mark.cell.above + SIGN, ..mark.cell }.around(CENTRE);
     html! {
         <g key={id.clone()} {class} transform={translate(endpoint.at)}>
             <g {id} data-node={endpoint.name.clone()} role="button" data-state={mark.state.map(ReplicaState::id)}
                 data-leads={mark.leads.to_string()} data-values={mark.values.to_string()}
-                data-blocks={(!blocks.is_empty()).then(|| blocks.join(" "))}
+                data-blocks={(!mark.shards.is_empty()).then(|| mark.shards.clone())}
                 data-standing-by={mark.standing_by.then_some("true")} data-lit={mark.lit.then_some("true")}
                 tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={endpoint.spoken.clone()}
                 aria-pressed={endpoint.selected.to_string()}>
                 if mark.housing == Housing::Card { { card(own_card, "") } }
-                if has_tray {
-                    { rect("halo", Rect::around(CENTRE, tray.half_width + 3.0, radius + 3.0), 10.0) }{ rect("body", tray, 8.0) }
+                if let Some(tile) = &mark.tile {
+                    { tiles::node(mark, tile) }
                 } else {
                     { circle("halo", CENTRE, radius + 4.5) }{ circle("body", CENTRE, radius) }
                 }
             </g>
+            { for mark.tile.as_ref().and_then(tiles::inflow) }
             // The label says all this already; a screen reader need not read it twice.
-            if picture.detail != Detail::Dots {
+            if picture.detail != Detail::Dots && !picture.is_tiled {
                 <g aria-hidden="true">
-                    if !picture.is_sharded { { face(mark, picture.detail) } }
+                    { face(mark, picture.detail) }
                     { words(mark, picture) }
                     { summary::lines(mark, picture.detail) }
                     { rank(mark, picture.detail) }
-                    { shards(mark) }
+                    { load(mark, picture.detail) }
                 </g>
             }
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
-                { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, Point::new(radius + 20.0, 8.0 - radius), handle) }
+                { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, corner, handle) }
             }
         </g>
     }
@@ -108,22 +109,10 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
     let (name, Extent { side, above, .. }) = (mark.endpoint.name.as_str(), mark.cell);
     let queue = if mark.queue > 1 { texts::queued(mark.queue) } else { String::new() };
     if picture.detail != Detail::Cards {
-        let note = match mark.state.filter(|state| picture.is_sharded && *state != ReplicaState::UpToDate) {
-            // The keys fill the tray, and colour must not be the only cue.
-            Some(ReplicaState::Behind(writes)) => format!("−{writes}"),
-            Some(ReplicaState::Unreachable) => "?".to_owned(),
-            Some(_) => mark.label.clone(),
-            None if mark.leads => String::new(),
-            None => queue,
-        };
-        return html! { <>{ text("name", 0.0, 28.0, name) }{ text("queue", 0.0, -19.0, &note) }</> };
+        let note = if mark.leads { "" } else { &queue };
+        return html! { <>{ text("name", 0.0, 28.0, name) }{ text("queue", 0.0, -19.0, note) }</> };
     }
     let has_header = mark.housing == Housing::Card;
-    let state = match mark.state {
-        // The tray has no room for the number.
-        Some(state @ ReplicaState::Behind(_)) if picture.is_sharded => state.description(),
-        _ => mark.label.clone(),
-    };
     let parts = [if has_header { "" } else { name }, &mark.badge, &queue];
     // A long role drops the dots before its font shrinks.
     let is_long =
@@ -133,7 +122,7 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
         <>
             if has_header { { fitted("title", -above - 7.0, name, 16.0, 2.0 * side) } }
             if has_header && picture.has_shops { { symbol("awning", AWNING, Point::new(0.0, -above), side / 53.0) } }
-            { fitted("state", 42.0, &state, 14.5, 2.0 * side - 8.0) }
+            { fitted("state", 42.0, &mark.label, 14.5, 2.0 * side - 8.0) }
             { fitted("badge", 58.0, &role, 13.0, 2.0 * side - 8.0) }
         </>
     }
@@ -159,32 +148,13 @@ fn rank(mark: &NodeMark, detail: Detail) -> Html {
     }
 }
 
-/// A row of blocks, one for each shard that the node holds.
-fn shards(mark: &NodeMark) -> Html {
-    let ((wide, high), count) = (BLOCK, mark.blocks.len() + usize::from(mark.more_blocks > 0));
-    if count == 0 {
-        return Html::default();
-    }
-    let block = |(place, block): (usize, &ShardReplica)| {
-        let class =
-            classes!("stage-block", block.state, block.lit.then_some("lit"), block.leads.then_some("leads"));
-        let area = |share: f64| {
-            let half = share * (high / 2.0 - 1.0);
-            Rect::around(Point::new(0.0, high / 2.0 - 1.0 - half), wide / 2.0 - 1.0, half)
-        };
-        html! {
-            <g {class} transform={translate(Point::new((place as f64 + 0.5 - count as f64 / 2.0) * wide, 0.0))}>
-                { rect("area", area(1.0), 2.0) }
-                if let Some(share) = block.share { { rect("come", area(share), 0.0) } }
-                { text("", 0.0, 4.0, &block.label) }
-            </g>
-        }
-    };
-    let scale = ((2.0 * mark.cell.side - 4.0) / (count as f64 * wide)).min(1.0);
+/// A bar along the bottom of a busy node, and on a card its queue beside the disc.
+fn load(mark: &NodeMark, detail: Detail) -> Html {
+    let (Some(load), Extent { side, below, .. }) = (&mark.load, mark.cell) else { return Html::default() };
     html! {
-        <g transform={format!("translate(0 {}) scale({scale:.2})", px(mark.cell.below - high / 2.0 - 4.0))}>
-            { for mark.blocks.iter().enumerate().map(block) }
-            if mark.more_blocks > 0 { { text("", (count as f64 - 1.0) * wide / 2.0, 4.0, "…") } }
-        </g>
+        <>
+            { load::bar(load, 7.0 - side, below - if detail == Detail::Cards { 5.0 } else { 0.0 }, 2.0 * side - 14.0, 4.0) }
+            if detail == Detail::Cards { { load::queue(load, 4.0 - side, -24.0, 21.0, 48.0) } }
+        </>
     }
 }

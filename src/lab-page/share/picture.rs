@@ -15,12 +15,19 @@ use crate::map::{endpoints, lower_layer};
 
 /// The page's own rules for the map.
 const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");
-/// The rules that the page gets from other style sheets.
-const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,'Times New Roman',serif}.reach,.halo{display:none}\
-.move-arrow{stroke:var(--ink);stroke-width:5;opacity:.5}.move-head{fill:var(--ink)}\
-.area{fill:var(--paper);stroke:var(--ink-3)}.come{fill:var(--ink);opacity:.25}.stage-block text{font-size:11px;font-weight:600}";
+/// The rules for tiles, with the colours of the shards, the load bars and the dots of keys.
+const TILES: [&str; 4] = [
+    include_str!("../../../static/styles/shards/base.css"),
+    include_str!("../../../static/styles/shards/tiles.css"),
+    include_str!("../../../static/styles/shards/load.css"),
+    include_str!("../../../static/styles/shards/ring.css"),
+];
+/// The rules that the page gets from other style sheets. The two variables choose the light theme.
+const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,'Times New Roman',serif;--if-light:initial;--if-dark: ;}\
+.reach,.halo{display:none}";
 /// The light theme's colours that the messages don't use.
-const MAP_COLOURS: [(&str, &str); 22] = [
+const MAP_COLOURS: [(&str, &str); 23] = [
+    ("--paper-3", "#e9e4d9"),
     ("--ink-3", "#6d695f"),
     ("--rule", "#ddd7ca"),
     ("--accent", "#0b5a8c"),
@@ -47,7 +54,7 @@ const MAP_COLOURS: [(&str, &str); 22] = [
 
 fn style() -> String {
     let colours = COLOURS.iter().chain(&MAP_COLOURS).map(|(name, light)| [*name, ":", *light, ";"].concat());
-    ["svg{", &colours.collect::<String>(), "}", STYLE, MARKS].concat()
+    ["svg{", &colours.collect::<String>(), "}", STYLE, MARKS, &TILES.concat()].concat()
 }
 
 pub(super) fn svg(picture: &MapPicture, flights: &[Flight]) -> String {
@@ -117,7 +124,8 @@ mod tests {
     fn every_colour_that_the_rules_use_is_defined() {
         let style = style();
         for (name, _) in style.split("var(").skip(1).filter_map(|rest| rest.split_once(')')) {
-            assert!(style.contains(&format!("{name}:#")), "{name}");
+            let name = name.split(',').next().unwrap_or(name);
+            assert!(style.contains(&format!("{name}:")), "{name}");
         }
     }
 
@@ -141,5 +149,18 @@ mod tests {
         }
         assert_eq!(svg.matches("url(").count(), svg.matches("url(#").count());
         assert_eq!(svg.matches("<text ").count(), svg.matches("</text>").count());
+    }
+
+    #[test]
+    fn the_picture_of_a_sharded_cluster_has_its_tiles_in_their_colours() {
+        let mut lab = fresh();
+        lab.open_example(netsplit_lab::examples::place_of("three-shards"));
+        lab.resize(Size { width: 800.0, height: 380.0 });
+        play(&mut lab, 100);
+        let svg = netsplit_svg::flatten(&svg(&lab.picture(Side::A), &[]));
+        for part in [">n2</text>", ">C</text>", "fill=\"#1a6fb0\"", ">leader"] {
+            assert!(svg.contains(part), "{part} in {svg}");
+        }
+        assert!(!svg.contains("var("));
     }
 }

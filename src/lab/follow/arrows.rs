@@ -158,6 +158,9 @@ impl Follow {
 
 /// The area at which an endpoint's arrows begin and end.
 fn body(map: Map<'_>, endpoint: Endpoint) -> Rect {
+    if let Some(area) = map.tile_area(endpoint) {
+        return area;
+    }
     let (at, cell) = (map.point_of(endpoint), map.cell(endpoint));
     if endpoint.client().is_some() {
         return Rect::around(at, cell.side * 0.85, CLIENT_LINES.0 / 2.0 * map.detail().client_scale());

@@ -32,6 +32,7 @@ use crate::workspace::Workspace;
 use health::Health;
 use input::state::{Dropped, Gesture};
 use layout::cards::Layout;
+use layout::tiles::TileState;
 
 /// The size until the page has measured the map.
 const DEFAULT_SIZE: Size = Size { width: 600.0, height: 480.0 };
@@ -63,6 +64,7 @@ pub struct MapState {
     /// Cached, because every message in flight needs them.
     layout: RefCell<Option<Rc<Layout>>>,
     detail: Cell<Option<Chosen>>,
+    tiles: TileState,
 }
 
 /// A map with the run that it shows.
@@ -101,6 +103,7 @@ impl MapState {
             health: Health::default(),
             layout: RefCell::default(),
             detail: Cell::default(),
+            tiles: TileState::default(),
         }
     }
 
@@ -181,6 +184,9 @@ impl MapState {
         self.endpoint_stop = self.endpoint_stop.or_else(|| Some(NodeId(0).into()));
         self.link_stop = self.link_stop.or_else(|| run.frame.links.first().map(|link| (link.a, link.b)));
         self.health.update(run, is_playing);
+        if self.tiles.is_outdated(run) {
+            self.tiles = TileState::anchored(run);
+        }
     }
 
     /// Drops state that is stale after the run's past has changed.
@@ -188,6 +194,7 @@ impl MapState {
         (self.health, self.dropped, self.hovered) = (Health::default(), None, None);
         self.layout.take();
         self.detail.take();
+        self.tiles.invalidate();
         self.inside = self.inside.filter(|site| run.has(Target::Site(*site)));
         self.endpoint_stop = self.endpoint_stop.filter(|endpoint| run.has(Target::Endpoint(*endpoint)));
         self.link_stop = self.link_stop.filter(|(a, b)| run.has(Target::Link(*a, *b)));

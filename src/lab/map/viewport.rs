@@ -5,6 +5,7 @@ use netsplit_sim::ids::{Endpoint, SiteId};
 use super::{Map, MapState};
 use crate::geometry::{Margin, Point, Size, View};
 use crate::map::layout::detail::Detail;
+use crate::map::layout::tiles::TileState;
 use crate::page::effect::Effect;
 use crate::run::Run;
 use crate::run::selection::Target;
@@ -18,15 +19,14 @@ const CLOSEST_MAP: f64 = 0.45;
 /// site further away.
 fn margin(map: Map<'_>) -> Margin {
     let (Size { width, height }, has_cards) = (map.state.size, map.detail() == Detail::Cards);
-    let below = if map.run.shows_shard_letters() { 18.0 } else { 0.0 };
     match (map.shows_world(), has_cards) {
-        (true, true) => Margin { side: (width * 0.3 - 90.0).max(66.0), top: 105.0, bottom: 105.0 + below },
+        (true, true) => Margin { side: (width * 0.3 - 90.0).max(66.0), top: 105.0, bottom: 105.0 },
         (true, false) => Margin { side: (width * 0.1).max(50.0), top: 50.0, bottom: 50.0 },
-        (false, true) => Margin { side: (width * 0.12).clamp(66.0, 100.0), top: 84.0, bottom: 84.0 + below },
+        (false, true) => Margin { side: (width * 0.12).clamp(66.0, 100.0), top: 84.0, bottom: 84.0 },
         (false, false) => Margin {
             side: (width * 0.12).clamp(52.0, 90.0),
             top: (height * 0.12).clamp(44.0, 84.0),
-            bottom: (height * 0.16).clamp(56.0, 96.0) + below,
+            bottom: (height * 0.16).clamp(56.0, 96.0),
         },
     }
 }
@@ -90,6 +90,7 @@ impl MapState {
         if self.moving.is_some() {
             return;
         }
+        self.tiles = TileState::anchored(run);
         let map = self.read_run(run, workspace);
         let nodes = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
         let clients =

@@ -34,9 +34,4 @@ impl Run {
         self.shard_map()
             .map_or_else(|| self.frame.nodes.iter().map(|node| node.id).collect(), |map| map.nodes.clone())
     }
-
-    /// Whether nodes list their shards by letter.
-    pub(crate) fn shows_shard_letters(&self) -> bool {
-        self.session.scenario().partitioning.is_some() && !self.shows_ring()
-    }
 }

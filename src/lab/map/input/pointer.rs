@@ -90,6 +90,9 @@ impl MapState {
                 match on {
                     Some(Target::Endpoint(endpoint)) => self.click_endpoint(workspace, endpoint),
                     Some(Target::Link(a, b)) => self.toggle_link(workspace, a, b),
+                    Some(Target::Site(site)) if self.read(workspace).has_closed_cities() => {
+                        self.go_inside(workspace, Some(site));
+                    }
                     Some(target @ (Target::Site(_) | Target::Message(_))) => {
                         self.open_menu(workspace, target);
                     }
@@ -221,8 +224,8 @@ impl Map<'_> {
             }
             _ => return None,
         };
-        // A site is dragged by its true position, even if its card was moved aside.
-        let centre = if with_site {
+        // A site or a tile is dragged by its true position, even if it is drawn elsewhere.
+        let centre = if with_site || self.is_tiled() && !self.shows_world() {
             self.state.view.point(self.run.place_of(endpoint))
         } else {
             self.point_of(endpoint)

@@ -111,6 +111,9 @@ impl Map<'_> {
 
     /// The line between two endpoints. It begins and ends at the edges of their cards, because nothing can be seen under them.
     pub(crate) fn curve(&self, from: Endpoint, to: Endpoint) -> Curve {
+        if let Some(curve) = self.tile_curve(from, to) {
+            return curve;
+        }
         let [(start, first), (end, second)] = [from, to].map(|end| {
             let card = self.card_of(end).filter(|_| !self.is_with(from, to));
             let card = card.and_then(|site| self.card(site));

@@ -4,6 +4,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
 
+use super::tiles::Tiles;
 use crate::geometry::{Point, Rect, Size, View};
 
 /// The smallest gap between two cards, and between a card and the edge of the map.
@@ -29,6 +30,8 @@ pub struct SiteCard {
     pub pin: Option<Point>,
     /// Its side of a partition.
     pub side: Option<u8>,
+    /// Such as `10 of 11 up`, if its nodes are too small to tell. Otherwise it is empty.
+    pub count: String,
 }
 
 /// The positions of all endpoints and site cards.
@@ -37,6 +40,8 @@ pub(crate) struct Layout {
     /// Nodes, then clients.
     pub(crate) points: Vec<Point>,
     pub(crate) cards: Vec<SiteCard>,
+    /// `None` unless the nodes are drawn as tiles.
+    pub(crate) tiles: Option<Tiles>,
     /// The inputs that it was computed from.
     pub(crate) seen: (Size, View, Option<SiteId>, Option<(Endpoint, Position)>, usize),
     pub(crate) places: Vec<Position>,

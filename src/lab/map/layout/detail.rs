@@ -1,5 +1,6 @@
 //! How much of each node the map has room to show, and the space that nodes and clients take.
 
+pub use netsplit_shards::tile::label::text_width;
 use netsplit_sim::ids::{Endpoint, SiteId};
 
 use crate::geometry::{Point, Rect, Size};
@@ -25,8 +26,6 @@ pub enum Detail {
 /// The radius of a node's disc on a card.
 pub const NODE_RADIUS: f64 = 25.0;
 pub const CLIENT_RADIUS: f64 = 21.0;
-/// The width of a block with its gap, and its height, in pixels.
-pub const BLOCK: (f64, f64) = (17.0, 16.0);
 /// The height of a line of a node's summary.
 pub const SUMMARY_LINE: f64 = 17.0;
 /// The height of a crown.
@@ -59,17 +58,6 @@ impl Extent {
     fn area(self) -> f64 {
         2.0 * self.side * (self.above + self.below)
     }
-}
-
-/// An estimate: the lab has no fonts to measure with.
-pub fn text_width(text: &str, size: f64) -> f64 {
-    let em = |letter: char| match letter {
-        ' ' | 'i' | 'l' | 'j' | 't' | 'f' | 'r' | '.' | ',' | '·' | '-' | 'I' => 0.33,
-        'm' | 'w' | 'M' | 'W' | '→' => 0.88,
-        'A'..='Z' => 0.67,
-        _ => 0.54,
-    };
-    text.chars().map(em).sum::<f64>() * size
 }
 
 impl Detail {
@@ -109,13 +97,17 @@ impl Detail {
 impl Map<'_> {
     /// The level of detail that fits. It doesn't depend on positions, so it never changes during a drag.
     pub fn detail(&self) -> Detail {
+        // Like discs, tiles have no header or crown outside their own area.
+        if self.is_tiled() {
+            return Detail::Discs;
+        }
         let (state, mut nodes, mut clients) =
             (&self.state, self.run.frame.nodes.len(), self.run.frame.clients.len());
-        let inputs = (state.size, state.inside, nodes, self.summary_columns());
+        let inputs = (state.size, self.inside(), nodes, self.summary_columns());
         if let Some((_, detail)) = state.detail.get().filter(|(known, _)| *known == inputs) {
             return detail;
         }
-        if let Some(site) = state.inside {
+        if let Some(site) = self.inside() {
             nodes = self.run.session.scenario().nodes_at(site).count();
             clients = self.run.session.scenario().members(site).len() - nodes;
         }
@@ -154,21 +146,27 @@ impl Map<'_> {
 
     /// The radius of a node's disc. A client's label is wider than this: see [`Map::footprint`].
     pub fn radius_of(&self, endpoint: Endpoint) -> f64 {
+        if let Some(area) = self.tile_area(endpoint) {
+            return area.half_width.min(area.half_height);
+        }
         if endpoint.node().is_some() { self.detail().radius() } else { CLIENT_RADIUS }
     }
 
-    /// The room below a node for its summary, or for the letters of its shards.
+    /// The room below a node for its summary.
     fn extra_height(&self, detail: Detail) -> f64 {
         let lines = match detail {
             Detail::Cards => self.summary_columns(),
             Detail::Discs => self.summary_columns().min(1),
             Detail::Dots => return 0.0,
         };
-        lines as f64 * SUMMARY_LINE + if self.run.shows_shard_letters() { BLOCK.1 + 2.0 } else { 0.0 }
+        lines as f64 * SUMMARY_LINE
     }
 
     /// A node without its header, or a client.
     pub(crate) fn cell(&self, endpoint: Endpoint) -> Extent {
+        if let Some(area) = self.tile_area(endpoint) {
+            return Extent { side: area.half_width, above: area.half_height, below: area.half_height };
+        }
         let (detail, name) = (self.detail(), self.run.names.endpoint(endpoint));
         if endpoint.client().is_some() {
             return detail.client(name);

@@ -6,6 +6,7 @@ pub mod detail;
 pub(crate) mod placement;
 pub(crate) mod shops;
 pub(crate) mod sites;
+pub mod tiles;
 
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::Endpoint;
@@ -36,7 +37,9 @@ impl Map<'_> {
     pub fn point_of(&self, endpoint: Endpoint) -> Point {
         let is_moving = self.state.moving.is_some_and(|(moving, _)| moving == endpoint);
         match endpoint.client().filter(|client| self.run.is_client_shown(*client) && !is_moving) {
-            Some(client) if self.run.is_from_scene() && !self.run.has_sites() => self.standing_point(client),
+            Some(client) if self.run.is_from_scene() && !self.run.has_sites() && !self.is_tiled() => {
+                self.standing_point(client)
+            }
             _ => self.layout_point(endpoint),
         }
     }

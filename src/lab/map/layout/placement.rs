@@ -35,7 +35,7 @@ impl Map<'_> {
         self.layout().points.get(self.number_of(endpoint)).copied().unwrap_or_default()
     }
 
-    fn number_of(&self, endpoint: Endpoint) -> usize {
+    pub(super) fn number_of(&self, endpoint: Endpoint) -> usize {
         match endpoint.kind() {
             EndpointKind::Node(node) => node.index(),
             EndpointKind::Client(client) => self.run.frame.nodes.len() + client.index(),
@@ -59,9 +59,18 @@ impl Map<'_> {
         let seen = (ground.size, ground.view, ground.inside, ground.moving, self.summary_columns());
         let nodes = self.run.frame.nodes.iter().map(|node| node.position);
         let places = nodes.chain(self.run.frame.clients.iter().map(|client| client.position));
-        let mut known = ground.layout.borrow_mut();
-        known.take_if(|known| known.seen != seen || !places.clone().eq(known.places.iter().copied()));
+        let (plan, mut known) = (self.tile_plan(), ground.layout.borrow_mut());
+        known.take_if(|known| {
+            known.seen != seen
+                || known.tiles.as_ref().map(|tiles| Rc::as_ptr(&tiles.plan)) != plan.as_ref().map(Rc::as_ptr)
+                || !places.clone().eq(known.places.iter().copied())
+        });
         Rc::clone(known.get_or_insert_with(|| {
+            if let Some(plan) = plan {
+                let (tiles, cards) = self.place_tiles(plan);
+                let points = tiles.areas.iter().map(|area| area.centre).collect();
+                return Rc::new(Layout { points, cards, tiles: Some(tiles), seen, places: places.collect() });
+            }
             let mut points: Vec<Point> =
                 self.run.names.endpoints().into_iter().map(|one| self.in_ring(one)).collect();
             self.push_apart(&mut points);
@@ -69,7 +78,7 @@ impl Map<'_> {
             if let Some((held, place)) = ground.moving.filter(|_| !ground.carries_site) {
                 points[self.number_of(held)] = ground.view.point(place);
             }
-            Rc::new(Layout { points, cards, seen, places: places.collect() })
+            Rc::new(Layout { points, cards, tiles: None, seen, places: places.collect() })
         }))
     }
 
@@ -91,7 +100,7 @@ impl Map<'_> {
         // The radius at which neighbours on a ring are `apart` pixels from each other.
         let ring = |of, apart: f64| if of > 1 { apart / 2.0 / libm::sin(PI / of as f64) } else { 0.0 };
         // Inside a site they have the whole map.
-        let (apart, first) = if self.state.inside.is_some() { (260.0, PI) } else { (110.0, PI / 2.0) };
+        let (apart, first) = if self.inside().is_some() { (260.0, PI) } else { (110.0, PI / 2.0) };
         let nodes_at = ring(node_count, apart);
         let around = if node_count == 0 { 0.0 } else { nodes_at + 85.0 };
         let clients_at = ring(client_count, 85.0).max(around);
@@ -161,7 +170,7 @@ impl Map<'_> {
     }
 
     fn put_on_cards(&self, points: &mut [Point]) -> Vec<SiteCard> {
-        let inside = self.state.inside;
+        let inside = self.inside();
         let sites = (0..self.run.frame.sites.len() as u16).map(SiteId).filter(|site| Some(*site) != inside);
         let site_area = |site| {
             let at = self.state.view.point(project(self.site_shown_at(site)));
@@ -177,7 +186,7 @@ impl Map<'_> {
             let pin = Some(site_area.room.centre).filter(|at| inside.is_none() && !room.meets(*at, *at));
             let ground = Rect { centre: by(site_area.ground.centre), ..site_area.ground };
             let name = self.run.session.scenario().sites[site.index()].name.clone();
-            SiteCard { site, name, title: site_area.title, ground, pin, side: None }
+            SiteCard { site, name, title: site_area.title, ground, pin, side: None, count: String::new() }
         };
         sites.zip(site_areas).zip(rooms).map(card).collect()
     }

@@ -14,13 +14,18 @@ use crate::run::projection::{EDGE_KM, difference, project, sum, unproject};
 const WIDEST: f64 = 60_000.0;
 
 impl Map<'_> {
+    /// The site that fills the map. A sharded cluster's only site always does, so that its tiles have all the room.
+    pub(crate) fn inside(&self) -> Option<SiteId> {
+        self.state.inside.or((self.run.frame.sites.len() == 1 && self.run.wants_tiles()).then_some(SiteId(0)))
+    }
+
     pub fn shows_world(&self) -> bool {
-        self.run.has_sites() && self.state.inside.is_none()
+        self.run.has_sites() && self.inside().is_none()
     }
 
     /// The site on whose card or label an endpoint is shown; `None` if it is drawn at its own position.
     pub(crate) fn card_of(&self, endpoint: Endpoint) -> Option<SiteId> {
-        self.run.site_of(endpoint).filter(|site| Some(*site) != self.state.inside)
+        self.run.site_of(endpoint).filter(|site| Some(*site) != self.inside())
     }
 
     pub fn card(&self, site: SiteId) -> Option<Rect> {
@@ -29,7 +34,7 @@ impl Map<'_> {
 
     pub(crate) fn is_drawn(&self, endpoint: Endpoint) -> bool {
         endpoint.client().is_none_or(|client| self.run.is_client_shown(client))
-            && self.state.inside.is_none_or(|site| self.run.site_of(endpoint) == Some(site))
+            && self.inside().is_none_or(|site| self.run.site_of(endpoint) == Some(site))
     }
 
     /// Whether the endpoint is its site's only node. Dragging it then moves the site too.
@@ -46,7 +51,7 @@ impl Map<'_> {
             return Some(Action::Site(site, SiteAction::Move(self.site_shown_at(site))));
         }
         let within = difference(place, project(self.run.frame.sites[site.index()]));
-        self.state.inside.map(|_| Action::Move(endpoint, within))
+        self.inside().map(|_| Action::Move(endpoint, within))
     }
 
     /// A site's position, or its drag position while it is dragged.

@@ -3,15 +3,16 @@
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
-use super::{BLOCKS, SummaryLine, faults, texts};
-use crate::geometry::Point;
+use super::{SummaryLine, faults, texts, tiles};
+use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::{describe, units};
-use netsplit_shards::{ShardReplica, Shards};
+use netsplit_shards::load::NodeLoad;
+use netsplit_shards::tile::Tile;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct EndpointMark {
@@ -59,8 +60,11 @@ pub struct NodeMark {
     pub summary: Vec<SummaryLine>,
     /// Including the message that is being served.
     pub queue: usize,
-    pub blocks: Vec<ShardReplica>,
-    pub more_blocks: usize,
+    /// `None` unless it is noticeably busy. A tile has its own.
+    pub load: Option<NodeLoad>,
+    pub tile: Option<Tile>,
+    /// The letters of its shards, such as `A C`.
+    pub shards: String,
     pub standing_by: bool,
     /// Whether it, or a shard that it holds, is pointed at.
     pub lit: bool,
@@ -77,6 +81,12 @@ pub struct ClientMark {
     pub trouble: Option<Trouble>,
     /// Whether the viewer may not know how it is doing.
     pub concealed: bool,
+    /// Among tiles, its label has a fixed size.
+    pub area: Option<Rect>,
+    /// Such as `moved to n4`. Empty if its arrow says enough.
+    pub route: String,
+    /// Whether it has failed over to another node.
+    pub has_moved: bool,
 }
 
 /// The settings that all nodes and clients of one picture share.
@@ -139,8 +149,9 @@ impl<'a> Marks<'a> {
             badge: String::new(),
             summary: Vec::new(),
             queue: 0,
-            blocks: Vec::new(),
-            more_blocks: 0,
+            load: None,
+            tile: None,
+            shards: String::new(),
             standing_by: false,
             lit: false,
         };
@@ -167,7 +178,12 @@ impl<'a> Marks<'a> {
         let leads = node.replica.leads && node.status != Status::Down;
         let term = node.replica.term.map(|term| map.run.describe_term(term));
         let (value, holds, values) = self.held(node);
-        let queue = if node.queue == 0 { String::new() } else { texts::queued(node.queue) };
+        let load = tiles::notable_load(map, node);
+        let queue = match &load {
+            Some(load) if !map.run.session.is_sharded() => load.spoken(),
+            _ if node.queue == 0 || map.is_tiled() => String::new(),
+            _ => texts::queued(node.queue),
+        };
         let spoken = [
             &texts::spoken_node(name)[..],
             &badge,
@@ -194,6 +210,7 @@ impl<'a> Marks<'a> {
             badge,
             summary: map.summary_lines(node),
             queue: node.queue,
+            load,
             ..mark(spoken)
         }
     }
@@ -245,7 +262,17 @@ impl<'a> Marks<'a> {
             &if saw.is_empty() { saw } else { texts::last(saw) },
         ];
         let endpoint = self.endpoint(client.id.into(), joined(&spoken, ", "));
-        ClientMark { client: client.id, endpoint, latency, label, trouble, concealed }
+        ClientMark {
+            client: client.id,
+            endpoint,
+            latency,
+            label,
+            trouble,
+            concealed,
+            area: None,
+            route: String::new(),
+            has_moved: false,
+        }
     }
 
     /// The outcome of the client's last operation on the watched key.
@@ -271,23 +298,4 @@ impl<'a> Marks<'a> {
 /// Joins the parts that are not empty.
 pub fn joined(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
-}
-
-pub(super) fn add_copies(mark: &mut NodeMark, shards: &Shards<'_>) {
-    let mut copies = shards.copies(mark.node);
-    let held: Vec<&str> = copies.iter().map(|copy| copy.label.as_str()).collect();
-    if !held.is_empty() {
-        mark.endpoint.spoken.push_str(&texts::holds_shards(held.join(", ")));
-    }
-    mark.standing_by = !shards.map.nodes.contains(&mark.node);
-    if mark.standing_by {
-        mark.endpoint.spoken.push_str(texts::STANDS_BY);
-        if mark.status == Status::Up {
-            (mark.badge, mark.label) = (texts::STANDBY.to_owned(), health::texts::NO_DATA.to_owned());
-        }
-    }
-    mark.lit = shards.is_node_lit(mark.node);
-    mark.more_blocks = copies.len().saturating_sub(BLOCKS);
-    copies.truncate(BLOCKS);
-    mark.blocks = copies;
 }

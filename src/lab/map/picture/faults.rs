@@ -196,7 +196,8 @@ fn position(map: Map<'_>, place: Place, half_width: f64, taken: &[Rect]) -> (Rec
             let around = card.unwrap_or_else(|| map.footprint(a));
             // On a shared card, the line has to show which node is meant.
             let is_alone = map.is_its_site(a) || map.has_card(a);
-            (around, if is_alone { around } else { Rect::around(map.point_of(a), radius, radius) })
+            let own = map.tile_area(a).unwrap_or_else(|| Rect::around(map.point_of(a), radius, radius));
+            (around, if is_alone { around } else { own })
         }
         Some([a, b]) => (dot(map.curve(a, b).at(0.4)), dot(map.curve(a, b).at(0.4))),
         None => (dot(Point::new(size.width / 2.0, 0.0)), Rect::default()),

@@ -20,6 +20,8 @@ pub const LABELLED_LINKS: usize = 16;
 const LABEL: (f64, f64) = (14.0, 9.0);
 /// A shorter round trip stays within a data centre, and distance is not what limits it.
 const LOCAL_MS: f64 = 0.5;
+/// Between tiles, a shorter round trip isn't worth a label.
+const LOCAL_TILES_MS: f64 = 2.0;
 /// Positions along a link, the best first.
 const SPOTS: [f64; 7] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
@@ -40,6 +42,8 @@ pub struct LinkMark {
     pub limit: Option<LimitMark>,
     /// Whether it belongs to the endpoint that is dragged or selected.
     pub lit: bool,
+    /// Whether it is an arrow from a client to the one node that the client uses.
+    pub is_in_use: bool,
     pub tab_stop: bool,
     pub spoken: String,
 }
@@ -135,7 +139,14 @@ fn mark(
         Cut::Forward => one_way(one, other),
         Cut::Back => one_way(other, one),
     };
-    let curve = map.curve(a, b);
+    let (curve, is_tiled) = (map.curve(a, b), map.is_tiled());
+    let client = b.client().filter(|_| is_tiled).map(|client| &map.run.frame.clients[client.index()]);
+    // Tiles leave little room, so only a link that is long, cut or in hand has a label.
+    let is_labelled = !is_tiled
+        || is_cable && 2.0 * delay.as_ms() >= LOCAL_TILES_MS
+        || cut != Cut::No
+        || cut_count > 0
+        || lit && map.state.moving.is_some();
     LinkMark {
         a,
         b,
@@ -145,9 +156,10 @@ fn mark(
         cross: None,
         is_cable,
         is_partly_cut: cut_count > 0,
-        label: Some((curve.at(0.5), label)),
+        label: is_labelled.then(|| (curve.at(0.5), label)),
         limit: None,
         lit,
+        is_in_use: client.is_some_and(|client| map.node_in_use(client) == a.node()),
         tab_stop: stop == Some((a, b)),
         spoken: texts::spoken_link(one, other, &length, units::span(delay), &round_trip, &state),
     }
@@ -259,6 +271,9 @@ pub(super) fn obstacles(map: Map<'_>) -> Vec<Rect> {
 
 /// The areas of the nodes, the clients and the site cards.
 pub(super) fn endpoint_areas(map: Map<'_>) -> Vec<Rect> {
+    if let Some(tiles) = &map.layout().tiles {
+        return tiles.obstacles.clone();
+    }
     let mut endpoints = map.run.names.endpoints();
     endpoints.retain(|one| map.is_drawn(*one) && (one.client().is_some() || map.card_of(*one).is_none()));
     let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| map.footprint(one)).collect();

@@ -10,19 +10,21 @@ mod texts;
 mod tiles;
 mod tolerance;
 
-use netsplit_sim::frame::LinkFrame;
+use netsplit_sim::frame::{LinkFrame, Status};
 use netsplit_sim::ids::{Endpoint, NodeId};
 
 use super::Map;
-use crate::geometry::{Point, Size};
+use crate::geometry::{Curve, Point, Size};
 use crate::map::layout::cards::SiteCard;
 use crate::map::layout::detail::Detail;
 use crate::run::projection::project;
 use crate::{describe, units};
-use endpoints::{Marks, add_copies};
+use endpoints::Marks;
 use netsplit_shards::Shards;
+use netsplit_shards::tile::legend::Entry;
+use tiles::TileSource;
 
-pub use crate::map::layout::detail::{BLOCK, CLIENT_RADIUS, NODE_RADIUS};
+pub use crate::map::layout::detail::{CLIENT_RADIUS, NODE_RADIUS};
 
 pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
 pub use faults::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
@@ -31,8 +33,6 @@ pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
 pub use summary::{ChainArrow, Emphasis, SummaryLine};
 pub use tolerance::ToleranceNote;
 
-/// The most blocks below a node.
-pub const BLOCKS: usize = 10;
 const ARROWS: usize = 40;
 /// A ghost nearer than this would be hidden by the dragged item.
 const GHOST_APART: f64 = 75.0;
@@ -60,8 +60,9 @@ pub struct MapPicture {
     /// The world map's upper left corner and its width, if it is shown.
     pub map: Option<(Point, f64)>,
     pub has_shops: bool,
-    /// Whether the cluster has a shard map. A protocol that divides the keys by itself has no dots to draw.
-    pub is_sharded: bool,
+    /// Whether the nodes are tiles. Their places are schematic, so the map has no scale.
+    pub is_tiled: bool,
+    pub legend: Vec<Entry>,
     pub ghost: Option<Ghost>,
     /// A line at the bottom of the map during a drag; otherwise empty.
     pub hint: &'static str,
@@ -104,8 +105,7 @@ impl Cut {
 pub struct MoveMark {
     /// Such as `n1-n5`.
     pub id: String,
-    pub from: Point,
-    pub to: Point,
+    pub curve: Curve,
 }
 
 /// The links that are drawn: all between nodes, and one from each client to its node. In a large cluster, only those of the
@@ -118,6 +118,9 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
         }
         _ => true,
     };
+    if let Some(plan) = map.tile_plan() {
+        return map.tile_links(plan.shows_all_links);
+    }
     if map.run.has_sites() {
         return map.cables();
     }
@@ -148,19 +151,26 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
     let frame = &map.run.frame;
     let sees_all = map.run.viewpoint.is_none();
     let (scale_km, scale_pixels) = map.state.view.scale_bar();
-    let shards = Shards::of(frame, map.run.pointed).filter(|_| sees_all);
+    let shards = Shards::of(frame, map.run.pointed).filter(|_| sees_all && !map.run.shows_ring());
     let marks = Marks::new(map, latencies_ms);
     let drawn = frame.nodes.iter().filter(|node| map.is_drawn(node.id.into()));
     let mut nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
-    if let Some(shards) = &shards {
-        nodes.iter_mut().for_each(|mark| add_copies(mark, shards));
-    }
     let clients = frame.clients.iter().filter(|client| map.is_drawn(client.id.into()));
+    let mut clients: Vec<ClientMark> = clients.map(|client| marks.client(client)).collect();
+    if let Some(source) = TileSource::of(map) {
+        nodes.iter_mut().for_each(|mark| source.add_to(mark));
+        clients.iter_mut().for_each(|mark| map.add_route(mark));
+    }
     let mut cards = map.layout().cards.clone();
     for card in &mut cards {
         let mut sides =
             map.run.session.scenario().nodes_at(card.site).map(|node| map.run.side_of(node.into()));
         card.side = sides.next().flatten().filter(|first| sides.all(|side| side == Some(*first)));
+        if map.has_closed_cities() && sees_all {
+            let own = || map.run.session.scenario().nodes_at(card.site);
+            let up = own().filter(|node| frame.nodes[node.index()].status == Status::Up);
+            card.count = texts::some_are_up(up.count(), own().count());
+        }
     }
     let dragged_site = map.drag().and_then(|drag| drag.site).map(|(site, _)| site);
     let moves_clients = dragged_site.is_some()
@@ -174,16 +184,17 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         chain: map.chain_arrows(&links),
         tolerance: tolerance::note(map, || links::endpoint_areas(map)),
         links,
+        legend: map.tile_legend(&nodes),
         nodes,
         faults: map.fault_tags(),
         moves: shards.map_or_else(Vec::new, |shards| move_marks(map, &shards)),
-        clients: clients.map(|client| marks.client(client)).collect(),
+        clients,
         lands: lands::lands(map, &cards),
         cards,
         inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
         map: map.world(),
         has_shops: map.run.has_shops(),
-        is_sharded: map.run.session.scenario().partitioning.is_some(),
+        is_tiled: map.is_tiled(),
         leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &map.run.names)),
         scale: (scale_pixels, units::km(scale_km)),
         swipe: map.state.swipe,
@@ -199,18 +210,22 @@ fn ghost(map: Map<'_>) -> Option<Ghost> {
         Some((site, old)) => (project(old), texts::was(map.run.site_title(site, old))),
         None => (drag.origin, texts::was_here(map.run.names.endpoint(drag.endpoint))),
     };
-    let (from, to) = (map.state.view.point(place), map.point_of(drag.endpoint));
+    let (mut from, to) = (map.state.view.point(place), map.point_of(drag.endpoint));
+    if map.is_tiled() {
+        // A tile isn't at its true position, but it has moved as far as that position has.
+        let now = drag
+            .site
+            .map_or_else(|| map.shown_at(drag.endpoint), |(site, _)| project(map.site_shown_at(site)));
+        let now = map.state.view.point(now);
+        from = Point::new(to.x + from.x - now.x, to.y + from.y - now.y);
+    }
     (from.distance(to) > GHOST_APART).then_some(Ghost { from, to, label })
 }
 
 fn move_marks(map: Map<'_>, shards: &Shards<'_>) -> Vec<MoveMark> {
-    let mark = |(from, to): (NodeId, NodeId)| {
-        let (begin, end) = (map.point_of(from.into()), map.point_of(to.into()));
-        MoveMark {
-            id: format!("{}-{}", map.run.names.node(from), map.run.names.node(to)),
-            from: begin.step(end, map.radius_of(from.into()) + 8.0),
-            to: end.step(begin, map.radius_of(to.into()) + 12.0),
-        }
+    let mark = |(from, to): (NodeId, NodeId)| MoveMark {
+        id: format!("{}-{}", map.run.names.node(from), map.run.names.node(to)),
+        curve: map.curve(from.into(), to.into()),
     };
     shards.arrows().into_iter().take(ARROWS).map(mark).collect()
 }

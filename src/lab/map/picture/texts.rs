@@ -38,9 +38,9 @@ texts! {
     is_value(key, value) = "{key} is {value}";
     several_values(count) = "{count} values";
     has_values(key, count, values) = "{key} has {count} values: {values}";
-    holds_shards(shards) = ", holds shards {shards}";
-    STANDS_BY = ", on standby outside the cluster";
-    STANDBY = "standby";
+    UNKNOWN = "unknown";
+    behind(writes) = "{writes} behind";
+    some_are_up(up, nodes) = "{up} of {nodes} up";
 
     // The summary of a node's state
     about_key(key, facts) = "{key}: {facts}";
@@ -76,6 +76,8 @@ texts! {
 
     // Clients
     spoken_client(client, node) = "Client {client}, talks to {node}";
+    moved_to(node) = "moved to {node}";
+    on_node(node) = "on {node}";
     last(saw) = "last {saw}";
     stale(saw) = "{saw}: stale";
     READ_NOTHING = "read nothing";

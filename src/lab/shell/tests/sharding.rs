@@ -113,7 +113,7 @@ fn after_a_node_died_what_was_copied_can_still_be_read() {
 fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     let mut lab = open(RING);
     assert!(lab.picture(Side::A).nodes[4].standing_by, "n5 is on standby");
-    assert_eq!(lab.picture(Side::A).nodes[4].badge, "standby");
+    assert!(lab.picture(Side::A).nodes[4].tile.as_ref().is_some_and(|tile| tile.is_outside));
     play(&mut lab, 2_000);
     lab.set_membership(NodeId(4), true);
     assert!(

@@ -1,6 +1,7 @@
 //! Tests the picture of the map: states, labels, and a layout without overlaps.
 
 mod summary;
+mod tiles;
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Client, Node};

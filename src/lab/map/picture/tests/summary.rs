@@ -150,7 +150,7 @@ fn participants_show_their_locks_while_the_coordinator_is_down() {
     assert!(lab.act(Action::Crash(NodeId(0))));
     play_on(&mut lab, 2_000);
     assert_eq!(lines(&lab), ["no locks", "k2", "k3"]);
-    assert!(!lab.picture(Side::A).is_sharded && !lab.run(Side::A).shows_shard_letters());
+    assert!(!lab.picture(Side::A).is_tiled);
 }
 
 #[test]

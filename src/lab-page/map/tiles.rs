@@ -1,0 +1,98 @@
+//! The nodes and clients of a sharded cluster: tiles, and labels of a fixed size.
+
+use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::map::layout::detail::text_width;
+use netsplit_lab::map::picture::{ClientMark, NodeMark, joined};
+use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::{Form, Tile};
+use netsplit_shards_page::tile::label;
+
+use super::client::PERSON;
+use crate::widgets::prelude::*;
+use crate::widgets::shapes::{px, rect, symbol, translate};
+
+/// The room for the person icon, and the margin at each end of a client's label.
+const ICON: f64 = 18.0;
+const MARGIN: f64 = 8.0;
+/// A higher label has two lines, and a narrower one has only the name.
+const ONE_LINE: f64 = 32.0;
+const ONLY_NAME: f64 = 90.0;
+
+/// Centred on the origin. A tile that is too small for chips grows while its shard is selected.
+pub(super) fn node(mark: &NodeMark, tile: &Tile) -> Html {
+    let (half_width, half_height) = (tile.shape.width / 2.0, tile.shape.height / 2.0);
+    let scale = if tile.is_lit && tile.shape.form == Form::Square { 1.1 } else { 1.0 };
+    html! {
+        <>
+            { rect("halo", Rect::around(Point::default(), half_width + 2.0, half_height + 2.0), 9.0) }
+            <g aria-hidden="true" transform={format!("scale({scale}) {}", translate(Point::new(-half_width, -half_height)))}>
+                { netsplit_shards_page::tile::tile(tile, mark.node) }
+            </g>
+        </>
+    }
+}
+
+/// The requests above a wide tile.
+pub(super) fn inflow(tile: &Tile) -> Option<Html> {
+    let corner = Point::new(-tile.shape.width / 2.0, -tile.shape.height / 2.0);
+    tile.inflow.as_ref()?;
+    Some(
+        html! { <g aria-hidden="true" transform={translate(corner)}>{ netsplit_shards_page::tile::inflow(tile) }</g> },
+    )
+}
+
+/// The inside of a client's label, centred on the origin: its icon and name, and its trouble with the area of that text.
+pub(super) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
+    let (width, height) = (2.0 * area.half_width - 2.0 * MARGIN, 2.0 * area.half_height);
+    if width < ICON {
+        return (symbol("person", PERSON, Point::default(), 0.75), Html::default(), Rect::default());
+    }
+    let (has_two_lines, is_roomy) = (height > ONE_LINE, 2.0 * area.half_width >= ONLY_NAME);
+    let (class, note) = match mark.label.as_str() {
+        _ if !is_roomy => ("", ""),
+        "" => (if mark.has_moved { "outcome" } else { "route" }, mark.route.as_str()),
+        trouble => ("outcome", trouble),
+    };
+    // Without a second line, the first one is in the middle.
+    let first = Area::new(
+        ICON - width / 2.0,
+        if has_two_lines && !note.is_empty() { -19.0 } else { -10.0 },
+        width - ICON,
+        20.0,
+    );
+    let ending = if has_two_lines { "" } else { note };
+    let line = |latency: &str| joined(&[&mark.endpoint.name, latency, ending], " ");
+    let has_latency =
+        (has_two_lines || class == "route") && text_width(&line(&mark.latency), 13.0) <= first.width;
+    let latency = if has_latency { mark.latency.as_str() } else { "" };
+    let whole = Label::new("", &line(latency), 16.0, Align::Centre, first);
+    // A long name gives way to what follows it.
+    let after = joined(&[latency, ending], " ");
+    let after =
+        if after.is_empty() { 0.0 } else { text_width(&after, whole.size) + text_width(" ", whole.size) };
+    let room = Area { width: (whole.area.width - after).max(0.2 * whole.area.width), ..whole.area };
+    let name = Label::new("", &mark.endpoint.name, whole.size, Align::Left, room);
+    let latency = if latency.is_empty() { String::new() } else { [" ", latency].concat() };
+    let note = if has_two_lines {
+        Label::new(class, note, 15.0, Align::Centre, Area::new(-width / 2.0, 0.0, width, 18.0))
+    } else {
+        let left = name.area.right() + text_width(&latency, whole.size) + 5.0;
+        Label::new(
+            class,
+            note,
+            whole.size,
+            Align::Left,
+            Area { x: left, width: first.right() + 4.0 - left, ..first },
+        )
+    };
+    let heading = html! {
+        <>
+            { symbol("person", PERSON, Point::new(whole.area.x - ICON + 7.0, first.centre().1), 0.9) }
+            <text class="at-start" x={px(name.area.x)} y={px(name.baseline())} font-size={px(name.size)}>
+                { name.text.clone() }<tspan class="latency">{ latency }</tspan>
+            </text>
+        </>
+    };
+    let (x, y) = note.area.centre();
+    (heading, label(&note), Rect::around(Point::new(x, y), note.area.width / 2.0 + 4.0, 14.0))
+}

@@ -1,0 +1,135 @@
+//! A node's tile and the legend of the tiles, in SVG. A tile's origin is its upper left corner.
+
+use netsplit_shards::names::Colour;
+use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::legend::{Entry, Symbol};
+use netsplit_shards::tile::{Form, Mark, Tile};
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::NodeId;
+use yew::prelude::*;
+
+use crate::chip::{chip, flag};
+use crate::key_dots::key_dots;
+use crate::load;
+
+const CORNER: f64 = 7.0;
+const DIAMOND: &str = "M0-6.5l6.5 6.5-6.5 6.5-6.5-6.5z";
+
+pub fn tile(tile: &Tile, node: NodeId) -> Html {
+    let shape = tile.shape;
+    let class = classes!(
+        "node-tile",
+        format!("as-{}", shape.form.id()),
+        tile.colour.map(Colour::class),
+        (tile.status == Status::Down).then_some("is-crashed"),
+        (tile.status == Status::Paused).then_some("is-paused"),
+        tile.is_outside.then_some("is-outside"),
+        tile.is_refusing.then_some("is-refusing"),
+        tile.is_lit.then_some("is-lit"),
+        tile.colour.map(|_| "is-coloured"),
+    );
+    let badge = |area: Area| match shape.form {
+        Form::Wide => {
+            let (top, side) = (area.width - 2.0 * CORNER, area.height - CORNER);
+            let d = format!(
+                "M0 {}v-{side}q0-{CORNER} {CORNER}-{CORNER}h{top:.1}q{CORNER} 0 {CORNER} {CORNER}v{side}z",
+                area.height
+            );
+            html! { <path class="tile-badge" {d} /> }
+        }
+        _ => rect("tile-badge", area, area.height / 2.0),
+    };
+    html! {
+        <g {class} data-tile={shape.form.id()}>
+            { rect("tile-face", Area::new(0.0, 0.0, shape.width, shape.height), CORNER.min(shape.height / 4.0)) }
+            { for tile.badge.map(badge) }
+            <g>{ for tile.chips.iter().map(|one| chip(one, node)) }</g>
+            <g>{ for tile.labels.iter().map(label) }</g>
+            { for tile.flag.iter().map(flag) }
+            { for tile.mark.map(mark) }
+            { for tile.load_bar.map(|area| load::bar(&tile.load, area.x, area.y, area.width, area.height)) }
+            { for tile.keys.iter().map(|(keys, area)| key_dots(keys, area.x, area.y, area.width, area.height)) }
+            if tile.controller.is_some() { { symbol("tile-controller", DIAMOND, (1.0, 1.0)) } }
+        </g>
+    }
+}
+
+fn mark((mark, area): (Mark, Area)) -> Html {
+    let (class, d) = match mark {
+        Mark::Working => ("tile-mark working", "M-6 0l4 4.5 8-9"),
+        Mark::AtRisk => ("tile-mark at-risk", "M0-6v7M0 5.5v.1"),
+        Mark::Failing => ("tile-mark failing", "M0-6v7M0 5.5v.1"),
+        Mark::Crashed => ("tile-mark failing", "M-5-5l10 10m0-10l-10 10"),
+        Mark::Paused => ("tile-mark failing", "M-3-5v10M3-5v10"),
+        Mark::Unknown => ("tile-mark", "M-3.5-3a3.5 3.2 0 1 1 5 2.8q-1.5 .7-1.5 2M0 6v.1"),
+    };
+    symbol(class, d, area.centre())
+}
+
+/// The requests above a wide tile. They are drawn apart from it, because they aren't part of its button.
+pub fn inflow(tile: &Tile) -> Html {
+    let Some(inflow) = &tile.inflow else { return Html::default() };
+    let arrow = |shaft: Area| {
+        let head = 4.5 + 0.7 * shaft.width;
+        let (wing, length) = (head - shaft.width / 2.0, (shaft.height - 1.6 * head).max(0.0));
+        let d = format!(
+            "M{:.1} {:.1}v{length:.1}h-{wing:.1}L{:.1} {:.1}L{:.1} {:.1}h-{wing:.1}v-{length:.1}z",
+            shaft.x,
+            shaft.y,
+            shaft.centre().0,
+            shaft.bottom(),
+            shaft.right() + wing,
+            shaft.y + length,
+        );
+        html! { <path class="tile-inflow" {d} /> }
+    };
+    html! {
+        <g class="node-tile tile-queue">
+            <g>{ for inflow.labels.iter().map(label) }</g>
+            { for inflow.arrow.map(arrow) }
+            { for inflow.queue.map(|area| load::queue(&tile.load, area.x, area.y, area.width, area.height)) }
+            { for inflow.spill.map(|at| symbol("load-spill", "M0 0q24-2 28 15m-7-5l7 7 3-9", at)) }
+        </g>
+    }
+}
+
+pub fn legend(entries: &[Entry]) -> Html {
+    let sample = |(kind, area): (Symbol, Area)| match kind {
+        Symbol::Filled => rect("legend-chip filled", area, 3.0),
+        Symbol::Outlined => rect("legend-chip", area, 3.0),
+        Symbol::Dashed => rect("legend-chip dashed", area, 3.0),
+        Symbol::Controller => symbol("tile-controller", DIAMOND, area.centre()),
+        Symbol::Load => {
+            let bar = Area::new(area.x - 1.0, area.y + 4.0, area.width + 2.0, 7.0);
+            html! { <>{ rect("load-track", bar, 2.0) }{ rect("legend-load", Area { width: 9.0, ..bar }, 2.0) }</> }
+        }
+    };
+    html! {
+        <g class="tile-legend" data-legend="tiles">
+            { for entries.iter().map(|entry| html! { <g>{ for entry.symbol.map(sample) }{ label(&entry.label) }</g> }) }
+        </g>
+    }
+}
+
+fn px(value: f64) -> String {
+    format!("{value:.1}")
+}
+
+pub fn label(label: &Label) -> Html {
+    let (anchor, x) = match label.align {
+        Align::Left => ("at-start", label.area.x),
+        Align::Centre => ("at-middle", label.area.centre().0),
+        Align::Right => ("at-end", label.area.right()),
+    };
+    html! {
+        <text class={classes!(label.class, anchor)} x={px(x)} y={px(label.baseline())} font-size={px(label.size)}>{ label.text.clone() }</text>
+    }
+}
+
+pub(crate) fn rect(class: &'static str, area: Area, corner: f64) -> Html {
+    html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(corner)} /> }
+}
+
+fn symbol(class: &'static str, d: &'static str, (x, y): (f64, f64)) -> Html {
+    html! { <path {class} {d} transform={format!("translate({x:.1} {y:.1})")} /> }
+}

@@ -1,0 +1,214 @@
+//! A node of a sharded cluster as a tile: its name, its health, a chip for each replica, and its load.
+//!
+//! [`Content`] is everything that could be shown. [`Tile::new`] lays out as much of it as a [`Shape`] has room for, in pixels
+//! from the tile's upper left corner. A smaller shape drops detail rather than shrinking its text.
+
+mod chips;
+mod forms;
+mod inflow;
+pub mod label;
+pub mod legend;
+mod replica;
+#[cfg(test)]
+mod tests;
+mod texts;
+
+use netsplit_sim::frame::Status;
+use netsplit_sim::sharding::ControllerRole;
+
+use crate::load::NodeLoad;
+use crate::moves::NodeKeys;
+use crate::names::Colour;
+pub use inflow::Inflow;
+use label::{Area, Label};
+pub use replica::{Highlight, Replica, Role, Surroundings};
+
+/// From the most detailed to the least.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Form {
+    /// A card with a header and the load in numbers. Its queue is above it.
+    Wide,
+    /// Beside the ring: a disc in the node's colour, and its keys.
+    Keys,
+    /// The name, the chips and the load bar, one below the other.
+    #[default]
+    Full,
+    /// The chips are beside the name.
+    Short,
+    /// Everything is on one line.
+    Line,
+    /// The name, the health and the load.
+    Square,
+    /// Only the colour of the health.
+    Dot,
+}
+
+impl Form {
+    /// The value of `data-tile`.
+    pub fn id(self) -> &'static str {
+        ["wide", "keys", "full", "short", "line", "square", "dot"][self as usize]
+    }
+
+    /// A tile of [`Self::Keys`] may also be lower, down to the height of a square.
+    pub fn height(self) -> f64 {
+        [106.0, 62.0, 90.0, 62.0, 26.0, 44.0, 12.0][self as usize]
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Shape {
+    pub form: Form,
+    pub width: f64,
+    pub height: f64,
+    /// The room above the tile for its incoming requests and its queue.
+    pub above: f64,
+    /// How far the labels of that queue may extend beyond each side of the tile.
+    pub beside: f64,
+}
+
+impl Shape {
+    pub fn new(form: Form, width: f64) -> Self {
+        Self { form, width, height: form.height(), above: 0.0, beside: 0.0 }
+    }
+}
+
+/// The symbol for a node's health.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    Working,
+    AtRisk,
+    /// It runs, but something that it should do fails.
+    Failing,
+    Crashed,
+    Paused,
+    Unknown,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Content {
+    pub name: String,
+    pub status: Status,
+    /// `None` if the reader shouldn't know it yet.
+    pub mark: Option<Mark>,
+    /// The node's state in a word or two, such as “crashed”. It is empty if the node is working.
+    pub state: String,
+    /// What it did in the followed request, such as “forwards”.
+    pub role_in_request: Option<&'static str>,
+    pub is_standby: bool,
+    pub controller: Option<ControllerRole>,
+    pub replicas: Vec<Replica>,
+    pub load: NodeLoad,
+    /// Beside the ring, these take the place of the replicas.
+    pub keys: Option<NodeKeys>,
+}
+
+impl Content {
+    /// The parts of the node's description for screen readers that are about sharding.
+    pub fn spoken(&self) -> Vec<String> {
+        let mut parts = Vec::new();
+        if let Some(keys) = &self.keys {
+            parts.push(keys.label.clone());
+        } else if !self.replicas.is_empty() {
+            let replicas: Vec<String> = self.replicas.iter().map(Replica::spoken).collect();
+            parts.push(texts::holds_shards(replicas.join(", ")));
+        }
+        parts.extend(self.is_standby.then(|| texts::SPOKEN_STANDBY.to_owned()));
+        parts.extend(self.controller.map(|_| texts::SPOKEN_CONTROLLER.to_owned()));
+        parts.extend(self.busy().map(|_| self.load.spoken()));
+        parts
+    }
+
+    fn busy(&self) -> Option<f64> {
+        self.load.busy.filter(|_| self.status == Status::Up && !self.is_standby)
+    }
+
+    fn is_refusing(&self) -> bool {
+        self.status == Status::Up && self.load.refused > 0.0
+    }
+
+    /// A node that can't serve one of its shards gets no tick, even if nothing is wrong with the node itself.
+    fn shown_mark(&self) -> Option<Mark> {
+        let is_blocked = self.replicas.iter().any(|replica| !replica.obstacle.is_empty());
+        match self.mark? {
+            Mark::Working | Mark::AtRisk if self.is_refusing() => Some(Mark::Failing),
+            Mark::Working if is_blocked => Some(Mark::AtRisk),
+            Mark::Working if self.is_standby => None,
+            mark => Some(mark),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Tile {
+    pub shape: Shape,
+    pub status: Status,
+    /// Whether it is on standby, joining or leaving.
+    pub is_outside: bool,
+    pub is_refusing: bool,
+    pub is_lit: bool,
+    pub controller: Option<ControllerRole>,
+    /// The node's own colour, beside the ring.
+    pub colour: Option<Colour>,
+    /// The header or the disc behind the name.
+    pub badge: Option<Area>,
+    pub labels: Vec<Label>,
+    pub mark: Option<(Mark, Area)>,
+    pub chips: Vec<Chip>,
+    pub flag: Option<Flag>,
+    pub load_bar: Option<Area>,
+    pub inflow: Option<Inflow>,
+    pub load: NodeLoad,
+    pub keys: Option<(NodeKeys, Area)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chip {
+    pub replica: Replica,
+    pub area: Area,
+    pub letter: Label,
+}
+
+/// A word or two that is attached to the chips that it is about, such as “no leader”.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Flag {
+    pub label: Label,
+    pub area: Area,
+    pub is_failure: bool,
+    pub colour: Colour,
+    /// Where it touches each of its chips, if they are above it.
+    pub stems: Vec<(f64, f64)>,
+}
+
+impl Tile {
+    pub fn new(shape: Shape, content: &Content) -> Self {
+        let keys = content.keys.as_ref();
+        let mut tile = Self {
+            shape,
+            status: content.status,
+            is_outside: content.is_standby || keys.is_some_and(|keys| keys.is_in_transit),
+            is_refusing: content.is_refusing(),
+            is_lit: content.replicas.iter().any(|replica| replica.is_lit),
+            controller: content.controller.filter(|_| shape.form != Form::Dot),
+            colour: keys.map(|keys| keys.colour),
+            ..Self::default()
+        };
+        match shape.form {
+            Form::Wide => tile.lay_out_wide(content),
+            Form::Keys => tile.lay_out_keys(content),
+            Form::Full => tile.lay_out_full(content),
+            Form::Short => tile.lay_out_short(content),
+            Form::Line => tile.lay_out_line(content),
+            Form::Square => tile.lay_out_square(content),
+            Form::Dot => {}
+        }
+        if tile.load_bar.is_some() {
+            tile.load = content.load.clone();
+        }
+        tile
+    }
+
+    /// The chip at a point, measured from the tile's upper left corner.
+    pub fn chip_at(&self, x: f64, y: f64) -> Option<&Chip> {
+        self.chips.iter().find(|chip| chip.area.contains(x, y))
+    }
+}
