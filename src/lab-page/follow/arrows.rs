@@ -20,7 +20,7 @@ pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
         let length = if route.look == Look::Critical { 12.0 } else { 8.0 };
         html! {
             <g data-hop={route.look.name()} data-from={names.endpoint(route.from).to_owned()} data-to={names.endpoint(route.to).to_owned()}>
-                { path("halo", shaft(*curve)) }
+                { path("casing", shaft(*curve)) }
                 { path("shaft", shaft(*curve)) }
                 if route.look == Look::Lost { { symbol("cross", CROSS, curve.to, 1.0) } } else { { head(*curve, length) } }
                 if route.is_both_ways { { head(back, length) } }

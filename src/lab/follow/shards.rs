@@ -23,7 +23,8 @@ pub fn is_offered(run: &Run) -> bool {
 /// The selected key, or the keys of the selected shard. It is empty if nothing is selected.
 pub(crate) fn selected_keys(run: &Run) -> Vec<Key> {
     let Some((key, shards)) = run.pointed.chosen.zip(run.shards()) else { return Vec::new() };
-    shards.map.owner(key).map_or_else(Vec::new, |shard| shards.map.held(shard.id).collect())
+    let shard = shards.map.owner(key).filter(|_| run.pointed.chose_shard);
+    shard.map_or_else(|| vec![key], |shard| shards.map.held(shard.id).collect())
 }
 
 /// A request for one of these keys, or for any key if there are none, that shows the cluster as it is now. A write is preferred,

@@ -12,9 +12,11 @@ impl Lab {
         if !run.shows_shards() {
             return None;
         }
+        // It already says where the selected key lives.
+        if let Some(followed) = self.follow.headline(run) {
+            return Some(followed);
+        }
         let news = None
-            // A followed request.
-            .or_else(|| self.follow.headline(run))
             // Keys that are unavailable.
             .or_else(|| None)
             // An overloaded node.

@@ -77,11 +77,14 @@ fn the_button_follows_a_recent_write_and_highlights_its_key_shard_and_nodes() {
 #[test]
 fn the_button_sends_a_request_for_the_selection_unless_there_is_a_recent_one() {
     let mut lab = sharded(PRIMARY_BACKUP, SILENT, 9);
-    for (key, sent) in [(Key(31), 1), (Key(31), 1), (Key(50), 2)] {
-        lab.run_mut(Side::A).pointed.chosen = Some(key);
+    // The keys 30 and 31 are in the same shard.
+    for (key, is_shard, followed, sent) in
+        [(31, false, 31, 1), (31, false, 31, 1), (30, true, 31, 1), (30, false, 30, 2)]
+    {
+        let pointed = &mut lab.run_mut(Side::A).pointed;
+        (pointed.chosen, pointed.chose_shard) = (Some(Key(key)), is_shard);
         press_button(&mut lab);
-        let shards = lab.run(Side::A).shards().expect("it is sharded");
-        assert_eq!(shards.map.owner(trace(&lab).operation.call.key()), shards.map.owner(key));
+        assert_eq!(trace(&lab).operation.call.key(), Key(followed));
         assert!(trace(&lab).operation.outcome.is_success() && !lab.clock().playing);
         assert_eq!(steps(&lab), sent);
     }
@@ -157,4 +160,42 @@ fn a_query_in_a_comparison_is_sent_but_not_followed() {
     ask_from_menu(&mut lab, "query-all");
     let queries = &lab.run(Side::A).session.cluster().history().queries;
     assert!(queries.len() == 1 && queries[0].many == Many::All && !lab.follow.is_open());
+}
+
+#[test]
+fn the_numbers_stay_clear_of_each_other_and_of_the_tiles_that_took_part() {
+    let range = sharded(PRIMARY_BACKUP, SILENT, 9);
+    let examples = ["six-shards", "scaling-out", "fifth-node-ring"].map(|id| {
+        let mut lab = lab();
+        lab.open_example(crate::examples::ALL.iter().position(|example| example.id == id).expect(id));
+        settle(&mut lab);
+        play_on(&mut lab, 2_000);
+        (id, lab)
+    });
+    for (name, mut lab) in examples.into_iter().chain([("range", range)]) {
+        for key in [0, 9, 16, 23].map(Key) {
+            lab.dispatch(To::A, &|lab, _| lab.send_and_follow(ADA, Call::Write { key, value: Value::FRESH }));
+            draw(&mut lab);
+            for (width, height) in [(820.0, 370.0), (390.0, 330.0)] {
+                lab.resize(Size { width, height });
+                let (Arrows { arrows, .. }, map) = (arrows(&lab), lab.map(Side::A));
+                let badges: Vec<_> = arrows.iter().filter_map(|arrow| arrow.badge.as_ref()).collect();
+                let numbers: usize = arrows.iter().map(|arrow| arrow.route.numbers.len()).sum();
+                assert_eq!(numbers, trace(&lab).critical_hops().count(), "{name}, {key:?}, {width}");
+                let roles = &lab.follow.route().expect("a route").roles;
+                let tiles: Vec<_> =
+                    roles.iter().filter_map(|(node, _)| map.tile_area((*node).into())).collect();
+                for (index, (text, area)) in badges.iter().enumerate() {
+                    let place = format!("{name}, {key:?}, {width}: number {text}");
+                    assert!(area.inside(Size { width, height }), "{place} is off the map");
+                    let on_numbers: f64 = badges[..index].iter().map(|(_, other)| other.overlap(area)).sum();
+                    let on_tiles: f64 = tiles.iter().map(|tile| tile.overlap(area)).sum();
+                    assert!(
+                        on_numbers < 20.0 && on_tiles < 150.0,
+                        "{place} covers {on_numbers} and {on_tiles}"
+                    );
+                }
+            }
+        }
+    }
 }
