@@ -13,6 +13,7 @@ mod follow;
 mod guided;
 mod history_check;
 mod jobs;
+mod load;
 mod map;
 mod playback;
 mod present;

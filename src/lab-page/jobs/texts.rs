@@ -31,6 +31,10 @@ texts! {
 
     from_to(least, most) = "From {least} to {most}. Separate values with commas, or write a range with two dots.";
     any_of(choices) = "Any of {choices}";
+    THROUGHPUT_STAYS_FLAT = " So more nodes can’t raise throughput.";
+    SET_CAPACITY = "Set a capacity";
+    SET_CAPACITY_AND_SHARD = "Set a capacity and shard";
+    SET_CAPACITY_ONLY = "Set a capacity, without sharding";
     SWEEP_INTRO = "Choose a preset, or pick a parameter and run your own sweep.";
     skipped_a_step(settings, count, runs) = "With {settings}, {count} of {runs} runs skipped a step of the script, for example \
         because there was no leader to crash.";

@@ -6,7 +6,6 @@ mod client;
 mod fault;
 pub(crate) mod host;
 pub(crate) mod input;
-pub(crate) mod keys;
 mod link;
 pub(crate) mod menu;
 mod node;
@@ -92,7 +91,6 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
                 <button type="button" class="quiet fit" data-control="fit" title={texts::SHOW_EVERYTHING}
                     aria-label={texts::SHOW_EVERYTHING} onclick={fit}>{ icon(Icon::FIT) }</button>
                 }
-                <crate::map::keys::MembershipButtons handle={handle.clone()} />
                 { props.children.clone() }
             </div>
         </section>

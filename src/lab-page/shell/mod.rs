@@ -31,6 +31,7 @@ use web_sys::Element;
 
 use crate::browser::platform;
 use crate::follow;
+use crate::load::ControlRow;
 use crate::map::host::MapHost;
 use crate::playback::time_bar::{Moving, TimeBar};
 use crate::results::meters::Meters;
@@ -194,6 +195,7 @@ impl Component for Shell {
                                 host.view(handle, titles.as_ref().map(|titles| &titles[side]), band)
                             }) }
                         </div>
+                        if !embeds_diagram { <ControlRow handle={page.clone()} /> }
                         if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) } }
                         if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>

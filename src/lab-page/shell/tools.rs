@@ -37,6 +37,7 @@ pub(crate) static TOOLS: Tools = Tools {
     follow_caption: view::<follow::caption::FollowCaption>,
     follow_waterfall: view::<follow::waterfall::FollowWaterfall>,
     follow_arrows: view::<follow::arrows::FollowArrows>,
+    load_controls: crate::load::controls,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
     new_lab: Lab::new,
     add_to_lab: |lab| {

@@ -135,6 +135,7 @@ fn nearest(run: &Run, point: &StripPoint) -> Option<OpId> {
     let (row, wants_write) = match kind {
         Kind::Latency { of_writes } => (None, of_writes),
         Kind::Consistency => (row.filter(|_| shows_reads), !shows_reads),
+        Kind::Throughput => (None, true),
         Kind::Availability => (row, position - libm::floor(position) < 0.5),
     };
     let x_of = |at: Time| 100.0 * (at.as_ms() - axis.from.as_ms()) / axis.to.since(axis.from).as_ms();

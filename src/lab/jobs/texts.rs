@@ -23,4 +23,11 @@ texts! {
 
     group_measured(group, figures) = "{group}: {figures}";
     RESULT = "result";
+
+    THROUGHPUT_BY_SHARDS = "Throughput by shards";
+    THROUGHPUT_BY_SHARDS_NOTE = "Uses your sharding, or else ranges without replication.";
+    THROUGHPUT_BY_REPLICAS = "Throughput by replicas";
+    THROUGHPUT_BY_REPLICAS_NOTE = "Uses your protocol without sharding, so every node is a replica.";
+    limited_to(capacity) = " Each node processes {capacity} messages per second.";
+    offered_load(rate) = " Clients offer {rate} requests per second.";
 }

@@ -66,6 +66,8 @@ pub(crate) struct Mode {
     pub(crate) scene_allows_gestures: bool,
     /// The request that is being followed, which the run's address names.
     pub(crate) followed: Option<OpId>,
+    /// Whether the run's address has to open the load's controls.
+    pub(crate) has_opened_load: bool,
     /// The code of the open assignment.
     pub(crate) assignment: Option<String>,
     /// Its terms and its starting cluster, unless it is a puzzle.

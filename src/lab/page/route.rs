@@ -7,6 +7,9 @@ use netsplit_sim::ids::OpId;
 /// Introduces the number of the operation to follow, in the suffix of a run's address.
 const REQUEST: &str = "request=";
 
+/// In the same suffix, it opens the load's controls.
+const LOAD: &str = "load";
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Route {
     #[default]
@@ -181,6 +184,15 @@ pub(crate) fn followed_request(hash: &str) -> Option<&str> {
 pub(crate) fn with_followed_request(suffix: String, request: Option<OpId>) -> String {
     let Some(OpId(number)) = request else { return suffix };
     format!("{suffix}{}{REQUEST}{number}", if suffix.is_empty() { '?' } else { '&' })
+}
+
+pub(crate) fn opens_load(hash: &str) -> bool {
+    hash.split_once('?').is_some_and(|(_, suffix)| suffix.split('&').any(|part| part == LOAD))
+}
+
+/// Adds the load's controls to a suffix, which may be empty.
+pub(crate) fn with_load(suffix: String, is_open: bool) -> String {
+    if is_open { format!("{suffix}{}{LOAD}", if suffix.is_empty() { '?' } else { '&' }) } else { suffix }
 }
 
 #[cfg(test)]

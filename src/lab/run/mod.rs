@@ -5,6 +5,7 @@
 pub mod causes;
 pub(crate) mod events;
 pub mod large_cluster;
+pub(crate) mod load_view;
 pub mod markers;
 pub mod messages;
 pub(crate) mod partition;
@@ -27,7 +28,7 @@ use netsplit_scenario::model::{Lock, Locks, StepAction};
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_shards::Shards;
 use netsplit_shards::health::Health;
-use netsplit_shards::load::{self, Load};
+use netsplit_shards::load::Load;
 use netsplit_shards::moves::Moves;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
@@ -41,6 +42,7 @@ use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
 use crate::run::value_colours::{ValueColours, held_writes};
 use causes::traces::Traces;
+use load_view::LoadView;
 use markers::Markers;
 use previous_protocol::PreviousProtocol;
 use selection::Pointed;
@@ -65,6 +67,7 @@ pub struct Run {
     /// Empty without sharding.
     pub shard_health: Health,
     pub load: Load,
+    pub(crate) load_view: LoadView,
     /// The length of the meters' time axis. `None` if clients send only scripted requests.
     pub(crate) axis_span: Option<Span>,
     pub(crate) previous_protocol: Option<PreviousProtocol>,
@@ -99,6 +102,7 @@ impl Run {
             prefers_ring: None,
             shard_health: Health::default(),
             load: Load::default(),
+            load_view: LoadView::default(),
             previous_protocol: None,
             selected: None,
             pointed_write: None,
@@ -119,8 +123,7 @@ impl Run {
             self.moves.follow(&self.session, shards);
         }
         self.shard_health = shards.map_or_else(Health::default, |shards| Health::of(&self.session, &shards));
-        let window = self.scaled(load::WINDOW);
-        self.load.update(&self.session, &self.frame, window);
+        self.update_load();
         self.sides = Partition::of(&self.frame);
         let (cluster, cast) = (self.session.cluster(), self.cast());
         self.versions.follow(cluster.history(), &cast);

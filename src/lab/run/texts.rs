@@ -29,4 +29,7 @@ texts! {
     BOUGHT_IT = "bought it";
     SAW_IT_FREE = "saw it free";
     SAW_IT_SOLD = "saw it sold";
+
+    load_from_to(from, to) = "Load {from} to {to}";
+    load_to(rate) = "Load to {rate}";
 }

@@ -3,6 +3,7 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::model::{Client, Step, StepAction};
+use netsplit_shards::load::capacity;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::setup::Pace;
@@ -35,7 +36,9 @@ pub(crate) fn axis_span(scenario: &Scenario) -> Option<Span> {
     let starts_later = |step: &Step| matches!(step.action, StepAction::Do(Action::SetPace(..)));
     let slowest = (0..).map(ClientId).zip(&scenario.clients).filter_map(interval_ms).reduce(f64::max);
     let slowest = slowest.or(scenario.script.iter().any(starts_later).then_some(LONGEST_MS))?;
-    Some(Span::from_ms_f64(round_up((slowest * REQUESTS_IN_VIEW).clamp(SHORTEST_MS, LONGEST_MS))))
+    // Rates and queues take seconds to settle, however many requests there are.
+    let shortest_ms = if capacity::is_bounded(scenario) { USUAL_AXIS.as_ms() } else { SHORTEST_MS };
+    Some(Span::from_ms_f64(round_up((slowest * REQUESTS_IN_VIEW).clamp(shortest_ms, LONGEST_MS))))
 }
 
 /// From a client to the farthest node and back, at the start of the run.

@@ -138,7 +138,8 @@ impl Lab {
                 self.run(side).frame.clients.iter().filter_map(|one| self.map(side).client_trouble(one.id));
             unserved[side] = troubles.filter(|trouble| trouble.is_unserved()).count();
         }
-        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms, &unserved)
+        let shows_load = self.workspace.shows_load();
+        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms, &unserved, shows_load)
     }
 
     /// A title for each run of a comparison. A guided scene has its own. `None` without a comparison.

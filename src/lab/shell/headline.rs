@@ -20,7 +20,10 @@ impl Lab {
             // Keys that are unavailable.
             .or_else(|| None)
             // An overloaded node.
-            .or_else(|| None)
+            .or_else(|| {
+                netsplit_shards::load::headline(&run.load, &run.names)
+                    .filter(|_| self.workspace.shows_results(side))
+            })
             // Keys that move.
             .or_else(|| crate::sharding::moves::headline(&self.workspace, side));
         crate::sharding::band::headline(&self.workspace, side, news)

@@ -28,6 +28,7 @@ use crate::history_check::History;
 use crate::jobs::Jobs;
 use crate::jobs::evidence::Evidence;
 use crate::jobs::sweep::ParameterSweep;
+use crate::load::{self, LoadControls};
 use crate::map::MapState;
 use crate::page::announcer::{Announcer, Verbosity};
 use crate::page::effect::{Effect, Theme};
@@ -57,6 +58,7 @@ pub struct Lab {
     pub setup: Setup,
     pub headline: Headline,
     pub sharding: Sharding,
+    pub load_controls: LoadControls,
     pub meters: Meters,
     pub checks: Checks,
     pub models: Models,
@@ -166,6 +168,7 @@ impl Lab {
             setup: Setup::default(),
             headline: Headline::default(),
             sharding: Sharding::default(),
+            load_controls: LoadControls::default(),
             meters: Meters::default(),
             checks: Checks::default(),
             models: Models::default(),
@@ -188,6 +191,7 @@ impl Lab {
         lab.invalidate(Side::A);
         if is_open {
             lab.workspace.page.route = route;
+            load::open_if_linked(&mut lab.workspace, hash);
             lab.follow_linked_request(hash);
         } else {
             lab.open_address(hash, preferences.stored_runs.number);
@@ -224,6 +228,7 @@ impl Lab {
             if self.follow.route().is_none() {
                 self.workspace.runs[Side::A].spotlight = None;
             }
+            self.workspace.page.mode.has_opened_load = self.workspace.runs[Side::A].has_opened_load();
             let events = self.workspace.take_events();
             if events.is_empty() {
                 return;
@@ -315,6 +320,7 @@ impl Lab {
         self.setup.invalidate(side, run);
         self.sharding.invalidate(side);
         self.meters.invalidate(side, run);
+        self.load_controls.cancel_drag();
         self.why.invalidate(side);
         self.follow.invalidate(&self.workspace.runs[Side::A]);
     }

@@ -30,6 +30,7 @@ impl Lab {
             }
             (route, _) => {
                 self.open_route(route, run_id);
+                crate::load::open_if_linked(&mut self.workspace, hash);
                 self.follow_linked_request(hash);
             }
         }

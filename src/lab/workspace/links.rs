@@ -7,7 +7,7 @@ use super::branches::Branches;
 use super::clock::{FIRST_SEEK, SEEK};
 use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
-use crate::page::route::{Route, with_followed_request};
+use crate::page::route::{Route, with_followed_request, with_load};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units;
@@ -197,6 +197,8 @@ impl Workspace {
     pub fn address(&self) -> Option<String> {
         let route = self.own_route().ok()?;
         let followed = self.page.mode.followed.filter(|_| matches!(route, Route::Run(_)));
-        Some(self.page.address(&route) + &with_followed_request(String::new(), followed))
+        let suffix =
+            with_load(String::new(), matches!(route, Route::Run(_)) && self.page.mode.has_opened_load);
+        Some(self.page.address(&route) + &with_followed_request(suffix, followed))
     }
 }

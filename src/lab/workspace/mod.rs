@@ -19,6 +19,7 @@ pub(crate) mod texts;
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::{Scenario, Session};
+use netsplit_shards::load::capacity;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::time::Time;
@@ -156,6 +157,14 @@ impl Workspace {
         !(self.page.mode.hides_results || self.page.route.is_chapter()) && self.runs[side].viewpoint.is_none()
     }
 
+    /// Whether the page has the load's controls and the throughput meter.
+    pub fn shows_load(&self) -> bool {
+        let is_needed = || self.runs.sides().iter().any(|side| self.runs[*side].is_about_load());
+        // Their appearance would give away a result that a class is predicting.
+        !(self.page.route.is_chapter() || self.page.mode.hides_results)
+            && self.runs[Side::A].load_view.asked.unwrap_or_else(is_needed)
+    }
+
     /// A trace is a result, and its view needs the lab's own layout with a single map.
     pub fn can_follow_requests(&self) -> bool {
         self.page.has_tools() && !self.runs.is_comparing() && self.shows_results(Side::A)
@@ -254,8 +263,9 @@ impl Workspace {
         let example = examples::origin(run.session.scenario());
         // The world map plays twice as fast, because there the meters matter more than single messages.
         let delays_per_second = if run.has_sites() { 8.0 } else { 4.0 };
+        let slowest_ms = if capacity::is_bounded(run.session.scenario()) { 1_000.0 } else { SLOWEST_MS };
         let by_distance =
-            (delays_per_second * longest_delay(&run.session, &run.frame).as_ms()).max(SLOWEST_MS);
+            (delays_per_second * longest_delay(&run.session, &run.frame).as_ms()).max(slowest_ms);
         self.clock.play_at(example.map_or(by_distance, |example| example.ms_per_second as f64) / 1_000.0);
     }
 

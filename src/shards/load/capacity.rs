@@ -16,3 +16,8 @@ pub fn per_second(node: &Node) -> f64 {
 pub fn is_limited(scenario: &Scenario) -> bool {
     scenario.nodes.iter().any(|node| per_second(node) < HIGHEST_LOAD)
 }
+
+/// Whether a node's capacity and its queue are both limited. Such a cluster was built to be loaded.
+pub fn is_bounded(scenario: &Scenario) -> bool {
+    scenario.nodes.iter().any(|node| node.queue > 0 && per_second(node) < HIGHEST_LOAD)
+}

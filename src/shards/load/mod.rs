@@ -1,8 +1,13 @@
 //! How busy each node has been recently, and what limits the cluster's throughput. This doesn't depend on sharding.
 
+pub mod bottleneck;
 pub mod capacity;
+mod headline;
 mod measure;
+#[cfg(test)]
+mod tests;
 mod texts;
+pub mod throughput;
 
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::units;
@@ -12,6 +17,9 @@ use netsplit_sim::action::Action;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::OpId;
 use netsplit_sim::time::{Span, Time};
+
+use bottleneck::Bottleneck;
+pub use headline::headline;
 
 /// How far back the rates look, unless the caller chooses.
 pub const WINDOW: Span = Span::from_s(2);
@@ -109,6 +117,8 @@ pub struct Load {
     pub nodes: Vec<NodeLoad>,
     /// The time that the rates cover, without its end.
     pub window: Window,
+    /// `None` while the nodes keep up.
+    pub bottleneck: Option<Bottleneck>,
     /// The time of the last update.
     updated: Time,
 }
@@ -134,6 +144,9 @@ impl Load {
                 // Timers and replication messages wait too, and the limit doesn't apply to them.
                 load.waiting = node.queue.saturating_sub(at_work).min(load.queue_limit.unwrap_or(usize::MAX));
             }
+        }
+        if is_new {
+            self.bottleneck = bottleneck::find(session, frame, self);
         }
         self.updated = frame.now;
     }

@@ -24,7 +24,6 @@ const DISPENSABLE = {
   ':has(.findings.final)': 'the chart covers the map, instead of replacing it',
   ':has(.meter-axis > .gesture:nth-of-type(8))': 'every crash has a flag',
   ':has(.meters-paused)': 'the meters keep their subtitles',
-  ':has(> .membership)': 'a sharded cluster has the usual map',
   ':has(image)': 'the world map is painted more often',
   ':has(.share)': 'a notice lies over the share card',
   ':has(.wall-solutions)': 'the time bar stays below the table',

@@ -69,6 +69,7 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
             </form>
             <div class="sweep-results">
                 if !form.problem().is_empty() { <p class="problem" role="alert">{ form.problem().to_owned() }</p> }
+                { for form.capacity_remark().map(|remark| capacity_offer(handle, remark, lab.shown_run().session.is_sharded())) }
                 if let Some(runs) = form.runs() { { self::runs(handle, form, runs) } } else { <p class="sweep-intro">{ texts::SWEEP_INTRO }</p> }
             </div>
         </section>
@@ -83,6 +84,24 @@ fn start(lab: &mut Lab, side: Side) {
 fn start_preset(lab: &mut Lab, side: Side, preset: &'static Preset) {
     lab.sweep.choose_preset(&lab.workspace.runs[side], preset);
     start(lab, side);
+}
+
+fn capacity_offer(handle: &Handle, remark: &'static str, is_sharded: bool) -> Html {
+    let button = |id: &'static str, label: &'static str| {
+        let preset = presets::ALL.iter().find(|preset| preset.id == id)?;
+        let onclick = handle.press(move |lab, side| {
+            lab.sweep.set_capacity(&lab.workspace.runs[side], preset);
+            start(lab, side);
+        });
+        Some(press(format!("sweep-capacity-{id}"), label, onclick))
+    };
+    html! {
+        <p class="sweep-capacity" data-capacity="unlimited">
+            <span>{ remark }{ texts::THROUGHPUT_STAYS_FLAT }</span>
+            { for button(presets::SHARDS, if is_sharded { texts::SET_CAPACITY } else { texts::SET_CAPACITY_AND_SHARD }) }
+            { for button(presets::REPLICAS, texts::SET_CAPACITY_ONLY).filter(|_| !is_sharded) }
+        </p>
+    }
 }
 
 fn preset_buttons(handle: &Handle, form: &ParameterSweep) -> Html {

@@ -24,19 +24,22 @@ pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 pub(crate) fn draw(
-    MetersView { axis, ticks, flags, meters, counts, spoken, offers_play, .. }: MetersView,
+    MetersView { axis, ticks, flags, meters, throughput, counts, spoken, offers_play, .. }: MetersView,
     handle: &Handle,
 ) -> Html {
     let lab = handle.read();
     let (is_comparing, chosen) = (lab.is_comparing(), lab.guided.meters(&lab.workspace));
-    let meters = meters
+    let has_throughput = throughput.is_some();
+    let meters = throughput
         .into_iter()
+        .chain(meters)
+        .filter(|one| !(has_throughput && one.is_dispensable(&counts)))
         .filter(|one| chosen.is_empty() || chosen.iter().any(|name| name == one.kind.words()[0]));
     // The lines of raised flags pass behind the labels below them.
     let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
     let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="100%">{ label }</text> };
     html! {
-        <section class="meters" aria-label={texts::METERS}>
+        <section class={classes!("meters", has_throughput.then_some("with-throughput"))} aria-label={texts::METERS}>
             <div class="meters-grid">
                 <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
                     if raised.is_empty() && low.is_empty() { <text class="hint" y="1.9em">{ texts::FLAGS_APPEAR_HERE }</text> }
@@ -152,6 +155,7 @@ fn meter(
             </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { self::strip(strip, kind, axis, handle) }
+            if kind == Kind::Throughput { { crate::load::capacity_offer(handle) } }
         </div>
     }
 }

@@ -12,6 +12,7 @@ use netsplit_sim::time::Time;
 
 use self::presets::{Prepared, Preset};
 use super::texts;
+use crate::load::capacity;
 use crate::page::effect::Effect;
 use crate::page::job_queue::{JobQueue, WORKERS};
 use crate::page::outbox::{Outbox, Tone};
@@ -23,6 +24,8 @@ use crate::workspace::Workspace;
 const LINES: usize = 4;
 /// The seeds and the seconds per run of a preset: enough for narrow intervals, and few enough to finish in a moment.
 const PRESET_SIZE: [&str; 2] = ["10", "5"];
+/// A saturated cluster is slow to simulate, and its throughput hardly depends on the seed.
+const SATURATED_SEEDS: &str = "3";
 /// Metrics that are measured besides the chosen one, so that the chart can switch without new runs.
 const EXTRA_MEASURES: [&str; 11] = [
     "read.p50_ms",
@@ -148,9 +151,26 @@ impl ParameterSweep {
         (self.knob, self.values) = (preset.knob.to_owned(), prepared.values.clone());
         self.measure = preset.measure.to_owned();
         [self.seeds, self.seconds] = PRESET_SIZE.map(str::to_owned);
+        if preset.measure == presets::THROUGHPUT {
+            SATURATED_SEEDS.clone_into(&mut self.seeds);
+        }
         self.second.clear();
         self.preset = Some(prepared);
         self.list_choices();
+    }
+
+    /// Explains why throughput would stay flat, if that is the metric and the load can't saturate the nodes.
+    pub fn capacity_remark(&self) -> Option<&'static str> {
+        capacity::remark(self.scenario()?).filter(|_| self.measure == presets::THROUGHPUT)
+    }
+
+    /// Like [`Self::choose_preset`], but it keeps a parameter other than the preset's own.
+    pub fn set_capacity(&mut self, run: &Run, preset: &'static Preset) {
+        let (knob, values) = (self.knob.clone(), self.values.clone());
+        self.choose_preset(run, preset);
+        if knob != preset.knob && self.find(&knob).is_some() {
+            (self.knob, self.values) = (knob, values);
+        }
     }
 
     fn scenario(&self) -> Option<&Scenario> {

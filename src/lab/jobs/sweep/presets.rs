@@ -1,19 +1,29 @@
 //! Ready-made sweeps. Each one runs on the lab's nodes and network, under the protocol that has its parameter.
 
 use netsplit_scenario::edit::parts::settled;
-use netsplit_scenario::model::StepAction;
+use netsplit_scenario::model::{ParameterValue, Partitioning, StepAction};
 use netsplit_scenario::{Scenario, Session};
+use netsplit_shards::load::capacity::{HIGHEST_LOAD, is_bounded};
 use netsplit_sim::action::Action;
 use netsplit_sim::setup::{Mix, Pace};
 
 use crate::jobs::texts;
+use crate::load::{capacity, with_total_rate};
 use crate::run::Run;
-use crate::run::replication_modes::{MODES, replication_factor};
+use crate::run::replication_modes::{MODES, no_replication, replication_factor};
+use crate::units;
 
 /// The most replicas that a preset waits for, so that a large cluster doesn't take minutes.
 const MOST_REPLICAS: u64 = 9;
 /// The request rate of clients that have no workload of their own.
 const PER_SECOND: f64 = 10.0;
+
+/// The ids of the two presets that saturate the nodes.
+pub const SHARDS: &str = "shards";
+pub const REPLICAS: &str = "replicas";
+pub(super) const THROUGHPUT: &str = "throughput_per_s";
+/// Enough keys to divide evenly among the nodes of those presets.
+const KEYS: u32 = 120;
 
 #[derive(Debug)]
 pub struct Preset {
@@ -30,7 +40,7 @@ pub struct Preset {
     pub(super) measure: &'static str,
 }
 
-pub static ALL: [Preset; 4] = [
+pub static ALL: [Preset; 6] = [
     Preset {
         id: "w",
         title: texts::LATENCY_BY_W,
@@ -67,6 +77,26 @@ pub static ALL: [Preset; 4] = [
         values: |_| "0, 0.05, 0.1, 0.2, 0.3".to_owned(),
         measure: "availability",
     },
+    Preset {
+        id: SHARDS,
+        title: texts::THROUGHPUT_BY_SHARDS,
+        note: texts::THROUGHPUT_BY_SHARDS_NOTE,
+        mode: None,
+        knob: "nodes",
+        values: |replicas| {
+            format!("{replicas}..{} by {replicas}", replicas * if replicas == 1 { 6 } else { 4 })
+        },
+        measure: THROUGHPUT,
+    },
+    Preset {
+        id: REPLICAS,
+        title: texts::THROUGHPUT_BY_REPLICAS,
+        note: texts::THROUGHPUT_BY_REPLICAS_NOTE,
+        mode: None,
+        knob: "nodes",
+        values: |_| "3, 5, 7, 9".to_owned(),
+        measure: THROUGHPUT,
+    },
 ];
 
 /// A preset, applied to a run.
@@ -88,7 +118,9 @@ impl Preset {
         let sends = |weight: fn(Mix) -> u16| {
             scenario.clients.iter().any(|client| client.pace != Pace::Silent && weight(client.mix) > 0)
         };
-        if !(sends(|mix| mix.read) && sends(|mix| mix.write)) {
+        if self.measure == THROUGHPUT {
+            note += &saturate(&mut scenario, self.id == SHARDS);
+        } else if !(sends(|mix| mix.read) && sends(|mix| mix.write)) {
             for client in &mut scenario.clients {
                 client.pace = Pace::Open { per_second: PER_SECOND };
                 client.mix = Mix { read: 1, write: 1, ..Mix::default() };
@@ -113,4 +145,39 @@ impl Preset {
         });
         scenario
     }
+}
+
+/// Gives the nodes a capacity and more load than they can serve, so that throughput measures the capacity of the cluster.
+/// Returns sentences that say so.
+fn saturate(scenario: &mut Scenario, with_shards: bool) -> String {
+    // The script may name nodes that a smaller cluster doesn't have.
+    scenario.script.clear();
+    scenario.nodes.iter_mut().for_each(|node| node.spare = false);
+    if !with_shards {
+        if scenario.partitioning.take().is_some() {
+            scenario.remove_sharding();
+            scenario.clamp_counts();
+        }
+    } else if scenario.partitioning.is_none() {
+        if let Some(mode) = MODES.iter().find(|mode| mode.id == no_replication().id) {
+            *scenario = mode.over(scenario).0;
+        }
+        let mut ranges = Partitioning::new("range");
+        ranges.parameters.insert("replicas".to_owned(), ParameterValue::Count(1));
+        scenario.sites.iter_mut().for_each(|site| site.replicas = 0);
+        (scenario.partitioning, scenario.keys) = (Some(ranges), scenario.keys.max(KEYS));
+    }
+    let mut note = String::new();
+    if !is_bounded(scenario) {
+        capacity::limit(scenario);
+        note = texts::limited_to(capacity::PER_SECOND);
+    }
+    let paces: Vec<Pace> = scenario.clients.iter().map(|client| client.pace).collect();
+    for (client, pace) in scenario.clients.iter_mut().zip(with_total_rate(&paces, HIGHEST_LOAD)) {
+        (client.pace, client.operations) = (pace, None);
+        if client.mix == Mix::default() {
+            client.mix = Mix { read: 1, write: 1, ..Mix::default() };
+        }
+    }
+    note + &texts::offered_load(units::grouped(HIGHEST_LOAD))
 }

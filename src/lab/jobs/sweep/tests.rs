@@ -90,3 +90,20 @@ fn the_form_returns_to_the_run_in_the_lab() {
     lab.sweep.fit(&lab.workspace.runs[Side::A].session);
     assert!(lab.sweep.preset().is_none() && lab.sweep.find("w").is_none());
 }
+
+#[test]
+fn flat_throughput_is_explained_and_rises_with_a_capacity_and_shards() {
+    let mut lab = example(WELCOME);
+    let run = &lab.workspace.runs[Side::A];
+    lab.sweep.fill(run, "sweep-knob", "nodes".to_owned());
+    assert_eq!(lab.sweep.capacity_remark(), None);
+    lab.sweep.fill(run, "sweep-measure", presets::THROUGHPUT.to_owned());
+    assert!(lab.sweep.capacity_remark().is_some());
+    let preset = presets::ALL.iter().find(|preset| preset.id == presets::SHARDS).expect("it is a preset");
+    lab.sweep.set_capacity(run, preset);
+    assert_eq!(lab.sweep.capacity_remark(), None);
+    lab.sweep.fill(run, "sweep-seconds", "2".to_owned());
+    lab.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
+    let rates = curve(&lab.sweep.runs().expect("it has started").sweep);
+    assert!(rates.len() == 6 && rates.windows(2).all(|pair| pair[1] > pair[0] + 100.0), "{rates:?}");
+}

@@ -1,4 +1,4 @@
-//! The three meters: latency, consistency and availability.
+//! The three meters: latency, consistency and availability. [`throughput`] adds a fourth while the load matters.
 //!
 //! [`timeline`] chooses the windows and makes the flags, [`numbers`] turns readings into the large numbers, [`pairing`]
 //! compares them with earlier ones, and [`strips`] draws each client's requests over time. [`purpose`] adapts the meters to
@@ -13,6 +13,7 @@ pub mod strips;
 #[cfg(test)]
 pub(crate) mod tests;
 mod texts;
+pub(crate) mod throughput;
 pub mod timeline;
 
 use netsplit_scenario::metrics::meters::{Reading, Request, Window};
@@ -40,6 +41,19 @@ pub struct Meter {
     pub strip: Strip,
 }
 
+impl Meter {
+    /// Whether this is the consistency meter with nothing to report. It then makes room for the throughput meter.
+    pub fn is_dispensable(&self, counts: &[Count]) -> bool {
+        let Headline { number, other, warning, .. } = &self.headline;
+        let mut numbers = other.iter().map(|(other, _)| other).chain([number]);
+        self.kind == Kind::Consistency
+            && numbers.all(|number| matches!(number.tone, "good" | "none"))
+            && warning.is_empty()
+            && counts.is_empty()
+            && !self.strip.has_marks()
+    }
+}
+
 /// Everything that the page draws.
 pub struct MetersView {
     pub axis: Window,
@@ -47,6 +61,8 @@ pub struct MetersView {
     pub ticks: Vec<(f64, String)>,
     pub flags: Vec<Flag>,
     pub meters: [Meter; 3],
+    /// It goes above the others.
+    pub throughput: Option<Meter>,
     /// Lost and overwritten writes of the whole run.
     pub counts: Vec<Count>,
     /// For screen readers. It changes only when a number changes meaningfully.
@@ -58,7 +74,7 @@ pub struct MetersView {
 impl MetersView {
     /// Replaces “measuring…”, because nothing is measured while the run is paused.
     pub(crate) fn show_pause(&mut self) {
-        for Meter { headline, .. } in &mut self.meters {
+        for Meter { headline, .. } in self.meters.iter_mut().chain(&mut self.throughput) {
             self.offers_play |= headline.is_measuring;
             if headline.status == texts::MEASURING {
                 headline.status = texts::PAUSED;
@@ -72,6 +88,7 @@ impl MetersView {
             let x = timeline::add_mark(&mut self.flags, self.axis, at, title);
             self.meters
                 .iter_mut()
+                .chain(&mut self.throughput)
                 .for_each(|meter| meter.strip.paths.push(("moment", format!("M{x:.2} 0V100"))));
         }
     }
@@ -171,6 +188,7 @@ impl Meters {
         clock: &Clock,
         estimate_ms: Option<f64>,
         unserved: &PerSide<usize>,
+        shows_load: bool,
     ) -> MetersView {
         let (a, of_writes, is_comparing) =
             (&runs[Side::A], self.runs[Side::A].shows_writes, runs.is_comparing());
@@ -229,10 +247,25 @@ impl Meters {
         });
         purpose::adapt(&mut meters, runs, axis);
         meters.iter_mut().for_each(|meter| pairing::name_coverage(meter, &runs[Side::A].names, is_comparing));
+        let throughput = shows_load.then(|| throughput::meter(runs, &sources, &windows, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
-        let spoken =
-            self.speech.follow(&meters, &counts, is_comparing, clock.playing.then_some(clock.clock_ms));
-        MetersView { axis, ticks: timeline::ticks(axis), flags, meters, counts, spoken, offers_play: false }
+        let spoken = self.speech.follow(
+            &meters,
+            throughput.as_ref(),
+            &counts,
+            is_comparing,
+            clock.playing.then_some(clock.clock_ms),
+        );
+        MetersView {
+            axis,
+            ticks: timeline::ticks(axis),
+            flags,
+            meters,
+            throughput,
+            counts,
+            spoken,
+            offers_play: false,
+        }
     }
 }
 

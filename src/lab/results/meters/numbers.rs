@@ -16,6 +16,7 @@ pub enum Kind {
     Latency { of_writes: bool },
     Consistency,
     Availability,
+    Throughput,
 }
 
 impl Kind {
@@ -26,6 +27,7 @@ impl Kind {
             Self::Latency { of_writes: false } => ["latency", texts::LATENCY, texts::MEAN_OF_READS],
             Self::Consistency => ["consistency", texts::CONSISTENCY, texts::FRESH_READS],
             Self::Availability => ["availability", texts::AVAILABILITY, texts::SERVED],
+            Self::Throughput => ["throughput", texts::THROUGHPUT, texts::AGAINST_OFFERED],
         }
     }
 }
@@ -59,6 +61,8 @@ impl Number {
             }
             Kind::Consistency => ("meters.fresh_reads", reading.fresh_reads(), "stale"),
             Kind::Availability => ("meters.availability", reading.availability(None), "failed"),
+            // A reading has no rates.
+            Kind::Throughput => ("", None, ""),
         };
         let (text, unit, tone) = match estimate {
             Some(Estimate { value, .. }) => (percent(value), "%", if value < 1.0 { trouble } else { "good" }),
@@ -139,7 +143,7 @@ pub(super) fn headlines(
             Kind::Latency { of_writes: true } => texts::NO_WRITES,
             Kind::Latency { of_writes: false } => texts::NO_READS,
             Kind::Consistency => texts::NO_CHECKED_READS,
-            Kind::Availability => texts::NO_REQUESTS,
+            Kind::Availability | Kind::Throughput => texts::NO_REQUESTS,
         };
         let warning = match kind {
             Kind::Latency { .. } if source.unserved_clients > 0 => {

@@ -1,5 +1,6 @@
 //! The meters in a saved picture: beside the map, in light colours, with a style sheet of their own.
 
+use super::numbers::Kind;
 use super::{Meter, MetersView};
 use crate::geometry::Size;
 use crate::markup::escaped;
@@ -17,11 +18,13 @@ const STYLE: &str = ".m text{font-size:13px;font-family:Georgia,serif;text-ancho
 .m .latency{fill:#0b64a0}.m .good{fill:#00694d}.m text.stale,.m tspan.stale{fill:#8a5700}.m .failed,.m text.outage,.m .unserved{fill:#c22f17}.m .lost{fill:#7b2f9e}.m .kind{fill:#fff;font-size:10px}\
 .m path{stroke-linecap:round;stroke-linejoin:round}.m path.stale{fill:#f2ac1d}.m .waiting{fill:#ecb9b0}.m .served{fill:#cfe5da}.m path.outage{fill:#f3d5d0}\
 .m .line{fill:none;stroke:#0b64a0;stroke-width:3}.m .other{fill:none;stroke:#8d897f;stroke-width:2}.m .guide{stroke:#ddd7ca}.m .fresh{stroke:#00694d;stroke-width:4}\
+.m .rate{fill:none;stroke:#00694d;stroke-width:3}.m .offered{fill:none;stroke:#1d1c1a;stroke-width:1.5;stroke-dasharray:4 5}\
 .m .gesture,.m .election{stroke:#1d1c1a;stroke-width:1.5}.m .election{stroke-dasharray:3 4}";
 
 /// The picture of the map with the meters to its right, and its new size.
 pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, Size) {
-    let (width, height) = (size.width + WIDTH, size.height.max(LEAST_HEIGHT));
+    let meters: Vec<&Meter> = view.throughput.iter().chain(&view.meters).collect();
+    let (width, height) = (size.width + WIDTH, size.height.max(LEAST_HEIGHT * meters.len() as f64 / 3.0));
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" height=\"{height:.0}\">\
          <style>{STYLE}</style>{map}<g class=\"m\" transform=\"translate({:.0})\">",
@@ -35,9 +38,10 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
     for (x, label) in &view.ticks {
         out += &text(along(*x), 54.0, "middle", &escaped(label));
     }
-    let each = (height - FLAGS_HEIGHT - MARGIN) / 3.0;
-    for (index, meter) in view.meters.iter().enumerate() {
-        let counts = view.counts.iter().filter(|_| index == 1).map(|count| count.text.as_str());
+    let each = (height - FLAGS_HEIGHT - MARGIN) / meters.len() as f64;
+    for (index, meter) in meters.into_iter().enumerate() {
+        let counts =
+            view.counts.iter().filter(|_| meter.kind == Kind::Consistency).map(|count| count.text.as_str());
         draw(
             &mut out,
             meter,

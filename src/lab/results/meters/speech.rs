@@ -23,6 +23,7 @@ impl Speech {
     pub(super) fn follow(
         &mut self,
         meters: &[Meter; 3],
+        throughput: Option<&Meter>,
         counts: &[Count],
         is_comparing: bool,
         playing_ms: Option<f64>,
@@ -46,7 +47,8 @@ impl Speech {
                 && (self.sentence.is_empty() || now_ms - self.at_ms >= EVERY_MS)
         });
         if is_ready && is_due {
-            let mut parts: Vec<String> = meters.iter().map(|meter| describe(meter, is_comparing)).collect();
+            let mut parts: Vec<String> =
+                throughput.into_iter().chain(meters).map(|meter| describe(meter, is_comparing)).collect();
             parts.extend(counts.iter().map(|count| texts::spoken_count(&count.text)));
             let at_ms = playing_ms.unwrap_or(self.at_ms);
             *self =

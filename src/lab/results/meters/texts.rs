@@ -62,4 +62,11 @@ texts! {
     spoken(title, number, unit, subtitle) = "{title}: {number}{unit}, {subtitle}";
     spoken_sides(title, a, b, unit, subtitle) = "{title}: A {a}, B {b}{unit}, {subtitle}";
     spoken_count(count) = "Acknowledged writes: {count}";
+
+    THROUGHPUT = "Throughput";
+    AGAINST_OFFERED = "served against offered";
+    OFFERED = "offered";
+    SERVED_RATE = "served";
+    refused(rate) = "{rate}/s refused";
+    not_served(rate) = "{rate}/s not served";
 }

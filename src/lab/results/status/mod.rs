@@ -1,6 +1,7 @@
 //! The status line under the map: one sentence about the state of the cluster and its cause.
 
 mod faults;
+mod load;
 mod seat;
 mod service;
 mod steady;
@@ -68,6 +69,11 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
         return Some(Status::new(Tone::Plain, text));
     }
     let trouble = trouble::trouble(&mut workspace.runs[side]);
+    let trouble = workspace
+        .shows_load()
+        .then(|| load::status(&mut workspace.runs[side], trouble.as_ref()))
+        .flatten()
+        .or(trouble);
     let (run, why) = (&workspace.runs[side], trouble.as_ref().and_then(|trouble| trouble.why));
     if let Some(sale) = seat::sentence(run, workspace.watched()) {
         let is_untouched = run.session.scenario().script.is_empty() && !note(run).is_empty();

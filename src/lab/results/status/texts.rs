@@ -107,4 +107,18 @@ texts! {
     has_not_heard(shop) = "{shop} hasn’t heard yet: there the seat is still free. Try buying it there.";
     shops_agree(name) = "The shops agree: the seat is {name}’s.";
     loses(name, winner) = "{name} has a ticket but no seat, and doesn’t know it. The shops kept the newer sale, which was {winner}’s.";
+
+    is_limited(reason) = "Throughput is limited, because «{reason}».";
+    could_serve(nodes, rate, reason) = "{nodes} nodes could serve {rate}/s, but «{reason}».";
+    adding(node) = "Adding {node}";
+    removing(node) = "Removing {node}";
+    THE_SPLIT = "The split";
+    THE_MOVE = "The move";
+    raised(change, from, to) = "{change} «raised throughput from {from} to {to}/s».";
+    lowered(change, from, to) = "{change} «lowered throughput from {from} to {to}/s».";
+    didnt_help(change, reason) = "{change} didn’t help, because «{reason}».";
+    IT_HAS_NO_SHARD = "it has no shard yet";
+    had_enough(change) = "{change} can’t raise throughput: «every request was already served».";
+    still_overloaded(reason) = "Throughput is still limited, because {reason}.";
+    busiest_node(busy) = "The nodes keep up with the load. The busiest one is {busy} busy.";
 }

@@ -122,4 +122,6 @@ texts! {
     PRICE_STALE_READS = "Reads can still be stale.";
     PRICE_MINORITY = "It needs only a majority, but elections take time.";
     PRICE_CONSISTENCY = "It doesn’t guarantee linearizability.";
+
+    throughput_is_limited(reason, advice) = " Throughput is limited, because {reason}. {advice}";
 }

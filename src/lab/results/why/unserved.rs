@@ -70,6 +70,10 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
         sentences.push(texts::NO_RESULT_IN_TIME.to_owned());
     }
     explanation.says = sentences.join(" ") + &outcome;
+    if let Some(overload) = run.overload().filter(|overload| run.is_held_up_at(op, overload.bottleneck.node))
+    {
+        explanation.says += &texts::throughput_is_limited(overload.reason, overload.advice);
+    }
     Some(explanation)
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod faults;
 pub(crate) mod labels;
 pub(crate) mod losses;
+pub(crate) mod overload;
 pub(crate) mod steps;
 pub(crate) mod texts;
 pub(crate) mod traces;

@@ -91,4 +91,35 @@ texts! {
     KEEPS_IT_QUEUED = "has the request in its queue";
     CRASHES_WITH_IT = "crashes before it responds";
     HOLDS_IT = "has the request, but doesn’t complete it";
+
+    // The causes of an overload, each followed by what would help.
+    ALL_ARE_SATURATED = "all nodes are saturated";
+    MORE_NODES = "Another node helps if it takes over some of the keys.";
+    MORE_REPLICAS = "Another replica helps if it takes over some of the reads.";
+    serves_alone(node) = "{node} serves every request alone";
+    SHARD_OR_REPLICATE = "Add nodes, and either shard the keys or read from replicas.";
+    has_no_shard(node) = "{node} has no shard yet";
+    needs_keys(node) = "The other nodes are saturated. {node} can help once it has some of their keys.";
+    ALL_APPLY_WRITES = "every replica applies every write";
+    takes_every_write(role) = "the {role} takes every write";
+    SHARD_THE_WRITES = "More replicas can only share the reads. Shard the keys to share the writes.";
+    serves_every_request(role) = "the {role} serves every request";
+    READ_ELSEWHERE = "Replicas help only if clients read from them. Shards share the writes too.";
+    clients_prefer(requests, node) = "clients send {requests} of their requests to {node}";
+    SPREAD_CLIENTS = "Another node helps only if clients send requests to it.";
+    forwards(node) = "{node} also forwards requests to other nodes";
+    CACHE_THE_MAP = "Clients that cache the shard map contact the right node directly.";
+    KEYS_RISE = "rising keys hit one shard at a time";
+    HASH_THE_KEYS = "The other nodes wait for their turn. Hashing would spread consecutive keys.";
+    hot_key(key, requests) = "one key, {key}, gets {requests} of the requests";
+    KEY_IS_INDIVISIBLE = "A key can’t be split, so more shards or nodes can’t spread its load.";
+    hot_shard(shard, requests) = "shard {shard} gets {requests} of the requests";
+    only_holder(node, shard) = "only {node} can serve shard {shard}";
+    needs_some_keys_of(shard) = "A new node helps only if it takes over some of {shard}’s popular keys.";
+    split_for(shard, node) = "Split {shard}, so that {node} can take one half.";
+    split_and_add(shard) = "A new node alone won’t help. Split {shard}, then add a node to take one half.";
+    split_or_add(shard) = "A new node helps only if it takes over part of {shard}, for example after a split.";
+    several_shards(node, count, requests) = "{node} has {count} shards, with {requests} of the requests";
+    has_most_work(node) = "{node} has more work than the other nodes";
+    has_room(node, busy) = "The load is uneven: {node} is only {busy} busy.";
 }

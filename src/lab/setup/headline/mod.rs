@@ -1,6 +1,6 @@
 //! The cluster in one sentence: nodes, placement, replication and sharding. Each of the four phrases opens a menu.
 
-mod nodes;
+pub(crate) mod nodes;
 pub(crate) mod placement;
 mod replication;
 mod sharding;

@@ -43,7 +43,7 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
 }
 
 /// Replays the run with this many nodes from its start.
-pub(super) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize) {
+pub(crate) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize) {
     let mut scenario = workspace.runs[side].session.scenario().clone();
     forget_membership_changes(&mut scenario);
     scenario.spread_nodes(count);

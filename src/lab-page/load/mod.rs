@@ -1,0 +1,83 @@
+//! The row of controls below the map: the load, the choice of keys, and the buttons that add and remove a node.
+
+mod texts;
+
+use netsplit_lab::load::{self, Slider, capacity, keys, nodes};
+
+use crate::widgets::buttons::Press;
+use crate::widgets::lazy;
+use crate::widgets::prelude::*;
+use crate::widgets::select::options;
+
+/// In a comparison the controls change both runs.
+#[component]
+pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
+    let (is_open, can_toggle, can_resize) = handle.look(|lab, _| {
+        (lab.workspace.shows_load(), load::can_toggle(&lab.workspace), nodes::can_resize(&lab.workspace))
+    });
+    let both = handle.to(To::Each);
+    let class =
+        classes!("control-row", is_open.then_some("open"), (!is_open && !can_resize).then_some("alone"));
+    html! {
+        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || can_toggle || can_resize)}>
+            if can_toggle {
+                <button type="button" class="text load-name" data-control="load" aria-expanded={is_open.to_string()}
+                    title={if is_open { texts::HIDE } else { texts::SHOW }} onclick={handle.press(|lab, _| load::toggle(&mut lab.workspace))}>
+                    { if is_open { texts::LOAD } else { texts::CHANGE_THE_LOAD } }
+                </button>
+            } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
+            { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
+            <div class="row-buttons">
+                if can_resize {
+                    { pill("add-node", texts::ADD_NODE, both.press(|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side))) }
+                    { pill("remove-node", texts::REMOVE_NODE, both.press(|lab, side| nodes::remove(&mut lab.sharding, &mut lab.workspace, side))) }
+                }
+            </div>
+        </div>
+    }
+}
+
+fn pill(name: &'static str, label: &'static str, onclick: Press) -> Html {
+    html! { <button type="button" class="pill" data-control={name} {onclick}>{ label }</button> }
+}
+
+/// The slider and the choice of keys.
+pub(crate) fn controls(handle: &Handle) -> Html {
+    let lab = handle.read();
+    let Slider { position, last_position, rate } = lab.load_controls.slider(lab.shown_run());
+    let ((choices, chosen), disabled) =
+        (keys::choices(lab.shown_run()), !load::can_change_workload(&lab.workspace));
+    let both = handle.to(To::Each);
+    html! {
+        <>
+            <input type="range" data-control="load-rate" min="0" max={last_position.to_string()} value={position.to_string()} {disabled}
+                style={format!("--filled:{}%", 100 * position / last_position)} aria-label={texts::LOAD} aria-valuetext={texts::per_second(&rate)}
+                oninput={handle.enter(|lab, _, position| lab.load_controls.drag(&position))}
+                onchange={both.enter(|lab, side, position| lab.load_controls.release(&mut lab.workspace, side, &position))}
+                onblur={handle.enter(|lab, _, _| lab.load_controls.cancel_drag())} />
+            <span class="load-rate" aria-hidden="true"><b>{ rate }</b><span>{ texts::REQUESTS }</span>{ texts::PER_SECOND }</span>
+            <select data-control="load-keys" aria-label={texts::KEYS} title={texts::KEYS_HELP} {disabled}
+                onchange={both.enter(|lab, side, name| keys::choose(&mut lab.workspace, side, &name))}>
+                { options(choices, chosen) }
+            </select>
+        </>
+    }
+}
+
+/// In the throughput meter, if the load can't saturate the nodes.
+pub(crate) fn capacity_offer(handle: &Handle) -> Html {
+    let Some((remark, can_set)) = capacity::offer(&handle.read().workspace) else { return Html::default() };
+    let set = handle.to(To::Each).press(|lab, side| {
+        capacity::set(&mut lab.workspace, side);
+        // This button disappears, so the keyboard's focus needs a new place.
+        lab.workspace.out.push(netsplit_lab::Effect::Show("status"));
+    });
+    html! {
+        <p class="capacity-offer" data-capacity="unlimited">
+            <span>{ remark }</span>
+            if can_set {
+                <button type="button" data-control="set-capacity" title={texts::capacity_help(capacity::PER_SECOND)} onclick={set}>{ texts::SET_CAPACITY }</button>
+            }
+        </p>
+    }
+}

@@ -1,0 +1,20 @@
+//! The texts of the row of controls.
+
+use netsplit_texts::texts;
+
+texts! {
+    CONTROLS = "Load and nodes";
+    LOAD = "Load";
+    CHANGE_THE_LOAD = "Change the load";
+    SHOW = "Show the load’s controls and the throughput meter";
+    HIDE = "Hide the load’s controls and the throughput meter";
+    REQUESTS = " requests";
+    PER_SECOND = "/s";
+    per_second(rate) = "{rate} requests per second";
+    KEYS = "Choice of keys";
+    KEYS_HELP = "Skewed: the first keys are the most popular. Rising: each request uses the next key, as with timestamps.";
+    ADD_NODE = "Add a node";
+    REMOVE_NODE = "Remove a node";
+    SET_CAPACITY = "Set a capacity";
+    capacity_help(rate) = "Limit each node to {rate} messages per second, and replay the run";
+}

@@ -1,0 +1,85 @@
+//! The choice between uniform, skewed and rising keys. It applies to every client, from the start of the run.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::model::{Lock, StepAction, limits};
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::setup::KeyPick;
+
+use super::{replay_with, texts};
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+
+/// Zipf's law ranks keys in their order, so the popular ones are neighbours. With this exponent, the first quarter of the
+/// keys gets over half of the requests, but no single key dominates, so a split helps.
+const SKEWED: KeyPick = KeyPick::Zipf { exponent: 0.7 };
+
+const CHOICES: [(&str, &str, KeyPick); 3] = [
+    ("uniform", texts::UNIFORM, KeyPick::Uniform),
+    ("skewed", texts::SKEWED, SKEWED),
+    ("rising", texts::RISING, KeyPick::Sequential),
+];
+
+fn name(keys: KeyPick) -> &'static str {
+    match keys {
+        KeyPick::Uniform | KeyPick::Zipf { exponent: 0.0 } | KeyPick::Tenants { exponent: 0.0, .. } => {
+            "uniform"
+        }
+        KeyPick::Sequential => "rising",
+        KeyPick::Zipf { .. } | KeyPick::Tenants { .. } | KeyPick::Growing { .. } => "skewed",
+    }
+}
+
+/// The name and the label of each choice, and the name of the current one.
+pub fn choices(run: &Run) -> (Vec<(&'static str, &'static str)>, &'static str) {
+    let mut choices = CHOICES.map(|(name, label, _)| (name, label)).to_vec();
+    let mut names = run.session.scenario().clients.iter().map(|client| name(client.keys));
+    let first = names.next().unwrap_or("uniform");
+    if names.all(|name| name == first) {
+        return (choices, first);
+    }
+    choices.push(("mixed", texts::MIXED));
+    (choices, "mixed")
+}
+
+pub fn choose(workspace: &mut Workspace, side: Side, name: &str) {
+    let Some((.., keys)) = CHOICES.into_iter().find(|(known, ..)| *known == name) else { return };
+    let run = &workspace.runs[side];
+    let mut scenario = run.session.scenario().clone();
+    for client in &mut scenario.clients {
+        client.keys = keys;
+    }
+    // A client would run through a few dozen keys so fast that every shard would get the same load.
+    let may_resize =
+        run.session.is_sharded() && !run.is_locked(Lock::Protocol) && workspace.page.rules().is_none();
+    let usual = run.load_view.usual_keys.filter(|_| scenario.keys == limits::KEYS).unwrap_or(scenario.keys);
+    if may_resize {
+        rescale(&mut scenario, if keys == KeyPick::Sequential { limits::KEYS } else { usual });
+    }
+    if replay_with(workspace, side, &scenario) {
+        workspace.runs[side].load_view.usual_keys = Some(usual);
+    }
+}
+
+/// Changes the number of keys, and keeps the split points at the same fractions of the key space.
+fn rescale(scenario: &mut Scenario, keys: u32) {
+    let old = scenario.keys;
+    let scale =
+        |key: &mut u32| *key = ((*key * keys + old / 2) / old).clamp((*key).min(1).min(keys - 1), keys - 1);
+    if let Some(partitioning) = &mut scenario.partitioning {
+        partitioning.blocks.iter_mut().for_each(|block| scale(&mut block.first));
+    }
+    for step in &mut scenario.script {
+        match &mut step.action {
+            StepAction::Do(Action::Reshape(
+                Reshape::Split(key) | Reshape::Merge(key) | Reshape::Assign(key, _),
+            )) => scale(&mut key.0),
+            StepAction::Do(Action::Reshape(Reshape::Shift(from, to))) => {
+                scale(&mut from.0);
+                scale(&mut to.0);
+            }
+            _ => {}
+        }
+    }
+    scenario.resize_keys(keys);
+}

@@ -1,0 +1,16 @@
+//! The texts of the load's controls.
+
+use netsplit_texts::texts;
+
+texts! {
+    load_is(rate) = "The load is now {rate} requests per second.";
+    UNIFORM = "Uniform keys";
+    SKEWED = "Skewed keys";
+    RISING = "Rising keys";
+    MIXED = "Mixed keys";
+    too_many_nodes(most) = "A cluster can have at most {most} nodes.";
+    LAST_NODE = "The last node can’t be removed.";
+    UNLIMITED = "These nodes have unlimited capacity.";
+    AMPLE = "These nodes have more capacity than this load can use.";
+    capacity_is(rate, queue) = "Each node now processes {rate} messages per second, and queues up to {queue} requests.";
+}

@@ -1,0 +1,114 @@
+//! Says what limits throughput, and whether adding a node has helped.
+
+use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::model::StepAction;
+use netsplit_shards::load::bottleneck::Cause;
+use netsplit_shards::load::percent;
+use netsplit_shards::load::throughput::Throughput;
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::ids::NodeId;
+
+use super::{Status, Tone, texts};
+use crate::results::meters::throughput;
+use crate::run::Run;
+use crate::run::causes::Subject;
+use crate::run::causes::faults::Faults;
+use crate::run::causes::overload::Overload;
+use crate::units;
+
+/// The last change to the cluster, and its effect.
+struct Effect {
+    /// Such as `Adding n5`.
+    change: String,
+    added: Option<NodeId>,
+    before: Throughput,
+    now: Throughput,
+}
+
+/// `None` during a fault, and unless a node is overloaded or a change has just affected throughput. `other` is the status
+/// that it would replace.
+pub(super) fn status(run: &mut Run, other: Option<&Status>) -> Option<Status> {
+    let now = run.session.now();
+    let is_worse = other.is_some_and(|other| matches!(other.tone, Tone::Lost | Tone::Stale));
+    if is_worse || run.frame.leaderless.is_some() || Faults::during(run, now, now).start().is_some() {
+        return None;
+    }
+    let effect = effect(run);
+    let Some(overload) = run.overload() else {
+        let is_calm = |effect: &Effect| other.is_none() || effect.now.differs_from(&effect.before);
+        return Some(
+            without_overload(run, &effect.filter(is_calm)?)?.about(other.and_then(|other| other.why)),
+        );
+    };
+    let refused = run.load.nodes[overload.bottleneck.node.index()].first_refused;
+    let why = refused.map(Subject::Unserved).or(other.and_then(|other| other.why));
+    let (tone, text, detail) = match effect {
+        Some(effect) if effect.now.differs_from(&effect.before) => {
+            (Tone::Plain, difference(&effect), texts::still_overloaded(&overload.reason))
+        }
+        Some(Effect { change, added: Some(node), .. }) => {
+            let is_empty = overload.bottleneck.without_shard == Some(node);
+            let reason = if is_empty { texts::IT_HAS_NO_SHARD } else { &overload.reason };
+            (Tone::Failed, texts::didnt_help(change, reason), overload.advice.clone())
+        }
+        _ => (Tone::Failed, limit(run, &overload), overload.advice.clone()),
+    };
+    Some(Status { detail, why, ..Status::new(tone, text) })
+}
+
+fn limit(run: &Run, Overload { bottleneck, reason, .. }: &Overload<'_>) -> String {
+    let is_alone = matches!(bottleneck.cause, Cause::HotShard { has_replicas: false, .. });
+    match run.potential_throughput(bottleneck).filter(|_| is_alone) {
+        Some(rate) => texts::could_serve(bottleneck.members, rate, reason),
+        None => texts::is_limited(reason),
+    }
+}
+
+fn difference(Effect { change, before, now, .. }: &Effect) -> String {
+    let [from, to] = [before.served, now.served].map(units::grouped);
+    if now.served > before.served {
+        texts::raised(change, from, to)
+    } else {
+        texts::lowered(change, from, to)
+    }
+}
+
+fn without_overload(run: &Run, effect: &Effect) -> Option<Status> {
+    let text = if effect.now.differs_from(&effect.before) {
+        difference(effect)
+    } else if effect.added.is_some() && !effect.before.has_failures && !effect.now.has_failures {
+        texts::had_enough(&effect.change)
+    } else {
+        return None;
+    };
+    let detail = texts::busiest_node(percent(run.load.busiest()));
+    Some(Status { detail, ..Status::new(Tone::Plain, text) })
+}
+
+/// `None` until the keys have moved and the meter has measured the result.
+fn effect(run: &mut Run) -> Option<Effect> {
+    let (recent, before) = throughput::settled_windows(run)?;
+    if run.shard_map().is_some_and(|map| !map.moves.is_empty()) {
+        return None;
+    }
+    let now = run.session.now();
+    let measure = |run: &mut Run, window: Window| Throughput::of(&run.session.requests(window), window, now);
+    let name = |node: NodeId| run.place_name(node.into());
+    let (change, added, before) = if let Some(earlier) = run.earlier_throughput() {
+        (texts::adding(name(earlier.added?)), earlier.added, earlier.throughput)
+    } else {
+        let last = run.last_change();
+        let (change, added) = match run.session.scenario().script.iter().rfind(|step| step.at == last)?.action
+        {
+            StepAction::Do(Action::Reshape(Reshape::Join(node))) => (texts::adding(name(node)), Some(node)),
+            StepAction::Do(Action::Reshape(Reshape::Leave(node))) => (texts::removing(name(node)), None),
+            StepAction::Do(Action::Reshape(Reshape::Split(_))) => (texts::THE_SPLIT.to_owned(), None),
+            StepAction::Do(Action::Reshape(Reshape::Assign(..) | Reshape::Shift(..))) => {
+                (texts::THE_MOVE.to_owned(), None)
+            }
+            _ => return None,
+        };
+        (change, added, measure(run, before?))
+    };
+    Some(Effect { change, added, before, now: measure(run, recent) })
+}

@@ -1,0 +1,115 @@
+//! What a run remembers for the load's controls and the throughput meter, and the steps of its script that change the load.
+
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_shards::load::throughput::Throughput;
+use netsplit_shards::load::{self, HIGH, Level, capacity};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::setup::Pace;
+use netsplit_sim::time::{Span, Time};
+
+use super::{Run, texts};
+use crate::units;
+
+/// A shorter window has so few requests that any node may look busy.
+const SHORTEST_WINDOW: Span = Span::from_ms(500);
+
+#[derive(Default)]
+pub(crate) struct LoadView {
+    /// Whether the user has opened or closed the controls.
+    pub(crate) asked: Option<bool>,
+    /// It stays true, so that the controls don't vanish once they have solved the problem.
+    was_busy: bool,
+    pub(crate) earlier: Option<Earlier>,
+    /// The number of keys before the choice of rising keys increased it.
+    pub(crate) usual_keys: Option<u32>,
+}
+
+/// The throughput before a change that replayed the run from its start, and so left no “before” in the run itself.
+#[derive(Clone, Copy)]
+pub(crate) struct Earlier {
+    pub(crate) throughput: Throughput,
+    /// The node that the change added.
+    pub(crate) added: Option<NodeId>,
+    /// The session's edit revision after the change.
+    pub(crate) revision: u64,
+}
+
+pub(crate) fn sets_rate(step: &Step) -> bool {
+    matches!(step.action, StepAction::Do(Action::SetPace(_, Pace::Open { .. })))
+}
+
+impl Run {
+    pub(super) fn update_load(&mut self) {
+        let length = self.scaled(load::WINDOW).max(SHORTEST_WINDOW);
+        self.load.update(&self.session, &self.frame, length);
+        let is_measured = self.load.window.to.since(self.load.window.from) >= SHORTEST_WINDOW;
+        self.load_view.was_busy |= is_measured && self.load.busiest() >= HIGH;
+    }
+
+    /// Whether the load's controls and the throughput meter appear without being asked for.
+    pub(crate) fn is_about_load(&self) -> bool {
+        self.load_view.was_busy || self.is_built_for_load()
+    }
+
+    /// Whether a link has to say that the controls are open, because the run itself wouldn't open them.
+    pub(crate) fn has_opened_load(&self) -> bool {
+        self.load_view.asked == Some(true) && !self.is_built_for_load()
+    }
+
+    fn is_built_for_load(&self) -> bool {
+        let scenario = self.session.scenario();
+        capacity::is_bounded(scenario) || scenario.script.iter().any(sets_rate)
+    }
+
+    pub(crate) fn has_overloaded_node(&self) -> bool {
+        self.load.nodes.iter().any(|node| node.level() == Level::Overloaded)
+    }
+
+    /// `None` once the run has been changed again.
+    pub(crate) fn earlier_throughput(&self) -> Option<Earlier> {
+        self.load_view.earlier.filter(|earlier| earlier.revision == self.session.edit_revision())
+    }
+
+    /// Each client's pace after the steps before an instant.
+    pub(crate) fn paces_before(&self, at: Time) -> Vec<Pace> {
+        let scenario = self.session.scenario();
+        let mut paces: Vec<Pace> = scenario.clients.iter().map(|client| client.pace).collect();
+        for step in scenario.script.iter().take_while(|step| step.at < at) {
+            if let StepAction::Do(Action::SetPace(client, pace)) = step.action {
+                paces[client.index()] = pace;
+            }
+        }
+        paces
+    }
+
+    /// Such as `Load 400 to 800`. Steps in quick succession, such as those of the arrow keys, share one flag.
+    pub(crate) fn load_flag(&self, step: &Step) -> Option<String> {
+        if !sets_rate(step) {
+            return None;
+        }
+        let (gap, now) = (Span(self.axis_span.unwrap_or_default().0 / 10), self.session.now());
+        let steps = self.session.scenario().script.iter().filter(|other| sets_rate(other) && other.at <= now);
+        let (mut first, mut last) = (step.at, step.at);
+        for Step { at, .. } in steps.clone().rev() {
+            first = if *at < first && first.since(*at) < gap { *at } else { first };
+        }
+        for Step { at, .. } in steps {
+            last = if *at > last && at.since(last) < gap { *at } else { last };
+        }
+        let to = units::grouped(total_rate(&self.paces_before(last + Span(1)))?);
+        Some(match total_rate(&self.paces_before(first)) {
+            Some(from) => texts::load_from_to(units::grouped(from), to),
+            None => texts::load_to(to),
+        })
+    }
+}
+
+/// `None` if a client waits for responses, because its rate then depends on the cluster.
+pub(crate) fn total_rate(paces: &[Pace]) -> Option<f64> {
+    paces.iter().try_fold(0.0, |sum, pace| match pace {
+        Pace::Silent => Some(sum),
+        Pace::Open { per_second } => Some(sum + per_second),
+        Pace::Closed { .. } | Pace::Job { .. } => None,
+    })
+}

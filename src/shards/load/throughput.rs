@@ -1,0 +1,58 @@
+//! The requests per second that clients offer, and those that the cluster serves.
+
+use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
+use netsplit_sim::time::{Span, Time};
+
+/// A smaller relative change is not worth reporting, however exactly it is measured.
+const NOTICEABLE: f64 = 0.04;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Throughput {
+    /// Requests that were sent, per second.
+    pub offered: f64,
+    /// Requests that succeeded, per second, whenever they were sent.
+    pub served: f64,
+    /// Whether a request that was sent in this time has failed or is overdue.
+    pub has_failures: bool,
+    seconds: f64,
+}
+
+impl Throughput {
+    /// `now` decides which requests are overdue.
+    pub fn of(requests: &[Request], window: Window, now: Time) -> Self {
+        Self::series(requests, window.from, window.to.since(window.from), 1, now)[0]
+    }
+
+    /// For `count` consecutive periods.
+    pub fn series(requests: &[Request], from: Time, period: Span, count: usize, now: Time) -> Vec<Self> {
+        let seconds = period.0.max(1) as f64 / 1e9;
+        let mut series = vec![Self { seconds, ..Self::default() }; count];
+        let index = |at: Time| {
+            let index = at.0.checked_sub(from.0)?.checked_div(period.0)?;
+            (index < count as u64).then_some(index as usize)
+        };
+        for request in requests {
+            if let Some(sent) = index(request.called) {
+                series[sent].offered += 1.0 / seconds;
+                series[sent].has_failures |= request.ended.is_some() && !request.succeeded
+                    || request.ended.unwrap_or(now).since(request.called) > DEADLINE;
+            }
+            if let Some(ended) = request.ended.filter(|_| request.succeeded).and_then(index) {
+                series[ended].served += 1.0 / seconds;
+            }
+        }
+        series
+    }
+
+    /// The requests per second that the cluster falls short by. Without failures or overload it is zero, because the
+    /// difference then consists of requests that are still in flight.
+    pub fn shortfall(&self, is_overloaded: bool) -> f64 {
+        if self.has_failures || is_overloaded { (self.offered - self.served).max(0.0) } else { 0.0 }
+    }
+
+    /// Whether it serves a different rate, by more than two standard errors of a Poisson process.
+    pub fn differs_from(&self, before: &Self) -> bool {
+        let noise = 2.0 * libm::sqrt(self.served / self.seconds + before.served / before.seconds);
+        (self.served - before.served).abs() > noise.max(NOTICEABLE * before.served)
+    }
+}
