@@ -115,7 +115,7 @@ pub(super) fn find(session: &Session, frame: &Frame, load: &Load) -> Option<Bott
     };
     let cause = match &shards {
         Some(shards) => evidence.with_shards(session, shards),
-        None => evidence.without_shards(frame, applied),
+        None => evidence.without_shards(frame, applied, overloaded().count()),
     };
     let (overloaded, without_shard) = (overloaded().count(), empty.first().copied());
     Some(Bottleneck { node, cause, overloaded, members: members.len(), idlest, without_shard })
@@ -141,16 +141,18 @@ impl Evidence<'_> {
     }
 
     /// `applied` counts how often a replica has applied a write.
-    fn without_shards(&self, frame: &Frame, applied: f64) -> Cause {
+    fn without_shards(&self, frame: &Frame, applied: f64, overloaded: usize) -> Cause {
         let total = |rate: fn(&NodeLoad) -> f64| self.load.nodes.iter().map(rate).sum::<f64>();
         let (reads, served_writes) = (total(|node| node.reads), total(|node| node.served - node.reads));
         let has_writes = self.fraction(&mut |one| one.call.kind() != CallKind::Read) >= SOME;
         let is_replicated = has_writes && applied > MOST * self.workers * served_writes * self.seconds();
         let is_leader = frame.leader() == Some(self.node);
         let direct = self.fraction(&mut |one| one.node == Some(self.node));
-        if self.workers < 2.0 || self.are_all_busy && !is_replicated {
+        // Followers can be busy too, and still have room while their leader has none.
+        let are_all_busy = self.are_all_busy && !(is_leader && has_writes && overloaded == 1);
+        if self.workers < 2.0 || are_all_busy && !is_replicated {
             Cause::Saturated
-        } else if self.are_all_busy {
+        } else if are_all_busy {
             Cause::ReplicatedWrites
         } else if is_leader && self.load.nodes[self.node.index()].reads > NEARLY_ALL * reads {
             Cause::LeaderTakesAll
