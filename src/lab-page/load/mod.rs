@@ -2,7 +2,7 @@
 
 mod texts;
 
-use netsplit_lab::load::{self, Slider, capacity, keys, nodes};
+use netsplit_lab::load::{self, Slider, keys, nodes};
 
 use crate::widgets::buttons::Press;
 use crate::widgets::lazy;
@@ -28,6 +28,7 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
             } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
             { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
             <div class="row-buttons">
+                { crate::sharding::band::split_button(handle) }
                 if can_resize {
                     { pill("add-node", texts::ADD_NODE, both.press(|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side))) }
                     { pill("remove-node", texts::REMOVE_NODE, both.press(|lab, side| nodes::remove(&mut lab.sharding, &mut lab.workspace, side))) }
@@ -61,23 +62,5 @@ pub(crate) fn controls(handle: &Handle) -> Html {
                 { options(choices, chosen) }
             </select>
         </>
-    }
-}
-
-/// In the throughput meter, if the load can't saturate the nodes.
-pub(crate) fn capacity_offer(handle: &Handle) -> Html {
-    let Some((remark, can_set)) = capacity::offer(&handle.read().workspace) else { return Html::default() };
-    let set = handle.to(To::Each).press(|lab, side| {
-        capacity::set(&mut lab.workspace, side);
-        // This button disappears, so the keyboard's focus needs a new place.
-        lab.workspace.out.push(netsplit_lab::Effect::Show("status"));
-    });
-    html! {
-        <p class="capacity-offer" data-capacity="unlimited">
-            <span>{ remark }</span>
-            if can_set {
-                <button type="button" data-control="set-capacity" title={texts::capacity_help(capacity::PER_SECOND)} onclick={set}>{ texts::SET_CAPACITY }</button>
-            }
-        </p>
     }
 }

@@ -15,6 +15,4 @@ texts! {
     KEYS_HELP = "Skewed: the first keys are the most popular. Rising: each request uses the next key, as with timestamps.";
     ADD_NODE = "Add a node";
     REMOVE_NODE = "Remove a node";
-    SET_CAPACITY = "Set a capacity";
-    capacity_help(rate) = "Limit each node to {rate} messages per second, and replay the run";
 }

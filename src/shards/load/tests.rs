@@ -78,7 +78,10 @@ fn the_cause_follows_from_where_the_requests_went() {
     assert_eq!(cause(BACKUPS, 200, "home = 'n1', mix = { read = 1 }"), Cause::LeaderTakesAll);
     assert_eq!(cause(BACKUPS, 200, "home = 'n2', mix = { read = 1 }"), Cause::Clients(1.0));
     assert_eq!(cause(BACKUPS, 600, "home = 'round-robin', mix = { read = 1 }"), Cause::Saturated);
-    assert_eq!(cause(BACKUPS, 70, "home = 'round-robin'"), Cause::LeaderTakesWrites);
+    assert_eq!(
+        cause(&BACKUPS.replace("acks = 0", "acks = 3"), 70, "home = 'round-robin'"),
+        Cause::LeaderTakesWrites
+    );
     assert_eq!(
         cause("protocol = { name = 'quorum', r = 1, w = 4, n = 4 }", 200, "home = 'round-robin'"),
         Cause::ReplicatedWrites

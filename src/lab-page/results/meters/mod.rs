@@ -1,5 +1,6 @@
 //! Draws the three meters under their shared time axis.
 
+mod capacity;
 mod texts;
 
 use std::rc::Rc;
@@ -155,7 +156,7 @@ fn meter(
             </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { self::strip(strip, kind, axis, handle) }
-            if kind == Kind::Throughput { { crate::load::capacity_offer(handle) } }
+            if kind == Kind::Throughput { { capacity::offer(handle) } }
         </div>
     }
 }

@@ -10,6 +10,8 @@ texts! {
     PAUSED = "Paused";
     PLAY = "Play";
     SO_FAR = " so far";
+    SET_CAPACITY = "Set a capacity";
+    capacity_help(rate) = "Limit each node to {rate} messages per second, and replay the run";
     WHY = "Why?";
     why_of(meter) = "{meter}: why?";
 }

@@ -20,6 +20,7 @@ use crate::workspace::runs::Runs;
 
 /// The number of periods along the axis. Shorter ones would mostly show the randomness of arrivals.
 const PERIODS: u64 = 20;
+const TRANSIENT: Span = Span::from_s(1);
 /// In percent of the strip: the room above the highest rate, and the height of a label.
 const HEADROOM: f64 = 8.0;
 const LABEL_HEIGHT: f64 = 22.0;
@@ -27,7 +28,7 @@ const LABEL_HEIGHT: f64 = 22.0;
 /// The meter's window since the last change, and the one before that change. `None` while the meter is still measuring.
 pub(crate) fn settled_windows(run: &Run) -> Option<(Window, Option<Window>)> {
     let windows = Windows::of(&run.session, run.axis_span);
-    windows.is_settled.then_some((windows.recent, windows.before))
+    windows.is_settled.then(|| (steady(windows.recent), windows.before.map(steady)))
 }
 
 /// The rates that the meter shows now.
@@ -37,7 +38,12 @@ pub(crate) fn current(run: &mut Run) -> Throughput {
 }
 
 fn shown(windows: &Windows) -> Window {
-    if windows.is_settled { windows.recent } else { windows.trailing }
+    if windows.is_settled { steady(windows.recent) } else { windows.trailing }
+}
+
+/// Leaves out the start of a window, because after a change, queues first fill or drain and keys move.
+fn steady(window: Window) -> Window {
+    Window { from: window.from + TRANSIENT.min(Span(window.to.since(window.from).0 / 2)), ..window }
 }
 
 fn number(rate: f64, window: Window, tone: &'static str) -> Number {
@@ -124,7 +130,7 @@ fn before(run: &mut Run, windows: &Windows) -> Option<(Throughput, String)> {
     if let Some(earlier) = run.earlier_throughput() {
         return Some((earlier.throughput, texts::BEFORE.to_owned()));
     }
-    let window = windows.before?;
+    let window = steady(windows.before?);
     let requests = run.session.requests(window);
     Some((Throughput::of(&requests, window, run.session.now()), timeline::before_label(run, window)))
 }
