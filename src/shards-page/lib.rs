@@ -1,6 +1,7 @@
 //! Draws the pictures of [`netsplit_shards`]: plain data in, markup out. The owner decides what a click or a drag does.
 //! The styles are in `static/styles/shards/`.
 
+pub mod availability;
 pub mod bar;
 pub mod carried;
 pub mod chip;

@@ -209,6 +209,16 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
     let shown: Vec<Time> =
         why.bars.iter().filter(|bar| bar.look == Look::Fault).map(|bar| bar.from).collect();
     let blamed: Vec<Time> = why.necessity.blamed().iter().map(|step| script[*step].at).collect();
+    if let Subject::Shard(_) = subject {
+        // Its faults come from the shard's state, without a replay.
+        let fault = script.iter().rfind(|step| step.at <= now && run.fault_of_step(step).is_some());
+        let is_active = script.last().is_some_and(|last| Some(last) == fault);
+        assert!(
+            shown.iter().all(|at| is_active && Some(*at) == fault.map(|step| step.at)),
+            "{about}: {why:#?}"
+        );
+        return;
+    }
     assert_eq!(shown, blamed, "{about}: {why:#?}");
     match &why.necessity {
         Necessity::Each(steps) => {
@@ -248,6 +258,7 @@ fn happens_without(run: &Run, subject: Subject, step: usize, now: Time) -> bool 
         *all.find(|one| (one.client, one.invoked) == (original.client, original.invoked)).expect("it is sent")
     };
     match subject {
+        Subject::Shard(_) => unreachable!("the explanation of a shard blames no step"),
         Subject::Unserved(op) => is_unserved(&same(op), now),
         Subject::StaleRead(op) => {
             let (op, window) = (same(op).id, Window { from: Time::ZERO, to: now });

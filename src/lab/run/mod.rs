@@ -27,7 +27,7 @@ use netsplit_protocols::partitioning;
 use netsplit_scenario::model::{Lock, Locks, StepAction};
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_shards::Shards;
-use netsplit_shards::health::Health;
+use netsplit_shards::health::{Health, Timeline};
 use netsplit_shards::load::Load;
 use netsplit_shards::moves::Moves;
 use netsplit_sim::action::Action;
@@ -66,6 +66,7 @@ pub struct Run {
     pub prefers_ring: Option<bool>,
     /// Empty without sharding.
     pub shard_health: Health,
+    pub(crate) shard_timeline: Timeline,
     pub load: Load,
     pub(crate) load_view: LoadView,
     /// The length of the meters' time axis. `None` if clients send only scripted requests.
@@ -101,6 +102,7 @@ impl Run {
             moves: Moves::default(),
             prefers_ring: None,
             shard_health: Health::default(),
+            shard_timeline: Timeline::default(),
             load: Load::default(),
             load_view: LoadView::default(),
             previous_protocol: None,
@@ -122,7 +124,10 @@ impl Run {
         if let Some(shards) = &shards {
             self.moves.follow(&self.session, shards);
         }
-        self.shard_health = shards.map_or_else(Health::default, |shards| Health::of(&self.session, &shards));
+        self.shard_timeline.follow(&self.session);
+        self.shard_health = shards.map_or_else(Health::default, |shards| {
+            Health::at_end_of(&self.shard_timeline, &self.session, &shards)
+        });
         self.update_load();
         self.sides = Partition::of(&self.frame);
         let (cluster, cast) = (self.session.cluster(), self.cast());

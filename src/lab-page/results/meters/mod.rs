@@ -1,12 +1,14 @@
 //! Draws the three meters under their shared time axis.
 
 mod capacity;
+mod shards;
 mod texts;
 
 use std::rc::Rc;
 
 use netsplit_lab::follow::Choice;
 use netsplit_lab::page::effect::Effect;
+use netsplit_lab::page::route::{Embedded, Route};
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
 use netsplit_lab::results::meters::strips::{Label, Strip};
 use netsplit_lab::results::meters::timeline::Flag;
@@ -25,7 +27,7 @@ pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 pub(crate) fn draw(
-    MetersView { axis, ticks, flags, meters, throughput, counts, spoken, offers_play, .. }: MetersView,
+    MetersView { axis, ticks, flags, meters, throughput, by_shard, counts, spoken, offers_play, .. }: MetersView,
     handle: &Handle,
 ) -> Html {
     let lab = handle.read();
@@ -36,18 +38,28 @@ pub(crate) fn draw(
         .chain(meters)
         .filter(|one| !(has_throughput && one.is_dispensable(&counts)))
         .filter(|one| chosen.is_empty() || chosen.iter().any(|name| name == one.kind.words()[0]));
+    // A scene and a plain embed have room for only the numbers.
+    let route = &lab.page().route;
+    let has_strips =
+        !route.is_chapter() && !matches!(route, Route::Embed(_, shown) if *shown != Embedded::Meters);
+    let by_shard = by_shard.filter(|_| has_strips);
+    let lines: Vec<f64> = flags.iter().map(|flag| flag.x).collect();
+    let rows = |kind: Kind| {
+        let by_shard = by_shard.as_ref().filter(|_| kind == Kind::Availability)?;
+        Some((shards::view(by_shard, &lines, handle), !by_shard.is_empty()))
+    };
     // The lines of raised flags pass behind the labels below them.
     let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
     let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="100%">{ label }</text> };
     html! {
         <section class={classes!("meters", has_throughput.then_some("with-throughput"))} aria-label={texts::METERS}>
-            <div class="meters-grid">
+            <div class={classes!("meters-grid", by_shard.is_some().then_some("sharded"))}>
                 <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
                     if raised.is_empty() && low.is_empty() { <text class="hint" y="1.9em">{ texts::FLAGS_APPEAR_HERE }</text> }
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
                     { for raised.into_iter().chain(low).map(flag) }
                 </svg>
-                { for meters.map(|one| meter(one, axis, &counts, is_comparing, handle)) }
+                { for meters.map(|one| meter(rows(one.kind), one, axis, &counts, is_comparing, handle)) }
                 if offers_play { { play_offer(handle) } }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
@@ -106,7 +118,9 @@ fn number(number: &Number, role: &'static str) -> Html {
     }
 }
 
+/// `rows` is the markup for shards, and whether it replaces the strip.
 fn meter(
+    rows: Option<(Html, bool)>,
     Meter { kind, subtitle, headline, strip }: Meter,
     axis: Window,
     counts: &[Count],
@@ -127,10 +141,12 @@ fn meter(
     let counts = if kind == Kind::Consistency { counts } else { &[] };
     let has_losses = counts.iter().any(|count| matches!(count.why, Subject::LostWrite(_)));
     let warns = !(warning.is_empty() && counts.is_empty());
+    let is_uneventful = kind == Kind::Consistency && !strip.has_marks();
+    let (rows, replaces_strip) = rows.unwrap_or_default();
     let is_long =
         now.text.chars().count() + other.as_ref().map_or(0, |(other, _)| other.text.chars().count()) > 7;
     html! {
-        <div class={classes!("meter", is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), has_losses.then_some("has-losses"))} data-meter={name}>
+        <div class={classes!("meter", is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), has_losses.then_some("has-losses"), is_uneventful.then_some("uneventful"))} data-meter={name}>
             <h2>{ title }</h2>
             <p class="meter-subtitle">
                 if let Kind::Latency { .. } = kind {
@@ -155,7 +171,8 @@ fn meter(
                 </span>
             </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
-            { self::strip(strip, kind, axis, handle) }
+            { rows }
+            if !replaces_strip { { self::strip(strip, kind, axis, handle) } }
             if kind == Kind::Throughput { { capacity::offer(handle) } }
         </div>
     }

@@ -12,6 +12,9 @@ texts! {
     SO_FAR = " so far";
     SET_CAPACITY = "Set a capacity";
     capacity_help(rate) = "Limit each node to {rate} messages per second, and replay the run";
+    BY_SHARD = "by shard";
+    BY_CLIENT = "by client";
+    run(letter) = "Run {letter}";
     WHY = "Why?";
     why_of(meter) = "{meter}: why?";
 }

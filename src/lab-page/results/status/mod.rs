@@ -23,14 +23,18 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
 
     let each: Html = lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, handle)).collect();
     let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
+    let restart = status::health::restart_label(lab.run(side));
     html! {
-        <section class={classes!("status", status::is_tall(lab.run(side)).then_some("tall"), status::can_heal(lab.run(side)).then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
+        <section class={classes!("status", restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), status::can_heal(lab.run(side)).then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row">
                 { each }
                 if lab.run(side).shows_shards() { { crate::follow::shards_button(lab, handle) } }
                 if reset::can_reset(&lab.workspace) {
                     <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
+                }
+                if let Some(label) = restart {
+                    <button type="button" class="pill" data-control="restart-replicas" onclick={handle.press(|lab, side| status::health::restart(&mut lab.workspace, side))}>{ label }</button>
                 }
                 if status::can_heal(lab.run(side)) {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} onclick={heal}>{ texts::HEAL }</button>

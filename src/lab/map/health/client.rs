@@ -2,13 +2,14 @@
 
 use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
 use netsplit_sim::history::{Operation, Outcome};
-use netsplit_sim::ids::OpId;
+use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;
 use super::writes::{Writes, is_write};
 use crate::run::Run;
 use crate::run::causes::Subject;
+use crate::run::causes::unserved::is_unserved;
 
 /// How long a stale read or a failure stays visible after the client is served properly again.
 pub(super) const LINGERS: Span = Span::from_s(1);
@@ -17,6 +18,10 @@ const FAILURE_LASTS: Span = Span::from_s(3);
 const LOSS_LASTS: Span = Span::from_s(8);
 /// Shorter than for a loss, because with last-write-wins it happens all the time.
 const OVERWRITE_LASTS: Span = Span::from_s(2);
+/// A client that can reach a shard counts as failing only if this many of its requests in a row have failed.
+const FAILURES_IN_A_ROW: usize = 12;
+/// How many of the latest requests are searched for those.
+const LOOK_BACK: usize = 5_000;
 
 /// In order of priority. Each names the operation that Why? explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,6 +150,7 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
         troubles.push(
             failure
                 .or_else(waiting)
+                .filter(|_| is_manual || !is_partly_served(run, client.id))
                 .or(latest.forged.filter(is_current).map(Trouble::Forged))
                 .or_else(|| own(&lost).map(|(op, writes)| Trouble::Lost { op, writes }))
                 .or(latest.stale.filter(is_current).map(Trouble::Stale))
@@ -152,4 +158,17 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
         );
     }
     troubles
+}
+
+/// Whether some shard still serves a client. Its failures are then shown on the other shards, and not on the client.
+fn is_partly_served(run: &Run, client: ClientId) -> bool {
+    let mut shards = run.shard_health.shards.iter().filter(|shard| shard.replicas > 0);
+    if !shards.any(|shard| shard.state.unserved.iter().any(|clients| !clients.contains(client))) {
+        return false;
+    }
+    let (now, latest) =
+        (run.session.now(), run.session.cluster().history().operations.iter().rev().take(LOOK_BACK));
+    let decided =
+        latest.filter(|one| one.client == client && (one.returned.is_some() || is_unserved(one, now)));
+    decided.take(FAILURES_IN_A_ROW).any(|one| !is_unserved(one, now))
 }

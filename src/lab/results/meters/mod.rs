@@ -8,6 +8,7 @@ pub mod numbers;
 mod pairing;
 pub(crate) mod picture;
 mod purpose;
+pub mod shards;
 pub(crate) mod speech;
 pub mod strips;
 #[cfg(test)]
@@ -27,6 +28,7 @@ use crate::run::side::{PerSide, Side};
 use crate::workspace::clock::Clock;
 use crate::workspace::runs::Runs;
 use numbers::{Count, Headline, Kind};
+use shards::{ByShard, Excluded};
 use speech::Speech;
 use strips::{Source, Strip};
 use timeline::{Flag, Windows};
@@ -52,6 +54,13 @@ impl Meter {
             && counts.is_empty()
             && !self.strip.has_marks()
     }
+
+    /// Says that its numbers leave out some shards, so that they are no longer metrics of the command line.
+    fn exclude(&mut self, shards: &str) {
+        self.subtitle = texts::excluding(&self.subtitle, shards);
+        self.headline.number.metric.clear();
+        self.headline.other.iter_mut().for_each(|(number, _)| number.metric.clear());
+    }
 }
 
 /// Everything that the page draws.
@@ -63,6 +72,8 @@ pub struct MetersView {
     pub meters: [Meter; 3],
     /// It goes above the others.
     pub throughput: Option<Meter>,
+    /// `None` without sharding.
+    pub by_shard: Option<ByShard>,
     /// Lost and overwritten writes of the whole run.
     pub counts: Vec<Count>,
     /// For screen readers. It changes only when a number changes meaningfully.
@@ -105,6 +116,8 @@ fn operation_of(subject: Subject) -> Option<OpId> {
 pub struct Meters {
     runs: PerSide<RunMeters>,
     speech: Speech,
+    /// Whether the availability of a sharded cluster has a row for each client, instead of each shard.
+    is_by_client: bool,
 }
 
 #[derive(Default)]
@@ -172,6 +185,10 @@ impl Meters {
         &self.runs[side].latencies_ms
     }
 
+    pub fn show_by_client(&mut self, is_by_client: bool) {
+        self.is_by_client = is_by_client;
+    }
+
     /// Switches the latency meter between writes and reads.
     pub fn swap_latency(&mut self, runs: &Runs) {
         for &side in runs.sides() {
@@ -209,6 +226,8 @@ impl Meters {
         let revision = run.session.edit_revision();
         run.previous_protocol.take_if(|previous| previous.revision != revision || is_comparing);
         let clients = run.names.clients.len();
+        let excluded = Excluded::of(run, windows.before, of_writes)
+            .filter(|_| !is_comparing && run.previous_protocol.is_none());
         let before = match (&run.previous_protocol, windows.before) {
             _ if is_comparing => None,
             (Some(previous), _) => {
@@ -220,6 +239,18 @@ impl Meters {
             }
         };
         let mut latest = headlines.pop().expect("there is at least one run");
+        let (mut latency_before, mut included) = (before.clone(), None);
+        if let Some(excluded) = &excluded {
+            let mut source = sources[0].clone();
+            excluded.remove_from(&mut source.requests, run);
+            [latest[0], ..] = numbers::headlines(&source, clients, &windows, of_writes);
+            included = Some(source.requests);
+            latency_before = windows.before.map(|window| {
+                let mut requests = run.session.requests(window);
+                excluded.remove_from(&mut requests, run);
+                Reading::of(&requests, clients, window)
+            });
+        }
         match (headlines.pop(), &before) {
             (Some(of_a), _) => latest.iter_mut().zip(of_a).for_each(|(b, a)| b.put_beside(a)),
             (None, Some(before)) => {
@@ -227,7 +258,8 @@ impl Meters {
                     Some(_) => texts::OLD_PROTOCOL.to_owned(),
                     None => timeline::before_label(run, before.window),
                 };
-                latest.iter_mut().for_each(|headline| headline.compare_with(before, &label));
+                latest[0].compare_with(latency_before.as_ref().unwrap_or(before), &label);
+                latest[1..].iter_mut().for_each(|headline| headline.compare_with(before, &label));
             }
             (None, None) => {}
         }
@@ -238,7 +270,7 @@ impl Meters {
         let previous = run.previous_protocol.as_ref().map_or(&[][..], |previous| &previous.requests);
         let drawing =
             strips::Drawing { axis, now, of_writes, scenario: run.session.scenario(), flags: &flags };
-        let mut strips = drawing.draw(&sources, previous, &latest[0]).into_iter();
+        let mut strips = drawing.draw(&sources, previous, included.as_deref(), &latest[0]).into_iter();
         let mut meters = latest.map(|headline| Meter {
             kind: headline.kind,
             subtitle: headline.kind.words()[2].to_owned(),
@@ -247,6 +279,10 @@ impl Meters {
         });
         purpose::adapt(&mut meters, runs, axis);
         meters.iter_mut().for_each(|meter| pairing::name_coverage(meter, &runs[Side::A].names, is_comparing));
+        if let Some(excluded) = excluded {
+            meters[0].exclude(&excluded.names);
+        }
+        let by_shard = shards::by_shard(runs, axis, &windows, self.is_by_client);
         let throughput = shows_load.then(|| throughput::meter(runs, &sources, &windows, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
         let spoken = self.speech.follow(
@@ -262,6 +298,7 @@ impl Meters {
             flags,
             meters,
             throughput,
+            by_shard,
             counts,
             spoken,
             offers_play: false,

@@ -1,7 +1,8 @@
 //! The meters in a saved picture: beside the map, in light colours, with a style sheet of their own.
 
 use super::numbers::Kind;
-use super::{Meter, MetersView};
+use super::strips::Strip;
+use super::{Meter, MetersView, shards};
 use crate::geometry::Size;
 use crate::markup::escaped;
 
@@ -16,7 +17,7 @@ const HEAD_HEIGHT: f64 = 68.0;
 const STYLE: &str = ".m text{font-size:13px;font-family:Georgia,serif;text-anchor:start;fill:#1d1c1a;stroke:none}.m .end{text-anchor:end}.m .middle{text-anchor:middle}\
 .m .title{font-size:20px;font-weight:600}.m .big{font-size:36px;font-weight:600}.m .was{font-size:18px;font-weight:400;fill:#55524b}\
 .m .latency{fill:#0b64a0}.m .good{fill:#00694d}.m text.stale,.m tspan.stale{fill:#8a5700}.m .failed,.m text.outage,.m .unserved{fill:#c22f17}.m .lost{fill:#7b2f9e}.m .kind{fill:#fff;font-size:10px}\
-.m path{stroke-linecap:round;stroke-linejoin:round}.m path.stale{fill:#f2ac1d}.m .waiting{fill:#ecb9b0}.m .served{fill:#cfe5da}.m path.outage{fill:#f3d5d0}\
+.m path{stroke-linecap:round;stroke-linejoin:round}.m path.stale{fill:#f2ac1d}.m .waiting{fill:#ecb9b0}.m .at-risk{fill:#f9dfa9}.m .served{fill:#cfe5da}.m path.outage{fill:#f3d5d0}\
 .m .line{fill:none;stroke:#0b64a0;stroke-width:3}.m .other{fill:none;stroke:#8d897f;stroke-width:2}.m .guide{stroke:#ddd7ca}.m .fresh{stroke:#00694d;stroke-width:4}\
 .m .rate{fill:none;stroke:#00694d;stroke-width:3}.m .offered{fill:none;stroke:#1d1c1a;stroke-width:1.5;stroke-dasharray:4 5}\
 .m .gesture,.m .election{stroke:#1d1c1a;stroke-width:1.5}.m .election{stroke-dasharray:3 4}";
@@ -38,6 +39,11 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
     for (x, label) in &view.ticks {
         out += &text(along(*x), 54.0, "middle", &escaped(label));
     }
+    let by_shard = view
+        .by_shard
+        .as_ref()
+        .filter(|rows| !rows.is_empty())
+        .map(|rows| shards::as_strip(rows, &view.flags));
     let each = (height - FLAGS_HEIGHT - MARGIN) / meters.len() as f64;
     for (index, meter) in meters.into_iter().enumerate() {
         let counts =
@@ -45,6 +51,7 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
         draw(
             &mut out,
             meter,
+            by_shard.as_ref().filter(|_| meter.kind == Kind::Availability).unwrap_or(&meter.strip),
             &counts.collect::<Vec<_>>().join(", "),
             FLAGS_HEIGHT + index as f64 * each,
             each,
@@ -79,7 +86,8 @@ fn text(x: f64, y: f64, class: &str, markup: &str) -> String {
 
 fn draw(
     out: &mut String,
-    Meter { kind, subtitle, headline, strip }: &Meter,
+    Meter { kind, subtitle, headline, .. }: &Meter,
+    strip: &Strip,
     counts: &str,
     top: f64,
     height: f64,

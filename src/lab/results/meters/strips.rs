@@ -29,11 +29,14 @@ const CLIENT_ROWS: usize = 4;
 const MOST_ROWS: usize = 9;
 /// A latency line is interrupted after this many slots without a success.
 const LONGEST_GAP: usize = 9;
+/// With sharding, a point of the latency line is the mean of this many slots, because each shard has its own latency.
+const POOLED_SLOTS: usize = 8;
 const LONGEST_NAME: usize = 7;
 /// The height of a label, in percent of the latency strip.
 const LABEL_HEIGHT: f64 = 17.0;
 
 /// The data of one run.
+#[derive(Clone)]
 pub(super) struct Source {
     pub(super) side: Side,
     pub(super) requests: Vec<Request>,
@@ -210,8 +213,15 @@ pub(super) struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    /// `previous` holds the requests that were made under the previous protocol.
-    pub(super) fn draw(&self, sources: &[Source], previous: &[Request], latency: &Headline) -> [Strip; 3] {
+    /// `previous` holds the requests that were made under the previous protocol, and `included` those that the latency meter
+    /// counts, if it leaves out some.
+    pub(super) fn draw(
+        &self,
+        sources: &[Source],
+        previous: &[Request],
+        included: Option<&[Request]>,
+        latency: &Headline,
+    ) -> [Strip; 3] {
         let groups = groups(self.scenario);
         let (mut consistency, mut availability) = (Strip::default(), Strip::default());
         let (is_comparing, mut labels) = (sources.len() > 1, Vec::new());
@@ -240,7 +250,10 @@ impl Drawing<'_> {
             }
         }
         (consistency.labels, availability.labels) = (labels.clone(), labels);
-        let mut strips = [self.latency(sources, previous, &groups, latency), consistency, availability];
+        let together = [all_clients(texts::EVERY_CLIENT, self.scenario)];
+        let lines = if self.scenario.partitioning.is_some() { &together[..] } else { &groups };
+        let mut strips =
+            [self.latency(sources, previous, included, lines, latency), consistency, availability];
         for strip in &mut strips {
             for flag in self.flags {
                 let class = if flag.is_election { "election" } else { "gesture" };
@@ -385,11 +398,13 @@ impl Drawing<'_> {
         &self,
         sources: &[Source],
         previous: &[Request],
+        included: Option<&[Request]>,
         groups: &[Group],
         headline: &Headline,
     ) -> Strip {
         let (kind, mut strip) = (usize::from(self.of_writes), Strip::default());
-        let last = sources.last().map_or(&[][..], |source| &source.requests);
+        let last = included.unwrap_or(sources.last().map_or(&[][..], |source| &source.requests));
+        let is_sharded = self.scenario.partitioning.is_some();
         let other = if sources.len() > 1 { &sources[0].requests } else { previous };
         let (mut points, mut is_out) = (Vec::new(), Vec::new());
         // By group: the latency at which its line ends, if that is in view.
@@ -410,6 +425,14 @@ impl Drawing<'_> {
                         );
                     }
                     if count > 0 {
+                        let earlier = if is_sharded {
+                            &slots[(index + 1).saturating_sub(POOLED_SLOTS)..index]
+                        } else {
+                            &[]
+                        };
+                        let pooled = earlier.iter().map(|slot| slot.latency[kind]);
+                        let (sum, count) =
+                            pooled.fold((sum, count), |all, one| (all.0 + one.0, all.1 + one.1));
                         points.push((class, index < joins_until, x + width / 2.0, sum / f64::from(count)));
                         joins_until = index + LONGEST_GAP;
                         *line_end = (x >= 0.0).then_some(sum / f64::from(count));
@@ -460,8 +483,13 @@ impl Drawing<'_> {
         for (class, joins, x, ms) in points {
             strip.point(class, joins, x, y(ms));
         }
-        let label =
-            |(name, number, ms): (String, Number, f64)| Label { y: y(ms), name, number: Some(number) };
+        // The one line of a sharded cluster has its number in the meter's head.
+        let has_numbers = !is_sharded || sources.len() > 1;
+        let label = |(name, number, ms): (String, Number, f64)| Label {
+            y: y(ms),
+            name,
+            number: has_numbers.then_some(number),
+        };
         strip.labels = spread(numbers.into_iter().map(label).collect());
         strip
     }

@@ -22,6 +22,8 @@ texts! {
     SERVED = "served within 1 s";
     FRESH = "fresh reads";
     without(quantity, clients) = "{quantity} without {clients}";
+    SHARD = "shard";
+    excluding(quantity, shards) = "{quantity}, excluding {shards}";
     now_with(quantity, clients) = "{quantity}, now with {clients}";
     both_without(warning, clients) = "{warning}; both without {clients}";
 
@@ -51,6 +53,7 @@ texts! {
     overwritten(count) = "{count} overwritten";
 
     ALL_CLIENTS = "All";
+    EVERY_CLIENT = "all clients";
     OUTAGE = "outage";
     WRITES = "writes";
     READS = "reads";

@@ -162,7 +162,11 @@ pub(super) fn gesture_flags(run: &Run, axis: Window) -> Vec<Flag> {
     flags
 }
 
+/// A sharded cluster has none, because each shard's row shows its own elections.
 pub(super) fn election_flags(run: &Run, axis: Window, side: Option<Side>) -> Vec<Flag> {
+    if run.session.scenario().partitioning.is_some() {
+        return Vec::new();
+    }
     let is_elected = run.session.profile().coordinator == Coordinator::ElectedLeader;
     let of_takeover = |(at, node): (Time, NodeId)| {
         let name = run.place_name(node.into());

@@ -1,6 +1,7 @@
 //! The status line under the map: one sentence about the state of the cluster and its cause.
 
 mod faults;
+pub mod health;
 mod load;
 mod seat;
 mod service;

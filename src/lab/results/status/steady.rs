@@ -5,7 +5,7 @@ use netsplit_sim::ids::{Endpoint, OpId};
 use netsplit_sim::time::Span;
 
 use super::trouble::{overwritten, stale_reads};
-use super::{Status, Tone, texts};
+use super::{Status, Tone, health, texts};
 use crate::map::round_trip::{RoundTrip, Write};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -27,12 +27,17 @@ pub(super) fn steady_state(run: &mut Run, is_after_drag: bool, writes: &[Write])
         return overwritten;
     }
     let Some(slowest) = writes.first() else {
-        return Status::new(Tone::Plain, texts::NO_RECENT_WRITE).about(why);
+        return health::layout(run)
+            .unwrap_or_else(|| Status::new(Tone::Plain, texts::NO_RECENT_WRITE))
+            .about(why);
     };
     if let Some(text) = long_wait(run, &slowest.trace).filter(|_| !is_after_drag) {
         return Status::new(Tone::Latency, text).about(why);
     }
     // With sharding, each key has its own path.
+    if let Some(layout) = health::layout(run) {
+        return layout.about(why);
+    }
     let trip = slowest.limit.filter(|_| !run.session.is_sharded());
     let text = match trip {
         Some(trip) => round_trip(run, trip),

@@ -234,12 +234,14 @@ fn among_nine_sharded_nodes_it_names_both_crashes_and_never_denies_a_failure() {
         assert!(lab.act(Action::Crash(NodeId(node))));
         for _ in 0..16 {
             play_on(&mut lab, 500);
-            let (text, run) = (said(&mut lab), lab.run(Side::A));
+            let status = lab.status(Side::A).expect("it is shown");
+            let (text, run) = (plain(&(status.text + &status.detail)), lab.run(Side::A));
             let mut requests = run.session.cluster().history().operations.iter();
             has_failed =
                 requests.any(|one| one.invoked.as_ms() > 4_000.0 && is_unserved(one, run.session.now()));
             assert!(!(has_failed && text.contains("no request is failing")), "{text}");
-            assert!(text.contains("n1") && (node == 0 || text.contains("n2")), "{text}");
+            let names_both = text.contains("n1") && (node == 0 || text.contains("n2"));
+            assert!(names_both || text.contains("lost its majority: only n"), "{text}");
         }
     }
     assert!(has_failed);

@@ -10,7 +10,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::faults::{took_over, under_fault, unreachable_from};
 use super::service::{Extent, Service};
-use super::{Status, Tone, texts};
+use super::{Status, Tone, health, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::causes::faults::Faults;
@@ -21,7 +21,11 @@ const RECENT: Span = Span::from_s(8);
 
 /// `None` while there is no fault and every request is served.
 pub(super) fn trouble(run: &mut Run) -> Option<Status> {
-    if let Some(status) = own_violation(run).or_else(|| losses(run)).or_else(|| forged_read(run)) {
+    if let Some(status) = own_violation(run)
+        .or_else(|| losses(run))
+        .or_else(|| forged_read(run))
+        .or_else(|| health::outage(run))
+    {
         return Some(status);
     }
     let (stale, overwritten, now) = (stale_reads(run), overwritten(run), run.session.now());
@@ -33,6 +37,9 @@ pub(super) fn trouble(run: &mut Run) -> Option<Status> {
         // Every Raft cluster starts with an election.
         let tone = if run.last_change() == Time::ZERO && why.is_none() { Tone::Plain } else { Tone::Failed };
         return Some(Status::new(tone, without_leader(run, leaderless)).about(why_or_stale));
+    }
+    if let Some(status) = stale.is_empty().then(|| health::at_risk(run, example.is_some())).flatten() {
+        return Some(status);
     }
     let extent = unserved.as_ref().map(|(extent, _)| *extent);
     if let Some(status) = two_leaders(run).filter(|_| extent != Some(Extent::AllWrites)) {

@@ -13,6 +13,7 @@ use netsplit_sim::trace::DropCause;
 use super::bars::{Bar, Look};
 use super::blame::blame;
 use super::necessity::{Necessity, necessity};
+use super::shard::explain_shard;
 use super::symptom::Symptom;
 use super::timestamps::explain_inversion;
 use super::unserved::explain_unserved;
@@ -69,7 +70,11 @@ impl Why {
     pub(crate) fn explain(&mut self, run: &mut Run, side: Side, subject: Subject) -> Option<Explanation> {
         let (question, known) = (question(run, subject), &mut self.necessity[side]);
         known.take_if(|(asked, _)| *asked != question);
-        let find = || (question, necessity(run, Symptom::of(run, subject), question.1));
+        let find = || match subject {
+            // A shard's state already names its faults, so it needs no replays.
+            Subject::Shard(_) => (question, Necessity::Unknown),
+            _ => (question, necessity(run, Symptom::of(run, subject), question.1)),
+        };
         let necessity = &known.get_or_insert_with(find).1;
         let mut explanation = match subject {
             Subject::StaleRead(op) => explain_stale_read(run, op, necessity),
@@ -81,6 +86,7 @@ impl Why {
             }
             Subject::Unserved(op) => explain_unserved(run, op, necessity),
             Subject::Violation(checker) => explain_violation(run, checker, necessity),
+            Subject::Shard(key) => explain_shard(run, key),
         }?;
         blame(run, subject, &mut explanation, necessity);
         super::bars::arrange(&mut explanation.bars, run.session.now());

@@ -11,6 +11,7 @@ pub mod log_divergence;
 pub mod lost_writes;
 pub(crate) mod necessity;
 pub mod offer;
+mod shard;
 mod symptom;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -148,6 +149,7 @@ fn moment_of(run: &mut Run, subject: Subject) -> Option<Time> {
             let acknowledged = returned(run, op).max(returned(run, overwrite.by));
             acknowledged.max(Some(run.time_of(overwrite.event)))
         }
+        Subject::Shard(_) => None,
         // Its witness is the first loss, but the panel lists all of them.
         Subject::Violation(name) if name == Promise::NoLostWrites.checker() => None,
         Subject::Violation(name) => witness(run, name)?.at,

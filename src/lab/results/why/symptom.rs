@@ -35,7 +35,7 @@ impl Symptom {
             | Subject::LostWrite(op)
             | Subject::OverwrittenWrite(op)
             | Subject::Unserved(op) => run.operation(op).copied(),
-            Subject::Violation(_) => None,
+            Subject::Violation(_) | Subject::Shard(_) => None,
         };
         let was_forged = request.is_some_and(|read| is_forged(run.session.cluster().history(), &read));
         Self { subject, request, was_forged }
@@ -86,7 +86,7 @@ impl Symptom {
                 run.update(Key(0));
                 run.writes_to_discard().is_some_and(|(_, writes)| writes.contains(&op))
             }
-            Subject::Unserved(_) | Subject::Violation(_) => is_unserved(&request, now),
+            Subject::Unserved(_) | Subject::Violation(_) | Subject::Shard(_) => is_unserved(&request, now),
         })
     }
 }

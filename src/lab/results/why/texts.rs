@@ -124,4 +124,31 @@ texts! {
     PRICE_CONSISTENCY = "It doesn’t guarantee linearizability.";
 
     throughput_is_limited(reason, advice) = " Throughput is limited, because {reason}. {advice}";
+
+    // Shards
+    KEY = "key";
+    shard_name(letter) = "Shard {letter}";
+    shard_is_unavailable(letter, keys) = "Shard {letter} is unavailable, with its {keys}";
+    shard_is_read_only(letter, keys) = "Shard {letter} can’t write its {keys}";
+    shard_is_unreadable(letter, keys) = "Shard {letter} can’t read its {keys}";
+    shard_serves_partly(letter) = "Shard {letter} serves only some requests";
+    shard_is_at_risk(letter) = "Shard {letter} has lost a replica";
+    SERVES_NOTHING = "serves no requests";
+    SERVES_ONLY_READS = "serves only reads";
+    SERVES_ONLY_WRITES = "serves only writes";
+    SERVES_PARTLY = "serves only some requests";
+    SERVES_WITH_FEWER = "serves with fewer replicas";
+    why_not_alone(role, needed, all, node) = "A shard’s {role} needs a majority: {needed} of its {all} replicas. {node} can’t tell whether the others have crashed or are only cut off. They might be accepting writes without it, so it must not serve alone.";
+    why_no_majority(role, needed, all) = "A shard’s {role} needs a majority: {needed} of its {all} replicas. No replica reaches that many. If a minority could serve, two of them could accept conflicting writes.";
+    why_election(role) = "The shard has no working {role}. Enough replicas are left to choose a new one, but they first wait for a timeout.";
+    why_no_leader(role) = "Only the shard’s {role} accepts writes. It has no working {role}, and no other replica takes over by itself.";
+    why_unstable(role) = "The shard keeps losing its {role} without a new fault, and its requests wait each time. Heartbeats may be lost or too late for the timeout.";
+    WHY_NO_BACKUP = "The primary acknowledges a write only once enough backups have it, and it reaches too few of them.";
+    WHY_NO_QUORUM = "A request needs replies from a quorum of the shard’s replicas, and too few of them can reach each other.";
+    WHY_DOWN = "No running node has the shard’s keys. The other nodes hold only other shards, so they can’t stand in for it.";
+    WHY_CUT_OFF = "The shard’s replicas can serve, but a request has to reach the right replica, and its response has to get back.";
+    WHY_HANDOVER = "The shard has stopped serving, so that a new shard can take over its keys. Requests wait until that handover finishes or is aborted.";
+    WHY_AT_RISK = "The remaining replicas are enough to serve, but the shard now tolerates fewer failures.";
+    WHY_REPAIR = "The controller has given up on a node. Other nodes copy the shard’s keys from the remaining replicas, which keep serving meanwhile.";
+    OTHER_SHARDS_SERVE = "Each shard has its own replicas, so other shards keep serving.";
 }

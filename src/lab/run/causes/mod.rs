@@ -4,12 +4,13 @@ pub(crate) mod faults;
 pub(crate) mod labels;
 pub(crate) mod losses;
 pub(crate) mod overload;
+mod shards;
 pub(crate) mod steps;
 pub(crate) mod texts;
 pub(crate) mod traces;
 pub(crate) mod unserved;
 
-use netsplit_sim::ids::{Endpoint, OpId};
+use netsplit_sim::ids::{Endpoint, Key, OpId};
 
 /// A link that a sentence or the map says is waited for, and the request whose trace shows that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,4 +33,6 @@ pub enum Subject {
     Unserved(OpId),
     /// The name of the checker.
     Violation(&'static str),
+    /// The shard that owns this key fails, or has lost a replica.
+    Shard(Key),
 }

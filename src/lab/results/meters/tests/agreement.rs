@@ -6,13 +6,15 @@ use netsplit_checkers::VerdictKind;
 use netsplit_protocols::wording::is_decision;
 use netsplit_scenario::metrics::meters::{DEADLINE, Window};
 use netsplit_sim::history::{CallKind, History, Many, Operation, Outcome};
-use netsplit_sim::ids::ClientId;
+use netsplit_sim::ids::{ClientId, Key};
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use crate::map::health::Trouble;
 use crate::map::picture::ClientMark;
 use crate::results::meters::numbers::{Count, Headline, Kind, Number};
+use crate::results::meters::shards::Excluded;
+use crate::results::meters::timeline::Windows;
 use crate::results::meters::{Meter, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -34,8 +36,12 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
     let run = lab.run(Side::A);
     let history = run.session.cluster().history();
     let place = format!("{} at {} ms", run.session.about().id, run.session.now().as_ms());
-    let facts = Facts { run, history, requests: requests(history), results, marks, place };
     let [latency, consistency, availability] = &view.meters;
+    let of_writes = latency.kind == Kind::Latency { of_writes: true };
+    let excluded = Excluded::of(run, Windows::of(&run.session, run.axis_span).before, of_writes);
+    let excluded =
+        excluded.filter(|_| latency.subtitle.contains("excluding")).map(|one| one.keys).unwrap_or_default();
+    let facts = Facts { run, history, requests: requests(history), excluded, results, marks, place };
     facts.assert_latency(latency);
     facts.assert_red_clients(&latency.headline);
     facts.assert_consistency(&consistency.headline);
@@ -46,6 +52,8 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
 /// An operation or a query.
 struct Request {
     client: ClientId,
+    /// `None` for a query.
+    key: Option<Key>,
     is_write: bool,
     called: Time,
     ended: Option<Time>,
@@ -64,6 +72,7 @@ impl Request {
 fn requests(history: &History) -> Vec<Request> {
     let single = history.operations.iter().filter(|one| one.query.is_none()).map(|one| Request {
         client: one.client,
+        key: Some(one.call.key()),
         is_write: one.call.kind() != CallKind::Read,
         called: one.invoked,
         ended: one.returned,
@@ -73,6 +82,7 @@ fn requests(history: &History) -> Vec<Request> {
     });
     let queries = history.queries.iter().map(|query| Request {
         client: query.client,
+        key: None,
         is_write: matches!(query.many, Many::Pair { .. }),
         called: query.invoked,
         ended: query.returned,
@@ -124,6 +134,8 @@ struct Facts<'a> {
     run: &'a Run,
     history: &'a History,
     requests: Vec<Request>,
+    /// By key: whether the latency meter says that it leaves out its shard.
+    excluded: Vec<bool>,
     results: Vec<(&'static str, VerdictKind)>,
     marks: Vec<ClientMark>,
     /// Starts the message of a failed assertion.
@@ -150,7 +162,9 @@ impl Facts<'_> {
     /// A refusal has no latency.
     fn latency_ms(&self, client: ClientId, of_writes: bool, window: Window) -> Option<f64> {
         let own = self.requests.iter().filter(|one| (one.client, one.is_write) == (client, of_writes));
-        let measured = own.filter(|one| one.succeeded && one.is_within(window));
+        let is_excluded =
+            |one: &Request| one.key.is_some_and(|key| self.excluded.get(key.0 as usize) == Some(&true));
+        let measured = own.filter(|one| one.succeeded && one.is_within(window) && !is_excluded(one));
         mean(measured.filter_map(|one| Some(one.ended?.since(one.called).as_ms())))
     }
 
@@ -191,6 +205,7 @@ impl Facts<'_> {
     }
 
     /// The meter counts the red clients. A client is red only if a request failed or is overdue, and always if its last one failed.
+    /// With sharding, that takes a dozen failures in a row.
     fn assert_red_clients(&self, latency: &Headline) {
         let (place, now, mut red) = (&self.place, self.run.session.now(), 0);
         for ClientMark { client, trouble, label, latency, .. } in &self.marks {
@@ -213,6 +228,8 @@ impl Facts<'_> {
                 let last = [ended().next_back(), ended().max_by_key(|one| one.returned_event)];
                 let has_failed =
                     last.iter().all(|one| one.is_some_and(|one| !is_served(one))) && last[0] == last[1];
+                let has_failed =
+                    has_failed && !(self.run.shows_shards() && ended().rev().take(12).any(is_served));
                 assert!(!has_failed, "{place}: {client:?} is not red after {:?}", last[0]);
             }
         }

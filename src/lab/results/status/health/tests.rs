@@ -1,0 +1,141 @@
+//! What the lab says and measures while shards fail.
+
+use netsplit_shards::health::Condition;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{ClientId, NodeId, SiteId};
+use netsplit_sim::sites::SiteAction;
+
+use super::{restart, restart_label};
+use crate::map::health::Trouble;
+use crate::page::emphasis::plain;
+use crate::results::meters::with_meters;
+use crate::results::status::tests::said;
+use crate::results::why::bars::Look;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
+use crate::shell::tests::{lab, play_on};
+use crate::{Lab, examples};
+
+fn six_shards() -> Lab {
+    let mut lab = lab();
+    lab.open_example(examples::place_of("six-shards"));
+    play_on(&mut lab, 3_000);
+    lab
+}
+
+/// Shard B has only n9 left.
+fn after_two_crashes() -> Lab {
+    let mut lab = six_shards();
+    for node in [0, 1] {
+        lab.act(Action::Crash(NodeId(node)));
+        play_on(&mut lab, 4_000);
+    }
+    lab
+}
+
+fn detail(lab: &mut Lab) -> String {
+    plain(&lab.status(Side::A).expect("the status line is shown").detail)
+}
+
+fn red_clients(lab: &Lab) -> Vec<u16> {
+    let is_red =
+        |client: &u16| lab.map(Side::A).client_trouble(ClientId(*client)).is_some_and(Trouble::is_unserved);
+    (0..3).filter(is_red).collect()
+}
+
+#[test]
+fn two_crashes_take_down_one_shard_and_restarting_both_brings_it_back() {
+    let mut lab = after_two_crashes();
+    let headline = lab.band_headline(Side::A).expect("it is sharded");
+    assert_eq!([headline.title, headline.aside], ["12 of 60 keys unavailable", "The other 48 still work."]);
+    assert_eq!(said(&mut lab), "Shard B has lost its majority: only n9 is left, and it needs 2 of 3.");
+    assert_eq!(detail(&mut lab), "Ada and Bo moved to other nodes.");
+    for _ in 0..10 {
+        play_on(&mut lab, 200);
+        assert_eq!(red_clients(&lab), [0; 0], "most of each client’s requests are served");
+    }
+    assert_eq!(restart_label(lab.run(Side::A)).as_deref(), Some("Restart both"));
+    lab.apply(|lab| restart(&mut lab.workspace, Side::A));
+    play_on(&mut lab, 6_000);
+    assert!(lab.run(Side::A).shard_health.shards.iter().all(|shard| shard.condition == Condition::Working));
+    assert_eq!(said(&mut lab), "Each shard has 1 leader and 2 followers, one at each site.");
+    assert_eq!(restart_label(lab.run(Side::A)), None);
+}
+
+#[test]
+fn why_says_which_faults_took_the_shard_down_and_why_one_replica_is_not_enough() {
+    let mut lab = after_two_crashes();
+    let subject = lab.status(Side::A).and_then(|status| status.why).expect("it offers Why?");
+    let why = lab
+        .apply(|lab| lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject))
+        .expect("it explains");
+    assert_eq!(why.title, "Shard B is unavailable, with its 12 keys");
+    let bars: Vec<(Look, &str)> = why.bars.iter().map(|bar| (bar.look, bar.text.as_str())).collect();
+    assert_eq!(
+        bars,
+        [(Look::Fault, "n1 is down"), (Look::Fault, "n2 is down"), (Look::Failed, "serves no requests")]
+    );
+    assert!(why.says.contains("2 of its 3 replicas") && why.says.contains("n9 can’t tell"), "{}", why.says);
+}
+
+#[test]
+fn one_crash_puts_its_shards_at_risk() {
+    let mut lab = six_shards();
+    lab.act(Action::Crash(NodeId(0)));
+    play_on(&mut lab, 7_000);
+    assert_eq!(said(&mut lab), "Shards A and B have lost a replica: n1 is down.");
+    assert!(detail(&mut lab).ends_with("Ada moved to n4."), "{}", detail(&mut lab));
+    assert_eq!(lab.band_headline(Side::A).expect("it is sharded").title, "2 shards at risk");
+}
+
+#[test]
+fn only_the_client_of_an_isolated_site_turns_red() {
+    let mut lab = six_shards();
+    lab.act(Action::Site(SiteId(2), SiteAction::CutOff));
+    play_on(&mut lab, 6_000);
+    assert_eq!(said(&mut lab), "Chie is cut off from every shard: Tokyo is isolated.");
+    assert_eq!(red_clients(&lab), [2]);
+}
+
+#[test]
+fn the_meters_have_a_row_for_each_shard_and_compare_the_latency_of_the_same_shards() {
+    let mut lab = after_two_crashes();
+    let view = lab.meters_view();
+    let [latency, ..] = &view.meters;
+    assert_eq!(latency.subtitle, "mean of writes, excluding B");
+    assert_eq!((latency.headline.number.tone, latency.headline.number.metric.as_str()), ("latency", ""));
+    assert_eq!(
+        latency.strip.labels.iter().map(|label| label.name.as_str()).collect::<Vec<_>>(),
+        ["all clients"]
+    );
+    assert!(
+        view.flags.iter().all(|flag| flag.label.starts_with("Crash")) && !view.flags.is_empty(),
+        "{:?}",
+        view.flags
+    );
+    let rows = &view.by_shard.as_ref().expect("it is sharded")[0].1;
+    let readings: Vec<&str> = rows.iter().take(3).map(|row| row.reading.as_str()).collect();
+    assert_eq!((rows.len(), readings), (6, vec!["2 of 3 up", "1 of 3 up", "2 of 3 up"]));
+    let (picture, _) = with_meters("", crate::geometry::Size { width: 800.0, height: 500.0 }, &view);
+    assert!(picture.contains("B 1 of 3 up") && picture.contains("no majority"));
+    lab.meters.show_by_client(true);
+    assert_eq!(lab.meters_view().by_shard, Some(Vec::new()));
+}
+
+#[test]
+fn a_prediction_hides_the_headline_about_failures() {
+    let mut lab = after_two_crashes();
+    lab.workspace.page.mode.hides_results = true;
+    assert!(lab.band_headline(Side::A).is_none_or(|headline| !headline.title.contains("unavailable")));
+}
+
+#[test]
+fn the_crash_of_a_leader_is_an_election_and_then_a_new_leader() {
+    let mut lab = six_shards();
+    let leader = lab.run(Side::A).shard_health.shards[0].state.leader.expect("A has a leader");
+    lab.act(Action::Crash(leader));
+    play_on(&mut lab, 50);
+    assert!(said(&mut lab).contains(" electing "), "{}", said(&mut lab));
+    play_on(&mut lab, 4_000);
+    assert!(detail(&mut lab).contains(" elected "), "{}", detail(&mut lab));
+}
