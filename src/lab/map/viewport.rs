@@ -14,6 +14,8 @@ use crate::workspace::Workspace;
 const SCALE: (f64, f64) = (0.002, 400.0);
 /// The highest scale at which coasts are still recognisable, in pixels per kilometre.
 const CLOSEST_MAP: f64 = 0.45;
+/// Positions are whole kilometres, so at a higher scale a dragged tile would move in visible steps.
+const CLOSEST_TILES: f64 = 1.0;
 
 /// The margin of the view that shows everything. It has room for the outermost cards, and on a wide map for dragging a
 /// site further away.
@@ -99,6 +101,8 @@ impl MapState {
         let mut view = View::fit(places, self.size, margin(map));
         if map.shows_world() {
             view.scale = view.scale.min(CLOSEST_MAP);
+        } else if map.is_tiled() {
+            view.scale = view.scale.min(CLOSEST_TILES);
         }
         (self.view, self.fitted) = (view, true);
     }

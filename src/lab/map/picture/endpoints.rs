@@ -180,7 +180,7 @@ impl<'a> Marks<'a> {
         let (value, holds, values) = self.held(node);
         let load = tiles::notable_load(map, node);
         let queue = match &load {
-            Some(load) if !map.run.session.is_sharded() => load.spoken(),
+            Some(load) if !map.run.shows_shards() => load.spoken(),
             _ if node.queue == 0 || map.is_tiled() => String::new(),
             _ => texts::queued(node.queue),
         };

@@ -91,9 +91,9 @@ pub(crate) struct Tiles {
 }
 
 impl Run {
-    /// A larger cluster is drawn as dots.
+    /// A protocol that divides the keys by itself has no shard map to draw, and a larger cluster is drawn as dots.
     pub(crate) fn wants_tiles(&self) -> bool {
-        self.session.is_sharded() && !is_large_cluster(self.frame.nodes.len())
+        self.session.scenario().partitioning.is_some() && !is_large_cluster(self.frame.nodes.len())
     }
 }
 
