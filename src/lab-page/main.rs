@@ -18,6 +18,7 @@ mod map;
 mod playback;
 mod present;
 mod results;
+mod ring;
 mod setup;
 pub(crate) mod sharding;
 mod share;

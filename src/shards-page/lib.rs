@@ -7,5 +7,8 @@ pub mod carried;
 pub mod chip;
 pub mod headline;
 pub mod key_dots;
+pub mod key_rows;
 pub mod load;
+pub mod move_meters;
+pub mod ring;
 pub mod tile;

@@ -10,8 +10,8 @@ pub mod load;
 pub mod moves;
 pub mod names;
 mod overview;
+pub mod ring;
 pub mod route;
-pub mod space;
 pub mod tile;
 
 pub use overview::{LabelledShard, Pointed, ShardReplica, Shards};

@@ -1,4 +1,4 @@
-//! Tests shard labels, load and the key space on hand-built frames.
+//! Tests shard labels and load on hand-built frames.
 
 use std::rc::Rc;
 

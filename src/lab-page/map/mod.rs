@@ -59,9 +59,9 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
     let middle = Point::new(size.width / 2.0, size.height / 2.0);
     let closer = handle.press(move |lab, side| lab.maps[side].zoom(middle, ZOOM));
     let further = handle.press(move |lab, side| lab.maps[side].zoom(middle, 1.0 / ZOOM));
-    let prefix = props.prefix;
+    let (prefix, has_ring) = (props.prefix, handle.look(|lab, side| lab.run(side).shows_ring()));
     html! {
-        <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
+        <section class={classes!("stage-frame", has_ring.then_some("with-ring"))} aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
             { props.band.clone() }
             <div class={classes!("stage", props.picture.is_tiled.then_some("with-tiles"))} id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"

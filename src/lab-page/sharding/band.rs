@@ -10,20 +10,23 @@ use web_sys::Element;
 use super::{card, texts};
 use crate::browser::diagram_input::watch;
 use crate::browser::platform::type_scale;
+use crate::ring;
 use crate::widgets::fields::typed;
 use crate::widgets::prelude::*;
 
 /// The width until the page has measured the band.
 const DEFAULT_WIDTH: u32 = 788;
-/// The room that the title leaves beside it, for an aside, for the selection's buttons, and for the field that finds a key.
+/// The room that the title leaves beside it, for an aside, for the selection's buttons, for the switch to the ring, and for the
+/// field that finds a key.
 const ASIDE_ROOM: f64 = 190.0;
 const BUTTONS_ROOM: f64 = 190.0;
+const SWITCH_ROOM: f64 = 110.0;
 const FIELD_ROOM: f64 = 48.0;
 
 /// Empty without sharding.
 pub(crate) fn band(handle: &Handle) -> Html {
     let is_sharded = handle.look(|lab, side| lab.run(side).shows_shards());
-    html! { if is_sharded { <Band handle={handle.clone()} /> } }
+    html! { if is_sharded { <Band handle={handle.clone()} />{ ring::beside_map(handle) } } }
 }
 
 #[component]
@@ -47,8 +50,12 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
     let run = lab.run(side);
     let (Some(line), Some(shards)) = (lab.band_headline(side), run.shards()) else { return html! {} };
     let controls = card::controls(lab, handle, &shards);
-    let beside =
-        [(!line.aside.is_empty(), ASIDE_ROOM), (controls.is_some(), BUTTONS_ROOM), (true, FIELD_ROOM)];
+    let beside = [
+        (!line.aside.is_empty(), ASIDE_ROOM),
+        (controls.is_some(), BUTTONS_ROOM),
+        (run.can_show_ring(), SWITCH_ROOM),
+        (true, FIELD_ROOM),
+    ];
     let taken: f64 =
         beside.iter().filter(|(is_there, _)| *is_there && width >= NARROW).map(|(_, room)| room).sum();
     let on_bar = handle.listen(|handle, input: Input| {
@@ -65,7 +72,7 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
         <div {class} ref={place} data-map-version={shards.map.version.to_string()} data-moves={shards.map.moves.len().to_string()}>
             { headline::view(&line, width - taken, band::headline_colour(run)) }
             if let Some(picture) = lab.sharding.bar(workspace, side, width) { { bar::view(&picture, spoken, Some(&on_bar)) } }
-            <div class="band-controls">{ controls.unwrap_or_default() }{ finder(handle) }</div>
+            <div class="band-controls">{ controls.unwrap_or_default() }{ ring::switch(handle) }{ finder(handle) }</div>
         </div>
     }
 }

@@ -1,7 +1,7 @@
 //! The share card: link, QR code, embed snippet, locks, files and pictures. It also handles files that are dropped on the page.
 
 mod clipboard;
-mod picture;
+pub(crate) mod picture;
 #[cfg(test)]
 mod tests;
 pub(crate) mod texts;

@@ -6,6 +6,8 @@ use netsplit_lab::map::flights::Flight;
 use netsplit_lab::map::pen::{COLOURS, PAPER, drawn};
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::markup::escaped;
+use netsplit_lab::share::pictures::stage_size;
+use netsplit_shards::ring::Ring;
 use yew::virtual_dom::VNode;
 
 use super::texts;
@@ -57,10 +59,10 @@ fn style() -> String {
     ["svg{", &colours.collect::<String>(), "}", STYLE, MARKS, &TILES.concat()].concat()
 }
 
-pub(super) fn svg(picture: &MapPicture, flights: &[Flight]) -> String {
+pub(crate) fn svg(picture: &MapPicture, flights: &[Flight], ring: Option<&Ring>) -> String {
     // The world map is a separate file, which the picture couldn't fetch.
     let picture = &MapPicture { map: None, ..picture.clone() };
-    let Size { width, height } = picture.size;
+    let Size { width, height } = stage_size(picture, ring);
     let style = style();
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" height=\"{height:.0}\">\
@@ -68,13 +70,15 @@ pub(super) fn svg(picture: &MapPicture, flights: &[Flight]) -> String {
         texts::A_CLUSTER,
         COLOURS[PAPER].1
     );
+    ring.into_iter().for_each(|ring| write(&netsplit_shards_page::ring::view(ring), &mut out));
+    out.push_str(&format!("<g transform=\"translate({:.0} 0)\">", width - picture.size.width));
     write(&ground(picture), &mut out);
     write(&lower_layer(picture, ""), &mut out);
     out.push_str("<g stroke-linejoin=\"round\" stroke-linecap=\"round\">");
     out.push_str(&drawn(|pen| flights.iter().for_each(|flight| message(flight, pen))));
     out.push_str("</g>");
     write(&endpoints(picture, "", None), &mut out);
-    out + "</svg>\n"
+    out + "</g></svg>\n"
 }
 
 /// Serialises a node, leaving out the parts that are only for interaction and screen readers.
@@ -137,7 +141,7 @@ mod tests {
         let mut flights = Vec::new();
         lab.map(Side::A).flights(&mut flights);
         picture.nodes[0].endpoint.name = "a<b>&\"c\"".to_owned();
-        let svg = svg(&picture, &flights);
+        let svg = svg(&picture, &flights, None);
         assert!(svg.contains("a&lt;b&gt;&amp;&quot;c&quot;") && !svg.contains("a<b"));
         for name in picture.nodes.iter().skip(1).map(|node| &node.endpoint.name) {
             assert!(svg.contains(&format!(">{name}")), "{name}");
@@ -157,7 +161,7 @@ mod tests {
         lab.open_example(netsplit_lab::examples::place_of("three-shards"));
         lab.resize(Size { width: 800.0, height: 380.0 });
         play(&mut lab, 100);
-        let svg = netsplit_svg::flatten(&svg(&lab.picture(Side::A), &[]));
+        let svg = netsplit_svg::flatten(&svg(&lab.picture(Side::A), &[], None));
         for part in [">n2</text>", ">C</text>", "fill=\"#1a6fb0\"", ">leader"] {
             assert!(svg.contains(part), "{part} in {svg}");
         }

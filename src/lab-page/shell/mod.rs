@@ -214,6 +214,7 @@ impl Component for Shell {
                         if has_tools { { time_bar() } }
                         if has_tools { { revision::offer(&lab, &page) } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
+                        if has_tools && !lab.follow.is_open() { { crate::ring::meters(&page) } }
                         if lab.follow.is_open() { { follow::waterfall_frame(&page) } } else if lab.shows_meters() { <Meters handle={page.clone()} /> }
                         // Here they don't move the map when they come and go.
                         if has_tools { { notices() } }

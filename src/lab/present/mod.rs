@@ -16,7 +16,6 @@ pub mod views;
 
 use list::{ANSWERS, Hidden, Kind, Slide, View};
 use netsplit_scenario::model::{Bookmark, Scenario};
-use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 pub use preview::Draft;
 
@@ -77,9 +76,8 @@ pub struct Showing {
     pub is_live: bool,
     /// Until this time a press does not end the prediction, because a remote that bounces would give the answer away.
     pub(crate) bets_until_ms: Option<f64>,
-    /// For each run at its start: the last entry that every node knew to be committed, and the owner of each key.
+    /// For each run at its start: the last entry that every node knew to be committed.
     pub(crate) committed: [u64; 2],
-    pub(crate) owners: [Vec<NodeId>; 2],
     /// The keys that were forwarded to the scenes page, where a scene plays. That page reports when the scene has finished.
     pub scene_keys: Vec<&'static str>,
     pub(crate) is_scene_finished: bool,

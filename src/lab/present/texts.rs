@@ -28,5 +28,4 @@ texts! {
     OUTCOME_IS_SHOWN = "The outcome is revealed, and the run continues";
     LAST_RUN = "That was the last slide";
 
-    keys_moved(moved, all) = "{moved} of {all} keys moved";
 }

@@ -5,4 +5,5 @@ pub mod band;
 pub mod gestures;
 pub mod membership;
 pub mod moves;
+pub mod ring;
 pub(crate) mod texts;

@@ -5,7 +5,7 @@ use netsplit_scenario::link::percent_encoded;
 use netsplit_sim::time::Time;
 
 use super::files::file_name;
-use super::pictures::DrawMap;
+use super::pictures::{DrawMap, of_stage};
 use super::qr_code::code;
 use crate::map::MapState;
 use crate::map::picture::MapPicture;
@@ -57,9 +57,11 @@ impl Handout<'_> {
     pub(crate) fn of_run(self, run: &Run, map: &MapPicture, spacetime: &SpaceTime) -> Effect {
         let Self { lines, address, draw, key } = self;
         let words = lines.iter().map(|line| escaped(line)).collect::<Vec<_>>().join("<br>");
-        let [map_image, diagram] =
-            [netsplit_svg::flatten(&draw(map, &[])), spacetime.slide(Vec::new(), super::texts::DIAGRAM).0]
-                .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));
+        let [map_image, diagram] = [
+            netsplit_svg::flatten(&of_stage(draw, run, true, map, &[]).0),
+            spacetime.slide(Vec::new(), super::texts::DIAGRAM).0,
+        ]
+        .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));
         let key: String = key.iter().map(|(mark, means)| format!("<b>{mark}:</b> {means}<br>")).collect();
         let squares = code(&address).map(|code| {
             format!("<svg viewBox=\"0 0 {0} {0}\"><path d=\"{1}\"/></svg>", code.side, code.path)

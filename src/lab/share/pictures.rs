@@ -1,5 +1,6 @@
 //! Makes a picture with a caption of the map or the space-time diagram, to save or to copy.
 
+use netsplit_shards::ring::Ring;
 use netsplit_sim::ids::OpId;
 
 use super::captioned::captioned;
@@ -13,12 +14,36 @@ use crate::page::effect::Effect;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::setup::headline::sentence;
+use crate::sharding::ring::ring;
 use crate::units;
 use crate::views::spacetime::SpaceTime;
 use crate::workspace::Workspace;
 
-/// Draws the map and its messages as SVG with a style sheet. The page provides it, because the page has the styles.
-pub type DrawMap = fn(&MapPicture, &[Flight]) -> String;
+/// Draws the map and its messages as SVG with a style sheet, to the right of the ring if there is one. The page provides it,
+/// because the page has the styles.
+pub type DrawMap = fn(&MapPicture, &[Flight], Option<&Ring>) -> String;
+
+/// The ring in a saved picture, whatever its size on the page.
+const RING: Size = Size { width: 560.0, height: 420.0 };
+
+/// The map with the ring that the run shows, and their size.
+pub(crate) fn of_stage(
+    draw: DrawMap,
+    run: &Run,
+    shows_results: bool,
+    map: &MapPicture,
+    flights: &[Flight],
+) -> (String, Size) {
+    let ring = ring(run, shows_results, RING);
+    (draw(map, flights, ring.as_ref()), stage_size(map, ring.as_ref()))
+}
+
+pub fn stage_size(map: &MapPicture, ring: Option<&Ring>) -> Size {
+    ring.map_or(map.size, |ring| Size {
+        width: ring.width + map.size.width,
+        height: ring.height.max(map.size.height),
+    })
+}
 
 /// The diagram as it was last updated, as a slide. `witness` are the operations to mark.
 pub(crate) fn of_diagram(run: &Run, spacetime: &SpaceTime, witness: Vec<OpId>) -> Picture {

@@ -208,12 +208,10 @@ impl Lab {
     pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
         let (picture, mut flights) = (self.picture(side), Vec::new());
         self.map(side).flights(&mut flights);
-        let map = draw(&picture, &flights);
-        let (svg, size) = if self.shows_meters() {
-            with_meters(&map, picture.size, &self.still_meters())
-        } else {
-            (map, picture.size)
-        };
+        let (map, size) =
+            pictures::of_stage(draw, self.run(side), self.workspace.shows_results(side), &picture, &flights);
+        let (svg, size) =
+            if self.shows_meters() { with_meters(&map, size, &self.still_meters()) } else { (map, size) };
         pictures::Picture::new(&self.workspace, side, &svg, size)
     }
 

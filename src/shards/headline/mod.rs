@@ -54,7 +54,7 @@ pub fn overview(shards: &Shards<'_>, form: Form) -> Headline {
     let keys = units::count(shards.map.owners.len() as u64, "key");
     if form == Form::Ring {
         let title = texts::keys_on_nodes(keys, units::count(shards.map.nodes.len() as u64, "node"));
-        return Headline { title, ..Headline::default() };
+        return Headline { title, aside: texts::CLICK_A_KEY.to_owned(), ..Headline::default() };
     }
     let title = texts::keys_in_shards(keys, units::count(shards.shards.len() as u64, "shard"));
     Headline { title, aside: texts::CLICK_A_SHARD.to_owned(), ..Headline::default() }

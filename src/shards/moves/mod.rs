@@ -8,6 +8,7 @@ pub(crate) mod tests;
 mod texts;
 mod wording;
 
+use netsplit_protocols::partitioning::ring;
 use netsplit_scenario::Session;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::{Move, ShardState};
@@ -15,7 +16,7 @@ use netsplit_sim::time::Span;
 
 use crate::Shards;
 pub use change::{Alternative, Cause, Change, VIRTUAL_NODES};
-pub use node::{Dot, DotState, NodeKeys, node_colour};
+pub use node::{DOTTED_KEYS, Dot, DotState, NodeKeys, node_colour};
 pub use wording::{Meters, Tally, headline};
 
 /// A finished change is recent for this long after it began.
@@ -33,6 +34,8 @@ pub struct Moves {
     pub members: Vec<NodeId>,
     /// Whether the scheme puts nodes on a ring.
     pub has_ring: bool,
+    /// Whether every key ends up on the next node clockwise. A load limit or a manual move makes exceptions.
+    pub follows_ring: bool,
     pub is_replicated: bool,
 }
 
@@ -68,12 +71,16 @@ impl Moves {
         let steps = session.scenario().script.partition_point(|step| step.at <= now);
         if self.version != Some((map.version, steps)) {
             let (keys, change) = change::last(session, map, steps);
+            let has_ring = !map.picture.points.is_empty() && map.picture.places.len() == keys.len();
+            let is_next =
+                |(key, hash): (&KeyMove, &u64)| ring::owner(&map.picture.points, *hash) == Some(key.to);
             *self = Self {
+                follows_ring: has_ring && keys.iter().zip(map.picture.places.iter()).all(is_next),
                 version: Some((map.version, steps)),
                 keys,
                 change,
                 members: map.nodes.clone(),
-                has_ring: !map.picture.points.is_empty() && map.picture.places.len() == map.owners.len(),
+                has_ring,
                 is_replicated: session.group_size() > 1,
             };
         }

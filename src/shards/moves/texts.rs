@@ -27,6 +27,7 @@ texts! {
     // The meters
     MODULO = "Modulo";
     HASH_RING = "Hash ring";
+    of_run(letter, scheme) = "{letter}: {scheme}";
     NODE = "node";
     when_nodes_become(before, verb, after) = "when {before} {verb} {after}";
     BECOME = "become";

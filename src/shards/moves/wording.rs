@@ -1,10 +1,12 @@
 //! The headline and the meters of a change.
 
+use netsplit_protocols::partitioning::About;
 use netsplit_scenario::describe::{Names, units};
 use netsplit_sim::ids::NodeId;
 
-use super::{Alternative, Cause, Change, KeyMove, Moves, texts};
+use super::{Alternative, Cause, Change, KeyMove, Moves, node_colour, texts};
 use crate::headline::Headline;
+use crate::names::Colour;
 
 /// Such as “5 of 24 keys move to n5”. A join or a leave keeps its headline until the next change.
 pub fn headline(moves: &Moves, names: &Names) -> Option<Headline> {
@@ -38,6 +40,9 @@ pub fn headline(moves: &Moves, names: &Names) -> Option<Headline> {
 /// The meters “Keys that move” and “Copied so far”.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Meters {
+    /// The colour of the node that gets all moving keys, if there is one.
+    pub colour: Option<Colour>,
+    pub is_one_run: bool,
     pub keys: usize,
     /// Such as “when 4 nodes become 5”.
     pub occasion: String,
@@ -53,28 +58,45 @@ pub struct Meters {
 pub struct Tally {
     pub scheme: String,
     pub moved: usize,
+    pub keys: usize,
 }
 
 impl Meters {
-    /// `None` unless a change is recent. `scheme` is the name of the run's own scheme.
-    pub fn of(moves: &Moves, names: &Names, scheme: &str) -> Option<Self> {
+    /// `None` unless a change is recent.
+    pub fn of(moves: &Moves, names: &Names, scheme: &About) -> Option<Self> {
         let change = moves.change.as_ref().filter(|change| change.is_recent)?;
         let to_copy = moves.keys.iter().filter(|key| key.gains_replica).count();
         let copied = moves.keys.iter().filter(|key| key.gains_replica && !key.is_pending).count();
-        let mut schemes = Vec::new();
+        let (mut schemes, keys) = (Vec::new(), moves.keys.len());
         if let Some((other, moved)) = change.alternative {
-            let other = if other == Alternative::Modulo { texts::MODULO } else { texts::HASH_RING };
-            schemes.push(Tally { scheme: scheme.to_owned(), moved: change.moved });
-            schemes.push(Tally { scheme: other.to_owned(), moved });
+            let name = |id: &str| match id {
+                _ if id == Alternative::Modulo.id() => texts::MODULO.to_owned(),
+                _ if id == Alternative::Ring.id() => texts::HASH_RING.to_owned(),
+                _ => scheme.title.to_owned(),
+            };
+            schemes.push(Tally { scheme: name(scheme.id), moved: change.moved, keys });
+            schemes.push(Tally { scheme: name(other.id()), moved, keys });
         }
         (to_copy > 0 || !schemes.is_empty()).then(|| Self {
-            keys: moves.keys.len(),
+            colour: if let [node] = change.receivers[..] { Some(node_colour(node)) } else { None },
+            is_one_run: true,
+            keys,
             occasion: occasion(moves, change),
             schemes,
             copied,
             to_copy,
             meanwhile: meanwhile(moves, change, names, copied == to_copy),
         })
+    }
+
+    /// One row for each run of a comparison. `None` unless a node has joined or left in both.
+    pub fn beside(self, other: Self) -> Option<Self> {
+        let row = |letter: &str, run: &Self| {
+            run.schemes.first().map(|own| Tally { scheme: texts::of_run(letter, &own.scheme), ..*own })
+        };
+        let schemes = vec![row("A", &self)?, row("B", &other)?];
+        let occasion = if self.occasion == other.occasion { other.occasion } else { String::new() };
+        Some(Self { is_one_run: false, schemes, occasion, to_copy: 0, ..self })
     }
 }
 

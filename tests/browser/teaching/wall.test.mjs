@@ -97,8 +97,8 @@ test('ring against modulo: the keys that moved are drawn and counted', async () 
   await give(page);
   const [ring, modulo] = (await page.locator('.wall-moved').allInnerTexts()).map((words) => Number.parseInt(words));
   assert.ok(ring > 0 && modulo > 2 * ring, `${ring} and ${modulo}`);
-  assert.equal(await page.locator('[data-when="after"] .moved').count(), ring + modulo);
-  assert.equal(await page.locator('[data-when="before"] .wall-keys:not(:has(.moved))').count(), 2);
+  assert.equal(await page.locator('.wall-view .key-dot.arrived').count(), ring + modulo);
+  assert.equal(await page.locator('.wall-view [data-ring]').count(), 1);
   await closePage(page);
 });
 

@@ -3,26 +3,27 @@
 use netsplit_lab::present::list::View;
 use netsplit_lab::present::views::{Keys, elections};
 use netsplit_lab::run::Run;
-use netsplit_lab::run::value_colours::HUES;
 use netsplit_lab::views::node_state::Overview;
 use netsplit_lab::views::node_state::log::Slot;
+use netsplit_shards::moves::NodeKeys;
+use netsplit_shards::names::COLOURS;
+use netsplit_shards_page::{key_rows, ring};
 
 use super::texts;
 use crate::map::background::ground;
 use crate::map::{endpoints, lower_layer};
-use crate::views::node_state::table::{hue, log_legend, table};
+use crate::views::node_state::table::{log_legend, table};
 use crate::views::texts::TIMER_LEGEND;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::px;
 
 #[component]
 pub(super) fn BeforeAfter(HandleProps { handle }: &HandleProps) -> Html {
     let titles = handle.write().side_titles();
     let lab = &*handle.read();
     let (present, sides) = (&lab.present, lab.workspace.runs.sides());
-    let is_revealed = !present.waits();
-    let before = use_memo((present.entries_shown(), present.asked_at(), sides.len(), is_revealed), |_| {
-        let copy = |side: &Side| is_revealed.then(|| present.run_at_question(lab.run(*side))).flatten();
+    let has_before = !present.waits() && present.showing().view != View::Keys;
+    let before = use_memo((present.entries_shown(), present.asked_at(), sides.len(), has_before), |_| {
+        let copy = |side: &Side| has_before.then(|| present.run_at_question(lab.run(*side))).flatten();
         sides.iter().map(copy).collect::<Vec<_>>()
     });
     let view = present.showing().view;
@@ -30,7 +31,7 @@ pub(super) fn BeforeAfter(HandleProps { handle }: &HandleProps) -> Html {
         let (run, before) = (lab.run(side), before.as_ref());
         let content = match view {
             View::Logs => logs(lab, side, before),
-            View::Keys => keys(lab, side, before),
+            View::Keys => keys(lab, run),
             _ => votes(run, before),
         };
         html! { <section>{ for titles.iter().map(|titles| html! { <h2>{ titles[side as usize].clone() }</h2> }) }{ content }</section> }
@@ -92,29 +93,22 @@ fn has_no_op(overview: &Overview) -> bool {
     overview.has_slot(|slot| matches!(slot, Slot::Entry(entry) if entry.text == "no-op"))
 }
 
-fn keys(lab: &Lab, side: Side, before: Option<&Run>) -> Html {
-    let run = lab.run(side);
-    let Some(now) = lab.present.keys(run, side) else { return texts::HAS_NO_SHARDS.into() };
+/// The picture marks where each key came from, so it needs no earlier copy beside it.
+fn keys(lab: &Lab, run: &Run) -> Html {
+    let Some(Keys { says, ring, nodes }) = lab.present.keys(run, lab.is_comparing()) else {
+        return texts::HAS_NO_SHARDS.into();
+    };
+    let count = |(name, keys): &(String, NodeKeys)| html! { <span class={keys.colour.class()}><b>{ name }</b>{ " " }{ &keys.label }</span> };
+    let spoken: Vec<String> = nodes.iter().map(|(name, keys)| format!("{name}: {}", keys.label)).collect();
     html! {
         <>
-            { states(run, before, |run| lab.present.keys(run, side).as_ref().map(dots).unwrap_or_default()) }
-            <p class="wall-nodes">{ for (0_u16..).zip(&run.names.nodes).take(HUES.into()).map(|(node, name)| html! { <span class={hue(node)}>{ name }</span> }) }</p>
-            <p class="wall-moved">if !lab.present.hides() { { now.says } }</p>
+            if let Some(ring) = ring {
+                <svg class="wall-keys" viewBox={format!("0 0 {} {}", ring.width, ring.height)} role="img" aria-label={spoken.join(". ")}>{ ring::view(&ring) }</svg>
+                <p class="wall-nodes" aria-hidden="true">{ for nodes.iter().filter(|_| nodes.len() <= COLOURS).map(count) }</p>
+            } else {
+                { key_rows::view(&nodes, &spoken.join(". ")) }
+            }
+            <p class="wall-moved">{ says }</p>
         </>
-    }
-}
-
-fn dots(keys: &Keys) -> Html {
-    let size = (40.0 / libm::sqrt(keys.keys.len() as f64)).min(7.0);
-    html! {
-        <svg class="wall-keys" viewBox="-112 -112 224 224" role="img" aria-label={keys.says.clone()}>
-            if !keys.points.is_empty() { <circle class="round" r="100" /> }
-            { for keys.points.iter().map(|(at, node)| html! {
-                <line class={hue(node.0)} x1={px(95.0 * at.x)} y1={px(95.0 * at.y)} x2={px(109.0 * at.x)} y2={px(109.0 * at.y)} />
-            }) }
-            { for keys.keys.iter().map(|(at, node, has_moved)| html! {
-                <circle class={classes!(hue(node.0), has_moved.then_some("moved"))} cx={px(100.0 * at.x)} cy={px(100.0 * at.y)} r={px(size)} />
-            }) }
-        </svg>
     }
 }

@@ -29,7 +29,7 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row">
                 { each }
-                if lab.run(side).shows_shards() { { crate::follow::shards_button(lab, handle) } }
+                if lab.run(side).shows_shards() { { crate::ring::try_button(lab, handle).unwrap_or_else(|| crate::follow::shards_button(lab, handle)) } }
                 if reset::can_reset(&lab.workspace) {
                     <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
                 }

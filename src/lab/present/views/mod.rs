@@ -1,21 +1,18 @@
-//! Large views for a projector: the logs of all nodes, their election timers and votes, and which keys have moved. Each can
-//! also be drawn for the moment of the question, so that a reveal shows before and after.
+//! Large views for a projector: the logs of all nodes, their election timers and votes, and which keys have moved. The first
+//! two can also be drawn for the moment of the question, so that a reveal shows before and after.
 
 pub mod diagram;
 #[cfg(test)]
 pub(super) mod tests;
 
-use std::f64::consts::TAU;
-
 use netsplit_scenario::model::Bookmark;
 use netsplit_sim::frame::NodeFrame;
-use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
+use super::Present;
 use super::list::Hidden;
-use super::{Present, texts};
 use crate::describe;
-use crate::geometry::Point;
 use crate::run::Run;
 use crate::run::selection::Pointed;
 use crate::run::side::Side;
@@ -25,25 +22,24 @@ use crate::views::node_state::log::Slot;
 use crate::views::replicas::log::Logs;
 use crate::workspace::Workspace;
 use netsplit_shards::Shards;
-use netsplit_shards::space::{points, turn};
+use netsplit_shards::health::Health;
+use netsplit_shards::moves::{self, NodeKeys};
+use netsplit_shards::ring::{Focus, Ring, Source, short_name};
 
 /// As many logs and entries as can be read from the back of a room.
 const LOGS: usize = 7;
 const ENTRIES: u64 = 8;
 
-/// Coordinates are between -1 and 1.
-pub struct Keys {
-    pub says: String,
-    /// Each key's position, its owner, and whether the owner has changed since the start.
-    pub keys: Vec<(Point, NodeId, bool)>,
-    /// The positions of the nodes on a ring. Empty for other schemes, whose keys are drawn in rows.
-    pub points: Vec<(Point, NodeId)>,
-}
+/// The width and height of the ring, alone and in a comparison. It is scaled up from there, so that the back row can read it.
+const RINGS: [(f64, f64); 2] = [(520.0, 345.0), (320.0, 320.0)];
 
-fn owners(run: &Run) -> Vec<NodeId> {
-    let Some(Shards { map, .. }) = Shards::of(&run.frame, Pointed::default()) else { return Vec::new() };
-    let owner = |shard: &u16| map.shards.get(usize::from(*shard))?.members.first().copied();
-    map.owners.iter().map(|shard| owner(shard).unwrap_or(NodeId(0))).collect()
+pub struct Keys {
+    /// Such as “6 of 24 keys moved to n4”. Empty until something moves.
+    pub says: String,
+    /// `None` if the scheme has no ring.
+    pub ring: Option<Ring>,
+    /// The short name and the keys of each node, without those on standby.
+    pub nodes: Vec<(String, NodeKeys)>,
 }
 
 fn listed(run: &Run) -> Vec<&NodeFrame> {
@@ -51,7 +47,7 @@ fn listed(run: &Run) -> Vec<&NodeFrame> {
 }
 
 impl Present {
-    /// Remembers each run's commit index and key owners at the start of an entry, to show what changes.
+    /// Remembers each run's commit index at the start of an entry, to show what changes.
     pub(super) fn record_start(&mut self, workspace: &mut Workspace) {
         for &side in workspace.runs.sides() {
             workspace.runs[side].session.resume(u64::MAX);
@@ -59,7 +55,6 @@ impl Present {
             let run = &workspace.runs[side];
             let logs = Logs::of(run, &listed(run));
             self.showing.committed[side as usize] = logs.each().map(|log| log.committed).min().unwrap_or(0);
-            self.showing.owners[side as usize] = owners(run);
         }
         workspace.verify_link();
     }
@@ -108,28 +103,24 @@ impl Present {
         overview
     }
 
-    /// `None` if the data isn't sharded.
-    pub fn keys(&self, run: &Run, side: Side) -> Option<Keys> {
-        let map = Shards::of(&run.frame, Pointed::default())?.map;
-        let (now, before) = (owners(run), &self.showing.owners[side as usize]);
-        let on_ring = |share: f64| Point::new(libm::sin(TAU * share), -libm::cos(TAU * share));
-        let columns = (libm::ceil(libm::sqrt(now.len() as f64)) as usize).max(2);
-        let in_row = |place: usize| 2.0 * place as f64 / (columns - 1) as f64 - 1.0;
-        let key = |(key, owner): (usize, &NodeId)| {
-            let at = match map.picture.places.get(key).filter(|_| !map.picture.points.is_empty()) {
-                // Keys are spread over three lanes, because hash values cluster.
-                Some(place) => {
-                    Point::default().towards(on_ring(turn(*place)), 0.86 - 0.14 * (key % 3) as f64)
-                }
-                None => Point::new(in_row(key % columns), in_row(key / columns)),
-            };
-            (at, *owner, before.get(key).is_some_and(|before| before != owner))
+    /// `None` if the data isn't sharded. It shows only a change that follows the question.
+    pub fn keys(&self, run: &Run, is_comparing: bool) -> Option<Keys> {
+        let shards = Shards::of(&run.frame, Pointed::default())?;
+        let began = run.moves.change.as_ref().and_then(|change| change.at);
+        let is_hidden = self.hides() || began.is_some_and(|at| at < self.showing.begins);
+        let moves = &if is_hidden { run.moves.without_change() } else { run.moves.clone() };
+        let health = if self.hides() { &Health::default() } else { &run.shard_health };
+        let source = Source { shards: &shards, moves, health, names: &run.names, focus: Focus::default() };
+        let (width, height) = RINGS[usize::from(is_comparing)];
+        let node = |node: &NodeFrame| {
+            let keys = moves.node(node.id);
+            let is_shown = moves.members.contains(&node.id) || keys.has_changed();
+            is_shown.then(|| (short_name(run.names.node(node.id)), keys))
         };
-        let keys: Vec<_> = now.iter().enumerate().map(key).collect();
         Some(Keys {
-            says: texts::keys_moved(keys.iter().filter(|(.., has_moved)| *has_moved).count(), keys.len()),
-            keys,
-            points: points(map).into_iter().map(|(share, node, _)| (on_ring(share), node)).collect(),
+            says: moves::headline(moves, &run.names).unwrap_or_default().title,
+            ring: Ring::new(source, width, height),
+            nodes: run.frame.nodes.iter().filter_map(node).collect(),
         })
     }
 }

@@ -3,6 +3,7 @@
 mod faults;
 pub mod health;
 mod load;
+mod moves;
 mod seat;
 mod service;
 mod steady;
@@ -86,6 +87,9 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
     }
     let map = map.read(workspace);
     if let Some(status) = trouble.or_else(|| invitation(workspace).filter(|_| map.drag().is_none())) {
+        return Some(status);
+    }
+    if let Some(status) = moves::status(run) {
         return Some(status);
     }
     let (is_after_drag, writes) = (map.recent_drag().is_some(), map.recent_writes());

@@ -67,6 +67,20 @@ texts! {
     fault_and_stalled(fault) = "«{fault}», and a request⟦ that lost a message⟧ is still waiting.";
     fault_without_harm(fault) = "«{fault}», but no request is failing⟦ so far⟧.";
 
+    // A node joins or leaves
+    KEY = "key";
+    other_nodes(count) = "{count} other nodes";
+    takes_arcs(node, others) = "«{node} takes only the keys on its own arcs», from {others}.⟦ No other key moves.⟧";
+    takes_keys(node, others) = "«Keys move only to {node}», from {others}.";
+    passes_clockwise(node, others) = "«Only {node}’s keys move», clockwise to {others}.";
+    passes_keys(node, others) = "«Only {node}’s keys move», to {others}.";
+    bystanders_move(keys, verb, node) = "«{keys} {verb} between the other nodes», and not to or from {node}.";
+    MOVE = "move";
+    MOVES = "moves";
+    other_replicas_move(keys) = "This counts first replicas. Other replicas of {keys} move too.";
+    modulo_moves_more(before, after) = "Modulo moves more, because hash mod {before} and hash mod {after} often differ.";
+    modulo_keeps(before, after) = "A key stays only if its hash mod {before} and its hash mod {after} pick the same node.";
+
     // No faults
     STALE_FROM_LAG = "«Some reads are stale»: writes ⟦are acknowledged before they ⟧reach ⟦every replica⟧⦃some replicas late⦄.";
     STALE_FROM_LOSS = "«Some reads are stale», because a newer write was lost.";

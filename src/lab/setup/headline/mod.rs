@@ -208,6 +208,12 @@ impl Headline {
     }
 }
 
+/// Replays the run with another sharding scheme, as if it had been chosen in the sentence.
+pub fn try_scheme(workspace: &mut Workspace, id: &str) {
+    workspace.begin_undo_group();
+    sharding::shard_by(workspace, Side::A, Some(id));
+}
+
 /// Such as `Ada, Bo and Chie`.
 pub(crate) fn listed(names: &[String]) -> String {
     let (last, first) = names.split_last().map_or((None, names), |(last, first)| (Some(last), first));

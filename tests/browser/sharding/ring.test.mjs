@@ -1,4 +1,4 @@
-// The keys of a sharded cluster on the map. The counts are checked against the cluster natively (src/lab/map/keys/tests.rs).
+// The hash ring, and the keys that a change moves. The counts are checked against the cluster natively (src/shards/moves/tests.rs).
 
 import assert from 'node:assert/strict';
 
@@ -18,7 +18,8 @@ async function sharded(scheme, options = {}) {
   return page;
 }
 
-const dots = (page, which = '') => page.locator(`.keys > :not(.ring) > .key-dot${which}`);
+const dots = (page, which = '') => page.locator(`[data-ring] .key-dot${which}`);
+const headline = (page) => page.locator('[data-headline], [data-aside]').allTextContents();
 const finished = (page) => page.locator('[data-keys-moved][data-done="true"]');
 
 /** The pages ask for reduced motion, so the run waits for Play. */
@@ -30,21 +31,19 @@ async function change(page, button) {
 for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { width: 390, height: 844 }, touch: true }]]) {
   test(`on ${screen}, a node joins the ring and takes 6 of 24 keys while the run continues`, async () => {
     const page = await sharded('ring', options);
-    assert.equal(await dots(page).count(), 24);
-    assert.equal(await page.locator('[data-ring] .key-dot').count(), 24);
+    await control(page, 'show-ring').click();
+    await dots(page).nth(23).waitFor();
     const before = await run(page);
     await change(page, control(page, 'add-node'));
     await page.locator('[data-keys-moved="6"][data-done="false"]').waitFor();
     await finished(page).waitFor();
     await play(page, false);
     assert.ok((await run(page)).ns > before.ns);
-    assert.deepEqual(await finished(page).locator('.keys-title, .keys-comparison').allTextContents(), ['6 of 24 keys moved', 'Modulo would move 19.']);
-    assert.equal(await page.locator('.membership [role="status"]').textContent(), '6 of 24 keys moved. Modulo would move 19.');
-    assert.equal(await dots(page, '.moved').count(), 6);
-    assert.match(await page.getAttribute('[data-node="n4"]', 'aria-label'), /, 6 keys/);
-    // A phone has room for the dots only.
-    assert.equal(await page.locator('#stage').getByText('n4 · 6 keys').count(), options.touch ? 0 : 1);
-    assert.ok((await page.locator('[data-ring] .ring-arc.marked').count()) > 0);
+    assert.deepEqual(await headline(page), ['6 of 24 keys moved to n4', 'Modulo would move 19.']);
+    assert.equal(await finished(page).innerText(), '6 of 24 keys moved to n4. Modulo would move 19.');
+    assert.equal(await dots(page, '.arrived').count(), 6);
+    assert.match(await page.getAttribute('[data-node="n4"]', 'aria-label'), /6 keys/);
+    assert.ok((await page.locator('[data-ring] .ring-arc.moving').count()) > 0);
     assert.match(await page.locator('.headline h2').innerText(), /^4 nodes on three continents/);
     assert.deepEqual(await overlappingTexts(page), []);
     assert.deepEqual(await accessibilityProblems(page, '.stage-frame'), []);
@@ -53,13 +52,36 @@ for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { wid
   });
 }
 
-journey('under modulo most keys move when a node leaves, and undo takes that back', async () => {
+journey('a key on the ring names its node, and modulo moves more keys than the ring', async () => {
+  const page = await sharded('ring');
+  await control(page, 'show-ring').click();
+  const ring = control(page, 'ring');
+  const shows = (text) => page.locator(`[data-control="ring"][aria-valuetext^="${text}"]`).waitFor();
+  const dot = await dots(page).nth(6).boundingBox();
+  await page.mouse.click(dot.x + dot.width / 2, dot.y + dot.height / 2);
+  await shows('k7, hash at ');
+  await ring.press('ArrowRight');
+  await page.locator('[data-control="ring"]:not([aria-valuenow="7"])').waitFor();
+  await ring.press('Escape');
+  await shows('No key');
+  await change(page, control(page, 'add-node'));
+  await page.locator('[data-keys-moved="6"][data-done="true"]').waitFor();
+  await play(page, false);
+  assert.match(await page.locator('[data-meter="keys-moved"]').innerText(), /Hash ring\s+6 \(25%\)\s+Modulo\s+19 \(79%\)/);
+  await control(page, 'try-scheme').click();
+  await page.locator('[data-keys-moved="19"]').waitFor();
+  assert.equal(await page.locator('[data-ring]').count(), 0);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('under modulo most keys move when a node leaves, and undo takes that back', async () => {
   const page = await sharded('modulo');
   assert.equal(await page.locator('[data-ring]').count(), 0);
   await change(page, control(page, 'remove-node'));
   await finished(page).waitFor();
   await play(page, false);
-  const [title, comparison] = await finished(page).locator('.keys-title, .keys-comparison').allTextContents();
+  const [title, comparison] = await headline(page);
   assert.ok(Number.parseInt(title) > Number(/^A hash ring would move (\d+)\.$/.exec(comparison)[1]), `${title}: ${comparison}`);
   await control(page, 'remove-node').click();
   await page.locator('[data-notice]', { hasText: 'needs at least 2 nodes' }).waitFor();
@@ -80,7 +102,7 @@ test('in a comparison a node joins both runs', async () => {
   await closePage(page);
 });
 
-test('an embed without sites shows the keys and can add a node', async () => {
+test('an embed without sites can add a node', async () => {
   const link = linkOf(`
 keys = 24
 protocol = { name = "raft" }
@@ -93,7 +115,6 @@ clients = [{ name = "c1", x_km = -400 }]
   await change(page, control(page, 'add-node'));
   await page.locator('[data-keys-moved="12"]').waitFor();
   assert.equal(await page.locator('[data-node]').count(), 4);
-  assert.equal(await dots(page).count(), 24);
   assertClean(page);
   await closePage(page);
 });

@@ -1,0 +1,226 @@
+//! The ring's texts. They are placed in order of importance, and one that finds no free room is left out.
+
+use std::f64::consts::TAU;
+
+use netsplit_scenario::describe::{self, units};
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::Key;
+
+use super::positions::turn;
+use super::{Arc, Plan, Point, Ring, Source, count_keys, texts};
+use crate::health::Condition;
+use crate::moves::{Cause, DOTTED_KEYS};
+use crate::names::{Colour, text_width};
+
+/// With more keys than this to name, only the key in focus has a name.
+const NAMED_KEYS: usize = 24;
+/// With more moving arcs than this, their labels would hide which label belongs to which arc.
+const LABELLED_ARCS: usize = 8;
+/// The height of a line, in units of the font size.
+const LINE: f64 = 1.22;
+
+/// One line of text, centred on its point.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    pub text: String,
+    pub at: Point,
+    pub size: f64,
+    /// `note`, `plain`, `strong` or `bad`.
+    pub class: &'static str,
+    pub colour: Option<Colour>,
+}
+
+impl Label {
+    fn new(text: impl Into<String>, size: f64, class: &'static str) -> Self {
+        Self { text: text.into(), at: Point::default(), size, class, colour: None }
+    }
+
+    fn half_width(&self) -> f64 {
+        text_width(&self.text, self.size) / 2.0 + 3.0
+    }
+
+    fn half_height(&self) -> f64 {
+        LINE * self.size / 2.0
+    }
+
+    /// The point of its box that is nearest to another.
+    fn nearest(&self, to: Point) -> Point {
+        let within = |value: f64, middle: f64, half: f64| value.max(middle - half).min(middle + half);
+        Point {
+            x: within(to.x, self.at.x, self.half_width()),
+            y: within(to.y, self.at.y, self.half_height()),
+        }
+    }
+
+    pub(super) fn overlaps(&self, other: &Self) -> bool {
+        (self.at.x - other.at.x).abs() < self.half_width() + other.half_width() - 0.1
+            && (self.at.y - other.at.y).abs() < self.half_height() + other.half_height() - 0.1
+    }
+}
+
+/// Puts lines below each other, around a point.
+fn stack(lines: &mut [Label], middle: Point) {
+    let mut y = middle.y - lines.iter().map(Label::half_height).sum::<f64>();
+    for line in lines {
+        line.at = Point { x: middle.x, y: y + line.half_height() };
+        y += 2.0 * line.half_height();
+    }
+}
+
+impl Ring {
+    pub(super) fn add_labels(&mut self, plan: &Plan<'_>) {
+        let size = (self.radius / 9.5).clamp(14.0, 18.0);
+        let mut zero = Label::new(texts::HASH_ZERO, 14.0, "note");
+        zero.at = Point { x: self.centre.x + zero.half_width() + 2.0, y: self.at(0.0, self.reach + 13.0).y };
+        self.labels.push(zero);
+        let rule = if plan.source.moves.follows_ring { texts::EACH_KEY } else { texts::MOST_KEYS };
+        let each = plan.source.shards.map.picture.points.len() / plan.source.moves.members.len().max(1);
+        let points = texts::points_of_a_node(units::count(each as u64, texts::POINT));
+        self.spoken = texts::spoken(count_keys(self.keys.len()), rule.replace('\n', " "), &points);
+        match self.walk {
+            Some((key, ..)) => self.describe_key(plan, key, size),
+            None => self.explain(rule, if each > 1 { &points } else { "" }, size),
+        }
+        self.label_failures(plan, size);
+        self.label_moving_arcs(plan, size);
+        for transfer in self.transfers.clone() {
+            let copy = Label { colour: transfer.colour, ..Label::new(texts::COPY, size - 2.0, "plain") };
+            self.place(&mut [copy], f64::midpoint(transfer.from, transfer.to), self.reach + 11.0);
+        }
+        self.label_keys(size.min(16.0) - 1.0);
+    }
+
+    /// Writes as much of the rule into the middle as there is room for.
+    fn explain(&mut self, rule: &str, points: &str, size: f64) {
+        for (rule, points, size) in
+            [(rule, points, size), (rule, points, 14.0), (rule, "", 14.0), (texts::SHORT_RULE, "", 14.0)]
+        {
+            let mut lines: Vec<Label> = rule.lines().map(|line| Label::new(line, size, "note")).collect();
+            lines.extend(points.lines().map(|line| Label::new(line, 14.0, "note")));
+            stack(&mut lines, self.centre);
+            if lines.iter().all(|line| self.is_free(line)) {
+                return self.labels.append(&mut lines);
+            }
+        }
+    }
+
+    fn describe_key(&mut self, plan: &Plan<'_>, key: Key, size: f64) {
+        let Source { shards, moves, names, .. } = plan.source;
+        let (dot, state) = (&self.keys[key.0 as usize], moves.keys[key.0 as usize]);
+        let members = shards.map.owner(key).map_or(&[][..], |shard| &shard.members);
+        let mut holders: Vec<&str> = members.iter().take(3).map(|node| names.node(*node)).collect();
+        holders.extend((members.len() > 3).then_some("…"));
+        let hash = shards.map.picture.places[key.0 as usize];
+        let mut lines = vec![
+            Label { colour: dot.colour, ..Label::new(describe::key(key), 1.6 * size, "strong") },
+            Label::new(texts::hash_at(100.0 * turn(hash)), 14.0, "note"),
+            Label::new(texts::stored_on(holders.join(", ")), size, "plain"),
+        ];
+        if state.now != state.to {
+            lines.push(Label::new(texts::moving_to(names.node(state.to)), 14.0, "plain"));
+        } else if state.moves() {
+            lines.push(Label::new(texts::moved_from(names.node(state.from)), 14.0, "plain"));
+        }
+        match dot.condition {
+            Condition::Unavailable => lines.push(Label::new(texts::UNAVAILABLE, size, "bad")),
+            Condition::Partial => lines.push(Label::new(texts::PARTLY_AVAILABLE, 14.0, "bad")),
+            Condition::Working | Condition::AtRisk => {}
+        }
+        self.spoken_key = lines.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join(", ");
+        stack(&mut lines, self.centre);
+        self.labels.append(&mut lines);
+    }
+
+    /// Names each node that is down once, beside one of its virtual nodes.
+    fn label_failures(&mut self, plan: &Plan<'_>, size: f64) {
+        let Source { shards, names, .. } = plan.source;
+        for node in shards.frame.nodes.iter().filter(|node| node.status != Status::Up) {
+            let state = if node.status == Status::Paused { texts::PAUSED } else { texts::CRASHED };
+            let mut lines = [names.node(node.id), state].map(|text| Label::new(text, size - 2.0, "bad"));
+            let mut own =
+                plan.positions.points.iter().filter(|point| point.node == node.id).take(LABELLED_ARCS);
+            _ = own.any(|point| self.place(&mut lines, point.position, self.reach + 5.0));
+        }
+    }
+
+    fn label_moving_arcs(&mut self, plan: &Plan<'_>, size: f64) {
+        let Source { moves, names, .. } = plan.source;
+        let is_leave = moves.change.as_ref().is_some_and(|change| matches!(change.cause, Cause::Leave(_)));
+        let mut moving: Vec<Arc> = Vec::new();
+        for arc in self.arcs.iter().filter(|arc| arc.previous.is_some()) {
+            match moving.last_mut().filter(|last| last.to == arc.from) {
+                Some(last) => (last.to, last.moved) = (arc.to, last.moved + arc.moved),
+                None => moving.push(arc.clone()),
+            }
+        }
+        moving.retain(|arc| arc.moved > 0);
+        for arc in moving.iter().filter(|_| moving.len() <= LABELLED_ARCS) {
+            let route = match arc.previous {
+                Some((old, _)) if !is_leave => texts::from_node(names.node(old)),
+                _ => texts::to_node(names.node(arc.owner)),
+            };
+            let count =
+                Label { colour: arc.colour, ..Label::new(count_keys(arc.moved), size + 1.0, "strong") };
+            let mut lines = [count, Label::new(route, size - 1.0, "plain")];
+            let (middle, outside) = (f64::midpoint(arc.from, arc.to), self.reach + 13.0);
+            // Above and below the ring there is no room, so the label slides to the side.
+            let shifts =
+                (0..=16).map(|step| f64::from(step / 2) * if step % 2 == 0 { 0.013 } else { -0.013 });
+            let shift = shifts.into_iter().find(|shift| self.place(&mut lines, middle + shift, outside));
+            if let Some(shift) = shift.filter(|shift| shift.abs() > (arc.to - arc.from) / 2.0) {
+                let end = self.at(if shift > 0.0 { arc.to } else { arc.from }, self.reach + 5.0);
+                let [one, other] = lines.map(|line| line.nearest(end));
+                self.leaders.push((end, if one.distance(end) < other.distance(end) { one } else { other }));
+            }
+        }
+    }
+
+    /// Names the keys that move, or all keys while none does. Many keys have no dots, so each arc gets their count.
+    fn label_keys(&mut self, size: f64) {
+        if self.keys.len() > DOTTED_KEYS {
+            for arc in self.arcs.clone().iter().filter(|arc| arc.keys > 0) {
+                let count = Label { colour: arc.colour, ..Label::new(arc.keys.to_string(), size, "plain") };
+                if self.disc.is_some() || (arc.to - arc.from) * TAU * self.radius > 1.5 * size {
+                    self.place(&mut [count], f64::midpoint(arc.from, arc.to), -self.reach - 4.0);
+                }
+            }
+            return;
+        }
+        let has_moves = self.keys.iter().any(|dot| dot.moves);
+        let mut named = self.keys.clone();
+        named.retain(|dot| dot.moves == has_moves && !dot.is_dimmed);
+        for dot in named.iter().filter(|_| named.len() <= if has_moves { NAMED_KEYS / 2 } else { NAMED_KEYS })
+        {
+            let (size, class) = if has_moves { (size, "strong") } else { (13.0, "plain") };
+            let name = Label { colour: dot.colour, ..Label::new(describe::key(dot.key), size, class) };
+            self.place(
+                &mut [name],
+                dot.position,
+                dot.at.distance(self.centre) - self.radius - dot.radius - 1.0,
+            );
+        }
+    }
+
+    /// Puts lines at a position, beyond `outside`, if they fit there. A negative distance puts them inside the ring.
+    fn place(&mut self, lines: &mut [Label], position: f64, outside: f64) -> bool {
+        let half_width = lines.iter().map(Label::half_width).fold(0.0, f64::max);
+        let half_height: f64 = lines.iter().map(Label::half_height).sum();
+        let (across, down) = (libm::sin(TAU * position).abs(), libm::cos(TAU * position).abs());
+        let extent = half_width * across + half_height * down;
+        stack(lines, self.at(position, outside + extent.copysign(outside)));
+        let fits = lines.iter().all(|line| self.is_free(line));
+        if fits {
+            self.labels.extend_from_slice(lines);
+        }
+        fits
+    }
+
+    fn is_free(&self, label: &Label) -> bool {
+        let is_within = |middle: f64, half: f64, length: f64| middle >= half && middle + half <= length;
+        let mut dots = self.keys.iter().filter(|dot| dot.is_drawn);
+        is_within(label.at.x, label.half_width(), self.width)
+            && is_within(label.at.y, label.half_height(), self.height)
+            && !self.labels.iter().any(|other| other.overlaps(label))
+            && !dots.any(|dot| label.nearest(dot.at).distance(dot.at) < dot.radius)
+    }
+}
