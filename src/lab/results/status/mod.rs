@@ -13,6 +13,7 @@ pub(crate) mod texts;
 mod trouble;
 
 use netsplit_scenario::model::Lock;
+use netsplit_shards::load::capacity::is_bounded;
 use netsplit_sim::time::Time;
 
 use super::replay::Replay;
@@ -114,7 +115,9 @@ fn invitation(workspace: &Workspace) -> Option<Status> {
 pub fn long_note(workspace: &Workspace) -> Option<&str> {
     let run = &workspace.runs[Side::A];
     let is_shown = workspace.page.has_tools() && !workspace.runs.is_comparing() && !is_tall(run);
-    Some(note(run)).filter(|note| is_shown && note.chars().count() > SHORT_NOTE)
+    // An overload takes the status line from the start.
+    let longest = if is_bounded(run.session.scenario()) { 0 } else { SHORT_NOTE };
+    Some(note(run)).filter(|note| is_shown && note.chars().count() > longest)
 }
 
 /// The ticket shops take several sentences to explain.
