@@ -1,5 +1,7 @@
 //! The row of controls below the map: the load, the choice of keys, and the buttons that add and remove a node.
 
+#[cfg(test)]
+mod tests;
 mod texts;
 
 use netsplit_lab::load::{self, Slider, keys, nodes};

@@ -196,7 +196,7 @@ fn a_comparison_loads_both_runs_and_shows_both_rates() {
     lab.start_comparison();
     lab.dispatch(To::B, &|lab, side| keys::choose(&mut lab.workspace, side, "uniform"));
     set_load(&mut lab, 800.0);
-    lab.apply(|lab| lab.workspace.seek(Side::A, Time(4_000_000_000)));
+    lab.dispatch(To::A, &|lab, side| lab.workspace.seek(side, Time(4_000_000_000)));
     settle(&mut lab);
     let headline = meter(&mut lab).headline;
     let a = headline.other.expect("run A has a number").0.value();

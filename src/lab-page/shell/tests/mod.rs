@@ -146,6 +146,8 @@ const PARTS: &[(&str, Draw)] = &[
     ("caption", |handle| html! { <Caption handle={handle.clone()} /> }),
     ("status", |handle| html! { <crate::results::status::StatusLine handle={handle.to(To::A)} /> }),
     ("why", |handle| html! { <crate::results::status::WhyPanel handle={handle.to(To::A)} /> }),
+    ("controls", |handle| html! { <crate::load::ControlRow handle={handle.to(To::A)} /> }),
+    ("meters", |handle| html! { <crate::results::meters::Meters handle={handle.to(To::A)} /> }),
     ("follow", crate::follow::caption_frame),
     ("waterfall", crate::follow::waterfall_frame),
     (
