@@ -28,7 +28,8 @@ pub(crate) fn caption_frame(handle: &Handle) -> Html {
 /// The button beside the status line of a sharded cluster.
 pub(crate) fn shards_button(lab: &Lab, handle: &Handle) -> Html {
     html! {
-        if lab.workspace.can_follow_requests() && shards::is_offered(lab.run(Side::A)) {
+        // The sentences about the load need the whole line.
+        if lab.workspace.can_follow_requests() && !lab.workspace.shows_load() && shards::is_offered(lab.run(Side::A)) {
             <button type="button" class="pill main" data-control="follow" title={texts::FOLLOW_SAYS}
                 onclick={handle.press(|lab, _| lab.follow_through_shards())}>{ texts::FOLLOW }</button>
         }

@@ -26,7 +26,7 @@ fn slide(lab: &mut Lab, position: &str) {
 
 #[test]
 fn the_first_screen_has_one_button_until_it_is_clicked() {
-    let (mut lab, controls, meters) = shown(page("#/lab"), "closed");
+    let (mut lab, controls, meters) = shown(page("#/example/three-cities"), "closed");
     assert_eq!((&*controls, &*meters), ("load", "latency consistency availability"));
     load::toggle(&mut lab.workspace);
     play(&mut lab, 170);

@@ -11,6 +11,6 @@ texts! {
     too_many_nodes(most) = "A cluster can have at most {most} nodes.";
     LAST_NODE = "The last node can’t be removed.";
     UNLIMITED = "These nodes have unlimited capacity.";
-    AMPLE = "These nodes have more capacity than this load can use.";
+    AMPLE = "No load here can saturate these nodes.";
     capacity_is(rate, queue) = "Each node now processes {rate} messages per second, and queues up to {queue} requests.";
 }

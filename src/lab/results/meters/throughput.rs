@@ -175,7 +175,7 @@ fn strip(run: &Run, sources: &[Source], axis: Window, flags: &[Flag], mut labels
     let area = if own.is_empty() { String::new() } else { format!("{served}V100H{:.1}z", x(0)) };
     let mut strip = Strip::default();
     strip.paths.extend([
-        ("guide", format!("M0 {HEADROOM}H100M0 100H100")),
+        ("guide", "M0 100H100".to_owned()),
         ("served", area),
         ("waiting", short),
         ("other", line(&of_a, |one| one.served)),
@@ -185,7 +185,6 @@ fn strip(run: &Run, sources: &[Source], axis: Window, flags: &[Flag], mut labels
     let marks = flags.iter().filter(|flag| !flag.is_election);
     strip.paths.extend(marks.map(|flag| ("gesture", format!("M{:.1} 0V100", flag.x))));
     strip.paths.retain(|(_, path)| !path.is_empty());
-    strip.notes.push((0.0, 90.0, "scale", "0".to_owned()));
 
     if labels.len() > 2 && labels[2].y > labels[1].y {
         labels.swap(1, 2);
