@@ -4,6 +4,7 @@ mod faults;
 pub mod health;
 mod load;
 mod moves;
+mod scans;
 mod seat;
 mod service;
 mod steady;
@@ -87,8 +88,14 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
         return Some(Status::new(Tone::Plain, result).about(violation.or(why)));
     }
     let map = map.read(workspace);
-    if let Some(status) = trouble.or_else(|| invitation(workspace).filter(|_| map.drag().is_none())) {
-        return Some(status);
+    if trouble.is_some() {
+        return trouble;
+    }
+    if let Some(invitation) = invitation(workspace).filter(|_| map.drag().is_none()) {
+        return Some(match scans::sentence(run) {
+            Some(scans) => Status { detail: invitation.text, ..Status::new(Tone::Plain, scans) },
+            None => invitation,
+        });
     }
     if let Some(status) = moves::status(run) {
         return Some(status);

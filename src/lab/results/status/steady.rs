@@ -5,7 +5,7 @@ use netsplit_sim::ids::{Endpoint, OpId};
 use netsplit_sim::time::Span;
 
 use super::trouble::{overwritten, stale_reads};
-use super::{Status, Tone, health, texts};
+use super::{Status, Tone, health, scans, texts};
 use crate::map::round_trip::{RoundTrip, Write};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -25,6 +25,9 @@ pub(super) fn steady_state(run: &mut Run, is_after_drag: bool, writes: &[Write])
     }
     if let Some(overwritten) = overwritten(run).filter(|_| !is_after_drag) {
         return overwritten;
+    }
+    if let Some(scans) = scans::sentence(run).filter(|_| !is_after_drag) {
+        return Status::new(Tone::Plain, scans).about(why);
     }
     let Some(slowest) = writes.first() else {
         return health::layout(run)

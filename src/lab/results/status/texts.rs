@@ -134,5 +134,6 @@ texts! {
     IT_HAS_NO_SHARD = "it has no shard yet";
     had_enough(change) = "{change} can’t raise throughput: «every request was already served».";
     still_overloaded(reason) = "Throughput is still limited, because {reason}.";
+    scans_and_load(mean, shards, load) = "A scan contacts «{mean} of {shards} shards». The busiest has «{load} of the load».";
     busiest_node(busy) = "The nodes keep up with the load. The busiest one is {busy} busy.";
 }

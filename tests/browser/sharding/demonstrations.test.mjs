@@ -1,0 +1,189 @@
+// A lecturer's demonstrations of sharding. Each takes at most four clicks from the first screen, with no tab and no
+// scrolling at 1280x720. What the examples do is tested natively (static/examples.toml).
+
+import assert from 'node:assert/strict';
+
+import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, settled } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
+
+const site = useSite();
+
+const MOST_CLICKS = 4;
+const SCREEN = { width: 1280, height: 720 };
+const SIX_SHARDS = 'Six shards, three replicas each';
+const RANGE_OR_HASH = 'Range or hash sharding';
+
+/** Opens the first screen, and returns gestures that count their clicks and never scroll. */
+async function lecturer() {
+  // With reduced motion, every run would wait for a click on Play.
+  const page = await openPage(site.browser, `${site.url}#/lab`, { newcomer: true, viewport: SCREEN, reducedMotion: 'no-preference' });
+  await waitForApp(page);
+  let clicks = 0;
+
+  /**
+   * Waits for an element, and returns its box, which must be on the screen.
+   * @param {string} selector
+   * @param {string | RegExp} [hasText]
+   */
+  async function sees(selector, hasText) {
+    const element = page.locator(selector, { hasText }).first();
+    await element.waitFor();
+    const box = await element.boundingBox();
+    assert.ok(box && box.y >= 0 && box.y + box.height <= SCREEN.height + 1, `${selector} is at ${JSON.stringify(box)}`);
+    return box;
+  }
+
+  /**
+   * @param {string} selector
+   * @param {number[]} [at] The point in the element, as fractions of its width and height.
+   */
+  async function click(selector, [x, y] = [0.5, 0.5]) {
+    await settled(page);
+    const box = await sees(selector);
+    await page.mouse.click(box.x + box.width * x, box.y + box.height * y);
+    clicks += 1;
+  }
+
+  return {
+    page,
+    sees,
+    click,
+    /** @param {string} label */
+    async open(label) {
+      await control(page, 'example').selectOption({ label });
+      // One click opens the browser's menu, and another chooses the entry.
+      clicks += 2;
+      await sees('[data-headline]');
+    },
+    /** @param {string} scheme */
+    async shardBy(scheme) {
+      await click('#word-sharding');
+      await click(`[data-choice="${scheme}"]`);
+    },
+    /** @param {string} node */
+    async crash(node) {
+      // A node's name is above its chips.
+      await click(`[data-node="${node}"]`, [0.25, 0.12]);
+      await click('.menu [data-action="crash"]');
+    },
+    async finish() {
+      assert.ok(clicks <= MOST_CLICKS, `${clicks} clicks`);
+      assert.equal(await page.evaluate(() => scrollY), 0);
+      assert.equal(await page.locator('[data-control^="open-"][aria-expanded="true"]').count(), 0, 'no tab is open');
+      assertClean(page);
+      await closePage(page);
+    },
+  };
+}
+
+/** Waits until the throughput meter says that about this many requests a second are served. */
+function untilServed(page, rate) {
+  return page.waitForFunction((rate) => {
+    const served = Number(document.querySelector('[data-meter="throughput"] [data-window="meter"]')?.getAttribute('data-value'));
+    return Math.abs(served / rate - 1) < 0.05;
+  }, rate);
+}
+
+test('where a key lives', async () => {
+  const { open, click, sees, finish } = await lecturer();
+  await open(SIX_SHARDS);
+  await click('.key-space', [24.5 / 60, 0.6]);
+  await sees('[data-headline]', /^k25 → shard C → n[237], n[237], n[237]$/);
+  await finish();
+});
+
+test('how a request gets there', async () => {
+  const { open, click, sees, finish } = await lecturer();
+  await open(SIX_SHARDS);
+  await click('[data-control="follow"]');
+  await sees('[data-headline]', /writes k\d+ → shard [A-F] → n\d, n\d, n\d$/);
+  await sees('[data-hop="critical"]');
+  await finish();
+});
+
+test('range against hash', async () => {
+  const { open, shardBy, sees, finish } = await lecturer();
+  await open(RANGE_OR_HASH);
+  await sees('[data-status]', /scan contacts 1\.\d of/);
+  await shardBy('ring');
+  await sees('[data-status]', /scan contacts [34]\.\d of/);
+  await finish();
+});
+
+journey('a hot shard recovers after a split and a new node', async () => {
+  const { page, open, click, sees, finish } = await lecturer();
+  await open('A hot shard');
+  await sees('[data-headline]', 'n1 is overloaded');
+  await sees('[data-aside]', 'Shard A');
+  await click('[data-control="split-hot"]');
+  await page.locator('.key-space [data-shard]').nth(4).waitFor();
+  await click('[data-control="add-node"]');
+  await sees('[data-chip][data-holder="4"][data-serves="true"]');
+  await untilServed(page, 700);
+  await page.locator('[data-load="overloaded"]').waitFor({ state: 'detached' });
+  await finish();
+});
+
+test('modulo against the ring', async () => {
+  const { open, click, sees, finish } = await lecturer();
+  await open('A fifth node joins: hash ring');
+  await sees('[data-ring]');
+  await click('[data-control="add-node"]');
+  await sees('[data-headline]', /^3 of 24 keys moved? to n5/);
+  await sees('[data-aside]', 'Modulo would move 20');
+  await click('[data-control="try-scheme"]');
+  await sees('[data-headline]', /^20 of 24 keys move/);
+  await finish();
+});
+
+test('one shard fails', async () => {
+  const { open, crash, sees, finish } = await lecturer();
+  await open(RANGE_OR_HASH);
+  await crash('n2');
+  await sees('[data-headline]', '25 of 100 keys unavailable');
+  await sees('[data-availability="B"][data-condition="unavailable"]');
+  await sees('[data-availability="D"][data-condition="working"]');
+  await finish();
+});
+
+test('a query across shards', async () => {
+  const { open, click, sees, finish } = await lecturer();
+  await open('A query over all shards');
+  await click('[data-control="follow"]');
+  await sees('[data-headline]', /^60 keys from 4 shards in /);
+  await sees('[data-query-shard="C"][data-mark="slowest"]');
+  await finish();
+});
+
+test('nine nodes with Raft on a ring', async () => {
+  const { open, shardBy, sees, finish } = await lecturer();
+  await open(SIX_SHARDS);
+  await shardBy('ring');
+  await sees('.headline h2', /^9 nodes .*Raft consensus, hash ring sharding/);
+  await sees('[data-node="n9"]');
+  await finish();
+});
+
+test('nine nodes with Raft survive a crash', async () => {
+  const { open, crash, sees, finish } = await lecturer();
+  await open(SIX_SHARDS);
+  await crash('n1');
+  await sees('[data-client="Ada"][data-moved="true"]');
+  await sees('[data-availability="A"][data-condition="at-risk"]');
+  await sees('[data-availability="B"][data-condition="at-risk"]');
+  await sees('[data-availability="F"][data-condition="working"]');
+  await finish();
+});
+
+test('more nodes, more throughput', async () => {
+  const { page, open, click, sees, finish } = await lecturer();
+  await open('Scaling out');
+  await sees('[data-meter="throughput"]');
+  await untilServed(page, 400);
+  for (const rate of [600, 790]) {
+    await click('[data-control="add-node"]');
+    await untilServed(page, rate);
+  }
+  await finish();
+});
