@@ -2,6 +2,8 @@
 
 mod capacity;
 mod shards;
+#[cfg(test)]
+mod tests;
 mod texts;
 
 use std::rc::Rc;
