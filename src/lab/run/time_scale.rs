@@ -6,7 +6,7 @@ use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_shards::load::capacity;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::setup::Pace;
+use netsplit_sim::setup::{Failover, Pace};
 use netsplit_sim::time::Span;
 
 use super::Run;
@@ -36,8 +36,11 @@ pub(crate) fn axis_span(scenario: &Scenario) -> Option<Span> {
     let starts_later = |step: &Step| matches!(step.action, StepAction::Do(Action::SetPace(..)));
     let slowest = (0..).map(ClientId).zip(&scenario.clients).filter_map(interval_ms).reduce(f64::max);
     let slowest = slowest.or(scenario.script.iter().any(starts_later).then_some(LONGEST_MS))?;
-    // Rates and queues take seconds to settle, however many requests there are.
-    let shortest_ms = if capacity::is_bounded(scenario) { USUAL_AXIS.as_ms() } else { SHORTEST_MS };
+    // Rates and queues take seconds to settle, however many requests there are. So does routing around a shard's failed replica.
+    let fails_over = scenario.partitioning.is_some()
+        && scenario.clients.iter().any(|client| client.failover != Failover::Off);
+    let shortest_ms =
+        if fails_over || capacity::is_bounded(scenario) { USUAL_AXIS.as_ms() } else { SHORTEST_MS };
     Some(Span::from_ms_f64(round_up((slowest * REQUESTS_IN_VIEW).clamp(shortest_ms, LONGEST_MS))))
 }
 
