@@ -31,9 +31,8 @@ fn row(row: &Row, explain: &Callback<Key>) -> Html {
         Tone::AtRisk => "at-risk",
         Tone::Plain | Tone::Good => "plain",
     };
-    // The content security policy forbids the `style` attribute, but not the property.
     let note = |note: &Note| {
-        html! { <small class={note.is_on_outage.then_some("on-outage")} ~style={format!("left:{:.1}%", note.x)}>{ note.text.clone() }</small> }
+        html! { <text class={note.is_on_outage.then_some("on-outage")} x={format!("{:.1}%", note.x)} dx="0.3em" y="50%">{ note.text.clone() }</text> }
     };
     let onclick = row.key.filter(|_| row.condition != Condition::Working).map(|key| {
         let explain = explain.clone();
@@ -44,7 +43,7 @@ fn row(row: &Row, explain: &Callback<Key>) -> Html {
             <div aria-hidden="true">
                 if !row.label.is_empty() { <b class={row.colour.class()}>{ row.label.clone() }</b> }
                 <svg viewBox="0 0 100 1" preserveAspectRatio="none">{ for paths(&row.bands) }</svg>
-                { for row.notes.iter().map(note) }
+                <svg class="notes">{ for row.notes.iter().map(note) }</svg>
                 <span class={tone}>{ row.reading.clone() }</span>
             </div>
             if let Some(onclick) = onclick {
