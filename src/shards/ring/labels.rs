@@ -25,7 +25,7 @@ pub struct Label {
     pub text: String,
     pub at: Point,
     pub size: f64,
-    /// `note`, `plain`, `strong` or `bad`.
+    /// `faint`, `plain`, `strong` or `bad`.
     pub class: &'static str,
     pub colour: Option<Colour>,
 }
@@ -70,7 +70,7 @@ fn stack(lines: &mut [Label], middle: Point) {
 impl Ring {
     pub(super) fn add_labels(&mut self, plan: &Plan<'_>) {
         let size = (self.radius / 9.5).clamp(14.0, 18.0);
-        let mut zero = Label::new(texts::HASH_ZERO, 14.0, "note");
+        let mut zero = Label::new(texts::HASH_ZERO, 14.0, "faint");
         zero.at = Point { x: self.centre.x + zero.half_width() + 2.0, y: self.at(0.0, self.reach + 13.0).y };
         self.labels.push(zero);
         let rule = if plan.source.moves.follows_ring { texts::EACH_KEY } else { texts::MOST_KEYS };
@@ -95,8 +95,8 @@ impl Ring {
         for (rule, points, size) in
             [(rule, points, size), (rule, points, 14.0), (rule, "", 14.0), (texts::SHORT_RULE, "", 14.0)]
         {
-            let mut lines: Vec<Label> = rule.lines().map(|line| Label::new(line, size, "note")).collect();
-            lines.extend(points.lines().map(|line| Label::new(line, 14.0, "note")));
+            let mut lines: Vec<Label> = rule.lines().map(|line| Label::new(line, size, "faint")).collect();
+            lines.extend(points.lines().map(|line| Label::new(line, 14.0, "faint")));
             stack(&mut lines, self.centre);
             if lines.iter().all(|line| self.is_free(line)) {
                 return self.labels.append(&mut lines);
@@ -113,7 +113,7 @@ impl Ring {
         let hash = shards.map.picture.places[key.0 as usize];
         let mut lines = vec![
             Label { colour: dot.colour, ..Label::new(describe::key(key), 1.6 * size, "strong") },
-            Label::new(texts::hash_at(100.0 * turn(hash)), 14.0, "note"),
+            Label::new(texts::hash_at(100.0 * turn(hash)), 14.0, "faint"),
             Label::new(texts::stored_on(holders.join(", ")), size, "plain"),
         ];
         if state.now != state.to {
