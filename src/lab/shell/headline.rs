@@ -25,6 +25,8 @@ impl Lab {
                     .filter(|_| self.workspace.shows_results(side))
             })
             .or_else(|| health::repair_headline(&shards, results?))
+            // The result of a finished move stays for good, so a later fault comes before it.
+            .or_else(|| health::at_risk_headline(&shards, results?).filter(|_| shards.map.moves.is_empty()))
             // Keys that move.
             .or_else(|| crate::sharding::moves::headline(&self.workspace, side))
             .or_else(|| health::at_risk_headline(&shards, results?));
