@@ -5,7 +5,7 @@ use netsplit_shards::bar::NARROW;
 use netsplit_shards::bar::histogram::suggestion;
 use netsplit_shards::bar::input::Input;
 use netsplit_shards_page::{bar, headline};
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 
 use super::{card, texts};
 use crate::browser::diagram_input::watch;
@@ -68,8 +68,11 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
         (width < NARROW).then_some("narrow"),
         controls.is_some().then_some("has-selection")
     );
+    // A slide remote sends arrow keys, which a bar with the focus would take.
+    let onmousedown =
+        lab.present.is_on().then(|| Callback::from(|event: MouseEvent| event.prevent_default()));
     html! {
-        <div {class} ref={place} data-map-version={shards.map.version.to_string()} data-moves={shards.map.moves.len().to_string()}>
+        <div {class} ref={place} {onmousedown} data-map-version={shards.map.version.to_string()} data-moves={shards.map.moves.len().to_string()}>
             { headline::view(&line, width - taken, band::headline_colour(run)) }
             if let Some(picture) = lab.sharding.bar(workspace, side, width) { { bar::view(&picture, spoken, Some(&on_bar)) } }
             <div class="band-controls">{ controls.unwrap_or_default() }{ ring::switch(handle) }{ finder(handle) }</div>
@@ -79,12 +82,19 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
 
 fn finder(handle: &Handle) -> Html {
     let onchange = handle.enter(|lab, side, name| gestures::find(&mut lab.workspace, side, &name));
+    // While the field has the focus, it covers the buttons of the key that it has found.
+    let onkeyup = |event: KeyboardEvent| {
+        let _ = event
+            .target_dyn_into::<HtmlElement>()
+            .filter(|_| event.key() == "Enter")
+            .map(|field| field.blur());
+    };
     html! {
         <label class="find-key" title={texts::FIND_A_KEY}>
             <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13M15.5 15.5 21 21" /></svg>
             { typed(html! {
                 <input type="text" data-control="find-key" aria-label={texts::FIND_A_KEY} placeholder={texts::FIND_A_KEY} maxlength="12"
-                    autocomplete="off" autocapitalize="none" spellcheck="false" enterkeyhint="search" value="" {onchange} />
+                    autocomplete="off" autocapitalize="none" spellcheck="false" enterkeyhint="search" value="" {onchange} {onkeyup} />
             }) }
         </label>
     }

@@ -1,5 +1,6 @@
 //! The controls of the selected shard: the button that splits it, and a card with a button for every other change.
 
+use netsplit_lab::sharding::actions::card_button_id;
 use netsplit_lab::sharding::band::{has_ranges, is_editable};
 use netsplit_shards::{LabelledShard, Shards};
 use netsplit_sim::action::Reshape;
@@ -43,11 +44,11 @@ impl Card<'_> {
         let is_open = lab.sharding.is_card_open(side);
         html! {
             <>
-                <button type="button" class="pill" data-control="change-shard" aria-expanded={is_open.to_string()}
+                <button type="button" class="pill" id={card_button_id(side)} data-control="change-shard" aria-expanded={is_open.to_string()}
                     onclick={handle.press(move |lab, side| lab.sharding.show_card(side, !is_open))}>{ texts::CHANGE }</button>
                 if is_open {
                     <div class="shard-card" role="group" aria-label={texts::CHANGE} onkeydown={handle.keys(|name, _| {
-                        if name == "Escape" { act(|lab, side| lab.sharding.show_card(side, false)) } else { None }
+                        if name == "Escape" { act(|lab, _| lab.sharding.close_card(&mut lab.workspace)) } else { None }
                     })}>
                         if has_ranges(lab.run(side)) {
                             { for shard.first.0.checked_sub(1).and_then(|key| shards.holder(Key(key))).map(|previous| self.merge("merge-shard", previous, shard.first)) }

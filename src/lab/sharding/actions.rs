@@ -14,6 +14,7 @@ use super::band::demand;
 use super::gestures::Press;
 use super::texts;
 use crate::describe;
+use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::{PerSide, Side};
@@ -71,6 +72,13 @@ impl Sharding {
         self.card = is_open.then_some(side);
     }
 
+    /// The focus would disappear with the card, so it returns to the button that opened it.
+    pub fn close_card(&mut self, workspace: &mut Workspace) {
+        if let Some(side) = self.card.take() {
+            workspace.out.push(Effect::Show(card_button_id(side)));
+        }
+    }
+
     pub fn set_copying(&mut self, is_copying: bool) {
         self.is_copying = is_copying;
     }
@@ -111,7 +119,8 @@ impl Sharding {
         }
         let why = layout_now(run).and_then(|mut layout| layout.reshape(&change).err());
         let seen = run.session.cluster().trace().len();
-        (self.pending[side], self.card) = (None, None);
+        self.pending[side] = None;
+        self.close_card(workspace);
         workspace.begin_undo_group();
         if workspace.act_in_group(side, reach, Action::Reshape(change)) {
             self.pending[side] = Some(PendingChange { seen, why, refused: false });
@@ -300,6 +309,10 @@ impl Sharding {
             },
         );
     }
+}
+
+pub fn card_button_id(side: Side) -> &'static str {
+    if side == Side::A { "change-shard" } else { "change-shard-b" }
 }
 
 /// Whether a node has to stay in the cluster, because no other can keep the shard map.
