@@ -25,18 +25,6 @@ pub fn key_range(first: Key, last: Key) -> String {
     if first == last { describe::key(first) } else { [describe::key(first), describe::key(last)].join("–") }
 }
 
-/// An estimate, because there are no fonts to measure with.
-pub(crate) fn text_width(text: &str, size: f64) -> f64 {
-    let em = |letter: char| match letter {
-        ' ' | '.' | ',' | '!' => 0.25,
-        'i' | 'l' | 'j' | 't' | 'f' | 'r' | 'I' | '/' => 0.36,
-        'm' | 'w' | 'M' | 'W' | '→' => 0.9,
-        'A'..='Z' => 0.67,
-        _ => 0.54,
-    };
-    text.chars().map(em).sum::<f64>() * size
-}
-
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Colour {
     index: usize,

@@ -74,7 +74,7 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <div {class} ref={place} {onmousedown} data-map-version={shards.map.version.to_string()} data-moves={shards.map.moves.len().to_string()}>
             { headline::view(&line, width - taken, band::headline_colour(run)) }
-            if let Some(picture) = lab.sharding.bar(workspace, side, width) { { bar::view(&picture, spoken, Some(&on_bar)) } }
+            if let Some(picture) = lab.sharding.bar(workspace, side, width) { { bar::view(&picture, spoken, &on_bar) } }
             <div class="band-controls">{ controls.unwrap_or_default() }{ ring::switch(handle) }{ finder(handle) }</div>
         </div>
     }

@@ -6,7 +6,7 @@ use netsplit_lab::map::flights::Flight;
 use netsplit_lab::map::pen::{COLOURS, PAPER, drawn};
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::markup::escaped;
-use netsplit_lab::share::pictures::stage_size;
+use netsplit_lab::share::pictures::{BAR_MARGIN, map_top, stage_size};
 use netsplit_shards::ring::Ring;
 use yew::virtual_dom::VNode;
 
@@ -17,8 +17,9 @@ use crate::map::{endpoints, lower_layer};
 
 /// The page's own rules for the map.
 const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");
-/// The rules for tiles, with the colours of the shards, the load bars and the dots of keys.
-const TILES: [&str; 4] = [
+/// The rules for the key-space bar and the tiles, with the colours of the shards, the load bars and the dots of keys.
+const TILES: [&str; 5] = [
+    include_str!("../../../static/styles/shards/bar.css"),
     include_str!("../../../static/styles/shards/base.css"),
     include_str!("../../../static/styles/shards/tiles.css"),
     include_str!("../../../static/styles/shards/load.css"),
@@ -71,7 +72,18 @@ pub(crate) fn svg(picture: &MapPicture, flights: &[Flight], ring: Option<&Ring>)
         COLOURS[PAPER].1
     );
     ring.into_iter().for_each(|ring| write(&netsplit_shards_page::ring::view(ring), &mut out));
-    out.push_str(&format!("<g transform=\"translate({:.0} 0)\">", width - picture.size.width));
+    if let Some(bar) = &picture.key_space {
+        out.push_str(&format!(
+            "<g class=\"key-space\" transform=\"translate({BAR_MARGIN:.0} {BAR_MARGIN:.0})\">"
+        ));
+        write(&netsplit_shards_page::bar::picture(bar), &mut out);
+        out.push_str("</g>");
+    }
+    out.push_str(&format!(
+        "<g transform=\"translate({:.0} {:.0})\">",
+        width - picture.size.width,
+        map_top(picture)
+    ));
     write(&ground(picture), &mut out);
     write(&lower_layer(picture, ""), &mut out);
     out.push_str("<g stroke-linejoin=\"round\" stroke-linecap=\"round\">");
@@ -166,5 +178,14 @@ mod tests {
             assert!(svg.contains(part), "{part} in {svg}");
         }
         assert!(!svg.contains("var("));
+    }
+
+    #[test]
+    fn a_saved_map_of_ranges_has_the_key_space_above_it() {
+        let mut lab = fresh();
+        lab.open_example(netsplit_lab::examples::place_of("three-shards"));
+        lab.resize(Size { width: 800.0, height: 380.0 });
+        let saved = lab.map_picture(Side::A, svg).svg;
+        assert!(saved.contains("k5–k8") && saved.contains("fill=\"#b9daf1\""), "{saved}");
     }
 }

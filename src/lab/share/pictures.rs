@@ -38,8 +38,16 @@ pub(crate) fn of_stage(
     (draw(map, flights, ring.as_ref()), stage_size(map, ring.as_ref()))
 }
 
+/// The room around the key-space bar.
+pub const BAR_MARGIN: f64 = 14.0;
+
+/// The room that the key-space bar takes above the map.
+pub fn map_top(map: &MapPicture) -> f64 {
+    map.key_space.as_ref().map_or(0.0, |bar| bar.height + 2.0 * BAR_MARGIN)
+}
+
 pub fn stage_size(map: &MapPicture, ring: Option<&Ring>) -> Size {
-    ring.map_or(map.size, |ring| Size {
+    ring.map_or(Size { height: map_top(map) + map.size.height, ..map.size }, |ring| Size {
         width: ring.width + map.size.width,
         height: ring.height.max(map.size.height),
     })

@@ -206,7 +206,9 @@ impl Lab {
 
     /// The map with its meters.
     pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
-        let (picture, mut flights) = (self.picture(side), Vec::new());
+        let (mut picture, mut flights) = (self.picture(side), Vec::new());
+        let width = picture.size.width - 2.0 * pictures::BAR_MARGIN;
+        picture.key_space = self.sharding.bar(&self.workspace, side, width);
         self.map(side).flights(&mut flights);
         let (map, size) =
             pictures::of_stage(draw, self.run(side), self.workspace.shows_results(side), &picture, &flights);

@@ -16,10 +16,8 @@ impl Lab {
             return Some(followed);
         }
         let results = self.workspace.shows_results(side).then_some(&run.shard_health);
-        let news = None
-            // Keys that are unavailable.
-            .or_else(|| health::headline(&shards, results?, run.session.names()))
-            // An overloaded node.
+        let news = results
+            .and_then(|results| health::headline(&shards, results, run.session.names()))
             .or_else(|| {
                 netsplit_shards::load::headline(&run.load, &run.names)
                     .filter(|_| self.workspace.shows_results(side))
@@ -27,7 +25,6 @@ impl Lab {
             .or_else(|| health::repair_headline(&shards, results?))
             // The result of a finished move stays for good, so a later fault comes before it.
             .or_else(|| health::at_risk_headline(&shards, results?).filter(|_| shards.map.moves.is_empty()))
-            // Keys that move.
             .or_else(|| crate::sharding::moves::headline(&self.workspace, side))
             .or_else(|| health::at_risk_headline(&shards, results?));
         crate::sharding::band::headline(&self.workspace, side, news)

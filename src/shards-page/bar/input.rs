@@ -6,15 +6,15 @@ use web_sys::Element;
 use yew::prelude::*;
 
 pub(super) fn pointer(
-    on: Option<&Callback<Input>>,
+    on: &Callback<Input>,
     read: fn(&PointerEvent) -> Option<Input>,
-) -> Option<Callback<PointerEvent>> {
-    let on = on?.clone();
-    Some(Callback::from(move |event| {
+) -> Callback<PointerEvent> {
+    let on = on.clone();
+    Callback::from(move |event| {
         if let Some(input) = read(&event) {
             on.emit(input);
         }
-    }))
+    })
 }
 
 /// Yew delegates events to the page's root, so the bar has to be looked up.
@@ -37,16 +37,16 @@ pub(super) fn press(event: &PointerEvent) -> Option<Input> {
 }
 
 /// The keys of the boundary before a key, or else those of the bar as a whole.
-pub(super) fn keys(on: Option<&Callback<Input>>, boundary: Option<Key>) -> Option<Callback<KeyboardEvent>> {
-    let on = on?.clone();
-    Some(Callback::from(move |event: KeyboardEvent| {
+pub(super) fn keys(on: &Callback<Input>, boundary: Option<Key>) -> Callback<KeyboardEvent> {
+    let on = on.clone();
+    Callback::from(move |event: KeyboardEvent| {
         let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
         if let Some(input) = key(&event.key(), event.shift_key(), boundary).filter(|_| is_plain) {
             event.prevent_default();
             event.stop_propagation();
             on.emit(input);
         }
-    }))
+    })
 }
 
 fn key(name: &str, shift: bool, boundary: Option<Key>) -> Option<Input> {

@@ -12,14 +12,8 @@ use netsplit_shards::health::Condition;
 use netsplit_shards::names::Colour;
 use yew::prelude::*;
 
-/// `selection` describes the selected key for screen readers. Without `on`, the bar is only a picture.
-pub fn view(bar: &Bar, selection: Option<String>, on: Option<&Callback<Input>>) -> Html {
-    let bottom = bar.top + bar.segment_height;
-    let marker = |x: &f64| path("marker", format!("M{} {}h16l-8 11z", px(x - 8.0), px(bar.top - 10.0)));
-    let tag = |Tag { x, text, condition, is_strong }: &Tag| {
-        let class = classes!("tag", is_strong.then_some("strong"), condition_class(*condition));
-        html! { <text {class} x={px(*x)} y={px(bottom + 15.0)}>{ text.clone() }</text> }
-    };
+/// `selection` describes the selected key for screen readers.
+pub fn view(bar: &Bar, selection: Option<String>, on: &Callback<Input>) -> Html {
     html! {
         <svg class="key-space" data-bar="keys" viewBox={format!("0 0 {} {}", px(bar.width), px(bar.height))} role="group"
             onpointerdown={input::pointer(on, input::press)}
@@ -32,17 +26,38 @@ pub fn view(bar: &Bar, selection: Option<String>, on: Option<&Callback<Input>>) 
                 aria-valuemax={bar.keys.to_string()} aria-valuenow={(bar.position + 1).to_string()}
                 aria-valuetext={selection.unwrap_or_else(|| texts::NOTHING_SELECTED.to_owned())} onkeydown={input::keys(on, None)}>
                 { rect("focus-ring", [-3.0, bar.top - 3.0, bar.width + 6.0, bar.segment_height + 6.0]) }
-                { for bar.segments.iter().enumerate().map(|(index, one)| segment(bar, one, index)) }
+                { segments(bar) }
             </g>
-            <g aria-hidden="true">
-                // The middle is left out, because the segment's label is there.
-                { for bar.cut.map(|x| path("cut", format!("M{0} {1}v8M{0} {2}v-12", px(x), px(bar.top), px(bottom)))) }
-                { for bar.markers.iter().map(marker) }
-                { for bar.tags.iter().map(tag) }
-            </g>
+            { marks(bar) }
             <g>{ for bar.boundaries.iter().map(|one| boundary(bar, one, on)) }</g>
         </svg>
     }
+}
+
+/// The bar without its controls, for a group that has the class `key-space`.
+pub fn picture(bar: &Bar) -> Html {
+    html! { <>{ for bar.histogram.iter().map(histogram) }{ segments(bar) }{ marks(bar) }</> }
+}
+
+fn marks(bar: &Bar) -> Html {
+    let bottom = bar.top + bar.segment_height;
+    let marker = |x: &f64| path("marker", format!("M{} {}h16l-8 11z", px(x - 8.0), px(bar.top - 10.0)));
+    let tag = |Tag { x, text, condition, is_strong }: &Tag| {
+        let class = classes!("tag", is_strong.then_some("strong"), condition_class(*condition));
+        html! { <text {class} x={px(*x)} y={px(bottom + 15.0)}>{ text.clone() }</text> }
+    };
+    html! {
+        <g aria-hidden="true">
+            // The middle is left out, because the segment's label is there.
+            { for bar.cut.map(|x| path("cut", format!("M{0} {1}v8M{0} {2}v-12", px(x), px(bar.top), px(bottom)))) }
+            { for bar.markers.iter().map(marker) }
+            { for bar.tags.iter().map(tag) }
+        </g>
+    }
+}
+
+fn segments(bar: &Bar) -> Html {
+    bar.segments.iter().enumerate().map(|(index, one)| segment(bar, one, index)).collect()
 }
 
 fn segment(bar: &Bar, segment: &Segment, index: usize) -> Html {
@@ -80,7 +95,7 @@ fn segment(bar: &Bar, segment: &Segment, index: usize) -> Html {
     }
 }
 
-fn boundary(bar: &Bar, boundary: &Boundary, on: Option<&Callback<Input>>) -> Html {
+fn boundary(bar: &Bar, boundary: &Boundary, on: &Callback<Input>) -> Html {
     let Boundary { key, now, room, x, is_held, .. } = *boundary;
     let number = |key: netsplit_sim::ids::Key| (key.0 + 1).to_string();
     let line = format!("M{} {}v{}", px(x), px(bar.top), px(bar.segment_height));
@@ -88,7 +103,7 @@ fn boundary(bar: &Bar, boundary: &Boundary, on: Option<&Callback<Input>>) -> Htm
         <g key={boundary.id} class={if is_held { "boundary held" } else { "boundary" }} role="slider" tabindex="0" data-split={number(key)}
             aria-label={boundary.name.clone()} aria-valuetext={boundary.value.clone()}
             aria-valuenow={number(now)} aria-valuemin={number(room.0)} aria-valuemax={number(room.1)}
-            onkeydown={input::keys(on, Some(key))} onblur={on.map(|on| on.reform(|_| Input::Confirm))}>
+            onkeydown={input::keys(on, Some(key))} onblur={on.reform(|_: FocusEvent| Input::Confirm)}>
             { rect("grip", [x - 7.0, bar.top, 14.0, bar.segment_height]) }{ path("line", line) }
             if is_held { <text x={px(x.min(bar.width - 60.0).max(60.0))} y={px(bar.top - 3.0)}>{ boundary.value.clone() }</text> }
         </g>

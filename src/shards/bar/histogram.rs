@@ -5,7 +5,8 @@ use netsplit_sim::ids::Key;
 
 use super::{NARROW, Source, Span, texts};
 use crate::demand::{Demand, Split};
-use crate::names::{Colour, text_width};
+use crate::names::Colour;
+use crate::tile::label::text_width;
 
 /// Neighbouring keys share a column if each would get less than this.
 const NARROWEST: f64 = 4.0;

@@ -14,7 +14,7 @@ use self::histogram::Histogram;
 pub use self::segments::{Identity, Segment, Transfer};
 use crate::demand::Demand;
 use crate::health::{Condition, Health};
-use crate::names::text_width;
+use crate::tile::label::text_width;
 use crate::{LabelledShard, Shards};
 
 /// A narrower bar has no room for ranges in its segments, and a headline has none for an aside beside it.

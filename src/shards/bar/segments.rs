@@ -7,7 +7,8 @@ use netsplit_sim::sharding::{Move, ShardState};
 
 use super::{NARROW, Source, Span, texts};
 use crate::health::Condition;
-use crate::names::{COLOURS, Colour, key_range, text_width};
+use crate::names::{COLOURS, Colour, key_range};
+use crate::tile::label::text_width;
 
 /// Neighbours that are narrower than this are drawn as one segment.
 const NARROWEST: f64 = 4.0;

@@ -6,7 +6,8 @@ use netsplit_scenario::describe::{self, Names, units};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Key, NodeId};
 
-use crate::names::{key_range, text_width};
+use crate::names::key_range;
+use crate::tile::label::text_width;
 use crate::{LabelledShard, Shards};
 
 /// The font sizes of a title, from the largest. `shards/band.css` has the same.

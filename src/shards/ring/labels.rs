@@ -10,7 +10,8 @@ use super::positions::turn;
 use super::{Arc, Plan, Point, Ring, Source, count_keys, texts};
 use crate::health::Condition;
 use crate::moves::{Cause, DOTTED_KEYS};
-use crate::names::{Colour, text_width};
+use crate::names::Colour;
+use crate::tile::label::text_width;
 
 /// With more keys than this to name, only the key in focus has a name.
 const NAMED_KEYS: usize = 24;

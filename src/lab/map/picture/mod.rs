@@ -21,6 +21,7 @@ use crate::run::projection::project;
 use crate::{describe, units};
 use endpoints::Marks;
 use netsplit_shards::Shards;
+use netsplit_shards::bar::Bar;
 use netsplit_shards::tile::legend::Entry;
 use tiles::TileSource;
 
@@ -63,6 +64,8 @@ pub struct MapPicture {
     /// Whether the nodes are tiles. Their places are schematic, so the map has no scale.
     pub is_tiled: bool,
     pub legend: Vec<Entry>,
+    /// The bar above a saved picture. On the page, the band draws it instead.
+    pub key_space: Option<Bar>,
     pub ghost: Option<Ghost>,
     /// A line at the bottom of the map during a drag; otherwise empty.
     pub hint: &'static str,
@@ -179,6 +182,7 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
     let leaderless = frame.leaderless.filter(|_| sees_all && map.workspace.page.route.is_chapter());
     let links = map.link_marks();
     MapPicture {
+        key_space: None,
         size: map.state.size,
         detail: map.detail(),
         chain: map.chain_arrows(&links),
