@@ -14,8 +14,8 @@ use crate::ring;
 use crate::widgets::fields::typed;
 use crate::widgets::prelude::*;
 
-/// The width until the page has measured the band.
-const DEFAULT_WIDTH: u32 = 788;
+/// How much narrower than the map the band is taken to be, until the page has measured it.
+const MARGINS: f64 = 32.0;
 /// The room that the title leaves beside it, for an aside, for the selection's buttons, for the switch to the ring, and for the
 /// field that finds a key.
 const ASIDE_ROOM: f64 = 190.0;
@@ -31,7 +31,8 @@ pub(crate) fn band(handle: &Handle) -> Html {
 
 #[component]
 fn Band(HandleProps { handle }: &HandleProps) -> Html {
-    let (place, width) = (use_node_ref(), use_state_eq(|| DEFAULT_WIDTH));
+    let estimate = handle.look(|lab, side| lab.maps[side].size().width - MARGINS);
+    let (place, width) = (use_node_ref(), use_state_eq(|| estimate as u32));
     use_effect_with((), {
         let (place, width) = (place.clone(), width.setter());
         move |()| {

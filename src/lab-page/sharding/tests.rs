@@ -1,5 +1,6 @@
 //! Tests the band and the sharding panel, driving the lab as the page does.
 
+use netsplit_lab::geometry::Size;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::setup::controls::{Entry, Field};
 use netsplit_lab::setup::settings::{self, Settings};
@@ -11,7 +12,7 @@ use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{fresh, keep, picture, play, values};
+use crate::shell::tests::{fresh, keep, open_text, picture, play, values};
 
 fn open(title: &str) -> Lab {
     let mut lab = fresh();
@@ -135,4 +136,36 @@ fn the_ring_view_has_a_headline_but_no_bar() {
     assert!(html.contains("data-headline") && !html.contains("data-bar"), "{html}");
     assert!(picture(open(MODULO), "band").1.contains("data-bar"));
     assert_eq!(picture(fresh(), "band").1, "");
+}
+
+#[test]
+fn the_band_names_the_selected_key_on_every_screen_and_at_every_size() {
+    let list = |count: u32, item: &dyn Fn(u32) -> String| (0..count).map(item).collect::<Vec<_>>().join(", ");
+    for (shards, keys) in [(4, 60), (6, 60), (10, 60), (100, 1_000)] {
+        let text = format!(
+            "keys = {keys}\nprotocol = {{ name = \"single\" }}\nnodes = [{}]\n\
+             clients = [{{ name = \"Ada\", pace = {{ kind = \"open\", per_second = 400 }}, zipf = {} }}]\n\
+             [partitioning]\nscheme = \"range\"\nreplicas = 1\nblocks = [{}]\n",
+            list(4, &|node| format!("{{ name = \"n{}\", x_km = {} }}", node + 1, node * 10)),
+            if shards == 6 { 0.0 } else { 0.7 },
+            list(shards, &|shard| format!("{{ first = {} }}", shard * keys / shards + 1)),
+        );
+        let mut lab = open_text(&text);
+        play(&mut lab, 80);
+        for state in ["plain", "selected", "crashed"] {
+            lab.run_mut(Side::A).pointed.select_key((state != "plain").then_some(Key(24)));
+            if state == "crashed" {
+                lab.act_by_menu(Action::Crash(NodeId(3)));
+                play(&mut lab, 40);
+            }
+            for width in [820.0, 390.0] {
+                lab.maps[Side::A].resize(&lab.workspace, Size { width, height: 380.0 });
+                let html;
+                (lab, html) = picture(lab, "band");
+                keep("band-states", &format!("{shards} shards, {state}, {width}"), &html);
+                assert_eq!(html.contains("k25 → shard"), state != "plain", "{html}");
+                assert_eq!(html.contains("unavailable"), state == "crashed", "{html}");
+            }
+        }
+    }
 }
