@@ -1,7 +1,6 @@
 //! The band above the map of a sharded cluster: the headline, the controls of the selection, and the key-space bar.
 
 use netsplit_lab::sharding::{band, gestures};
-use netsplit_shards::bar::NARROW;
 use netsplit_shards::bar::histogram::suggestion;
 use netsplit_shards::bar::input::Input;
 use netsplit_shards_page::{bar, headline};
@@ -16,10 +15,12 @@ use crate::widgets::prelude::*;
 
 /// How much narrower than the map the band is taken to be, until the page has measured it.
 const MARGINS: f64 = 32.0;
+/// In a narrower band, the aside and the controls go below the title.
+const NARROW: f64 = 680.0;
 /// The room that the title leaves beside it, for an aside, for the selection's buttons, for the switch to the ring, and for the
 /// field that finds a key.
-const ASIDE_ROOM: f64 = 190.0;
-const BUTTONS_ROOM: f64 = 190.0;
+const ASIDE_ROOM: f64 = 160.0;
+const BUTTONS_ROOM: f64 = 240.0;
 const SWITCH_ROOM: f64 = 110.0;
 const FIELD_ROOM: f64 = 48.0;
 

@@ -17,8 +17,8 @@ use crate::health::{Condition, Health};
 use crate::tile::label::text_width;
 use crate::{LabelledShard, Shards};
 
-/// A narrower bar has no room for ranges in its segments, and a headline has none for an aside beside it.
-pub const NARROW: f64 = 520.0;
+/// A narrower bar has no room for ranges in its segments.
+const NARROW: f64 = 520.0;
 const SEGMENT_HEIGHT: f64 = 42.0;
 const TAG_HEIGHT: f64 = 18.0;
 const TAG_SIZE: f64 = 15.0;
