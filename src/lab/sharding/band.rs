@@ -3,7 +3,7 @@
 use netsplit_shards::Shards;
 use netsplit_shards::bar::{Bar, Source};
 use netsplit_shards::demand::{Demand, Split};
-use netsplit_shards::headline::{self, Form, Headline};
+use netsplit_shards::headline::{self, Form, Headline, Tone};
 use netsplit_shards::health::Health;
 use netsplit_shards::names::Colour;
 use netsplit_sim::setup::KeyPick;
@@ -40,10 +40,13 @@ impl Sharding {
     }
 }
 
-/// Combines the news about the shards with the selection. News keeps the title, and the selection then takes the aside.
+/// Combines the news about the shards with the selection. News keeps the title, and the selection then takes the aside,
+/// unless the news is only the outcome of a change that has finished.
 pub(crate) fn headline(workspace: &Workspace, side: Side, news: Option<Headline>) -> Option<Headline> {
     let run = &workspace.runs[side];
+    let is_at_rest = run.shard_map().is_some_and(|map| map.moves.is_empty());
     Some(match (news, location(workspace, side)) {
+        (Some(news), Some(location)) if is_at_rest && news.tone == Tone::Plain => location,
         (Some(news), Some(location)) => Headline { aside: location.title, aside_tone: location.tone, ..news },
         (Some(one), None) | (None, Some(one)) => one,
         (None, None) => headline::overview(&run.shards()?, form(run)),
@@ -99,10 +102,13 @@ fn form(run: &Run) -> Form {
     }
 }
 
+/// One client that goes through the keys in order, among others that don't, only fills the store.
 fn is_skewed(run: &Run) -> bool {
-    run.session.scenario().clients.iter().any(|client| match client.keys {
+    let clients = &run.session.scenario().clients;
+    clients.iter().any(|client| match client.keys {
         KeyPick::Uniform => false,
         KeyPick::Zipf { exponent } | KeyPick::Tenants { exponent, .. } => exponent > 0.0,
-        KeyPick::Sequential | KeyPick::Growing { .. } => true,
+        KeyPick::Sequential => clients.iter().all(|other| other.keys == KeyPick::Sequential),
+        KeyPick::Growing { .. } => true,
     })
 }

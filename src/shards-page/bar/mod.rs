@@ -49,7 +49,7 @@ fn marks(bar: &Bar) -> Html {
     html! {
         <g aria-hidden="true">
             // The middle is left out, because the segment's label is there.
-            { for bar.cut.map(|x| path("cut", format!("M{0} {1}v8M{0} {2}v-12", px(x), px(bar.top), px(bottom)))) }
+            { for bar.cut.map(|x| path("cut", format!("M{0} {1}v9M{0} {2}v-10", px(x), px(bar.top), px(bottom)))) }
             { for bar.markers.iter().map(marker) }
             { for bar.tags.iter().map(tag) }
         </g>

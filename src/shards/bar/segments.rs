@@ -55,6 +55,7 @@ pub struct Identity {
 pub struct Transfer {
     pub x: f64,
     pub width: f64,
+    pub keys: u32,
     /// From 0 to 1.
     pub progress: f64,
     /// The names of the nodes that receive them.
@@ -91,6 +92,9 @@ fn segment(source: &Source<'_>, span: &Span<'_>, order: &[Key]) -> Segment {
     let label_width = text_width(&full_label, if is_label_small { SMALL_LABEL_SIZE } else { LABEL_SIZE });
     let transfer = transfer(source, span, order);
     let detail = match &transfer {
+        Some(Transfer { keys, to, .. }) if *keys < shard.keys => {
+            texts::some_moving_to(units::count((*keys).into(), "key"), to)
+        }
         Some(transfer) => texts::moving_to(&transfer.to),
         None if shards.shards.len() > COLOURS && !is_lit => String::new(),
         None if !source.has_ranges => units::count(shard.keys.into(), "key"),
@@ -186,6 +190,7 @@ fn transfer(source: &Source<'_>, span: &Span<'_>, order: &[Key]) -> Option<Trans
     (count > 0).then(|| Transfer {
         x: source.x(start as f64),
         width: source.x(count as f64),
+        keys: count as u32,
         progress: copied / count as f64,
         to: names(source, &receivers),
     })

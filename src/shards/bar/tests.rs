@@ -157,9 +157,9 @@ fn a_move_shows_its_keys_destination_and_progress() {
     map.moves.push(Move { to: shard(4, &[2, 3], &[3]), from: vec![ShardId(1)], sealing: false });
     map.moves.push(Move { to: shard(5, &[0, 1], &[1]), from: vec![ShardId(1)], sealing: false });
     let case = Case::of(map);
-    let transfer = Transfer { x: 130.0, width: 130.0, progress: 0.5, to: "n3".to_owned() };
+    let transfer = Transfer { x: 130.0, width: 130.0, keys: 2, progress: 0.5, to: "n3".to_owned() };
     assert_eq!(case.bar().segments[0].transfer, Some(transfer), "the half that stays on n1 isn't copied");
-    assert_eq!(case.words()[..2], ["A → n3", "B k5–k8"]);
+    assert_eq!(case.words()[..2], ["A 2 keys → n3", "B k5–k8"]);
 }
 
 #[test]

@@ -179,6 +179,7 @@ fn a_chip_is_dragged_to_a_node_that_can_take_it() {
     lab.release(end);
     play_on(&mut lab, 3_000);
     assert_eq!(layout(&lab)[0], "A 15 n3");
+    assert_eq!(title(&lab), "Shard A → n3", "the finished move doesn't hide the shard under the pointer");
     drag_chip(&mut lab, 2, 4);
     assert_eq!(last_notice(&lab), "n4 is down, so it can’t take a replica. Restart it first.");
     lab.undo();
