@@ -132,6 +132,9 @@ fn a_boundary_is_dragged_in_one_undo_step_unless_the_browser_cancels() {
     input(&mut lab, &begin);
     input(&mut lab, &[Input::Release(spot(101.0))]);
     assert_eq!(script(&lab), [&StepAction::Do(Action::Reshape(Reshape::Shift(Key(15), Key(10))))]);
+    play_on(&mut lab, 3_000);
+    input(&mut lab, &[Input::Move(spot(125.0))]);
+    assert_eq!(title(&lab), "k13 → shard B → n2", "the finished move doesn't hide the key under the pointer");
 }
 
 #[test]
@@ -179,7 +182,6 @@ fn a_chip_is_dragged_to_a_node_that_can_take_it() {
     lab.release(end);
     play_on(&mut lab, 3_000);
     assert_eq!(layout(&lab)[0], "A 15 n3");
-    assert_eq!(title(&lab), "Shard A → n3", "the finished move doesn't hide the shard under the pointer");
     drag_chip(&mut lab, 2, 4);
     assert_eq!(last_notice(&lab), "n4 is down, so it can’t take a replica. Restart it first.");
     lab.undo();
