@@ -205,7 +205,9 @@ fn tags(segments: &[Segment], width: f64, shows_first_keys: bool) -> Vec<Tag> {
             let is_apart =
                 |tag: &Tag| x > tag.x + text_width(&tag.text, TAG_SIZE) + 5.0 || tag.x > x + length + 5.0;
             if tags.iter().all(is_apart) {
-                let condition = if is_strong { segment.condition } else { Condition::Working };
+                // A selected shard that shares a segment has its own sign, and mustn't take the colour of a failing neighbour.
+                let is_shared = segment.is_lit && segment.identity.is_none();
+                let condition = if is_strong && !is_shared { segment.condition } else { Condition::Working };
                 tags.push(Tag { x, text, condition, is_strong });
             }
         }
