@@ -9,7 +9,7 @@ const MARK: f64 = 16.0;
 const LINE_NOTE: f64 = 78.0;
 const LINE_WITH_NOTE: f64 = 190.0;
 /// The width of “100% busy” on a wide tile.
-const BUSY: f64 = 92.0;
+const BUSY: f64 = 96.0;
 
 impl Tile {
     pub(super) fn lay_out_wide(&mut self, content: &Content) {
@@ -28,7 +28,7 @@ impl Tile {
                 let word =
                     Label::new("quiet", texts::BUSY, 15.0, Align::Right, Area { y: chips.y + 2.0, ..chips });
                 chips.width -= BUSY;
-                let room = Area::new(chips.right(), chips.y, BUSY - word.area.width - 3.0, chips.height);
+                let room = Area::new(chips.right(), chips.y, BUSY - word.area.width - 6.0, chips.height);
                 self.labels.extend([Label::new(class, &percent, 24.0, Align::Right, room), word]);
             } else {
                 bar.width -= 38.0;

@@ -152,6 +152,17 @@ impl Request {
         let corner = at(2.0 * EDGE, height - EDGE - LEGEND.height, LEGEND);
         let lines = if width < NARROW && !self.shows_keys { 2.0 } else { 1.0 } * LINE_HEIGHT;
         let row = at(2.0 * EDGE, height - 2.0 - lines, Size { width: width - 4.0 * EDGE, height: lines });
+        // A single client shares the legend's row, which leaves more height for the queues.
+        if shape.form == Form::Wide && self.groups[0].1 == 1 && width >= NARROW + client.width {
+            let (nodes, left) = (self.groups[0].0, 6.0 * EDGE + client.width);
+            let request = Self { groups: vec![(nodes, 0)], ..self.clone() };
+            let mut found =
+                request.one_place(Attempt { bottom: whole.bottom - client.height + PADDING, ..whole })?;
+            found.groups[0].clients.push(at(3.0 * EDGE, whole.bottom - client.height, client));
+            found.legend =
+                Some(at(left, height - 2.0 - lines, Size { width: width - left - EDGE, height: lines }));
+            return Some(found);
+        }
         let has_corner = self.has_cards && self.groups.len() == 3 && width >= NARROW;
         let in_corner = if has_corner { arrange(whole, Some(corner)) } else { None };
         // A corner is free of charge only below a triangle of cities.
