@@ -184,9 +184,6 @@ fn after_two_crashes_the_chips_and_the_clients_tell_what_happened() {
     let survivor = tile(&lab, 8);
     assert!(survivor.flag.is_some_and(|flag| flag.is_failure && flag.stems.len() == 1));
     assert_eq!(survivor.chips.iter().map(|chip| chip.replica.can_serve).collect::<Vec<_>>(), [false, true]);
-    let is_new =
-        |lab: &Lab| (0..9).flat_map(|node| tile(lab, node).chips).any(|chip| chip.replica.is_new_leader);
-    assert!(is_new(&lab));
     let picture = lab.picture(Side::A);
     let routes: Vec<&str> = picture.clients.iter().map(|client| client.route.as_str()).collect();
     assert_eq!(routes, ["moved to n4", "moved to n5", ""]);
@@ -197,6 +194,26 @@ fn after_two_crashes_the_chips_and_the_clients_tell_what_happened() {
     lab.workspace.page.mode.hides_results = true;
     assert!((0..9).all(|node| tile(&lab, node).flag.is_none() && tile(&lab, node).load_bar.is_none()));
     assert!(lab.picture(Side::A).clients.iter().all(|client| !client.has_moved));
+}
+
+#[test]
+fn a_leader_is_new_for_a_while_after_an_election() {
+    let mut lab = open("six-shards", LAPTOP);
+    let leader = |lab: &Lab| {
+        let mut chips =
+            (0..9).flat_map(|node| tile(lab, node).chips.into_iter().map(move |chip| (node, chip.replica)));
+        let found = chips.find(|(_, replica)| replica.label == "A" && replica.role == Role::Leader);
+        found.map(|(node, replica)| (NodeId(node as u16), replica.is_new_leader)).expect("A has a leader")
+    };
+    play_on(&mut lab, 3_000);
+    let (first, is_new) = leader(&lab);
+    assert!(!is_new);
+    lab.act(Action::Crash(first));
+    play_on(&mut lab, 5_000);
+    let (second, is_new) = leader(&lab);
+    assert!(second != first && is_new);
+    play_on(&mut lab, 6_000);
+    assert_eq!(leader(&lab), (second, false));
 }
 
 #[test]
