@@ -19,7 +19,8 @@ fn after_a_join() -> Lab {
 fn the_count_of_moved_keys_is_there_with_and_without_the_ring() {
     let (mut lab, html) = picture(after_a_join(), "stage");
     assert_eq!([values(&html, "data-ring"), values(&html, "data-keys-moved")], [[""], ["6"]]);
-    assert!(html.contains("data-done=\"true\">6 of 24 keys moved to n4. Modulo would move 19.<"));
+    assert_eq!(values(&html, "data-done"), ["true"]);
+    assert!(html.contains(">6 of 24 keys moved to n4. Modulo would move 19.<"));
     lab.apply(|lab| ring::show(&mut lab.workspace, Side::A, false));
     let (_, html) = picture(lab, "stage");
     assert!(values(&html, "data-ring").is_empty() && values(&html, "data-keys-moved") == ["6"]);

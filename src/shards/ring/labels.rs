@@ -7,7 +7,7 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::Key;
 
 use super::positions::turn;
-use super::{Arc, Plan, Point, Ring, Source, count_keys, texts};
+use super::{Arc, KeyDot, Plan, Point, Ring, Source, count_keys, texts};
 use crate::health::Condition;
 use crate::moves::{Cause, DOTTED_KEYS};
 use crate::names::Colour;
@@ -194,11 +194,14 @@ impl Ring {
         {
             let (size, class) = if has_moves { (size, "strong") } else { (13.0, "plain") };
             let name = Label { colour: dot.colour, ..Label::new(describe::key(dot.key), size, class) };
-            self.place(
-                &mut [name],
-                dot.position,
-                dot.at.distance(self.centre) - self.radius - dot.radius - 1.0,
-            );
+            let inside = dot.at.distance(self.centre) - self.radius - dot.radius - 1.0;
+            if self.place(&mut [name], dot.position, inside) {
+                // A name that is as close to another dot would be taken for that dot's.
+                self.labels.pop_if(|name| {
+                    let gap = |to: &KeyDot| name.nearest(to.at).distance(to.at) - to.radius;
+                    self.keys.iter().any(|other| other.key != dot.key && gap(other) < gap(dot) + 2.0)
+                });
+            }
         }
     }
 
