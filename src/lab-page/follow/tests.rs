@@ -2,13 +2,14 @@
 
 use netsplit_lab::follow::Choice;
 use netsplit_lab::geometry::Size;
+use netsplit_lab::map::menu::model::Command;
 use netsplit_lab::playback;
 use netsplit_sim::action::Action;
-use netsplit_sim::history::Call;
+use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::Value;
 
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{keep, lab_at, open_text, picture, settle, values};
+use crate::shell::tests::{keep, lab_at, open_text, page, picture, settle, values};
 use crate::widgets::prelude::*;
 
 /// Ada's write in three cities, after these actions.
@@ -109,5 +110,65 @@ fn a_clients_menu_and_an_operations_card_offer_to_follow_except_in_a_comparison(
         lab.run_mut(side).select(Some(Selected::Operation(OpId(0))));
         let (_, panel) = picture(lab, "operations");
         assert!(panel.contains("op-card") && panel.contains("operation-follow") != is_comparing);
+    }
+}
+
+#[test]
+fn a_sharded_map_names_each_nodes_part_and_a_query_has_a_row_for_each_shard() {
+    let write = Action::Operate(ClientId(0), Call::Write { key: Key(22), value: Value::FRESH });
+    let all = Action::Ask(ClientId(0), Many::All);
+    for (name, id, is_crashed, action, shards) in [
+        ("cities-write", "six-shards", false, &write, 0),
+        ("cities-query", "six-shards", false, &all, 6),
+        ("row-write", "query-all-shards", false, &write, 0),
+        ("row-query", "query-all-shards", false, &all, 4),
+        ("row-missing", "query-all-shards", true, &all, 4),
+        ("ring-write", "fifth-node-ring", false, &write, 0),
+    ] {
+        let mut lab = page(&format!("#/example/{id}"));
+        lab.apply(|lab| playback::scrub_anywhere(&mut lab.workspace, Side::A, Time(3_000_000_000)));
+        settle(&mut lab);
+        let status;
+        (lab, status) = picture(lab, "status");
+        assert!(
+            lab.run(Side::A).shows_ring() || values(&status, "data-control").contains(&"follow"),
+            "{name}"
+        );
+        if is_crashed {
+            lab.act_by_menu(Action::Crash(NodeId(1)));
+        }
+        let ada = Target::Endpoint(ClientId(0).into());
+        lab.apply(|lab| lab.maps[Side::A].open_menu(&mut lab.workspace, ada));
+        let menu;
+        (lab, menu) = picture(lab, "menu");
+        assert_eq!(values(&menu, "data-action")[2..6], ["follow", "scan", "query-all", "pair"], "{name}");
+        lab.apply(|lab| match action {
+            Action::Operate(client, call) => lab.send_and_follow(*client, *call),
+            query => lab.run_command(Side::A, &Command::One(query.clone())),
+        });
+        lab.tick(20.0, &mut || true);
+        let (waterfall, caption);
+        (lab, waterfall) = picture(lab, "waterfall");
+        (lab, caption) = picture(lab, "follow");
+        assert_eq!(values(&waterfall, "data-query-shard").len(), shards, "{name}");
+        let mark = if is_crashed { "no response" } else { "slowest" };
+        assert_eq!(values(&waterfall, "data-mark").last(), (shards > 0).then_some(&mark), "{name}");
+        let wide = if lab.run(Side::A).shows_ring() { (248.0, 390.0) } else { (819.0, 345.0) };
+        for (part, (width, height)) in [("map", wide), ("small-map", (390.0, 380.0))] {
+            lab.resize(Size { width, height });
+            let map;
+            (lab, map) = picture(lab, "stage");
+            keep("follow", &format!("{name}-{part}"), &map);
+            let roles = &lab.follow.route().expect(name).roles;
+            assert!(!roles.is_empty(), "{name}");
+            for (_, role) in roles {
+                assert!(map.contains(&format!(">{}<", role.word())), "{name}, {part}: {role:?}");
+            }
+        }
+        for (part, html) in
+            [("waterfall", waterfall), ("caption", caption), ("status", status), ("menu", menu)]
+        {
+            keep("follow", &format!("{name}-{part}"), &html);
+        }
     }
 }

@@ -70,11 +70,12 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
         Target::Message(message) => (lab.map(side).place_of_message(message)?, 10.0),
     };
     let lines = menu.facts.len() + menu.items.len() + menu.groups.len();
-    let leading: Vec<_> = menu.facts.drain(..menu.leading_facts).collect();
     let places = lab.map(side).places_for(target);
     // With shards, following is the main reason to send a request, and the map is too low to show the whole menu.
     let mut follow_last = follow_choices(lab, target, handle);
     let follow_first = follow_last.take_if(|_| lab.run(side).shows_shards());
+    let leading = if follow_first.is_some() { 0 } else { menu.leading_facts };
+    let leading: Vec<_> = menu.facts.drain(..leading).collect();
     let escape = handle.keys(|sign, _| {
         if sign == "Escape" { act(|lab, side| lab.maps[side].close_menu(&mut lab.workspace)) } else { None }
     });
