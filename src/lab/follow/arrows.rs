@@ -139,7 +139,13 @@ impl Follow {
         let drawn = map.run.names.endpoints().into_iter().filter(|endpoint| map.is_drawn(*endpoint));
         let bodies =
             drawn.map(|endpoint| (body(map, endpoint), self.bystanders().contains(&endpoint))).collect();
-        let stop = trace.stop.as_ref().filter(|_| !trace.is_pending());
+        // A query that only lacks some shards didn't stop at its coordinator.
+        let has_replies =
+            self.route().is_some_and(|route| route.branches.iter().any(|one| one.reply.is_some()));
+        let stop = trace
+            .stop
+            .as_ref()
+            .filter(|stop| !trace.is_pending() && (!has_replies || stop.crashed.is_some()));
         let most = if size.width < NARROW { MOST_OTHERS_IF_NARROW } else { MOST_OTHERS };
         let (mut routes, mut others) = (routes(map.run, trace), 0);
         routes.put_in_order_by(|a, b| b.look.cmp(&a.look));
