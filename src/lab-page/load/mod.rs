@@ -54,7 +54,7 @@ pub(crate) fn controls(handle: &Handle) -> Html {
     html! {
         <>
             <input type="range" data-control="load-rate" min="0" max={last_position.to_string()} value={position.to_string()} {disabled}
-                ~style={format!("--filled:{}%", 100 * position / last_position)} aria-label={texts::LOAD} aria-valuetext={texts::per_second(&rate)}
+                aria-label={texts::LOAD} aria-valuetext={texts::per_second(&rate)}
                 oninput={handle.enter(|lab, _, position| lab.load_controls.drag(&position))}
                 onchange={both.enter(|lab, side, position| lab.load_controls.release(&mut lab.workspace, side, &position))}
                 onblur={handle.enter(|lab, _, _| lab.load_controls.cancel_drag())} />
