@@ -197,7 +197,9 @@ impl Rows<'_> {
         bands.extend(
             requests.slots.iter().enumerate().filter_map(|(slot, tally)| self.failures(slot, *tally)),
         );
-        let (reading, tone) = reading(health, requests.recent);
+        // After a crash, clients lose requests for healthy shards too until they fail over. That says nothing about those shards.
+        let has_crash = self.health.shards.iter().any(|shard| shard.replicas_up < shard.replicas);
+        let (reading, tone) = reading(health, if has_crash { Tally::default() } else { requests.recent });
         let (condition, cause) = (in_words(health.condition), self.note(&health.state));
         let condition =
             if cause.is_empty() { condition.to_owned() } else { texts::with_cause(condition, cause) };

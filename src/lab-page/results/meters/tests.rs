@@ -43,12 +43,8 @@ fn a_shard_without_a_majority_has_a_red_row_and_its_nodes_can_be_restarted() {
     let (mut lab, status) = draw(lab, "status", "two-crashes");
     assert!(status.contains(">Restart both<"), "{status}");
     lab.meters.show_by_client(true);
-    let (mut lab, meters) = draw(lab, "meters", "by-client");
+    let (_, meters) = draw(lab, "meters", "by-client");
     assert!(values(&meters, "data-availability").is_empty() && meters.contains(">Chie"), "{meters}");
-    let subject = lab.status(Side::A).and_then(|status| status.why).expect("it offers Why?");
-    lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, subject));
-    let (_, why) = draw(lab, "why", "two-crashes");
-    assert!(why.contains("Shard B is unavailable"), "{why}");
 }
 
 #[test]
