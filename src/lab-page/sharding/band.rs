@@ -26,7 +26,8 @@ const FIELD_ROOM: f64 = 48.0;
 
 /// Empty without sharding.
 pub(crate) fn band(handle: &Handle) -> Html {
-    let is_sharded = handle.look(|lab, side| lab.run(side).shows_shards());
+    // The shell is reading the lab while it calls this, so `look` would fail.
+    let is_sharded = handle.read().run(handle.side(&handle.read())).shows_shards();
     html! { if is_sharded { <Band handle={handle.clone()} />{ ring::beside_map(handle) } } }
 }
 
