@@ -47,7 +47,7 @@ use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::{Call, QueryId};
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::observe::service::{Surroundings, Survey};
+use netsplit_sim::observe::service::{RecordedSurvey, Surroundings};
 use netsplit_sim::protocol::{
     About, Answer, Ask, Context, Environment, Fault, Label, Load, Protocol, Request, Survives, TimerId,
 };
@@ -587,7 +587,7 @@ impl Protocol for Sharded {
         self.fill_inspection(inspection);
     }
 
-    fn survey(nodes: &[Option<Self>], surroundings: &Surroundings<'_>) -> Option<Rc<Survey>> {
+    fn survey(nodes: &[Option<Self>], surroundings: &Surroundings<'_>) -> Option<RecordedSurvey> {
         survey::survey(nodes, surroundings)
     }
 

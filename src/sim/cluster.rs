@@ -36,6 +36,7 @@ use crate::node::{Node, Work};
 use crate::observe::activity::{Activity, ActivityKind, Lengths, Service, Step};
 use crate::observe::lost_writes::{Loss, LossKind, LossTracker, Missing, Overwrite};
 use crate::observe::milestone::{self, Reached};
+use crate::observe::service::RecordedSurvey;
 use crate::observe::stamp::Stamps;
 use crate::observe::watch;
 use crate::protocol::{About, Effects, Environment, Protocol, TimerId, TimerSlots, Token};
@@ -321,6 +322,7 @@ impl Cluster {
         self.trace.kept().len() >= TRACE_LIMIT
             || self.history.operations.len() >= HISTORY_LIMIT
             || self.milestones.len() >= self.milestone_limit
+            || self.activity.surveys.last().is_some_and(RecordedSurvey::fills_record)
     }
 
     pub fn trace(&self) -> &Trace {

@@ -15,7 +15,7 @@ use crate::ids::{ClientId, Key, NodeId, OpId, Value, Version};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::{Name, Written};
 use crate::observe::milestone::Milestone;
-use crate::observe::service::{Surroundings, Survey};
+use crate::observe::service::{RecordedSurvey, Surroundings};
 use crate::random::Random;
 use crate::reasons;
 use crate::replicas::MessageSlot;
@@ -162,7 +162,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// What the shards of a sharded cluster can serve, or `None` if that hasn't changed. Replicas are by node, `None` while
     /// down. It is called after every action, and after a handler that has called [`Context::request_survey`].
-    fn survey(_replicas: &[Option<Self>], _surroundings: &Surroundings<'_>) -> Option<Rc<Survey>> {
+    fn survey(_replicas: &[Option<Self>], _surroundings: &Surroundings<'_>) -> Option<RecordedSurvey> {
         None
     }
 

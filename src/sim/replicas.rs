@@ -18,7 +18,7 @@ use crate::history::Call;
 use crate::ids::{Key, NodeId, OpId, Value};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
-use crate::observe::service::{Surroundings, Survey};
+use crate::observe::service::{RecordedSurvey, Surroundings};
 use crate::protocol::Load;
 use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
 use crate::sharding::{ControllerStatus, ShardMap};
@@ -97,7 +97,7 @@ pub(crate) trait Replicas: Any {
         carries: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Option<Leaderless>;
     /// See [`Protocol::survey`].
-    fn survey(&self, surroundings: &Surroundings<'_>) -> Option<Rc<Survey>>;
+    fn survey(&self, surroundings: &Surroundings<'_>) -> Option<RecordedSurvey>;
     /// Whether a node is running and is responsible for storing a key.
     fn keeps_key(&self, node: NodeId, key: Key) -> bool;
     /// Removes the writes that a node's disk stores from the list.
@@ -342,7 +342,7 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         P::leaderless(&working, carries)
     }
 
-    fn survey(&self, surroundings: &Surroundings<'_>) -> Option<Rc<Survey>> {
+    fn survey(&self, surroundings: &Surroundings<'_>) -> Option<RecordedSurvey> {
         P::survey(&self.running, surroundings)
     }
 

@@ -63,7 +63,7 @@ pub enum Fix {
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(7);
+    pub const CURRENT: Self = Self(8);
 
     pub fn has(self, fix: Fix) -> bool {
         let since = match fix {
@@ -78,7 +78,8 @@ impl Revision {
             | Fix::AddedReplicasCount
             | Fix::ExpiredTombstonesMove
             | Fix::SpareAsksSeveralMembers => Self(6),
-            Fix::LockWorkerAdds | Fix::ClientKeepsResponsiveNode => Self(7),
+            Fix::LockWorkerAdds => Self(7),
+            Fix::ClientKeepsResponsiveNode => Self(8),
         };
         self >= since
     }

@@ -198,6 +198,22 @@ fn the_lock_refuses_additions_before_revision_7() {
 }
 
 #[test]
+fn a_failed_shard_drives_a_client_from_a_healthy_node_before_revision_8() {
+    let scenario = r#"keys = 12
+        protocol = { name = "single" }
+        partitioning = { scheme = "range", replicas = 1 }
+        nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }]
+        clients = [{ name = "Ada", home = "n1", failover = true, timeout = "500ms", pace = { kind = "open", per_second = 50 } }]
+        script = [{ at = "1s", action = "crash", node = "n3" }]"#;
+    let [before, after] = [7, 8].map(|revision| run(&format!("revision = {revision}\n{scenario}"), 4));
+    assert_eq!(before.hash(), 0x6665_1b1b_6332_a932, "old links must replay");
+    let stays = |session: &Session| {
+        session.cluster().history().operations.iter().all(|one| one.node.is_some_and(|node| node.0 == 0))
+    };
+    assert_eq!([stays(&before), stays(&after)], [false, true]);
+}
+
+#[test]
 fn files_default_to_the_current_revision_and_saved_runs_to_the_first() {
     let file = "protocol = { name = \"raft\" }\nnodes = [{ name = \"n1\" }]\n";
     assert_eq!(text::parse(file).expect("a scenario").revision, Revision::CURRENT);

@@ -223,6 +223,14 @@ fn a_client_fails_over_within_its_site_stays_there_and_returns() {
 }
 
 #[test]
+fn a_retry_leaves_a_node_that_responds_but_cant_reach_the_shard() {
+    let settings = "keys = 12\nprotocol = { name = 'single' }\npartitioning = { scheme = 'range', replicas = 1 }
+        clients = [{ name = 'c1', home = 'n1', failover = true, retries = 1, timeout = '500ms', pace = { kind = 'open', per_second = 50 } }]
+        script = [{ at = '1s', action = 'cut', between = ['n1', 'n2'] }, { at = '1s', action = 'cut', between = ['n1', 'n3'] }]";
+    assert!(serves_everything_after(&run(settings, 3, "", 5), 2));
+}
+
+#[test]
 fn a_client_with_a_cached_map_goes_to_the_owner_and_follows_a_move() {
     let settings =
         "keys = 12\nprotocol = { name = 'single' }\npartitioning = { scheme = 'modulo', replicas = 1 }

@@ -28,6 +28,11 @@ pub(super) struct Settings {
 }
 
 impl Settings {
+    /// How many backups the primary waits for before it commits.
+    pub(super) fn awaited_acks(&self) -> usize {
+        self.acks.saturating_sub(usize::from(self.flaw == Flaw::CountsOneAckTooMany))
+    }
+
     pub(super) fn new(parameters: &[u64]) -> Self {
         let value = |index: usize| parameters.get(index).copied().unwrap_or(0);
         Self {

@@ -84,7 +84,7 @@ impl Portable for PrimaryBackup {
     }
 
     fn completes(&self, call: Call, reached: Nodes) -> bool {
-        let commits = self.leads() && reached.count() as usize > self.settings.acks;
+        let commits = self.leads() && reached.count() as usize > self.settings.awaited_acks();
         match call {
             Call::Read { .. } if self.settings.reads == ReadAt::Any => true,
             Call::Read { .. } => {

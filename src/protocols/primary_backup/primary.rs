@@ -246,9 +246,7 @@ impl PrimaryBackup {
         let of = |node: NodeId| self.leading.peers[node.index()].matched.unwrap_or(0);
         let mut matched: Vec<u64> = self.others().map(of).collect();
         matched.sort_unstable_by(|a, b| b.cmp(a));
-        let needed =
-            self.settings.acks.saturating_sub(usize::from(self.settings.flaw == Flaw::CountsOneAckTooMany));
-        let index = match needed.min(matched.len()) {
+        let index = match self.settings.awaited_acks().min(matched.len()) {
             0 => self.disk.end(),
             acks => matched[acks - 1].min(self.disk.end()),
         };

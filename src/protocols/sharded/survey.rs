@@ -6,7 +6,9 @@ use std::rc::Rc;
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
-use netsplit_sim::observe::service::{ClientReach, Reach, ShardService, Surroundings, Survey};
+use netsplit_sim::observe::service::{
+    ClientReach, Reach, RecordedSurvey, ShardService, Surroundings, Survey,
+};
 use netsplit_sim::sharding::Shard;
 
 use super::Sharded;
@@ -17,7 +19,7 @@ use super::member::Member;
 const SAMPLED_KEYS: usize = 32;
 
 /// `nodes` has `None` for a crashed node. Returns `None` if nothing has changed since the last survey.
-pub(super) fn survey(nodes: &[Option<Sharded>], around: &Surroundings<'_>) -> Option<Rc<Survey>> {
+pub(super) fn survey(nodes: &[Option<Sharded>], around: &Surroundings<'_>) -> Option<RecordedSurvey> {
     let reach = match around.changed {
         // Nodes that are starting for the first time are surveyed together afterwards.
         Some(_) => Rc::clone(&around.last?.reach),
@@ -43,7 +45,7 @@ pub(super) fn survey(nodes: &[Option<Sharded>], around: &Surroundings<'_>) -> Op
     let is_same = last.is_some_and(|last| {
         Rc::ptr_eq(&last.reach, &reach) && last.shards.iter().zip(&shards).all(|(a, b)| Rc::ptr_eq(a, b))
     });
-    (!is_same).then(|| Rc::new(Survey { at: around.now, map: Rc::clone(map), reach, shards }))
+    (!is_same).then(|| around.record(Survey { at: around.now, map: Rc::clone(map), reach, shards }))
 }
 
 fn those(count: usize, is_included: &dyn Fn(NodeId) -> bool) -> Nodes {
@@ -51,15 +53,15 @@ fn those(count: usize, is_included: &dyn Fn(NodeId) -> bool) -> Nodes {
 }
 
 fn reach(nodes: usize, around: &Surroundings<'_>) -> Reach {
-    let carries = around.carries;
+    let carries = |from, to| around.carries(from, to);
     let node = |from: NodeId| those(nodes, &|to| from == to || carries(from.into(), to.into()));
     let client = |client: ClientId| ClientReach {
-        nearest: (around.nearest)(client),
+        nearest: around.nearest(client),
         to: those(nodes, &|node| carries(client.into(), node.into())),
         from: those(nodes, &|node| carries(node.into(), client.into())),
     };
     Reach {
-        up: those(nodes, around.is_up),
+        up: those(nodes, &|node| around.is_up(node)),
         nodes: (0..nodes as u16).map(NodeId).map(node).collect(),
         clients: (0..around.clients as u16).map(ClientId).map(client).collect(),
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_sim::ids::Key;
-use netsplit_sim::observe::service::Survey;
+use netsplit_sim::observe::service::{RecordedSurvey, Survey};
 use netsplit_sim::sharding::Shard;
 use netsplit_sim::time::{Span, Time};
 
@@ -28,7 +28,7 @@ pub struct Period {
 pub struct Timeline {
     /// How many surveys it has read, and the last of them.
     seen: usize,
-    last: Option<Rc<Survey>>,
+    last: Option<RecordedSurvey>,
     /// By the shard's index in the last survey's map.
     tracks: Vec<Track>,
 }
@@ -55,8 +55,7 @@ impl Timeline {
     /// Reads the new surveys, or all of them if the run has gone back or has a different past.
     pub fn follow(&mut self, session: &Session) {
         let surveys = &session.cluster().activity().surveys;
-        let is_known =
-            |last: &Rc<Survey>| surveys.get(self.seen - 1).is_some_and(|own| Rc::ptr_eq(own, last));
+        let is_known = |last: &RecordedSurvey| surveys.get(self.seen - 1).is_some_and(|own| own.is(last));
         if !self.last.as_ref().is_none_or(is_known) {
             *self = Self::default();
         }
@@ -79,8 +78,8 @@ impl Timeline {
         self.periods(key, at).last().map(|period| period.state).unwrap_or_default()
     }
 
-    fn read(&mut self, survey: &Rc<Survey>, session: &Session, is_direct: bool) {
-        let last = self.last.replace(Rc::clone(survey));
+    fn read(&mut self, survey: &RecordedSurvey, session: &Session, is_direct: bool) {
+        let last = self.last.replace(survey.clone());
         let has_new_reach = last.as_ref().is_none_or(|last| !Rc::ptr_eq(&last.reach, &survey.reach));
         let same_map = last.as_ref().filter(|last| last.map.version == survey.map.version);
         if same_map.is_none() {

@@ -1,12 +1,10 @@
 //! Derives a route from a request's trace, and from the run's surveys of the shards at that time.
 
-use std::rc::Rc;
-
 use netsplit_protocols::sharded::Routing;
 use netsplit_scenario::Session;
 use netsplit_scenario::request_trace::{Fate, Hop, RequestTrace};
 use netsplit_sim::ids::{Endpoint, EventId, NodeId};
-use netsplit_sim::observe::service::Survey;
+use netsplit_sim::observe::service::RecordedSurvey;
 use netsplit_sim::sharding::{Shard, ShardId};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, REQUEST, RESPONSE};
@@ -78,7 +76,7 @@ struct Request<'a> {
     /// The response that ended it, or else the first that was sent.
     response: Option<&'a Hop>,
     /// From the survey that held at the call.
-    surveys: &'a [Rc<Survey>],
+    surveys: &'a [RecordedSurvey],
 }
 
 impl<'a> Request<'a> {
@@ -92,7 +90,7 @@ impl<'a> Request<'a> {
         Some(Self { session, trace, response, surveys: &all[first..] })
     }
 
-    fn surveys_until(&self, until: Time) -> &'a [Rc<Survey>] {
+    fn surveys_until(&self, until: Time) -> &'a [RecordedSurvey] {
         &self.surveys[..self.surveys.partition_point(|survey| survey.at <= until).max(1)]
     }
 
@@ -123,7 +121,7 @@ impl<'a> Request<'a> {
     }
 
     /// If several replicas led meanwhile, this is the one that responded, or else the one that did the most for the request.
-    fn leader(&self, surveys: &[Rc<Survey>], id: ShardId, responder: Option<NodeId>) -> Option<NodeId> {
+    fn leader(&self, surveys: &[RecordedSurvey], id: ShardId, responder: Option<NodeId>) -> Option<NodeId> {
         let services = surveys.iter().filter_map(|survey| {
             survey.shards.get(survey.map.shards.iter().position(|shard| shard.id == id)?)
         });

@@ -23,11 +23,10 @@ impl Cluster {
         let survey = replicas.survey(&Surroundings {
             now: *now,
             changed,
-            last: self.activity.surveys.last().map(|last| &**last),
+            last: self.activity.surveys.last(),
             clients: clients.len(),
-            is_up: &|node| nodes[node.index()].status() == Status::Up,
-            carries: &|from, to| network.carries(from, to),
-            nearest: &|client| network.nearest_node(client),
+            nodes,
+            network,
         });
         if let Some(survey) = survey {
             self.activity.surveys.push(survey);

@@ -75,7 +75,7 @@ impl Cluster {
         chosen.unwrap_or(home)
     }
 
-    /// Records a timeout. Returns whether the client avoids such nodes at all.
+    /// Records a timeout. Returns whether the client now avoids the node.
     pub(super) fn timed_out_at(&mut self, id: ClientId, node: NodeId) -> bool {
         let client = &mut self.state.clients[id.index()];
         let avoids = (client.setup.failover != Failover::Off || client.setup.caches_map)
@@ -87,7 +87,8 @@ impl Cluster {
             && (0..self.state.nodes.len() as u16)
                 .any(|one| self.state.replicas.shard_map(NodeId(one)).is_some())
             && self.revision.has(Fix::ClientKeepsResponsiveNode);
-        if avoids && !is_responsive {
+        let avoids = avoids && !is_responsive;
+        if avoids {
             client.routing.unresponsive.insert(node);
         }
         avoids

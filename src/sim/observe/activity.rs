@@ -4,12 +4,10 @@
 //! was sent and when it was handled. This record adds when it joined its node's queue, and when the node
 //! started to process it. Nothing is recorded for a node whose processing and disk take no time.
 
-use std::rc::Rc;
-
 use crate::collections::tail::Tail;
 use crate::frame::Status;
 use crate::ids::{ClientId, EventId, MessageId, NodeId, OpId};
-use crate::observe::service::Survey;
+use crate::observe::service::RecordedSurvey;
 use crate::time::{Span, Time};
 
 // Earlier names, for code outside this repository.
@@ -31,7 +29,7 @@ pub struct Activity {
     /// Every pause, resumption and crash of a node, in order.
     pub statuses: Vec<(Time, NodeId, Status)>,
     /// Every change in what the shards can serve, in order. It is empty without sharding.
-    pub surveys: Vec<Rc<Survey>>,
+    pub surveys: Vec<RecordedSurvey>,
 }
 
 /// The stages of one message at its receiver. It is handled after `finished`, once the disk is free.

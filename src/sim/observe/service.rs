@@ -3,13 +3,20 @@
 //! No node knows this, because it takes all replicas and all links at once. The run doesn't depend on it, and it isn't part of the
 //! run hash.
 
+use std::any::Any;
+use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::collections::node_set::Nodes;
-use crate::frame::Leaderless;
+use crate::frame::{Leaderless, Status};
 use crate::ids::{ClientId, Endpoint, NodeId};
+use crate::network::Network;
+use crate::node::Node;
 use crate::sharding::ShardMap;
 use crate::time::Time;
+
+/// A run stops when its surveys take this much memory. They can't be thinned, because each is derived from the one before it.
+const LIMIT_BYTES: usize = 128 << 20;
 
 /// The state of all shards, from an instant until the next survey.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,14 +78,90 @@ pub struct ShardService {
     pub leaderless: Option<Leaderless>,
 }
 
+/// A survey in a run's record. Its type is erased, so that a page without sharding doesn't load the code that drops it.
+#[derive(Clone, Debug)]
+pub struct RecordedSurvey {
+    survey: Rc<dyn Any>,
+    /// An estimate of the memory of this survey and all earlier ones. It is the same on every platform.
+    total_bytes: usize,
+}
+
+impl RecordedSurvey {
+    fn after(last: Option<&Self>, survey: Survey) -> Self {
+        let total_bytes = last.map_or(0, |last| last.total_bytes) + 200 + 4 * survey.shards.len();
+        Self { survey: Rc::new(survey), total_bytes }
+    }
+
+    /// Whether both are the same entry of the record. An entry that a replay has recorded again is a different one.
+    pub fn is(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.survey, &other.survey)
+    }
+
+    pub(crate) fn fills_record(&self) -> bool {
+        self.total_bytes >= LIMIT_BYTES
+    }
+}
+
+impl Deref for RecordedSurvey {
+    type Target = Survey;
+
+    fn deref(&self) -> &Survey {
+        self.survey.downcast_ref().expect("only a survey is ever stored")
+    }
+}
+
 /// The facts about a cluster that its replicas can't know, for [`crate::protocol::Protocol::survey`].
 pub struct Surroundings<'a> {
     pub now: Time,
     /// The only node that has changed since the last survey. `None` at the start and after an action.
     pub changed: Option<NodeId>,
-    pub last: Option<&'a Survey>,
+    pub last: Option<&'a RecordedSurvey>,
     pub clients: usize,
-    pub is_up: &'a dyn Fn(NodeId) -> bool,
-    pub carries: &'a dyn Fn(Endpoint, Endpoint) -> bool,
-    pub nearest: &'a dyn Fn(ClientId) -> NodeId,
+    pub(crate) nodes: &'a [Node],
+    pub(crate) network: &'a Network,
+}
+
+impl Surroundings<'_> {
+    pub fn is_up(&self, node: NodeId) -> bool {
+        self.nodes[node.index()].status() == Status::Up
+    }
+
+    pub fn carries(&self, from: Endpoint, to: Endpoint) -> bool {
+        self.network.carries(from, to)
+    }
+
+    pub fn nearest(&self, client: ClientId) -> NodeId {
+        self.network.nearest_node(client)
+    }
+
+    /// Makes the record's next entry.
+    pub fn record(&self, survey: Survey) -> RecordedSurvey {
+        RecordedSurvey::after(self.last, survey)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn surveys_of_many_shards_fill_the_record_sooner() {
+        let surveys_until_full = |shards: usize| {
+            let reach = Rc::new(Reach { up: Nodes::default(), nodes: Vec::new(), clients: Vec::new() });
+            let survey =
+                Survey { at: Time::ZERO, map: Rc::default(), reach, shards: vec![Rc::default(); shards] };
+            let first = RecordedSurvey::after(None, survey.clone());
+            let second = RecordedSurvey::after(Some(&first), survey.clone());
+            assert!(*second == survey && !second.is(&first) && !second.fills_record());
+            let size = second.total_bytes - first.total_bytes;
+            let almost_full = RecordedSurvey { total_bytes: LIMIT_BYTES - size, ..first };
+            assert!(
+                !almost_full.fills_record()
+                    && RecordedSurvey::after(Some(&almost_full), survey).fills_record()
+            );
+            LIMIT_BYTES / size
+        };
+        assert!(surveys_until_full(6) > 500_000);
+        assert!((30_000..40_000).contains(&surveys_until_full(1_000)));
+    }
 }
