@@ -13,20 +13,27 @@ fn keys(shards: &Shards<'_>, health: &Health, is_counted: &dyn Fn(&ShardHealth) 
     counted.map(|one| one.keys).sum()
 }
 
+fn grouped(count: u32) -> String {
+    units::grouped(count.into())
+}
+
 /// Names the largest loss of service. `None` if every shard serves every client.
 pub fn headline(shards: &Shards<'_>, health: &Health, names: &Names) -> Option<Headline> {
     let all = shards.map.owners.len() as u32;
     let count = |is_counted: &dyn Fn(&ShardHealth) -> bool| keys(shards, health, is_counted);
     let working = count(&|shard| shard.condition <= Condition::AtRisk);
-    let some =
-        |keys: u32| if keys == all && all > 1 { texts::all_keys(all) } else { texts::some_keys(keys, all) };
+    let some = |keys: u32| match keys {
+        2.. if keys == all => texts::all_keys(grouped(all)),
+        _ => texts::some_keys(grouped(keys), grouped(all)),
+    };
     let failing = |title: fn(String) -> String, keys: u32| {
         let (aside, aside_tone) = match (all - keys, working) {
             (0, _) => (String::new(), Tone::Plain),
-            (rest, 0) => (texts::others_work_partly(rest), Tone::AtRisk),
+            (rest, 0) => (texts::others_work_partly(grouped(rest)), Tone::AtRisk),
+            _ if health.has_failures => (String::new(), Tone::Plain),
             (1, _) => (texts::OTHER_WORKS.to_owned(), Tone::Good),
-            (rest, _) if rest == working => (texts::others_work(rest), Tone::Good),
-            _ => (texts::some_work_fully(working), Tone::Good),
+            (rest, _) if rest == working => (texts::others_work(grouped(rest)), Tone::Good),
+            _ => (texts::some_work_fully(grouped(working)), Tone::Good),
         };
         (keys > 0).then(|| Headline { title: title(some(keys)), tone: Tone::Bad, aside, aside_tone })
     };
@@ -55,17 +62,20 @@ pub fn headline(shards: &Shards<'_>, health: &Health, names: &Names) -> Option<H
 /// `None` unless a lost replica is being replaced. It assumes that [`headline`] has found no failure.
 pub fn repair_headline(shards: &Shards<'_>, health: &Health) -> Option<Headline> {
     let count = health.shards.iter().filter(|shard| shard.repaired.is_some()).count();
-    (count > 0).then(|| warning(shards, texts::repairing(units::count(count as u64, texts::SHARD))))
+    (count > 0).then(|| warning(shards, health, texts::repairing(units::count(count as u64, texts::SHARD))))
 }
 
 /// `None` unless a shard has lost a replica. It assumes that [`headline`] has found no failure.
 pub fn at_risk_headline(shards: &Shards<'_>, health: &Health) -> Option<Headline> {
     let count = health.shards.iter().filter(|shard| shard.condition == Condition::AtRisk).count();
-    (count > 0).then(|| warning(shards, texts::at_risk(units::count(count as u64, texts::SHARD))))
+    (count > 0).then(|| warning(shards, health, texts::at_risk(units::count(count as u64, texts::SHARD))))
 }
 
-fn warning(shards: &Shards<'_>, title: String) -> Headline {
-    let keys = shards.map.owners.len();
-    let aside = if keys == 1 { texts::THE_KEY_WORKS.to_owned() } else { texts::all_work(keys) };
+fn warning(shards: &Shards<'_>, health: &Health, title: String) -> Headline {
+    let aside = match shards.map.owners.len() {
+        _ if health.has_failures => String::new(),
+        1 => texts::THE_KEY_WORKS.to_owned(),
+        keys => texts::all_work(grouped(keys as u32)),
+    };
     Headline { title, tone: Tone::AtRisk, aside, aside_tone: Tone::Good }
 }

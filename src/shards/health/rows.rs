@@ -5,10 +5,11 @@
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
-use netsplit_scenario::metrics::meters::{DEADLINE, Window, is_served};
+use netsplit_scenario::metrics::meters::{DEADLINE, Window};
 use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
+use super::evidence::{decided_at, is_served_in_time};
 use super::{Cause, Condition, Health, ShardHealth, State, Timeline, texts};
 use crate::headline::Tone;
 use crate::names::Colour;
@@ -150,17 +151,16 @@ impl Rows<'_> {
         let mut requests = vec![empty; map.shards.len()];
         let (operations, start) = (&self.session.cluster().history().operations, self.slot_start(0));
         for request in &operations[operations.partition_point(|one| one.invoked + DEADLINE < start)..] {
-            let ended = request.returned.filter(|ended| *ended <= request.invoked + DEADLINE);
-            let known = ended.unwrap_or(request.invoked + DEADLINE);
+            let known = decided_at(request);
             let Some(owner) = map.owners.get(request.call.key().0 as usize) else { continue };
             if known < start || known > now {
                 continue;
             }
-            let unserved = u32::from(ended.is_none() || !is_served(request.outcome));
+            let unserved = u32::from(!is_served_in_time(request));
+            let is_recent = known >= self.recent && request.invoked >= self.health.noticed;
             let Requests { slots, recent } = &mut requests[usize::from(*owner)];
-            for tally in [Some(&mut slots[self.slot_of(known)]), (known >= self.recent).then_some(recent)]
-                .into_iter()
-                .flatten()
+            for tally in
+                [Some(&mut slots[self.slot_of(known)]), is_recent.then_some(recent)].into_iter().flatten()
             {
                 (tally.unserved, tally.all) = (tally.unserved + unserved, tally.all + 1);
             }
@@ -197,9 +197,7 @@ impl Rows<'_> {
         bands.extend(
             requests.slots.iter().enumerate().filter_map(|(slot, tally)| self.failures(slot, *tally)),
         );
-        // After a crash, clients lose requests for healthy shards too until they fail over. That says nothing about those shards.
-        let has_crash = self.health.shards.iter().any(|shard| shard.replicas_up < shard.replicas);
-        let (reading, tone) = reading(health, if has_crash { Tally::default() } else { requests.recent });
+        let (reading, tone) = reading(health, requests.recent);
         let (condition, cause) = (in_words(health.condition), self.note(&health.state));
         let condition =
             if cause.is_empty() { condition.to_owned() } else { texts::with_cause(condition, cause) };
@@ -299,7 +297,7 @@ fn in_words(condition: Condition) -> &'static str {
     }
 }
 
-/// A lost replica says more than the requests that it makes fail.
+/// A lost replica says more than the requests that it makes fail, unless the shard can serve and they keep failing anyway.
 fn reading(health: &ShardHealth, recent: Tally) -> (String, Tone) {
     let tone = match health.condition {
         Condition::Working => Tone::Plain,
@@ -309,11 +307,14 @@ fn reading(health: &ShardHealth, recent: Tally) -> (String, Tone) {
     // Rounding down keeps a shard with failures from showing 100%.
     let served = (100 * u64::from(recent.all - recent.unserved)).checked_div(recent.all.into());
     let is_whole = health.replicas_up == health.replicas;
+    let keeps_failing = health.condition == Condition::AtRisk && recent.unserved >= FEWEST_REQUESTS;
     let text = match (health.repaired, served) {
         (Some(copied), _) => texts::copied((100.0 * copied) as u32),
         _ if !is_whole && health.replicas == 1 => texts::DOWN.to_owned(),
         _ if is_whole && health.state.lost > 0 => texts::replicas_cut_off(health.state.lost),
-        (_, Some(served)) if is_whole && served < 100 => return (texts::served(served), Tone::Bad),
+        (_, Some(served)) if is_whole && served < 100 || keeps_failing => {
+            return (texts::served(served), Tone::Bad);
+        }
         (_, Some(served)) if health.replicas == 1 && tone == Tone::Plain => texts::served(served),
         _ if health.replicas == 1 => texts::UP.to_owned(),
         _ => texts::replicas_up(health.replicas_up, health.replicas),

@@ -72,6 +72,10 @@ impl Clients {
         (0..u64::BITS as u16).map(ClientId).filter(move |client| self.contains(*client))
     }
 
+    pub(super) fn those(count: usize, is_included: &dyn Fn(usize) -> bool) -> Self {
+        Self((0..count).filter(|client| is_included(*client)).fold(0, |set, client| set | (1 << client)))
+    }
+
     #[must_use]
     pub fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
@@ -86,6 +90,9 @@ pub struct State {
     pub fails: [bool; 2],
     /// The clients that can't read it, and those that can't write to it, even after they have failed over.
     pub unserved: [Clients; 2],
+    /// For reads and for writes: the clients whose usual path to it is broken, but who could take another path. A remembered
+    /// redirect or a retry may lead them there, so they count as unserved only once their requests fail.
+    pub doubtful: [Clients; 2],
     /// How many of its replicas are stopped, or cut off from the others.
     pub lost: usize,
     /// The replica that completes its writes, if it has leaders.
@@ -101,15 +108,32 @@ impl State {
         of_kind(0).union(of_kind(1))
     }
 
+    /// The state once the requests of these doubtful clients have failed.
+    pub(super) fn with_failing(mut self, failing: Clients) -> Self {
+        for (unserved, doubtful) in self.unserved.iter_mut().zip(self.doubtful) {
+            unserved.0 |= doubtful.0 & failing.0;
+        }
+        if self.condition <= Condition::AtRisk && !self.cut_off().is_empty() {
+            (self.condition, self.cause) = (Condition::Partial, Cause::CutOff);
+        }
+        self
+    }
+
     /// `place` is the shard's index in the survey's map. `is_direct` says whether nodes redirect clients.
     pub(super) fn of(survey: &Survey, place: usize, session: &Session, is_direct: bool) -> Self {
         let (shard, service, reach) = (&survey.map.shards[place], &*survey.shards[place], &*survey.reach);
         let routes = Routes { setup: session.setup(), reach, members: &shard.members, service, is_direct };
         let fails = [0, 1].map(|kind| !routes.has_any(kind));
-        let unserved = [0, 1].map(|kind| {
-            let clients = (0..reach.clients.len()).filter(|client| !routes.serves(*client, kind));
-            Clients(clients.fold(0, |set, client| set | (1 << client)))
-        });
+        let (mut unserved, mut doubtful) = ([Clients::default(); 2], [Clients::default(); 2]);
+        for kind in [0, 1] {
+            let astray = Clients::those(reach.clients.len(), &|client| !routes.serves(client, kind));
+            doubtful[kind] = Clients::those(reach.clients.len(), &|client| {
+                astray.contains(ClientId(client as u16))
+                    && !service.is_sealed
+                    && routes.has_path(&reach.clients[client], kind)
+            });
+            unserved[kind] = Clients(astray.0 & !doubtful[kind].0);
+        }
         let mut writers = service.executors.iter().filter_map(|[_, writes]| *writes);
         let leader = writers.find(|node| service.leaders.contains(*node));
         let connected = |from: &NodeId| shard.members.iter().filter(|to| reach.connects(*from, **to)).count();
@@ -135,7 +159,7 @@ impl State {
         };
         // A shard is only replaced with data from its replicas, so one that can't serve isn't making progress.
         let is_repairing = is_repairing && cause != Cause::Down;
-        Self { condition, cause, fails, unserved, lost, leader, is_repairing }
+        Self { condition, cause, fails, unserved, doubtful, lost, leader, is_repairing }
     }
 }
 
@@ -171,19 +195,25 @@ struct Routes<'a> {
 }
 
 impl Routes<'_> {
-    /// Whether any client could be served if it chose the right node. A retry may go to any node.
+    /// Whether any client could be served if it chose the right node.
     fn has_any(&self, kind: usize) -> bool {
-        let is_reachable = |client: &ClientReach, member: NodeId| {
+        match &self.reach.clients[..] {
+            [] => self.service.executors.iter().any(|executors| executors[kind].is_some()),
+            clients => clients.iter().any(|client| self.has_path(client, kind)),
+        }
+    }
+
+    /// Whether a client could be served if it chose the right node.
+    fn has_path(&self, client: &ClientReach, kind: usize) -> bool {
+        let is_reachable = |member: NodeId| {
             client.to.iter().any(|entry| self.reach.up.contains(entry) && self.reach.carries(entry, member))
         };
         self.members.iter().zip(&self.service.executors).any(|(&member, executors)| {
-            let serves = |client: &ClientReach, by| client.from.contains(by) && is_reachable(client, member);
-            let clients = &self.reach.clients;
-            executors[kind].is_some_and(|by| clients.is_empty() || clients.iter().any(|one| serves(one, by)))
+            executors[kind].is_some_and(|by| client.from.contains(by)) && is_reachable(member)
         })
     }
 
-    /// Whether a client's requests are served on the path that they take.
+    /// Whether a client's requests are served on their usual path, which starts at its own node.
     fn serves(&self, client: usize, kind: usize) -> bool {
         let (setup, links) = (&self.setup.clients[client], &self.reach.clients[client]);
         let responds = |node: NodeId| {

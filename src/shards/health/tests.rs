@@ -29,6 +29,14 @@ fn n(number: u16) -> NodeId {
 
 /// Six nodes and three clients at three nearby sites. A is on n1, n2 and n3, B on n4, n2 and n6, and C on n5, n4 and n3.
 fn cluster(protocol: &str, seed: u64, settings: &str) -> Session {
+    open(&(scenario(protocol, seed) + settings))
+}
+
+fn without_failover(protocol: &str, seed: u64) -> Session {
+    open(&scenario(protocol, seed).replace("failover = true", "failover = false"))
+}
+
+fn scenario(protocol: &str, seed: u64) -> String {
     let mut text = format!("seed = {seed}\nkeys = 12\nprotocol = {{ {protocol} }}\n");
     for (site, client) in ["Ada", "Bo", "Chie"].iter().enumerate() {
         let _ = write!(
@@ -44,7 +52,7 @@ fn cluster(protocol: &str, seed: u64, settings: &str) -> Session {
     }
     text += "[partitioning]\nscheme = \"range\"\nreplicas = 3\nblocks = [{ first = 1, owners = [\"n1\", \"n2\", \"n3\"] }, \
              { first = 5, owners = [\"n4\", \"n2\", \"n6\"] }, { first = 9, owners = [\"n5\", \"n4\", \"n3\"] }]\n";
-    open(&(text + settings))
+    text
 }
 
 fn open(text: &str) -> Session {
@@ -132,11 +140,15 @@ fn under_random_faults_each_shard_is_in_the_state_that_its_requests_experience()
     let (mut wrong, mut checked) = (Vec::new(), [0_u32; 4]);
     // Requests that a client sent to a node that it should have avoided, because other timeouts made it distrust the rest.
     let mut strays = 0;
+    // The requests of clients that were said to be cut off, and how many of those were served.
+    let (mut of_cut_off, mut served_anyway) = (0, 0);
     for (protocol, seed) in protocols()
         .iter()
-        .flat_map(|protocol| (0..netsplit_test_seeds::scaled(10)).map(move |seed| (protocol, seed)))
+        .flat_map(|protocol| (0..2 * netsplit_test_seeds::scaled(10)).map(move |seed| (protocol, seed)))
     {
-        let mut session = cluster(protocol, seed, "");
+        let has_failover = seed % 2 == 0;
+        let mut session =
+            if has_failover { cluster(protocol, seed, "") } else { without_failover(protocol, seed) };
         let mut random = stream(seed, Purpose::Workload, protocol.len() as u16, 0);
         let (mut timeline, mut actions) = (Timeline::default(), Vec::new());
         // By step of 50 ms: each key's state, as it was shown at the time.
@@ -169,11 +181,17 @@ fn under_random_faults_each_shard_is_in_the_state_that_its_requests_experience()
             let is_erratic = state.condition == Condition::Partial
                 && state.cause != Cause::CutOff
                 && state.fails == [false; 2];
-            let must_succeed = is_settled && !is_erratic && !state.unserved[kind].contains(request.client);
-            // A client whose requests time out tries other nodes now and then, so only its usual node has to fail.
-            let is_cut_off = is_settled
+            let is_astray = state.unserved[kind].union(state.doubtful[kind]).contains(request.client);
+            let must_succeed = is_settled && !is_erratic && !is_astray;
+            if is_settled
+                && state.cut_off().contains(request.client)
                 && state.unserved[kind].contains(request.client)
-                && request.node == Some(NodeId(request.client.0));
+            {
+                of_cut_off += 1;
+                served_anyway += u32::from(is_served(request.outcome));
+            }
+            // A client whose requests time out tries other nodes now and then, so only its usual node has to fail.
+            let is_cut_off = is_settled && is_astray && request.node == Some(NodeId(request.client.0));
             let is_refused_anyway = !session.supported_calls().contains(&request.call.kind());
             if !is_refused_anyway && (must_fail || must_succeed || is_cut_off) {
                 checked[state.condition as usize] += 1;
@@ -193,6 +211,10 @@ fn under_random_faults_each_shard_is_in_the_state_that_its_requests_experience()
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(50 * strays < checked.iter().sum::<u32>(), "{strays} stray requests among {checked:?}");
+    assert!(
+        50 * served_anyway < of_cut_off,
+        "{served_anyway} of {of_cut_off} requests of cut-off clients were served"
+    );
     assert!(checked.iter().all(|count| *count > 20), "requests in each condition: {checked:?}");
 }
 
@@ -241,6 +263,87 @@ fn the_clients_of_an_isolated_site_are_cut_off_but_no_shard_is_unavailable() {
     act(&mut session, Action::HealAll);
     act(&mut session, Action::Isolate(Endpoint::from(ClientId(0))));
     assert!(said(&session).starts_with("Ada is cut off"), "{}", said(&session));
+}
+
+/// Ada has been redirected for every key of shard A, whose leader is not her node.
+fn after_the_crash_of_a_follower(protocol: &str) -> Session {
+    let follows = |session: &Session| timeline(session).state(Key(0), session.now()).leader != Some(n(1));
+    let mut sessions = (1..20).map(|seed| {
+        let mut session = without_failover(protocol, seed);
+        play_to(&mut session, 8_000);
+        session
+    });
+    let mut session = sessions.find(follows).expect("n1 doesn’t always lead");
+    act(&mut session, Action::Crash(n(1)));
+    session
+}
+
+#[test]
+fn a_client_whose_node_has_crashed_is_cut_off_only_where_its_requests_fail() {
+    for (protocol, is_cut_off) in [(RAFT, false), (r#"name = "raft", routing = "forward""#, true)] {
+        let (mut session, mut followed) = (after_the_crash_of_a_follower(protocol), Timeline::default());
+        for at_ms in (8_000..=13_000).step_by(50) {
+            play_to(&mut session, at_ms);
+            followed.follow(&session);
+        }
+        let own = session.cluster().history().operations.iter().filter(|one| {
+            one.client == ClientId(0)
+                && one.call.key().0 < 4
+                && one.invoked > ms(8_000)
+                && one.returned.is_some()
+        });
+        assert_eq!(own.filter(|one| is_served(one.outcome)).count() == 0, is_cut_off, "{protocol}");
+        let periods = followed.periods(Key(0), session.now()).to_vec();
+        let says_so = |period: &Period| period.state.cut_off().contains(ClientId(0));
+        assert_eq!(
+            [periods.iter().any(says_so), periods.last().is_some_and(says_so)],
+            [is_cut_off; 2],
+            "{periods:#?}"
+        );
+        assert_eq!(periods, timeline(&session).periods(Key(0), session.now()));
+        session.seek(ms(8_500), u64::MAX);
+        followed.follow(&session);
+        assert!(!followed.periods(Key(0), Time::MAX).iter().any(says_so), "no request has failed yet");
+    }
+}
+
+#[test]
+fn a_primary_that_counts_itself_as_a_backup_serves_without_one() {
+    let mut session =
+        cluster(r#"name = "primary-backup", acks = 2, flaw = "counts-one-ack-too-many""#, 1, "");
+    play_to(&mut session, 1_000);
+    act(&mut session, Action::Crash(n(6)));
+    play_to(&mut session, 3_000);
+    let mut requests = session.cluster().history().operations.iter();
+    assert!(requests.any(|one| {
+        one.invoked > ms(1_000)
+            && (4..8).contains(&one.call.key().0)
+            && one.call.kind() == CallKind::Write
+            && is_served(one.outcome)
+    }));
+    assert_eq!(conditions(&session)[1], Condition::AtRisk);
+}
+
+#[test]
+fn survivors_that_overload_after_a_crash_show_their_failures() {
+    let mut session = open(
+        r#"keys = 1000
+        protocol = { name = "quorum", r = 1, w = 1 }
+        nodes = [{ name = "n1", service_ms = 10, queue = 5 }, { name = "n2", service_ms = 10, queue = 5 }]
+        partitioning = { scheme = "range", replicas = 2 }
+        clients = [
+            { name = "Ada", home = "n1", failover = true, timeout_ms = 1000, mix = { read = 1 }, pace = { kind = "open", per_second = 70 } },
+            { name = "Bo", home = "n2", failover = true, timeout_ms = 1000, mix = { read = 1 }, pace = { kind = "open", per_second = 70 } },
+        ]"#,
+    );
+    play_to(&mut session, 1_000);
+    act(&mut session, Action::Crash(n(2)));
+    play_to(&mut session, 2_500);
+    assert!(said(&session).ends_with(" at risk / All 1,000 keys still work."), "{}", said(&session));
+    assert!(rows(&session).iter().all(|row| row.reading == "1 of 2 up"), "{:#?}", rows(&session));
+    play_to(&mut session, 6_000);
+    assert!(said(&session).ends_with(" at risk / "), "{}", said(&session));
+    assert!(rows(&session).iter().all(|row| row.reading.ends_with('%')), "{:#?}", rows(&session));
 }
 
 #[test]

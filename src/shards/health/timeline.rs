@@ -1,5 +1,5 @@
-//! The states of each shard over time. They depend only on the kernel's surveys, so an instant always has the same states,
-//! however the playhead got there.
+//! The states of each shard over time. They depend only on the kernel's surveys and the history, which are read in order of time. So
+//! an instant always has the same states, however the playhead got there.
 
 use std::rc::Rc;
 
@@ -10,6 +10,7 @@ use netsplit_sim::observe::service::{RecordedSurvey, Survey};
 use netsplit_sim::sharding::Shard;
 use netsplit_sim::time::{Span, Time};
 
+use super::evidence::Doubts;
 use super::{Cause, Condition, State};
 
 /// The first election counts as an outage only if it takes longer than this.
@@ -29,6 +30,11 @@ pub struct Timeline {
     /// How many surveys it has read, and the last of them.
     seen: usize,
     last: Option<RecordedSurvey>,
+    /// It has read the requests whose deadline was before this instant.
+    read_until: Time,
+    /// The deadline of the last request that concerned a doubt.
+    last_evidence: Option<Time>,
+    edit_revision: u64,
     /// By the shard's index in the last survey's map.
     tracks: Vec<Track>,
 }
@@ -40,6 +46,7 @@ struct Track {
     periods: Vec<Period>,
     /// The state at the last survey, which isn't always the one that is shown.
     actual: State,
+    doubts: Doubts,
     is_sealed: bool,
     /// Requests wait through a handover or an election that no fault has caused, and are then served. So until this period
     /// begins, the shard keeps this state.
@@ -52,18 +59,23 @@ struct Track {
 }
 
 impl Timeline {
-    /// Reads the new surveys, or all of them if the run has gone back or has a different past.
+    /// Reads what is new, or the whole run if it has gone back or has a different past.
     pub fn follow(&mut self, session: &Session) {
-        let surveys = &session.cluster().activity().surveys;
+        let (surveys, edit_revision) = (&session.cluster().activity().surveys, session.edit_revision());
         let is_known = |last: &RecordedSurvey| surveys.get(self.seen - 1).is_some_and(|own| own.is(last));
-        if !self.last.as_ref().is_none_or(is_known) {
-            *self = Self::default();
+        let has_gone_back = self.last_evidence.is_some_and(|at| at >= session.now());
+        if !self.last.as_ref().is_none_or(is_known) || has_gone_back || edit_revision != self.edit_revision {
+            *self = Self { edit_revision, ..Self::default() };
         }
         if self.seen < surveys.len() {
             let is_direct = session.layout().is_some_and(|layout| layout.redirects());
-            surveys[self.seen..].iter().for_each(|survey| self.read(survey, session, is_direct));
+            for survey in &surveys[self.seen..] {
+                self.read_requests(session, survey.at);
+                self.read(survey, session, is_direct);
+            }
             self.seen = surveys.len();
         }
+        self.read_requests(session, session.now());
     }
 
     /// The periods of the shard that owns a key, up to an instant.
@@ -76,6 +88,27 @@ impl Timeline {
     /// The state of the shard that owns a key now, at an instant up to now.
     pub fn state(&self, key: Key, at: Time) -> State {
         self.periods(key, at).last().map(|period| period.state).unwrap_or_default()
+    }
+
+    /// Settles doubts with the requests whose deadline is before an instant.
+    fn read_requests(&mut self, session: &Session, until: Time) {
+        let from = std::mem::replace(&mut self.read_until, until);
+        let has_doubts = self.tracks.iter().any(|track| !track.doubts.is_empty());
+        let Some(last) = self.last.as_ref().filter(|_| has_doubts) else { return };
+        let operations = &session.cluster().history().operations;
+        let later = &operations[operations.partition_point(|one| one.invoked + DEADLINE < from)..];
+        for request in later.iter().take_while(|one| one.invoked + DEADLINE < until) {
+            let Some(place) = last.map.owners.get(request.call.key().0 as usize) else { continue };
+            let (track, at) = (&mut self.tracks[usize::from(*place)], request.invoked + DEADLINE);
+            let failing = track.doubts.failing();
+            if track.doubts.count(request, &track.actual) {
+                self.last_evidence = Some(at);
+            }
+            if track.doubts.failing() != failing {
+                track.excused.take_if(|excused| excused.from <= at);
+                track.add(at, track.actual, false);
+            }
+        }
     }
 
     fn read(&mut self, survey: &RecordedSurvey, session: &Session, is_direct: bool) {
@@ -98,6 +131,7 @@ impl Timeline {
                     .any(|node| survey.reach.up.contains(*node) && !service.serving.contains(*node));
                 let state = State::of(survey, place, session, is_direct);
                 track.excuse(survey.at, state, service.is_sealed, is_filling, has_new_reach);
+                track.doubts.survey(survey.at, &state);
                 track.add(survey.at, state, has_new_reach);
             }
         }
@@ -152,6 +186,7 @@ impl Track {
             self.flipped = Some(at);
         }
         self.actual = state;
+        let state = state.with_failing(self.doubts.failing());
         let unstable = self.flipped.filter(|_| self.is_unstable).map(|flipped| {
             let (condition, cause, lost) = (Condition::Partial, Cause::Unstable, state.lost);
             Period { from: flipped + STABLE, state: State { condition, cause, lost, ..State::default() } }
