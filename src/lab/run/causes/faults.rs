@@ -117,14 +117,21 @@ impl<'a> Faults<'a> {
             StepAction::Do(Action::Site(site, _)) => texts::is_isolated(self.run.names.site(site)),
             StepAction::Do(Action::Partition(ref groups)) => {
                 // A click on the link between two sites separates all of their nodes and clients.
-                let [one, other] = [(a.min(b), one), (a.max(b), other)].map(|(end, name)| {
+                let mut ends = [(a.min(b), one), (a.max(b), other)].map(|(end, name)| {
                     let is_together = |site: &SiteId| {
                         let members = played.members(*site);
                         groups.iter().any(|group| members.iter().all(|member| group.contains(member)))
                     };
-                    self.run.site_of(end).filter(is_together).map_or(name, |site| self.run.names.site(site))
+                    let site = self.run.site_of(end).filter(is_together);
+                    (site, site.map_or(name, |site| self.run.names.site(site)))
                 });
-                texts::link_is_cut(one, other)
+                // That link has one name, whichever of their nodes and clients are asked about.
+                if let [(Some(one), _), (Some(other), _)] = ends
+                    && one.index() > other.index()
+                {
+                    ends.swap(0, 1);
+                }
+                texts::link_is_cut(ends[0].1, ends[1].1)
             }
             _ => texts::link_is_cut(one, other),
         };

@@ -119,8 +119,10 @@ pub(super) fn outage(run: &Run) -> Option<Status> {
     };
     let worst = run.shard_health.shards.iter().rev().max_by_key(severity)?;
     let state = Some(worst.state).filter(|state| state.condition >= Condition::Partial)?;
+    let names_clients = state.cause == Cause::CutOff && state.fails == [false; 2];
     let group = Group::of(run, &shards, &|shard| {
         (shard.condition, shard.state.cause, shard.state.fails) == (state.condition, state.cause, state.fails)
+            && (!names_clients || shard.state.cut_off() == state.cut_off())
     })?;
     let (name, role) = (group.name(), run.shard_leader_word().unwrap_or_default());
     let (is, has) = group.pick((texts::IS, texts::HAS), (texts::ARE, texts::HAVE));

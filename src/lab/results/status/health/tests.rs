@@ -7,6 +7,7 @@ use netsplit_sim::sites::SiteAction;
 
 use super::{restart, restart_label};
 use crate::map::health::Trouble;
+use crate::map::health::tests::running;
 use crate::page::emphasis::plain;
 use crate::results::meters::with_meters;
 use crate::results::status::tests::said;
@@ -95,6 +96,23 @@ fn only_the_client_of_an_isolated_site_turns_red() {
     play_on(&mut lab, 6_000);
     assert_eq!(said(&mut lab), "Chie is cut off from every shard: Tokyo is isolated.");
     assert_eq!(red_clients(&lab), [2]);
+}
+
+#[test]
+fn a_client_is_not_said_to_be_cut_off_from_a_shard_that_only_another_client_has_lost() {
+    let scenario = netsplit_scenario::format::text::parse(
+        r#"keys = 12
+        protocol = { name = "single" }
+        partitioning = { scheme = "range", replicas = 1 }
+        nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }]
+        clients = [{ name = "Ada", home = "n3" }, { name = "Bo", home = "n3" }]"#,
+    );
+    let mut lab = running(scenario.expect("it can be read"));
+    for index in [0, 1] {
+        lab.act(Action::Cut(ClientId(index).into(), NodeId(index).into()));
+    }
+    play_on(&mut lab, 2_000);
+    assert!(said(&mut lab).starts_with("Ada is cut off from shard A: "), "{}", said(&mut lab));
 }
 
 #[test]
