@@ -1,9 +1,10 @@
 //! Tests the load's controls, together with the throughput meter and the sentences that they lead to.
 
+use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::Key;
-use netsplit_sim::setup::KeyPick;
+use netsplit_sim::setup::{KeyPick, Pace};
 use netsplit_sim::time::Time;
 
 use super::{STOPS, capacity, keys, nodes, toggle};
@@ -159,6 +160,25 @@ fn a_node_helps_while_all_nodes_are_saturated() {
     play_on(&mut lab, 2_500);
     assert!(served(&mut lab) > 1.35 * before);
     assert!(said(&mut lab).starts_with("Adding n3 raised throughput from "), "{}", said(&mut lab));
+}
+
+#[test]
+fn chance_is_not_reported_as_the_effect_of_a_node() {
+    let mut scenario = example("hot-shard").run(Side::A).session.scenario().clone();
+    scenario.script.clear();
+    scenario.clients[0].pace = Pace::Open { per_second: 50.0 };
+    let mut with_difference = 0;
+    for seed in 0..40 {
+        let mut lab = page("#/lab");
+        assert!(lab.load(Scenario { seed, ..scenario.clone() }));
+        settle(&mut lab);
+        play_on(&mut lab, 2_000);
+        add_node(&mut lab);
+        play_on(&mut lab, 2_000);
+        with_difference += u32::from(meter(&mut lab).headline.other.is_some());
+        assert!(said(&mut lab).starts_with("Adding n5 can’t raise throughput"), "{seed}: {}", said(&mut lab));
+    }
+    assert!(with_difference > 0, "no seed has rates that differ by chance");
 }
 
 #[test]

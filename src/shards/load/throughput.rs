@@ -50,6 +50,12 @@ impl Throughput {
         if self.has_failures || is_overloaded { (self.offered - self.served).max(0.0) } else { 0.0 }
     }
 
+    /// Whether it serves noticeably less than is offered. Without failures, the requests in flight may explain a small gap.
+    pub fn falls_short(&self) -> bool {
+        let noise = if self.has_failures { 0.0 } else { 2.0 * libm::sqrt(self.offered / self.seconds) };
+        self.offered - self.served > noise.max(NOTICEABLE * self.offered)
+    }
+
     /// Whether it serves a different rate, by more than two standard errors of a Poisson process.
     pub fn differs_from(&self, before: &Self) -> bool {
         let noise = 2.0 * libm::sqrt(self.served / self.seconds + before.served / before.seconds);

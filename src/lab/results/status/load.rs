@@ -23,6 +23,16 @@ struct Effect {
     added: Option<NodeId>,
     before: Throughput,
     now: Throughput,
+    /// Whether a client waits for each response, so that a faster cluster is also offered more requests.
+    has_closed_loop: bool,
+}
+
+impl Effect {
+    /// Open-loop clients set the rate themselves, so unless the lower rate fell short of theirs, a difference is chance.
+    fn has_changed_throughput(&self) -> bool {
+        let lower = if self.now.served < self.before.served { &self.now } else { &self.before };
+        self.now.differs_from(&self.before) && (self.has_closed_loop || lower.falls_short())
+    }
 }
 
 /// `None` during a fault, and unless a node is overloaded or a change has just affected throughput. `other` is the status
@@ -35,7 +45,7 @@ pub(super) fn status(run: &mut Run, other: Option<&Status>) -> Option<Status> {
     }
     let effect = effect(run);
     let Some(overload) = run.overload() else {
-        let is_calm = |effect: &Effect| other.is_none() || effect.now.differs_from(&effect.before);
+        let is_calm = |effect: &Effect| other.is_none() || effect.has_changed_throughput();
         return Some(
             without_overload(run, &effect.filter(is_calm)?)?.about(other.and_then(|other| other.why)),
         );
@@ -43,7 +53,7 @@ pub(super) fn status(run: &mut Run, other: Option<&Status>) -> Option<Status> {
     let refused = run.load.nodes[overload.bottleneck.node.index()].first_refused;
     let why = refused.map(Subject::Unserved).or(other.and_then(|other| other.why));
     let (tone, text, detail) = match effect {
-        Some(effect) if effect.now.differs_from(&effect.before) => {
+        Some(effect) if effect.has_changed_throughput() => {
             (Tone::Plain, difference(&effect), texts::still_overloaded(&overload.reason))
         }
         Some(Effect { change, added: Some(node), .. }) => {
@@ -74,7 +84,7 @@ fn difference(Effect { change, before, now, .. }: &Effect) -> String {
 }
 
 fn without_overload(run: &Run, effect: &Effect) -> Option<Status> {
-    let text = if effect.now.differs_from(&effect.before) {
+    let text = if effect.has_changed_throughput() {
         difference(effect)
     } else if effect.added.is_some() && !effect.before.has_failures && !effect.now.has_failures {
         texts::had_enough(&effect.change)
@@ -110,5 +120,6 @@ fn effect(run: &mut Run) -> Option<Effect> {
         };
         (change, added, measure(run, before?))
     };
-    Some(Effect { change, added, before, now: measure(run, recent) })
+    let has_closed_loop = run.paces_before(now).iter().any(|pace| pace.waits());
+    Some(Effect { change, added, before, now: measure(run, recent), has_closed_loop })
 }
