@@ -33,8 +33,11 @@ fn the_first_screen_has_one_button_until_it_is_clicked() {
     slide(&mut lab, "6");
     let (lab, controls, meters) = shown(lab, "open");
     assert_eq!(controls, "load load-rate load-keys add-node remove-node");
-    assert_eq!(meters, "throughput latency availability");
-    assert!(picture(lab, "meters").1.contains("data-control=\"set-capacity\""));
+    assert_eq!(meters, "throughput latency consistency availability");
+    let (_, meters) = picture(lab, "meters");
+    assert!(meters.contains("data-control=\"set-capacity\""));
+    let (_, hidden) = meters.split_once("<div class=\"unseen\">").expect("a meter is hidden");
+    assert_eq!(values(hidden, "data-meter")[0], "consistency");
 }
 
 #[test]
@@ -46,7 +49,7 @@ fn a_hot_shard_has_a_queue_and_a_split_button() {
     slide(&mut lab, "11");
     let (mut lab, controls, meters) = shown(lab, "hot");
     assert_eq!(controls, "load load-rate load-keys split-hot add-node remove-node");
-    assert_eq!(meters, "throughput latency availability");
+    assert_eq!(meters, "throughput latency consistency availability");
     lab.dispatch(To::Each, &|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side));
     settle(&mut lab);
     let (_, stage) = picture(lab, "stage");

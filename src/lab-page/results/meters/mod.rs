@@ -38,7 +38,6 @@ pub(crate) fn draw(
     let meters = throughput
         .into_iter()
         .chain(meters)
-        .filter(|one| !(has_throughput && one.is_dispensable(&counts)))
         .filter(|one| chosen.is_empty() || chosen.iter().any(|name| name == one.kind.words()[0]));
     // A scene and a plain embed have room for only the numbers.
     let route = &lab.page().route;
@@ -49,6 +48,15 @@ pub(crate) fn draw(
     let rows = |kind: Kind| {
         let by_shard = by_shard.as_ref().filter(|_| kind == Kind::Availability)?;
         Some((shards::view(by_shard, &lines, handle), !by_shard.is_empty()))
+    };
+    let draw_meter = |one: Meter| {
+        if has_throughput && one.is_dispensable(&counts) {
+            // Screen readers and scripts still find its number.
+            let no_strip = Some((Html::default(), true));
+            html! { <div class="unseen">{ meter(no_strip, one, axis, &counts, is_comparing, handle) }</div> }
+        } else {
+            meter(rows(one.kind), one, axis, &counts, is_comparing, handle)
+        }
     };
     // The lines of raised flags pass behind the labels below them.
     let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
@@ -61,7 +69,7 @@ pub(crate) fn draw(
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
                     { for raised.into_iter().chain(low).map(flag) }
                 </svg>
-                { for meters.map(|one| meter(rows(one.kind), one, axis, &counts, is_comparing, handle)) }
+                { for meters.map(draw_meter) }
                 if offers_play { { play_offer(handle) } }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>

@@ -60,6 +60,11 @@ impl Meter {
         self.subtitle = texts::excluding(&self.subtitle, shards);
         self.headline.number.metric.clear();
         self.headline.other.iter_mut().for_each(|(number, _)| number.metric.clear());
+        self.strip
+            .labels
+            .iter_mut()
+            .flat_map(|label| &mut label.number)
+            .for_each(|number| number.metric.clear());
     }
 }
 
@@ -116,7 +121,7 @@ fn operation_of(subject: Subject) -> Option<OpId> {
 pub struct Meters {
     runs: PerSide<RunMeters>,
     speech: Speech,
-    /// Whether the availability of a sharded cluster has a row for each client, instead of each shard.
+    /// Whether the meters of a sharded cluster have a row and a line for each client.
     is_by_client: bool,
 }
 
@@ -268,8 +273,14 @@ impl Meters {
         }
 
         let previous = run.previous_protocol.as_ref().map_or(&[][..], |previous| &previous.requests);
-        let drawing =
-            strips::Drawing { axis, now, of_writes, scenario: run.session.scenario(), flags: &flags };
+        let drawing = strips::Drawing {
+            axis,
+            now,
+            of_writes,
+            scenario: run.session.scenario(),
+            flags: &flags,
+            is_by_client: self.is_by_client,
+        };
         let mut strips = drawing.draw(&sources, previous, included.as_deref(), &latest[0]).into_iter();
         let mut meters = latest.map(|headline| Meter {
             kind: headline.kind,

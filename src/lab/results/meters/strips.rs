@@ -210,6 +210,8 @@ pub(super) struct Drawing<'a> {
     pub(super) of_writes: bool,
     pub(super) scenario: &'a Scenario,
     pub(super) flags: &'a [Flag],
+    /// Whether the user has chosen to see a sharded cluster by client.
+    pub(super) is_by_client: bool,
 }
 
 impl Drawing<'_> {
@@ -251,7 +253,7 @@ impl Drawing<'_> {
         }
         (consistency.labels, availability.labels) = (labels.clone(), labels);
         let together = [all_clients(texts::EVERY_CLIENT, self.scenario)];
-        let lines = if self.scenario.partitioning.is_some() { &together[..] } else { &groups };
+        let lines = if self.has_one_line() { &together[..] } else { &groups };
         let mut strips =
             [self.latency(sources, previous, included, lines, latency), consistency, availability];
         for strip in &mut strips {
@@ -262,6 +264,10 @@ impl Drawing<'_> {
             }
         }
         strips
+    }
+
+    fn has_one_line(&self) -> bool {
+        self.scenario.partitioning.is_some() && !self.is_by_client
     }
 
     fn slot_ns(&self) -> u64 {
@@ -484,7 +490,7 @@ impl Drawing<'_> {
             strip.point(class, joins, x, y(ms));
         }
         // The one line of a sharded cluster has its number in the meter's head.
-        let has_numbers = !is_sharded || sources.len() > 1;
+        let has_numbers = !self.has_one_line() || sources.len() > 1;
         let label = |(name, number, ms): (String, Number, f64)| Label {
             y: y(ms),
             name,
