@@ -7,6 +7,7 @@ use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{ParameterValue, Partitioning};
 use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_scenario::{Scenario, Session};
+use netsplit_shards::health::Condition;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
@@ -43,6 +44,7 @@ struct Checked {
     waits: usize,
     blamed: usize,
     acquitted: usize,
+    shards: usize,
 }
 
 #[test]
@@ -55,7 +57,7 @@ fn every_protocol_is_explained_by_what_happened() {
         }
     }
     assert!(checked.traces > 1_000 && checked.waits > 100, "{checked:?}");
-    assert!(checked.blamed > 10 && checked.acquitted > 0, "{checked:?}");
+    assert!(checked.blamed > 10 && checked.acquitted > 0 && checked.shards > 0, "{checked:?}");
 }
 
 fn drag_break_and_repair(scenario: &Scenario, fault: Fault, checked: &mut Checked) {
@@ -210,13 +212,14 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
         why.bars.iter().filter(|bar| bar.look == Look::Fault).map(|bar| bar.from).collect();
     let blamed: Vec<Time> = why.necessity.blamed().iter().map(|step| script[*step].at).collect();
     if let Subject::Shard(_) = subject {
-        // Its faults come from the shard's state, without a replay.
-        let fault = script.iter().rfind(|step| step.at <= now && run.fault_of_step(step).is_some());
-        let is_active = script.last().is_some_and(|last| Some(last) == fault);
-        assert!(
-            shown.iter().all(|at| is_active && Some(*at) == fault.map(|step| step.at)),
-            "{about}: {why:#?}"
-        );
+        // Its faults come from the shard's state, so a fault that has been repaired isn't shown.
+        let active =
+            script.last().filter(|step| run.fault_of_step(step).is_some() && is_intervention(&step.action));
+        assert_eq!(shown, active.map(|step| step.at).as_slice(), "{about}: {why:#?}");
+        if active.is_some() {
+            assert!(!happens_without(run, subject, script.len() - 1, now), "{about}: {why:#?}");
+            checked.shards += 1;
+        }
         return;
     }
     assert_eq!(shown, blamed, "{about}: {why:#?}");
@@ -258,7 +261,7 @@ fn happens_without(run: &Run, subject: Subject, step: usize, now: Time) -> bool 
         *all.find(|one| (one.client, one.invoked) == (original.client, original.invoked)).expect("it is sent")
     };
     match subject {
-        Subject::Shard(_) => unreachable!("the explanation of a shard blames no step"),
+        Subject::Shard(key) => replay.shard_timeline.state(key, now).condition != Condition::Working,
         Subject::Unserved(op) => is_unserved(&same(op), now),
         Subject::StaleRead(op) => {
             let (op, window) = (same(op).id, Window { from: Time::ZERO, to: now });

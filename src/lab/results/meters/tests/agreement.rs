@@ -5,6 +5,8 @@
 use netsplit_checkers::VerdictKind;
 use netsplit_protocols::wording::is_decision;
 use netsplit_scenario::metrics::meters::{DEADLINE, Window};
+use netsplit_shards::health::Period;
+use netsplit_shards::health::rows::Look;
 use netsplit_sim::history::{CallKind, History, Many, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Key};
 use netsplit_sim::protocol::Promise;
@@ -13,9 +15,8 @@ use netsplit_sim::time::Time;
 use crate::map::health::Trouble;
 use crate::map::picture::ClientMark;
 use crate::results::meters::numbers::{Count, Headline, Kind, Number};
-use crate::results::meters::shards::Excluded;
 use crate::results::meters::timeline::Windows;
-use crate::results::meters::{Meter, texts};
+use crate::results::meters::{Meter, MetersView, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::side::Side;
@@ -37,16 +38,62 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
     let history = run.session.cluster().history();
     let place = format!("{} at {} ms", run.session.about().id, run.session.now().as_ms());
     let [latency, consistency, availability] = &view.meters;
-    let of_writes = latency.kind == Kind::Latency { of_writes: true };
-    let excluded = Excluded::of(run, Windows::of(&run.session, run.axis_span).before, of_writes);
-    let excluded =
-        excluded.filter(|_| latency.subtitle.contains("excluding")).map(|one| one.keys).unwrap_or_default();
+    let excluded = excluded_keys(run, latency, &place);
     let facts = Facts { run, history, requests: requests(history), excluded, results, marks, place };
     facts.assert_latency(latency);
-    facts.assert_red_clients(&latency.headline);
+    facts.assert_red_clients(&view);
     facts.assert_consistency(&consistency.headline);
     facts.assert_losses(&view.counts);
     facts.assert_availability(&availability.headline);
+}
+
+/// By key: whether the latency meter's subtitle excludes its shard. Such a shard must have an outage now, or must have had one
+/// before the last change, in which it served no request of the meter's kind.
+fn excluded_keys(run: &Run, latency: &Meter, place: &str) -> Vec<bool> {
+    let Some((_, named)) = latency.subtitle.split_once("excluding ") else { return Vec::new() };
+    let (shards, now) = (run.shards().expect("it is sharded"), run.session.now());
+    let of_writes = latency.kind == Kind::Latency { of_writes: true };
+    let before =
+        Windows::of(&run.session, run.axis_span).before.map(|window| Time(window.to.0.saturating_sub(1)));
+    let outage = |key: Key| {
+        let periods = run.shard_timeline.periods(key, now);
+        [Some(now), before].into_iter().flatten().find_map(|at| {
+            let fails = |period: &Period| period.state.fails[usize::from(of_writes)];
+            let (earlier, later) = periods.split_at(periods.partition_point(|period| period.from <= at));
+            let from = earlier.iter().rev().take_while(|period| fails(period)).last()?.from;
+            Some(Window {
+                from,
+                to: later.iter().find(|period| !fails(period)).map_or(now, |period| period.from),
+            })
+        })
+    };
+    // Several shards are counted instead of named.
+    let (letters, is_counted) = (named.split(" and ").collect::<Vec<_>>(), named.ends_with(" shards"));
+    let mut excluded = shards.shards.iter().collect::<Vec<_>>();
+    excluded.retain(|shard| {
+        if is_counted { outage(shard.first).is_some() } else { letters.contains(&&*shard.label) }
+    });
+    assert_eq!(
+        excluded.len(),
+        if is_counted { numbers_in(named)[0] } else { letters.len() },
+        "{place}: {named}"
+    );
+    let (mut keys, requests) =
+        (vec![false; shards.map.owners.len()], requests(run.session.cluster().history()));
+    for shard in excluded {
+        let outage = outage(shard.first).unwrap_or_else(|| panic!("{place}: {} has no outage", shard.label));
+        for key in (0..keys.len()).filter(|key| usize::from(shards.map.owners[*key]) == shard.place) {
+            keys[key] = true;
+            let mut own =
+                requests.iter().filter(|one| (one.key, one.is_write) == (Some(Key(key as u32)), of_writes));
+            assert!(
+                !own.any(|one| one.succeeded && one.is_within(outage)),
+                "{place}: {} served in {outage:?}",
+                shard.label
+            );
+        }
+    }
+    keys
 }
 
 /// An operation or a query.
@@ -205,8 +252,9 @@ impl Facts<'_> {
     }
 
     /// The meter counts the red clients. A client is red only if a request failed or is overdue, and always if its last one failed.
-    /// With sharding, that takes a dozen failures in a row.
-    fn assert_red_clients(&self, latency: &Headline) {
+    /// But while some shard serves the client, that takes a dozen failures in a row, and until then the shard's row has the failure.
+    fn assert_red_clients(&self, view: &MetersView) {
+        let latency = &view.meters[0].headline;
         let (place, now, mut red) = (&self.place, self.run.session.now(), 0);
         for ClientMark { client, trouble, label, latency, .. } in &self.marks {
             if let Some(Subject::Unserved(op)) = trouble.map(Trouble::subject) {
@@ -228,13 +276,34 @@ impl Facts<'_> {
                 let last = [ended().next_back(), ended().max_by_key(|one| one.returned_event)];
                 let has_failed =
                     last.iter().all(|one| one.is_some_and(|one| !is_served(one))) && last[0] == last[1];
-                let has_failed =
-                    has_failed && !(self.run.shows_shards() && ended().rev().take(12).any(is_served));
-                assert!(!has_failed, "{place}: {client:?} is not red after {:?}", last[0]);
+                if let Some(failed) = last[0].filter(|_| has_failed) {
+                    let mut shards = self.run.shard_health.shards.iter();
+                    let has_shard =
+                        shards.any(|shard| shard.state.unserved.iter().any(|set| !set.contains(*client)));
+                    let is_partly_served = has_shard && ended().rev().take(12).any(is_served);
+                    assert!(is_partly_served, "{place}: {client:?} is not red after {failed:?}");
+                    self.assert_row_shows(failed, view);
+                }
             }
         }
         let counted = if latency.warning.ends_with("unserved") { numbers_in(&latency.warning)[0] } else { 0 };
         assert_eq!(counted, red, "{place}: the meter says “{}”", latency.warning);
+    }
+
+    fn assert_row_shows(&self, failed: &Operation, MetersView { axis, by_shard, .. }: &MetersView) {
+        let known = failed.returned.expect("it has ended").min(failed.invoked + DEADLINE);
+        if known < axis.from {
+            return;
+        }
+        let x = 100.0 * known.since(axis.from).as_ms() / axis.to.since(axis.from).as_ms();
+        let shards = self.run.shards().expect("it is sharded");
+        let first = shards.holder(failed.call.key()).map(|shard| shard.first);
+        let (_, rows) = &by_shard.as_ref().expect("it is sharded")[0];
+        // The last row may sum up the shards that have none of their own.
+        let row = rows.iter().find(|row| row.key == first || row.key.is_none()).expect("the shard has a row");
+        let mut failures = row.bands.iter().filter(|band| band.look == Look::Failures);
+        let is_shown = failures.any(|band| (band.x - 1e-6..=band.x + band.width + 1e-6).contains(&x));
+        assert!(is_shown, "{}: {failed:?} is not at {x} in {row:?}", self.place);
     }
 
     fn assert_consistency(&self, Headline { number, warning, reading, .. }: &Headline) {
