@@ -271,7 +271,7 @@ $(SITE)/netsplit-search.js: $(CODE) | $(WASM32) $(BINDGEN)
 	@touch $@
 
 # The lab has these style sheets built in, for saved pictures.
-$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css static/styles/diagram.css | $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
+$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css static/styles/diagram.css $(wildcard static/styles/shards/*.css) | $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
 	@rm -rf $(@D)
 	$(call modules,the release modules,$(MODULES),$(FOR_RELEASE),release,$(CUTTER),$(@D))
 	@$(STAGE) 'wasm-opt' src/tools/site/optimise-modules "$$(cat $(WASM_OPT))" $(@D)

@@ -23,6 +23,7 @@ pub mod history_check;
 pub mod jobs;
 pub mod load;
 pub mod map;
+pub mod on_demand;
 pub mod page;
 pub mod playback;
 pub mod present;

@@ -206,12 +206,6 @@ impl<'a> Shards<'a> {
         in_use.chain(coming).collect()
     }
 
-    /// Whether a node, or a shard that it holds, is pointed at or selected.
-    pub fn is_node_lit(&self, node: NodeId) -> bool {
-        self.pointed.node == Some(node)
-            || (self.pointed.subject().is_some() && self.copies(node).iter().any(|copy| copy.lit))
-    }
-
     /// The label of the shard that a new one replaces, if all its keys come from there.
     pub fn replaced(&self, coming: &Move) -> Option<&str> {
         let holder = self.holder(*coming.to.keys.first()?)?;

@@ -181,16 +181,15 @@ fn pointing_highlights_a_shards_replicas_or_a_nodes_shards() {
         let copies = |node: &NodeFrame| split.copies(node.id).iter().map(|copy| copy.lit).collect::<Vec<_>>();
         (
             split.shards.iter().map(|shard| split.is_lit(shard)).collect::<Vec<_>>(),
-            frame.nodes.iter().map(|node| split.is_node_lit(node.id)).collect::<Vec<_>>(),
             frame.nodes.iter().map(copies).collect::<Vec<_>>(),
         )
     };
     let by_shard = lit(Pointed { shard: Some(Key(9)), ..Pointed::default() });
     let copies = vec![vec![false, true], vec![false, true], vec![]];
-    assert_eq!(by_shard, (vec![false, false, true], vec![true, true, false], copies));
+    assert_eq!(by_shard, (vec![false, false, true], copies));
     let by_node = lit(Pointed { node: Some(n(2)), ..Pointed::default() });
     let copies = vec![vec![false, false], vec![true, true], vec![]];
-    assert_eq!(by_node, (vec![false, true, true], vec![false, true, false], copies));
+    assert_eq!(by_node, (vec![false, true, true], copies));
 }
 
 #[test]

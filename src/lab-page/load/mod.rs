@@ -7,7 +7,7 @@ mod texts;
 use netsplit_lab::load::{self, Slider, keys, nodes};
 
 use crate::widgets::buttons::Press;
-use crate::widgets::lazy;
+use crate::widgets::lazy::{self, SHARDING};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 
@@ -17,7 +17,6 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
     let (is_open, can_toggle, can_resize) = handle.look(|lab, _| {
         (lab.workspace.shows_load(), load::can_toggle(&lab.workspace), nodes::can_resize(&lab.workspace))
     });
-    let both = handle.to(To::Each);
     let class =
         classes!("control-row", is_open.then_some("open"), (!is_open && !can_resize).then_some("alone"));
     html! {
@@ -29,14 +28,21 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
                 </button>
             } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
             { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
-            <div class="row-buttons">
-                { crate::sharding::band::split_button(handle) }
-                if can_resize {
-                    { pill("add-node", texts::ADD_NODE, both.press(|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side))) }
-                    { pill("remove-node", texts::REMOVE_NODE, both.press(|lab, side| nodes::remove(&mut lab.sharding, &mut lab.workspace, side))) }
-                }
-            </div>
+            <div class="row-buttons">{ for SHARDING.get().map(|code| (code.row_buttons)(handle, can_resize)) }</div>
         </div>
+    }
+}
+
+pub(crate) fn buttons(handle: &Handle, can_resize: bool) -> Html {
+    let both = handle.to(To::Each);
+    html! {
+        <>
+            { crate::sharding::band::split_button(handle) }
+            if can_resize {
+                { pill("add-node", texts::ADD_NODE, both.press(|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side))) }
+                { pill("remove-node", texts::REMOVE_NODE, both.press(|lab, side| nodes::remove(&mut lab.sharding, &mut lab.workspace, side))) }
+            }
+        </>
     }
 }
 

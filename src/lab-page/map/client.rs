@@ -5,8 +5,9 @@ use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::layout::detail::{CLIENT_LINES, text_width};
 use netsplit_lab::map::picture::{ClientMark, MapPicture};
 
-use super::{menu_button, texts, tiles};
+use super::{menu_button, texts};
 use crate::browser::platform::element_id;
+use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::{fitted, rect, symbol, translate};
 
@@ -35,9 +36,9 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
     let heading = ICON + text_width(&endpoint.name, FONT_SIZE) + text_width(&latency, FONT_SIZE);
     let side = heading.max(text_width(&mark.label, FONT_SIZE).min(LABEL_ROOM)) / 2.0 + 8.0;
     let (more, corner) = if mark.label.is_empty() { (0.0, first / 2.0) } else { (second / 2.0, 10.0) };
-    let (body, corner, (heading, label, reach)) = match mark.area {
-        Some(area) => {
-            (Rect { centre: Point::default(), ..area }, area.half_height.min(15.0), tiles::client(mark, area))
+    let (body, corner, (heading, label, reach)) = match mark.area.zip(SHARDING.get()) {
+        Some((area, code)) => {
+            (Rect { centre: Point::default(), ..area }, area.half_height.min(15.0), (code.client)(mark, area))
         }
         None => {
             let heading = html! {

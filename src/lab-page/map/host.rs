@@ -6,7 +6,6 @@ use gloo::events::EventListener;
 use netsplit_lab::map::flights::Flight;
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::workspace::links::hex;
-use netsplit_shards::carried::Carried;
 use web_sys::{Element, HtmlCanvasElement};
 
 use super::input;
@@ -15,6 +14,7 @@ use crate::browser::platform;
 use crate::map::MapView;
 use crate::map::canvas::Painter;
 use crate::map::menu::MenuView;
+use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
 
 struct Attached {
@@ -32,7 +32,7 @@ pub(crate) struct MapHost {
     /// `None` for the second map when there is no comparison.
     picture: Option<Rc<MapPicture>>,
     /// The chip that is being dragged.
-    carried: Option<Carried>,
+    carried: Option<Html>,
     attached: Option<Attached>,
     flights: Vec<Flight>,
 }
@@ -69,23 +69,23 @@ impl MapHost {
         if is_new {
             self.picture = Some(picture.into());
         }
-        let carried = self.handle.look(|lab, side| lab.map(side).carried());
+        let carried = self.handle.look(|lab, side| (SHARDING.get()?.carried_chip)(lab, side));
         std::mem::replace(&mut self.carried, carried) != self.carried || is_new
     }
 
     /// The title is for comparisons.
-    pub(crate) fn view(&self, handle: &Handle, title: Option<&String>, band: fn(&Handle) -> Html) -> Html {
+    pub(crate) fn view(&self, handle: &Handle, title: Option<&String>) -> Html {
         let Some(picture) = &self.picture else { return html! {} };
         let handle = handle.to(self.handle.target());
 
         html! {
             <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
-                canvas={self.canvas.clone()} ground={self.element.clone()} band={band(&handle)}>
+                canvas={self.canvas.clone()} ground={self.element.clone()} band={SHARDING.get().map(|code| (code.band)(&handle)).unwrap_or_default()}>
                 { crate::results::status::why_badges(&handle) }
                 { crate::follow::map_layer(&handle) }
                 if let Some(carried) = &self.carried {
                     <svg class="layer carried" viewBox={format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height)} aria-hidden="true">
-                        { netsplit_shards_page::carried::view(carried) }</svg>
+                        { carried.clone() }</svg>
                 }
                 <MenuView {handle} />
             </MapView>

@@ -11,7 +11,7 @@ pub(crate) mod menu;
 mod node;
 mod summary;
 pub(crate) mod texts;
-mod tiles;
+pub(crate) mod tiles;
 
 use std::rc::Rc;
 
@@ -22,6 +22,7 @@ use crate::browser::pinch::ZOOM;
 use crate::map::background::{ghost, ground};
 use crate::widgets::buttons::press;
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::shapes::{self, px};
@@ -140,7 +141,7 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
             { for picture.faults.iter().map(fault::tag) }
             { for picture.tolerance.iter().map(summary::tolerance) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
-            if picture.is_tiled { { netsplit_shards_page::tile::legend(&picture.legend) } }
+            if picture.is_tiled { { for SHARDING.get().map(|code| (code.legend)(&picture.legend)) } }
             // A map of the world has no scale that is right everywhere.
             if !picture.is_tiled && (picture.cards.is_empty() || picture.inside.is_some()) { { scale(picture) } }
         </>

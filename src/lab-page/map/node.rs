@@ -7,9 +7,10 @@ use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
 use netsplit_lab::map::picture::{Housing, MapPicture, NodeMark, joined};
 use netsplit_shards_page::load;
 
-use super::{menu_button, summary, texts, tiles};
+use super::{menu_button, summary, texts};
 use crate::browser::platform::element_id;
 use crate::map::background::card;
+use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::{circle, fitted, symbol, text, translate};
 
@@ -42,6 +43,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
         Some(tile) => Point::new(tile.shape.width / 2.0 - 6.0, -tile.shape.height / 2.0 - 4.0),
         None => Point::new(radius + 20.0, 8.0 - radius),
     };
+    let tile = mark.tile.as_deref().zip(SHARDING.get());
     let own_card = Extent { above: mark.cell.above + SIGN, ..mark.cell }.around(CENTRE);
     html! {
         <g key={id.clone()} {class} transform={translate(endpoint.at)}>
@@ -52,13 +54,13 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                 tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={endpoint.spoken.clone()}
                 aria-pressed={endpoint.selected.to_string()}>
                 if mark.housing == Housing::Card { { card(own_card, "") } }
-                if let Some(tile) = &mark.tile {
-                    { tiles::node(mark, tile) }
+                if let Some((tile, code)) = tile {
+                    { (code.tile)(mark, tile) }
                 } else {
                     { circle("halo", CENTRE, radius + 4.5) }{ circle("body", CENTRE, radius) }
                 }
             </g>
-            { for mark.tile.as_ref().and_then(tiles::inflow) }
+            { for tile.and_then(|(tile, code)| (code.inflow)(tile)) }
             // The label says all this already; a screen reader need not read it twice.
             if picture.detail != Detail::Dots && !picture.is_tiled {
                 <g aria-hidden="true">

@@ -19,7 +19,7 @@ const ONE_LINE: f64 = 32.0;
 const ONLY_NAME: f64 = 90.0;
 
 /// Centred on the origin. A tile that is too small for chips grows while its shard is selected.
-pub(super) fn node(mark: &NodeMark, tile: &Tile) -> Html {
+pub(crate) fn node(mark: &NodeMark, tile: &Tile) -> Html {
     let (half_width, half_height) = (tile.shape.width / 2.0, tile.shape.height / 2.0);
     let scale = if tile.is_lit && tile.shape.form == Form::Square { 1.1 } else { 1.0 };
     html! {
@@ -33,7 +33,7 @@ pub(super) fn node(mark: &NodeMark, tile: &Tile) -> Html {
 }
 
 /// The requests above a wide tile.
-pub(super) fn inflow(tile: &Tile) -> Option<Html> {
+pub(crate) fn inflow(tile: &Tile) -> Option<Html> {
     let corner = Point::new(-tile.shape.width / 2.0, -tile.shape.height / 2.0);
     tile.inflow.as_ref()?;
     Some(
@@ -41,8 +41,13 @@ pub(super) fn inflow(tile: &Tile) -> Option<Html> {
     )
 }
 
+/// The chip that is being dragged, and the nodes that could take it.
+pub(crate) fn carried_chip(lab: &Lab, side: Side) -> Option<Html> {
+    lab.map(side).carried().as_ref().map(netsplit_shards_page::carried::view)
+}
+
 /// The inside of a client's label, centred on the origin: its icon and name, and its trouble with the area of that text.
-pub(super) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
+pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
     let (width, height) = (2.0 * area.half_width - 2.0 * MARGIN, 2.0 * area.half_height);
     if width < ICON {
         return (symbol("person", PERSON, Point::default(), 0.75), Html::default(), Rect::default());

@@ -12,6 +12,7 @@ pub(crate) mod caption;
 pub(crate) mod header;
 pub(crate) mod modules;
 pub(crate) mod panels;
+pub(crate) mod sharding_code;
 pub(crate) mod tabs;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -38,7 +39,6 @@ use crate::results::meters::Meters;
 use crate::results::status::{StatusLine, WhyPanel};
 use crate::setup::headline::Headline;
 use crate::setup::{flaw, revision};
-use crate::sharding::band::band;
 use crate::share::{self, LockedLine, embed_caption, embed_foot};
 use crate::shell::announcer::LiveRegion;
 use crate::shell::arrival::Arrival;
@@ -48,7 +48,7 @@ use crate::shell::frame_rate::FrameRate;
 use crate::shell::header::Header;
 use crate::shell::tabs::Tabs;
 use crate::widgets::handle::Request;
-use crate::widgets::lazy::{self, Services};
+use crate::widgets::lazy::{self, SHARDING, Services};
 use crate::widgets::prelude::*;
 use events::BrowserEvent;
 
@@ -192,7 +192,7 @@ impl Component for Shell {
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
                         <div class="stages">
                             { for self.maps.iter().enumerate().map(|(side, host)| {
-                                host.view(handle, titles.as_ref().map(|titles| &titles[side]), band)
+                                host.view(handle, titles.as_ref().map(|titles| &titles[side]))
                             }) }
                         </div>
                         if !embeds_diagram { <ControlRow handle={page.clone()} /> }
@@ -214,7 +214,7 @@ impl Component for Shell {
                         if has_tools { { time_bar() } }
                         if has_tools { { revision::offer(&lab, &page) } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
-                        if has_tools && !lab.follow.is_open() { { crate::ring::meters(&page) } }
+                        if has_tools && !lab.follow.is_open() { { for SHARDING.get().map(|code| (code.move_meters)(&page)) } }
                         if lab.follow.is_open() { { follow::waterfall_frame(&page) } } else if lab.shows_meters() { <Meters handle={page.clone()} /> }
                         // Here they don't move the map when they come and go.
                         if has_tools { { notices() } }

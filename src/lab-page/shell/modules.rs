@@ -1,4 +1,4 @@
-//! Downloads the modules that the deployed lab doesn't start with: one for each protocol, one for sharding, and the
+//! Downloads the modules that the deployed lab doesn't start with: one for each protocol, one for [sharding](super::sharding_code), and the
 //! [tools](super::tools).
 //!
 //! The build splits the program at the functions in this file. Code that is reached only through one of them goes into its
@@ -7,6 +7,7 @@
 use netsplit_lab::page::downloads::Needs;
 use netsplit_protocols::on_demand;
 
+use super::sharding_code;
 use super::tools::TOOLS;
 use crate::widgets::lazy::{self, State};
 
@@ -16,6 +17,7 @@ pub(crate) fn provide_built_in() {
         on_demand::provide(on_demand::BUILT_IN);
     } else {
         on_demand::provide_all();
+        sharding_code::provide();
         lazy::set(State::Here(&TOOLS));
     }
 }
@@ -40,7 +42,7 @@ mod split {
     use wasm_bindgen::JsValue;
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-    use super::{Needs, State, TOOLS, has, lazy, on_demand};
+    use super::{Needs, State, TOOLS, has, lazy, on_demand, sharding_code};
 
     type Loaded = Result<(), SplitLoaderError>;
 
@@ -62,7 +64,7 @@ mod split {
 
     #[wasm_split(sharding, fallible)]
     fn sharding() -> Loaded {
-        on_demand::provide_sharding();
+        sharding_code::provide();
         Ok(())
     }
 

@@ -1,9 +1,16 @@
-//! Gives the first screen access to the [tools](crate::shell::tools), which may not have loaded yet.
+//! Gives the first screen access to the [tools](crate::shell::tools) and to the [code for shards](crate::shell::sharding_code),
+//! which may not have loaded yet.
 
 use std::cell::Cell;
 
+use netsplit_lab::geometry::Rect;
+use netsplit_lab::map::picture::{ClientMark, NodeMark};
+use netsplit_lab::on_demand::OnDemand;
 use netsplit_lab::page::keystroke::Keystroke;
+use netsplit_lab::results::meters::shards::ByShard;
 use netsplit_lab::{Effect, Preferences};
+use netsplit_shards::tile::Tile;
+use netsplit_shards::tile::legend::Entry;
 
 use super::texts;
 use crate::widgets::handle::Act;
@@ -41,6 +48,28 @@ pub(crate) struct Tools {
     pub(crate) try_again: fn(&mut Lab, Side),
     pub(crate) services: fn(&Handle) -> Box<dyn Services>,
 }
+
+pub(crate) struct ShardingCode {
+    pub(crate) band: View,
+    pub(crate) tile: fn(&NodeMark, &Tile) -> Html,
+    pub(crate) inflow: fn(&Tile) -> Option<Html>,
+    pub(crate) client: fn(&ClientMark, Rect) -> (Html, Html, Rect),
+    pub(crate) legend: fn(&[Entry]) -> Html,
+    pub(crate) carried_chip: fn(&Lab, Side) -> Option<Html>,
+    /// Gets whether the user may add and remove nodes.
+    pub(crate) row_buttons: fn(&Handle, bool) -> Html,
+    pub(crate) status_button: fn(&Lab, &Handle) -> Html,
+    pub(crate) restart_button: fn(&Lab, &Handle) -> Option<Html>,
+    pub(crate) move_meters: View,
+    pub(crate) availability: fn(&ByShard, &[f64], &Handle) -> Html,
+    pub(crate) capacity_offer: View,
+}
+
+/// It is there whenever a run is sharded, and whenever the tools are.
+#[cfg(not(test))]
+pub(crate) static SHARDING: OnDemand<ShardingCode> = OnDemand::missing();
+#[cfg(test)]
+pub(crate) use tests::SHARDING;
 
 /// The work that the tools do outside of any component.
 pub(crate) trait Services {
@@ -92,4 +121,11 @@ pub(crate) fn placeholder() -> Html {
     let (state, words) =
         if has_failed { ("failed", texts::TOOLS_NOT_LOADED) } else { ("coming", texts::LOADING) };
     html! { <p class="small" role="status" data-tools={state}>{ words }</p> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{OnDemand, ShardingCode};
+
+    pub(crate) static SHARDING: OnDemand<ShardingCode> = OnDemand::new(&crate::shell::sharding_code::CODE);
 }

@@ -14,6 +14,7 @@ pub mod pen;
 pub mod picture;
 pub(crate) mod round_trip;
 mod selection;
+pub(crate) mod sharding_code;
 pub(crate) mod texts;
 mod viewport;
 

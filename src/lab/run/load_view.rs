@@ -8,6 +8,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 
+use super::sharding_code::SHARDING;
 use super::{Run, texts};
 use crate::units;
 
@@ -45,6 +46,14 @@ impl Run {
         self.load.update(&self.session, &self.frame, length);
         let is_measured = self.load.window.to.since(self.load.window.from) >= SHORTEST_WINDOW;
         self.load_view.was_busy |= is_measured && self.load.busiest() >= HIGH;
+        self.find_bottleneck();
+    }
+
+    /// Every frame calls this too, because its code may arrive while the run is paused.
+    pub(crate) fn find_bottleneck(&mut self) {
+        if let Some(code) = SHARDING.get() {
+            (code.find_bottleneck)(self);
+        }
     }
 
     /// Whether the load's controls and the throughput meter appear without being asked for.

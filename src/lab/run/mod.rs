@@ -15,6 +15,7 @@ pub(crate) mod replicas;
 pub(crate) mod replication_modes;
 pub mod selection;
 mod shard_view;
+pub(crate) mod sharding_code;
 mod shops;
 pub mod side;
 mod sites;
@@ -46,6 +47,7 @@ use load_view::LoadView;
 use markers::Markers;
 use previous_protocol::PreviousProtocol;
 use selection::Pointed;
+use sharding_code::SHARDING;
 
 fn draws_all_links(scenario: &Scenario) -> bool {
     !is_large_cluster(scenario.nodes.len()) && scenario.sites.is_empty()
@@ -120,14 +122,9 @@ impl Run {
         self.frame.all_links = draws_all_links(self.session.scenario());
         self.session.frame(&mut self.frame);
         self.project_sites();
-        let shards = Shards::of(&self.frame, self.pointed);
-        if let Some(shards) = &shards {
-            self.moves.follow(&self.session, shards);
+        if let Some(code) = SHARDING.get() {
+            (code.update_shards)(self);
         }
-        self.shard_timeline.follow(&self.session);
-        self.shard_health = shards.map_or_else(Health::default, |shards| {
-            Health::at_end_of(&self.shard_timeline, &self.session, &shards)
-        });
         self.update_load();
         self.sides = Partition::of(&self.frame);
         let (cluster, cast) = (self.session.cluster(), self.cast());

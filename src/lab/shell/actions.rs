@@ -6,6 +6,7 @@ use netsplit_sim::ids::NodeId;
 use super::Lab;
 use crate::geometry::Point;
 use crate::map::menu::model::Command;
+use crate::on_demand::Opaque;
 use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::results::meters::with_meters;
@@ -208,7 +209,7 @@ impl Lab {
     pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
         let (mut picture, mut flights) = (self.picture(side), Vec::new());
         let width = picture.size.width - 2.0 * pictures::BAR_MARGIN;
-        picture.key_space = self.sharding.bar(&self.workspace, side, width);
+        picture.key_space = self.sharding.bar(&self.workspace, side, width).map(Opaque::new);
         self.map(side).flights(&mut flights);
         let (map, size) =
             pictures::of_stage(draw, self.run(side), self.workspace.shows_results(side), &picture, &flights);

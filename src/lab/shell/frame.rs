@@ -3,6 +3,7 @@
 use netsplit_sim::time::Time;
 
 use super::Lab;
+use super::sharding_code::SHARDING;
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
 use crate::page::panels::Panel;
@@ -34,15 +35,15 @@ impl Lab {
         if let Some(tools) = self.teaching_tools {
             (tools.tick)(self);
         }
-        self.sharding.tick(&mut self.workspace, Side::A);
+        self.tick_sharding(Side::A);
         self.deliver_events();
         self.guided.measure(&mut self.workspace);
         self.tick_panels(has_time);
 
         if self.is_comparing() {
+            self.maps[Side::B].tick(&mut self.workspace);
+            self.tick_sharding(Side::B);
             let workspace = &mut self.workspace;
-            self.maps[Side::B].tick(workspace);
-            self.sharding.tick(workspace, Side::B);
             workspace.synchronize(Side::A);
             workspace.refresh(Side::B);
             workspace.runs.record_undo_step();
@@ -61,6 +62,13 @@ impl Lab {
             let bookmark = self.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
             let until = limits.until.min(self.guided.play_limit(&self.workspace)).min(bookmark);
             playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, has_time);
+        }
+    }
+
+    fn tick_sharding(&mut self, side: Side) {
+        self.workspace.runs[side].find_bottleneck();
+        if let Some(code) = SHARDING.get() {
+            (code.tick)(&mut self.sharding, &mut self.workspace, side);
         }
     }
 

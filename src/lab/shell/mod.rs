@@ -12,12 +12,15 @@ mod frame;
 mod headline;
 mod navigation;
 mod reports;
+mod sharding_code;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod texts;
 
 pub use self::downloads::Download;
 use self::downloads::{TEACHING_TOOLS, TeachingTools};
+use self::sharding_code::SHARDING;
+pub use self::sharding_code::provide_sharding;
 use crate::assignments::Assignments;
 use crate::charts::percentiles::Percentiles;
 use crate::compare::titles::Titles;
@@ -254,7 +257,9 @@ impl Lab {
                     Event::Blocked(gesture) => self.guided.on_blocked_gesture(&mut self.workspace, gesture),
                     Event::ClientClicked(client) => self.follow_request(Choice::Latest(*client)),
                     &Event::ReplicaDropped { side, key, from, to } => {
-                        self.sharding.drop_replica(&mut self.workspace, side, key, from, to)
+                        if let Some(code) = SHARDING.get() {
+                            (code.drop_replica)(&mut self.sharding, &mut self.workspace, side, key, from, to);
+                        }
                     }
                     _ => {}
                 }

@@ -119,6 +119,8 @@ pub struct Load {
     pub window: Window,
     /// `None` while the nodes keep up.
     pub bottleneck: Option<Bottleneck>,
+    /// Whether `bottleneck` is from before the last measurement.
+    is_bottleneck_stale: bool,
     /// The time of the last update.
     updated: Time,
 }
@@ -127,11 +129,12 @@ impl Load {
     pub fn of(session: &Session, frame: &Frame) -> Self {
         let mut load = Self::default();
         load.update(session, frame, WINDOW);
+        load.find_bottleneck(session, frame);
         load
     }
 
     /// Cheap enough for every frame, because it measures only a few times in each `length`. If the run's past changes, start
-    /// again from the default.
+    /// again from the default. Call [`Self::find_bottleneck`] afterwards.
     pub fn update(&mut self, session: &Session, frame: &Frame, length: Span) {
         let window = window(session, frame.now, length);
         let is_new = window != self.window || self.nodes.len() != frame.nodes.len();
@@ -145,10 +148,15 @@ impl Load {
                 load.waiting = node.queue.saturating_sub(at_work).min(load.queue_limit.unwrap_or(usize::MAX));
             }
         }
-        if is_new {
+        self.is_bottleneck_stale |= is_new;
+        self.updated = frame.now;
+    }
+
+    /// Does nothing unless there is a new measurement. It is separate from [`Self::update`] so that a page can load it later.
+    pub fn find_bottleneck(&mut self, session: &Session, frame: &Frame) {
+        if std::mem::take(&mut self.is_bottleneck_stale) {
             self.bottleneck = bottleneck::find(session, frame, self);
         }
-        self.updated = frame.now;
     }
 
     /// The fraction of its capacity that the busiest node uses.

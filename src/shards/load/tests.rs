@@ -103,6 +103,7 @@ fn the_rates_change_only_a_few_times_a_second_and_dont_depend_on_the_frames() {
         let before = followed.nodes.clone();
         session.advance(Time(END.0 + step * 20_000_000), u64::MAX);
         followed.update(&session, &frame(&session), WINDOW);
+        followed.find_bottleneck(&session, &frame(&session));
         changes += u32::from(followed.nodes != before);
     }
     assert_eq!((changes, &followed), (4, &load(&session)));

@@ -7,7 +7,7 @@ use super::texts;
 use crate::widgets::prelude::*;
 
 /// Empty if the load can saturate the nodes.
-pub(super) fn offer(handle: &Handle) -> Html {
+pub(crate) fn offer(handle: &Handle) -> Html {
     let Some((remark, can_set)) = capacity::offer(&handle.read().workspace) else { return Html::default() };
     let set = handle.to(To::Each).press(|lab, side| {
         capacity::set(&mut lab.workspace, side);

@@ -1,7 +1,7 @@
 //! Draws the three meters under their shared time axis.
 
-mod capacity;
-mod shards;
+pub(crate) mod capacity;
+pub(crate) mod shards;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -20,6 +20,7 @@ use netsplit_scenario::metrics::meters::Window;
 use web_sys::Element;
 
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
 
 #[component]
@@ -47,7 +48,7 @@ pub(crate) fn draw(
     let lines: Vec<f64> = flags.iter().map(|flag| flag.x).collect();
     let rows = |kind: Kind| {
         let by_shard = by_shard.as_ref().filter(|_| kind == Kind::Availability)?;
-        Some((shards::view(by_shard, &lines, handle), !by_shard.is_empty()))
+        Some(((SHARDING.get()?.availability)(by_shard, &lines, handle), !by_shard.is_empty()))
     };
     let draw_meter = |one: Meter| {
         if has_throughput && one.is_dispensable(&counts) {
@@ -183,7 +184,7 @@ fn meter(
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { rows }
             if !replaces_strip { { self::strip(strip, kind, axis, handle) } }
-            if kind == Kind::Throughput { { capacity::offer(handle) } }
+            if kind == Kind::Throughput { { for SHARDING.get().map(|code| (code.capacity_offer)(handle)) } }
         </div>
     }
 }

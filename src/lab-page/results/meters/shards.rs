@@ -8,7 +8,7 @@ use super::{explain, texts};
 use crate::widgets::prelude::*;
 
 /// The choice, and the rows unless the user has chosen clients. `lines` are the positions of the flags.
-pub(super) fn view(by_shard: &ByShard, lines: &[f64], handle: &Handle) -> Html {
+pub(crate) fn view(by_shard: &ByShard, lines: &[f64], handle: &Handle) -> Html {
     let choice = |control: &'static str, label: &'static str, is_by_client: bool| {
         let onclick = handle.to(To::A).press(move |lab, _| lab.meters.show_by_client(is_by_client));
         let is_chosen = by_shard.is_empty() == is_by_client;

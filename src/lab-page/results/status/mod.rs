@@ -9,7 +9,7 @@ use netsplit_lab::results::why::lost_writes;
 use netsplit_sim::action::Action;
 
 use crate::widgets::icons::{Icon, button};
-use crate::widgets::lazy;
+use crate::widgets::lazy::{self, SHARDING};
 use crate::widgets::prelude::*;
 
 /// In a comparison there is one sentence for each run.
@@ -23,25 +23,33 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
 
     let each: Html = lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, handle)).collect();
     let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
-    let restart = status::health::restart_label(lab.run(side));
+    let code = SHARDING.get().filter(|_| lab.run(side).shows_shards());
+    let restart = code.and_then(|code| (code.restart_button)(lab, handle));
     html! {
         <section class={classes!("status", restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), status::can_heal(lab.run(side)).then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row">
                 { each }
-                if lab.run(side).shows_shards() { { crate::ring::try_button(lab, handle).unwrap_or_else(|| crate::follow::shards_button(lab, handle)) } }
+                { for code.map(|code| (code.status_button)(lab, handle)) }
                 if reset::can_reset(&lab.workspace) {
                     <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
                 }
-                if let Some(label) = restart {
-                    <button type="button" class="pill" data-control="restart-replicas" onclick={handle.press(|lab, side| status::health::restart(&mut lab.workspace, side))}>{ label }</button>
-                }
+                { for restart.clone() }
                 if status::can_heal(lab.run(side)) {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} onclick={heal}>{ texts::HEAL }</button>
                 }
             </div>
         </section>
     }
+}
+
+/// `None` unless a crashed node holds a replica of a shard.
+pub(crate) fn restart_button(lab: &Lab, handle: &Handle) -> Option<Html> {
+    let label = status::health::restart_label(lab.shown_run())?;
+    let onclick = handle.press(|lab, side| status::health::restart(&mut lab.workspace, side));
+    Some(
+        html! { <button type="button" class="pill" data-control="restart-replicas" {onclick}>{ label }</button> },
+    )
 }
 
 fn sentence(lab: &mut Lab, side: Side, handle: &Handle) -> Html {

@@ -165,7 +165,7 @@ const PARTS: &[(&str, Draw)] = &[
     ("stage", |handle| {
         let mut host = MapHost::of_a(handle);
         host.renew();
-        host.view(handle, None, crate::sharding::band::band)
+        host.view(handle, None)
     }),
     ("band", crate::sharding::band::band),
     ("evidence", |handle| html! { <EvidenceView handle={handle.clone()} /> }),

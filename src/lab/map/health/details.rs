@@ -8,6 +8,7 @@ use super::replica::Lag;
 use super::{ReplicaState, Trouble, texts};
 use crate::map::Map;
 use crate::map::menu::model::Menu;
+use crate::map::sharding_code::SHARDING;
 use crate::run::replicas::stores_data;
 use crate::{describe, units};
 
@@ -29,8 +30,8 @@ impl Map<'_> {
             state => self.state_description(node, state),
         };
         menu.fact(&texts::replica(self.run.names.node(node.id)), state);
-        if self.run.shows_shards() {
-            return self.add_shard_facts(node.id, menu);
+        if let Some(code) = SHARDING.get().filter(|_| self.run.shows_shards()) {
+            return (code.add_shard_facts)(self, node.id, menu);
         }
         let mut missing = vec![0; self.state.health.writes.keys.len()];
         let lag = Lag::new(self.run, &self.state.health.writes, &self.state.health.divergence);

@@ -12,7 +12,7 @@ use crate::workspace::{Event, Workspace};
 
 impl MapState {
     /// A chip under the pointer highlights its shard's replicas, and a node highlights its shards.
-    pub(super) fn point_at_shards(&self, workspace: &mut Workspace, at: Point) {
+    pub(crate) fn point_at_shards(&self, workspace: &mut Workspace, at: Point) {
         let map = self.read(workspace);
         if map.run.shows_shards() {
             let (chip, node) = (map.chip_at(at), map.node_at(at));
@@ -23,7 +23,7 @@ impl MapState {
     }
 
     /// Returns false if there is no chip, or if its shard is selected already. The click is then meant for the node.
-    pub(super) fn click_chip(&mut self, workspace: &mut Workspace, at: Point) -> bool {
+    pub(crate) fn click_chip(&mut self, workspace: &mut Workspace, at: Point) -> bool {
         let map = self.read(workspace);
         let is_new = |key: &Key| {
             map.run

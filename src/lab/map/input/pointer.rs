@@ -6,6 +6,7 @@ use super::state::{ChipDrag, Gesture};
 use crate::geometry::{Point, Rect};
 use crate::map::messages::{FINGER_REACH, MOUSE_REACH};
 use crate::map::picture::crossed;
+use crate::map::sharding_code::SHARDING;
 use crate::map::{Map, MapState, texts};
 use crate::page::panels::Panel;
 use crate::run::projection::unproject;
@@ -52,14 +53,17 @@ impl MapState {
         match self.hold {
             Gesture::Nothing => {
                 self.hovered = self.read(workspace).message_at(at, MOUSE_REACH);
-                self.point_at_shards(workspace, at);
+                if let Some(code) = SHARDING.get() {
+                    (code.point_at_shards)(self, workspace, at);
+                }
             }
             Gesture::Press { at: began, .. } if began.distance(at) < SLACK => {}
             Gesture::Press { on, at: began, .. } => {
                 // This resumes the run if a message under the finger had paused it.
                 self.dismiss_menu(&mut workspace.clock);
                 let map = self.read(workspace);
-                match (map.chip_at(began), on.and_then(|target| map.draggable(target))) {
+                let chip = SHARDING.get().and_then(|code| (code.chip_at)(&map, began));
+                match (chip, on.and_then(|target| map.draggable(target))) {
                     (Some(chip), _) => self.pick_up_chip(workspace, chip, at),
                     (None, Some((endpoint, centre, with_site))) => {
                         let grip = Point::new(centre.x - began.x, centre.y - began.y);
@@ -84,7 +88,7 @@ impl MapState {
             Gesture::Nothing => {}
             Gesture::Press { on, at: began, .. } => {
                 self.hold = Gesture::Nothing;
-                if self.click_chip(workspace, began) {
+                if SHARDING.get().is_some_and(|code| (code.click_chip)(self, workspace, began)) {
                     return;
                 }
                 match on {

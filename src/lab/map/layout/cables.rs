@@ -9,6 +9,7 @@ use crate::geometry::{Curve, Point, Rect};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::CLIENT_LINES;
+use crate::map::sharding_code::SHARDING;
 use crate::run::selection::{Selected, Target};
 
 /// With more sites than this, all their cables would hide the map.
@@ -111,7 +112,7 @@ impl Map<'_> {
 
     /// The line between two endpoints. It begins and ends at the edges of their cards, because nothing can be seen under them.
     pub(crate) fn curve(&self, from: Endpoint, to: Endpoint) -> Curve {
-        if let Some(curve) = self.tile_curve(from, to) {
+        if let Some(curve) = SHARDING.get().and_then(|code| (code.tile_curve)(self, from, to)) {
             return curve;
         }
         let [(start, first), (end, second)] = [from, to].map(|end| {

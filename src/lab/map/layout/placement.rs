@@ -10,6 +10,7 @@ use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::{Layout, SIGN, SiteCard, arrange_in_rows, separate};
 use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
+use crate::map::sharding_code::SHARDING;
 use crate::run::large_cluster::{is_large_cluster, seed};
 use crate::run::projection::project;
 
@@ -66,8 +67,8 @@ impl Map<'_> {
                 || !places.clone().eq(known.places.iter().copied())
         });
         Rc::clone(known.get_or_insert_with(|| {
-            if let Some(plan) = plan {
-                let (tiles, cards) = self.place_tiles(plan);
+            if let Some((plan, code)) = plan.zip(SHARDING.get()) {
+                let (tiles, cards) = (code.place_tiles)(self, plan);
                 let points = tiles.areas.iter().map(|area| area.centre).collect();
                 return Rc::new(Layout { points, cards, tiles: Some(tiles), seen, places: places.collect() });
             }

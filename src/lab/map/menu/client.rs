@@ -9,6 +9,7 @@ use netsplit_sim::time::Span;
 use super::model::{Command, Menu};
 use super::texts;
 use crate::map::Map;
+use crate::map::sharding_code::SHARDING;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::{describe, units};
 
@@ -36,7 +37,10 @@ impl Map<'_> {
         }
         self.operations(id, &mut menu);
         // The menu scrolls, and these are what a sharded cluster adds.
-        menu.items = self.queries(id).into_iter().chain(menu.items).collect();
+        if let Some(code) = SHARDING.get() {
+            let others = std::mem::replace(&mut menu.items, (code.queries)(self, id));
+            menu.items.extend(others);
+        }
         if self.run.scenario_now().clients[id.index()].pace == Pace::Silent {
             let work = Action::SetPace(id, Pace::Closed { think: Span::from_ms(20) });
             menu.item("go", texts::WORK, texts::WORK_HINT, work);

@@ -9,6 +9,7 @@ use netsplit_sim::time::Span;
 use super::model::{Command, Item, Menu};
 use super::texts;
 use crate::map::Map;
+use crate::map::sharding_code::SHARDING;
 use crate::setup::controls::{self, AppliesFrom, Form, list};
 use crate::{describe, units};
 
@@ -31,7 +32,7 @@ impl Map<'_> {
         if node.status == Status::Up {
             menu.item("pause", texts::PAUSE, texts::PAUSE_HINT, Action::Pause(id));
         }
-        menu.items.extend(self.membership(id));
+        menu.items.extend(SHARDING.get().map_or_else(Vec::new, |code| (code.membership)(self, id)));
         self.isolation(id.into(), &mut menu);
         menu.item("look", texts::LOOK, texts::LOOK_HINT, Command::Inspect(id));
         self.add_replica_facts(id, &mut menu);

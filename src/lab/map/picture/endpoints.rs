@@ -8,6 +8,7 @@ use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
+use crate::on_demand::Opaque;
 use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::{describe, units};
@@ -62,7 +63,7 @@ pub struct NodeMark {
     pub queue: usize,
     /// `None` unless it is noticeably busy. A tile has its own.
     pub load: Option<NodeLoad>,
-    pub tile: Option<Tile>,
+    pub tile: Option<Opaque<Tile>>,
     /// The letters of its shards, such as `A C`.
     pub shards: String,
     pub standing_by: bool,

@@ -9,6 +9,7 @@ use crate::geometry::{Curve, Line, Point, Rect, place_labels};
 use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail, text_width};
 use crate::map::round_trip::RoundTrip;
+use crate::map::sharding_code::SHARDING;
 use crate::run::causes::Wait;
 use crate::run::large_cluster::is_large_cluster;
 use crate::run::time_scale::milliseconds as ms;
@@ -159,7 +160,9 @@ fn mark(
         label: is_labelled.then(|| (curve.at(0.5), label)),
         limit: None,
         lit,
-        is_in_use: client.is_some_and(|client| map.node_in_use(client) == a.node()),
+        is_in_use: client
+            .zip(SHARDING.get())
+            .is_some_and(|(client, code)| (code.node_in_use)(&map, client) == a.node()),
         tab_stop: stop == Some((a, b)),
         spoken: texts::spoken_link(one, other, &length, units::span(delay), &round_trip, &state),
     }

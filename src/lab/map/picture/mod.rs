@@ -17,6 +17,8 @@ use super::Map;
 use crate::geometry::{Curve, Point, Size};
 use crate::map::layout::cards::SiteCard;
 use crate::map::layout::detail::Detail;
+use crate::map::sharding_code::SHARDING;
+use crate::on_demand::Opaque;
 use crate::run::projection::project;
 use crate::{describe, units};
 use endpoints::Marks;
@@ -65,7 +67,7 @@ pub struct MapPicture {
     pub is_tiled: bool,
     pub legend: Vec<Entry>,
     /// The bar above a saved picture. On the page, the band draws it instead.
-    pub key_space: Option<Bar>,
+    pub key_space: Option<Opaque<Bar>>,
     pub ghost: Option<Ghost>,
     /// A line at the bottom of the map during a drag; otherwise empty.
     pub hint: &'static str,
@@ -121,8 +123,8 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
         }
         _ => true,
     };
-    if let Some(plan) = map.tile_plan() {
-        return map.tile_links(plan.shows_all_links);
+    if let Some((plan, code)) = map.tile_plan().zip(SHARDING.get()) {
+        return (code.tile_links)(&map, plan.shows_all_links);
     }
     if map.run.has_sites() {
         return map.cables();
@@ -137,7 +139,11 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
 impl Map<'_> {
     /// `latencies_ms` has each client's recent latency, as the meters show it.
     pub(crate) fn picture(&self, latencies_ms: &[Option<f64>]) -> MapPicture {
-        draw(*self, latencies_ms)
+        let mut picture = draw(*self, latencies_ms);
+        if let Some(code) = SHARDING.get() {
+            (code.add_shards)(*self, &mut picture);
+        }
+        picture
     }
 
     pub(crate) fn fault_tags(&self) -> Vec<FaultTag> {
@@ -154,26 +160,16 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
     let frame = &map.run.frame;
     let sees_all = map.run.viewpoint.is_none();
     let (scale_km, scale_pixels) = map.state.view.scale_bar();
-    let shards = Shards::of(frame, map.run.pointed).filter(|_| sees_all && !map.run.shows_ring());
     let marks = Marks::new(map, latencies_ms);
     let drawn = frame.nodes.iter().filter(|node| map.is_drawn(node.id.into()));
-    let mut nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
+    let nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
     let clients = frame.clients.iter().filter(|client| map.is_drawn(client.id.into()));
-    let mut clients: Vec<ClientMark> = clients.map(|client| marks.client(client)).collect();
-    if let Some(source) = TileSource::of(map) {
-        nodes.iter_mut().for_each(|mark| source.add_to(mark));
-        clients.iter_mut().for_each(|mark| map.add_route(mark));
-    }
+    let clients: Vec<ClientMark> = clients.map(|client| marks.client(client)).collect();
     let mut cards = map.layout().cards.clone();
     for card in &mut cards {
         let mut sides =
             map.run.session.scenario().nodes_at(card.site).map(|node| map.run.side_of(node.into()));
         card.side = sides.next().flatten().filter(|first| sides.all(|side| side == Some(*first)));
-        if map.has_closed_cities() && sees_all {
-            let own = || map.run.session.scenario().nodes_at(card.site);
-            let up = own().filter(|node| frame.nodes[node.index()].status == Status::Up);
-            card.count = texts::some_are_up(up.count(), own().count());
-        }
     }
     let dragged_site = map.drag().and_then(|drag| drag.site).map(|(site, _)| site);
     let moves_clients = dragged_site.is_some()
@@ -188,10 +184,10 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         chain: map.chain_arrows(&links),
         tolerance: tolerance::note(map, || links::endpoint_areas(map)),
         links,
-        legend: map.tile_legend(&nodes),
+        legend: Vec::new(),
         nodes,
         faults: map.fault_tags(),
-        moves: shards.map_or_else(Vec::new, |shards| move_marks(map, &shards)),
+        moves: Vec::new(),
         clients,
         lands: lands::lands(map, &cards),
         cards,
@@ -205,6 +201,24 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         ghost: ghost(map),
         dimmed: Vec::new(),
         hint: if moves_clients { texts::CLIENTS_MOVE_TOO } else { "" },
+    }
+}
+
+/// Completes the picture of a sharded cluster.
+pub(super) fn add_shards(map: Map<'_>, picture: &mut MapPicture) {
+    let Some(source) = TileSource::of(map) else { return };
+    picture.nodes.iter_mut().for_each(|mark| source.add_to(mark));
+    picture.clients.iter_mut().for_each(|mark| map.add_route(mark));
+    picture.legend = map.tile_legend(&picture.nodes);
+    if let Some(shards) = map.run.shards().filter(|_| !map.run.shows_ring()) {
+        picture.moves = move_marks(map, &shards);
+    }
+    if map.has_closed_cities() && map.run.viewpoint.is_none() {
+        for card in &mut picture.cards {
+            let own = || map.run.session.scenario().nodes_at(card.site);
+            let up = own().filter(|node| map.run.frame.nodes[node.index()].status == Status::Up);
+            card.count = texts::some_are_up(up.count(), own().count());
+        }
     }
 }
 

@@ -17,6 +17,7 @@ use super::{ClientMark, NodeMark, joined, texts};
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::health::ReplicaState;
+use crate::on_demand::Opaque;
 
 /// The most operations that are searched for a client's latest requests.
 const LOOK_BACK: usize = 200;
@@ -106,7 +107,7 @@ impl<'a> TileSource<'a> {
         mark.standing_by = content.is_standby;
         mark.lit =
             self.map.run.pointed.node == Some(mark.node) || content.replicas.iter().any(|one| one.is_lit);
-        mark.tile = self.map.tile_plan().map(|plan| Tile::new(plan.shape, &content));
+        mark.tile = self.map.tile_plan().map(|plan| Opaque::new(Tile::new(plan.shape, &content)));
     }
 }
 
@@ -168,7 +169,7 @@ impl Map<'_> {
     }
 
     /// The links among tiles: the cables between cities or the links between nodes, each client's link, and every cut link.
-    pub(super) fn tile_links(&self, shows_all: bool) -> Vec<LinkFrame> {
+    pub(crate) fn tile_links(&self, shows_all: bool) -> Vec<LinkFrame> {
         let (run, chosen) = (self.run, self.chosen_endpoint());
         let mut links =
             if self.shows_world() || self.state.inside.is_some() { self.cables() } else { Vec::new() };
@@ -226,7 +227,7 @@ impl Map<'_> {
 
     pub(super) fn tile_legend(&self, nodes: &[NodeMark]) -> Vec<Entry> {
         let Some(plan) = self.tile_plan() else { return Vec::new() };
-        let tiles: Vec<&Tile> = nodes.iter().filter_map(|mark| mark.tile.as_ref()).collect();
+        let tiles: Vec<&Tile> = nodes.iter().filter_map(|mark| mark.tile.as_deref()).collect();
         plan.legend.map_or_else(Vec::new, |room| legend(&tiles, !plan.shows_all_links, area(room)))
     }
 }

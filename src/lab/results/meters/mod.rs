@@ -8,6 +8,7 @@ pub mod numbers;
 mod pairing;
 pub(crate) mod picture;
 mod purpose;
+pub(crate) mod sharding_code;
 pub mod shards;
 pub(crate) mod speech;
 pub mod strips;
@@ -28,7 +29,8 @@ use crate::run::side::{PerSide, Side};
 use crate::workspace::clock::Clock;
 use crate::workspace::runs::Runs;
 use numbers::{Count, Headline, Kind};
-use shards::{ByShard, Excluded};
+use sharding_code::SHARDING;
+use shards::ByShard;
 use speech::Speech;
 use strips::{Source, Strip};
 use timeline::{Flag, Windows};
@@ -231,7 +233,9 @@ impl Meters {
         let revision = run.session.edit_revision();
         run.previous_protocol.take_if(|previous| previous.revision != revision || is_comparing);
         let clients = run.names.clients.len();
-        let excluded = Excluded::of(run, windows.before, of_writes)
+        let code = SHARDING.get();
+        let excluded = code
+            .and_then(|code| (code.excluded)(run, windows.before, of_writes))
             .filter(|_| !is_comparing && run.previous_protocol.is_none());
         let before = match (&run.previous_protocol, windows.before) {
             _ if is_comparing => None,
@@ -293,8 +297,9 @@ impl Meters {
         if let Some(excluded) = excluded {
             meters[0].exclude(&excluded.names);
         }
-        let by_shard = shards::by_shard(runs, axis, &windows, self.is_by_client);
-        let throughput = shows_load.then(|| throughput::meter(runs, &sources, &windows, axis, &flags));
+        let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, self.is_by_client));
+        let throughput =
+            code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &windows, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
         let spoken = self.speech.follow(
             &meters,

@@ -8,6 +8,7 @@ use netsplit_shards::load::throughput::Throughput;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::NodeId;
 
+use super::sharding_code::SHARDING;
 use super::{Status, Tone, texts};
 use crate::results::meters::throughput;
 use crate::run::Run;
@@ -43,6 +44,14 @@ pub(super) fn status(run: &mut Run, other: Option<&Status>) -> Option<Status> {
     if is_worse || run.frame.leaderless.is_some() || Faults::during(run, now, now).start().is_some() {
         return None;
     }
+    match SHARDING.get() {
+        Some(code) => (code.explain_load)(run, other),
+        // Until the analysis has loaded, the other sentences would blame something else.
+        None => run.has_overloaded_node().then(|| Status::new(Tone::Failed, texts::A_NODE_IS_OVERLOADED)),
+    }
+}
+
+pub(super) fn explain(run: &mut Run, other: Option<&Status>) -> Option<Status> {
     let effect = effect(run);
     let Some(overload) = run.overload() else {
         let is_calm = |effect: &Effect| other.is_none() || effect.has_changed_throughput();

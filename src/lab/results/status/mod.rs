@@ -7,6 +7,7 @@ mod moves;
 mod scans;
 mod seat;
 mod service;
+pub(crate) mod sharding_code;
 mod steady;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -17,6 +18,7 @@ use netsplit_scenario::model::Lock;
 use netsplit_shards::load::capacity::is_bounded;
 use netsplit_sim::time::Time;
 
+use self::sharding_code::SHARDING;
 use super::replay::Replay;
 use crate::examples;
 use crate::map::MapState;
@@ -92,12 +94,12 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
         return trouble;
     }
     if let Some(invitation) = invitation(workspace).filter(|_| map.drag().is_none()) {
-        return Some(match scans::sentence(run) {
+        return Some(match SHARDING.get().and_then(|code| (code.scans)(run)) {
             Some(scans) => Status { detail: invitation.text, ..Status::new(Tone::Plain, scans) },
             None => invitation,
         });
     }
-    if let Some(status) = moves::status(run) {
+    if let Some(status) = SHARDING.get().and_then(|code| (code.moves)(run)) {
         return Some(status);
     }
     let (is_after_drag, writes) = (map.recent_drag().is_some(), map.recent_writes());

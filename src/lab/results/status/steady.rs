@@ -4,8 +4,9 @@ use netsplit_scenario::request_trace::{RequestTrace, Spent};
 use netsplit_sim::ids::{Endpoint, OpId};
 use netsplit_sim::time::Span;
 
+use super::sharding_code::SHARDING;
 use super::trouble::{overwritten, stale_reads};
-use super::{Status, Tone, health, scans, texts};
+use super::{Status, Tone, texts};
 use crate::map::round_trip::{RoundTrip, Write};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -26,19 +27,18 @@ pub(super) fn steady_state(run: &mut Run, is_after_drag: bool, writes: &[Write])
     if let Some(overwritten) = overwritten(run).filter(|_| !is_after_drag) {
         return overwritten;
     }
-    if let Some(scans) = scans::sentence(run).filter(|_| !is_after_drag) {
+    if let Some(scans) = SHARDING.get().and_then(|code| (code.scans)(run)).filter(|_| !is_after_drag) {
         return Status::new(Tone::Plain, scans).about(why);
     }
+    let layout = |run: &Run| SHARDING.get().and_then(|code| (code.layout)(run));
     let Some(slowest) = writes.first() else {
-        return health::layout(run)
-            .unwrap_or_else(|| Status::new(Tone::Plain, texts::NO_RECENT_WRITE))
-            .about(why);
+        return layout(run).unwrap_or_else(|| Status::new(Tone::Plain, texts::NO_RECENT_WRITE)).about(why);
     };
     if let Some(text) = long_wait(run, &slowest.trace).filter(|_| !is_after_drag) {
         return Status::new(Tone::Latency, text).about(why);
     }
     // With sharding, each key has its own path.
-    if let Some(layout) = health::layout(run) {
+    if let Some(layout) = layout(run) {
         return layout.about(why);
     }
     let trip = slowest.limit.filter(|_| !run.session.is_sharded());

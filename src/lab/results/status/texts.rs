@@ -122,6 +122,7 @@ texts! {
     shops_agree(name) = "The shops agree: the seat is {name}’s.";
     loses(name, winner) = "{name} has a ticket but no seat, and doesn’t know it. The shops kept the newer sale, which was {winner}’s.";
 
+    A_NODE_IS_OVERLOADED = "«A node is overloaded.»";
     is_limited(reason) = "Throughput is limited, because «{reason}».";
     could_serve(nodes, rate, reason) = "{nodes} nodes could serve {rate}/s, but «{reason}».";
     adding(node) = "Adding {node}";

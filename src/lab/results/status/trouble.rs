@@ -10,7 +10,8 @@ use netsplit_sim::time::{Span, Time};
 
 use super::faults::{took_over, under_fault, unreachable_from};
 use super::service::{Extent, Service};
-use super::{Status, Tone, health, texts};
+use super::sharding_code::SHARDING;
+use super::{Status, Tone, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::causes::faults::Faults;
@@ -24,7 +25,7 @@ pub(super) fn trouble(run: &mut Run) -> Option<Status> {
     if let Some(status) = own_violation(run)
         .or_else(|| losses(run))
         .or_else(|| forged_read(run))
-        .or_else(|| health::outage(run))
+        .or_else(|| (SHARDING.get()?.outage)(run))
     {
         return Some(status);
     }
@@ -38,7 +39,9 @@ pub(super) fn trouble(run: &mut Run) -> Option<Status> {
         let tone = if run.last_change() == Time::ZERO && why.is_none() { Tone::Plain } else { Tone::Failed };
         return Some(Status::new(tone, without_leader(run, leaderless)).about(why_or_stale));
     }
-    if let Some(status) = stale.is_empty().then(|| health::at_risk(run, example.is_some())).flatten() {
+    if let Some(status) =
+        SHARDING.get().filter(|_| stale.is_empty()).and_then(|code| (code.at_risk)(run, example.is_some()))
+    {
         return Some(status);
     }
     let extent = unserved.as_ref().map(|(extent, _)| *extent);

@@ -101,8 +101,8 @@ fn a_selection_outlasts_the_pointer_and_an_undo() {
     lab.undo();
     settle(&mut lab);
     assert_eq!(title(&lab), "k25 → shard B → n2");
-    let shards = lab.run(Side::A).shards().expect("it is sharded");
-    assert_eq!([0, 1, 2, 3].map(|node| shards.is_node_lit(NodeId(node))), [false, true, false, false]);
+    let nodes = lab.picture(Side::A).nodes;
+    assert_eq!([0, 1, 2, 3].map(|node| nodes[node].lit), [false, true, false, false]);
 }
 
 #[test]

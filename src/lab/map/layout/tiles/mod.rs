@@ -18,6 +18,7 @@ use netsplit_sim::setup::Position;
 use super::cards::{SIGN, SiteCard};
 use crate::geometry::{Curve, Point, Rect, Size};
 use crate::map::Map;
+use crate::map::sharding_code::SHARDING;
 use crate::run::Run;
 use crate::run::large_cluster::is_large_cluster;
 use crate::run::projection::{difference, project};
@@ -32,7 +33,7 @@ const OTHER_SITES: f64 = SIGN + 30.0;
 const RETREATS: u32 = 24;
 
 /// The size of the map, the site that fills it, the number of endpoints, and whether tiles show keys and queues.
-type Inputs = (Size, Option<SiteId>, usize, bool, bool);
+pub(crate) type Inputs = (Size, Option<SiteId>, usize, bool, bool);
 
 /// The part of the map's state that tiles need.
 #[derive(Default)]
@@ -100,16 +101,14 @@ impl Run {
 impl Map<'_> {
     /// `None` unless the nodes are drawn as tiles.
     pub(crate) fn tile_plan(&self) -> Option<Rc<Plan>> {
-        if !self.run.wants_tiles() {
-            return None;
-        }
+        let code = SHARDING.get().filter(|_| self.run.wants_tiles())?;
         let (frame, has_queues) =
             (&self.run.frame, self.run.load.nodes.iter().any(|node| node.busy.is_some()));
         let endpoints = frame.nodes.len() + frame.clients.len();
         let inputs = (self.state.size, self.inside(), endpoints, self.run.shows_ring(), has_queues);
         let mut known = self.state.tiles.plan.borrow_mut();
         known.take_if(|(seen, _)| *seen != inputs);
-        known.get_or_insert_with(|| (inputs, self.new_plan(inputs).map(Rc::new))).1.clone()
+        known.get_or_insert_with(|| (inputs, (code.new_plan)(self, inputs))).1.clone()
     }
 
     pub fn is_tiled(&self) -> bool {
@@ -128,7 +127,7 @@ impl Map<'_> {
         self.layout().tiles.as_ref()?.areas.get(self.number_of(endpoint)).copied()
     }
 
-    fn new_plan(&self, (size, inside, endpoints, shows_keys, has_queues): Inputs) -> Option<Plan> {
+    pub(crate) fn new_plan(&self, (size, inside, endpoints, shows_keys, has_queues): Inputs) -> Option<Plan> {
         let (scenario, has_cards) = (self.run.session.scenario(), self.shows_world());
         let mut sites: Vec<usize> = (0..self.run.frame.sites.len()).collect();
         let anchors = &self.state.tiles.anchors.0;
@@ -189,7 +188,7 @@ impl Map<'_> {
         Point::new(f64::from(moved.x_km) * scale, f64::from(moved.y_km) * scale)
     }
 
-    pub(super) fn place_tiles(&self, plan: Rc<Plan>) -> (Tiles, Vec<SiteCard>) {
+    pub(crate) fn place_tiles(&self, plan: Rc<Plan>) -> (Tiles, Vec<SiteCard>) {
         let (scenario, anchors, size) =
             (self.run.session.scenario(), &self.state.tiles.anchors, self.state.size);
         let (held, endpoints) = (self.state.moving.map(|(held, _)| held), self.run.names.endpoints());
@@ -246,7 +245,7 @@ impl Map<'_> {
     }
 
     /// The line between two endpoints. `None` unless the nodes are drawn as tiles.
-    pub(super) fn tile_curve(&self, from: Endpoint, to: Endpoint) -> Option<Curve> {
+    pub(crate) fn tile_curve(&self, from: Endpoint, to: Endpoint) -> Option<Curve> {
         self.tile_plan()?;
         let layout = self.layout();
         let tiles = layout.tiles.as_ref()?;

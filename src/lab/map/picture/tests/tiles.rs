@@ -40,7 +40,7 @@ fn cluster(cities: &[&str], nodes: usize, shards: u32) -> Lab {
 }
 
 fn tile(lab: &Lab, node: usize) -> Tile {
-    lab.picture(Side::A).nodes[node].tile.clone().expect("it is a tile")
+    lab.picture(Side::A).nodes[node].tile.as_deref().cloned().expect("it is a tile")
 }
 
 fn area(lab: &Lab, node: u16) -> Rect {

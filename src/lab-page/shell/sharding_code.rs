@@ -1,0 +1,33 @@
+//! Everything that draws shards, and the load's buttons.
+//!
+//! The deployed site has all this in the sharding [module](super::modules). The first screen's code must not name any of it; it
+//! asks [`SHARDING`].
+
+use crate::map::tiles;
+use crate::results::{meters, status};
+use crate::sharding::band;
+use crate::widgets::lazy::{SHARDING, ShardingCode};
+use crate::{follow, load, ring};
+
+pub(crate) static CODE: ShardingCode = ShardingCode {
+    band: band::band,
+    tile: tiles::node,
+    inflow: tiles::inflow,
+    client: tiles::client,
+    legend: netsplit_shards_page::tile::legend,
+    carried_chip: tiles::carried_chip,
+    row_buttons: load::buttons,
+    status_button: |lab, handle| {
+        ring::try_button(lab, handle).unwrap_or_else(|| follow::shards_button(lab, handle))
+    },
+    restart_button: status::restart_button,
+    move_meters: ring::meters,
+    availability: meters::shards::view,
+    capacity_offer: meters::capacity::offer,
+};
+
+pub(super) fn provide() {
+    netsplit_protocols::on_demand::provide_sharding();
+    netsplit_lab::shell::provide_sharding();
+    SHARDING.provide(&CODE);
+}

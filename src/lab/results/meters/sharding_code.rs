@@ -1,0 +1,26 @@
+//! The parts of the meters that [load on demand](crate::on_demand): the shards' rows, and the throughput meter.
+
+use netsplit_scenario::metrics::meters::Window;
+
+use super::shards::{self, ByShard, Excluded};
+use super::strips::Source;
+use super::timeline::{Flag, Windows};
+use super::{Meter, throughput};
+use crate::on_demand::OnDemand;
+use crate::run::Run;
+use crate::workspace::runs::Runs;
+
+pub(super) struct Code {
+    pub(super) excluded: fn(&Run, Option<Window>, bool) -> Option<Excluded>,
+    pub(super) by_shard: fn(&Runs, Window, &Windows, bool) -> Option<ByShard>,
+    pub(super) throughput: fn(&mut Runs, &[Source], &Windows, Window, &[Flag]) -> Meter,
+}
+
+pub(super) static SHARDING: OnDemand<Code> = OnDemand::new(&CODE);
+
+static CODE: Code =
+    Code { excluded: Excluded::of, by_shard: shards::by_shard, throughput: throughput::meter };
+
+pub(crate) fn provide() {
+    SHARDING.provide(&CODE);
+}
