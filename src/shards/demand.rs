@@ -15,6 +15,8 @@ const STEADY_STEP: Span = Span::from_ms(500);
 const LOOK_BACK: usize = 20_000;
 /// A shard is hot if it gets this many times an even share of the requests.
 const HOT: f64 = 1.75;
+/// It must also exceed that share by this many standard deviations.
+const SIGNIFICANT: f64 = 5.0;
 /// With fewer requests than this, a shard may look hot by chance.
 const LEAST_SAMPLE: usize = 40;
 
@@ -87,8 +89,14 @@ impl Demand {
                 (hottest, rate) = (Some(shard), self.by_shard[shard.place]);
             }
         }
-        let even = self.by_shard.iter().sum::<f64>() / shards.shards.len().max(shards.map.nodes.len()) as f64;
-        let shard = hottest.filter(|_| self.sample >= LEAST_SAMPLE && rate >= HOT * even)?;
+        let shard = hottest?;
+        // Nodes without a shard count too, because a split would let them take some of the load.
+        let groups = shards.shards.len().max(shards.map.nodes.len() / shard.shard.members.len());
+        let even = self.by_shard.iter().sum::<f64>() / groups as f64;
+        let noise = even / libm::sqrt(self.sample as f64 / groups as f64);
+        if self.sample < LEAST_SAMPLE || rate < (HOT * even).max(even + SIGNIFICANT * noise) {
+            return None;
+        }
         let (mut best, mut before) = (None::<(u32, f64)>, 0.0);
         for key in shard.first.0 + 1..shard.first.0 + shard.keys {
             before += self.by_key.get(key as usize - 1)?;

@@ -121,6 +121,15 @@ fn a_lock_keeps_the_load() {
 }
 
 #[test]
+fn no_split_is_offered_while_the_keys_are_uniform() {
+    let mut lab = example("six-shards");
+    for _ in 0..20 {
+        play_on(&mut lab, 500);
+        assert_eq!(crate::sharding::band::hot_split(&lab.workspace, Side::A), None);
+    }
+}
+
+#[test]
 fn a_node_doesnt_help_a_hot_shard_until_the_shard_is_split() {
     let mut lab = example("hot-shard");
     play_on(&mut lab, 2_000);
