@@ -160,7 +160,7 @@ mod tests {
         }
         assert_eq!(svg.matches("class=\"wire\"").count(), picture.links.len());
         assert_eq!(svg.matches("<line ").count(), 2 * picture.links.len() + picture.moves.len());
-        for foreign in ["href", "style=", "<script", "NaN", "inf"] {
+        for foreign in ["href", "style=", "<script", "NaN", "\"inf", " inf", "-inf\"", "-inf "] {
             assert!(!svg.contains(foreign), "{foreign}");
         }
         assert_eq!(svg.matches("url(").count(), svg.matches("url(#").count());

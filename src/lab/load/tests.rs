@@ -132,7 +132,7 @@ fn no_split_is_offered_while_the_keys_are_uniform() {
 #[test]
 fn a_node_doesnt_help_a_hot_shard_until_the_shard_is_split() {
     let mut lab = example("hot-shard");
-    play_on(&mut lab, 2_000);
+    play_on(&mut lab, 5_500);
     assert_eq!(
         // The estimate is within a percent of 4 × 250.
         said(&mut lab).replace("990", "1,000"),
@@ -158,7 +158,7 @@ fn a_node_doesnt_help_a_hot_shard_until_the_shard_is_split() {
 #[test]
 fn a_node_helps_while_all_nodes_are_saturated() {
     let mut lab = example("scaling-out");
-    play_on(&mut lab, 2_000);
+    play_on(&mut lab, 5_500);
     assert!(
         said(&mut lab).starts_with("Throughput is limited, because all nodes are saturated."),
         "{}",

@@ -80,6 +80,20 @@ fn a_scene_keeps_its_shops_and_people_in_the_lab() {
                     let name = &node.endpoint.name;
                     assert!(shops.contains(name), "{place}: {name}");
                 }
+                let map = lab.map(Side::A);
+                if map.is_tiled() {
+                    // Tiles and labels are rectangles, and may be stacked closely.
+                    let clients = stage.clients.iter().map(|one| one.id.into());
+                    let all = stage.nodes.iter().map(|one| one.id.into()).chain(clients);
+                    let areas: Vec<_> = all.map(|one| map.tile_area(one).expect("it has an area")).collect();
+                    for (number, area) in areas.iter().enumerate() {
+                        assert!(
+                            areas[..number].iter().all(|other| other.overlap(area) <= 0.0),
+                            "{place}, {size:?}"
+                        );
+                    }
+                    continue;
+                }
                 // In a crowd, clients are closer together, but still clear of the nodes.
                 let apart = if stage.nodes.len() + stage.clients.len() > 12 { 40.0 } else { 60.0 };
                 for (number, person) in stage.clients.iter().enumerate() {

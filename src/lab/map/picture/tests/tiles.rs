@@ -288,7 +288,7 @@ fn a_swipe_cuts_the_link_between_two_wide_tiles() {
 fn an_overloaded_node_has_its_queue_above_it() {
     // The histogram above the map takes some of its height.
     let mut lab = open("hot-shard", Size { height: 265.0, ..LAPTOP });
-    play_on(&mut lab, 2_000);
+    play_on(&mut lab, 5_500);
     let has_queue = [0, 3].map(|node| tile(&lab, node).inflow.is_some_and(|inflow| inflow.queue.is_some()));
     assert_eq!(has_queue, [true, false]);
     assert!(
