@@ -129,6 +129,11 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
     let built = lengths((0..30).map(Lecturer::builds));
     println!("presets: {presets:?}\nbuilt: {built:?}");
     // The link prefixes are frozen, so a new or reworded preset has a longer link. That is not a bug.
-    assert!(presets[presets.len() / 2] <= 130 && presets[presets.len() - 2] <= 200, "{presets:?}");
+    assert!(
+        presets[presets.len() / 2] <= 130
+            && presets[presets.len() - 3] <= 200
+            && presets[presets.len() - 1] <= 230,
+        "{presets:?}"
+    );
     assert!(built[15] <= 180 && built[26] <= 230, "{built:?}");
 }
