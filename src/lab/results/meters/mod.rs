@@ -123,8 +123,8 @@ fn operation_of(subject: Subject) -> Option<OpId> {
 pub struct Meters {
     runs: PerSide<RunMeters>,
     speech: Speech,
-    /// Whether the meters of a sharded cluster have a row and a line for each client.
-    is_by_client: bool,
+    /// Whether the meters of a sharded cluster have a row and a line for each client. `None` until the user chooses.
+    is_by_client: Option<bool>,
 }
 
 #[derive(Default)]
@@ -193,7 +193,7 @@ impl Meters {
     }
 
     pub fn show_by_client(&mut self, is_by_client: bool) {
-        self.is_by_client = is_by_client;
+        self.is_by_client = Some(is_by_client);
     }
 
     /// Switches the latency meter between writes and reads.
@@ -277,13 +277,15 @@ impl Meters {
         }
 
         let previous = run.previous_protocol.as_ref().map_or(&[][..], |previous| &previous.requests);
+        // The ring has no letters that the rows could refer to.
+        let is_by_client = self.is_by_client.unwrap_or_else(|| run.shows_ring());
         let drawing = strips::Drawing {
             axis,
             now,
             of_writes,
             scenario: run.session.scenario(),
             flags: &flags,
-            is_by_client: self.is_by_client,
+            is_by_client,
         };
         let mut strips = drawing.draw(&sources, previous, included.as_deref(), &latest[0]).into_iter();
         let mut meters = latest.map(|headline| Meter {
@@ -297,7 +299,7 @@ impl Meters {
         if let Some(excluded) = excluded {
             meters[0].exclude(&excluded.names);
         }
-        let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, self.is_by_client));
+        let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, is_by_client));
         let throughput =
             code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &windows, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
