@@ -83,8 +83,8 @@ fn a_scene_keeps_its_shops_and_people_in_the_lab() {
                 let map = lab.map(Side::A);
                 if map.is_tiled() {
                     // Tiles and labels are rectangles, and may be stacked closely.
-                    let clients = stage.clients.iter().map(|one| one.id.into());
-                    let all = stage.nodes.iter().map(|one| one.id.into()).chain(clients);
+                    let clients = stage.clients.iter().map(|one| one.client.into());
+                    let all = stage.nodes.iter().map(|one| one.node.into()).chain(clients);
                     let areas: Vec<_> = all.map(|one| map.tile_area(one).expect("it has an area")).collect();
                     for (number, area) in areas.iter().enumerate() {
                         assert!(
