@@ -12,7 +12,10 @@ use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::rect;
 use crate::widgets::shapes::{circle, fitted, symbol, text, translate};
+use netsplit_lab::geometry::Rect;
+use netsplit_shards::tile::Tile;
 
 const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
 const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";
@@ -47,6 +50,8 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
     let own_card = Extent { above: mark.cell.above + SIGN, ..mark.cell }.around(CENTRE);
     html! {
         <g key={id.clone()} {class} transform={translate(endpoint.at)}>
+            // Outside the button, because a button's label would have to repeat all of its visible text.
+            { for tile.map(|(tile, code)| (code.tile)(mark, tile)) }
             <g {id} data-node={endpoint.name.clone()} role="button" data-state={mark.state.map(ReplicaState::id)}
                 data-leads={mark.leads.to_string()} data-values={mark.values.to_string()}
                 data-blocks={(!mark.shards.is_empty()).then(|| mark.shards.clone())}
@@ -54,8 +59,8 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                 tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={endpoint.spoken.clone()}
                 aria-pressed={endpoint.selected.to_string()}>
                 if mark.housing == Housing::Card { { card(own_card, "") } }
-                if let Some((tile, code)) = tile {
-                    { (code.tile)(mark, tile) }
+                if let Some((tile, _)) = tile {
+                    { tile_halo(tile) }
                 } else {
                     { circle("halo", CENTRE, radius + 4.5) }{ circle("body", CENTRE, radius) }
                 }
@@ -76,6 +81,12 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
             }
         </g>
     }
+}
+
+/// The outline that shows the focus, and takes the clicks on the tile.
+fn tile_halo(tile: &Tile) -> Html {
+    let (half_width, half_height) = (tile.shape.width / 2.0 + 2.0, tile.shape.height / 2.0 + 2.0);
+    rect("halo", Rect::around(Point::default(), half_width, half_height), 9.0)
 }
 
 /// The content of the disc: a value, a number of writes, or a symbol.

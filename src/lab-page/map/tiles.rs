@@ -23,12 +23,9 @@ pub(crate) fn node(mark: &NodeMark, tile: &Tile) -> Html {
     let (half_width, half_height) = (tile.shape.width / 2.0, tile.shape.height / 2.0);
     let scale = if tile.is_lit && tile.shape.form == Form::Square { 1.1 } else { 1.0 };
     html! {
-        <>
-            { rect("halo", Rect::around(Point::default(), half_width + 2.0, half_height + 2.0), 9.0) }
-            <g aria-hidden="true" transform={format!("scale({scale}) {}", translate(Point::new(-half_width, -half_height)))}>
+            <g class="tile-picture" aria-hidden="true" transform={format!("scale({scale}) {}", translate(Point::new(-half_width, -half_height)))}>
                 { netsplit_shards_page::tile::tile(tile, mark.node) }
             </g>
-        </>
     }
 }
 

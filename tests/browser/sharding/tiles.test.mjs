@@ -21,7 +21,7 @@ journey('tiles show which replicas survive two crashes, and their links and citi
   assert.equal(await page.locator('#stage [data-chip]').count(), 18);
   assert.equal(await page.locator('#stage [data-role="leader"][data-serves="true"]').count(), 5);
   assert.equal(await page.locator('#stage [data-chip="B"][data-serves="false"]').count(), 3);
-  assert.equal(await page.locator('[data-node="n9"] [data-chip-note]').count(), 1);
+  assert.equal(await page.locator('.site:has([data-node="n9"]) [data-chip-note]').count(), 1);
   assert.match(await page.getAttribute('[data-client="Ada"]', 'aria-label'), /moved to n4/);
   await assertGood(page, '#stage');
 
