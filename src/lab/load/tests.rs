@@ -166,7 +166,10 @@ fn a_node_helps_while_all_nodes_are_saturated() {
     );
     let before = served(&mut lab);
     add_node(&mut lab);
-    play_on(&mut lab, 2_500);
+    for _ in 0..10 {
+        play_on(&mut lab, 250);
+        assert!(!said(&mut lab).contains("can serve shard"), "the keys are uniform: {}", said(&mut lab));
+    }
     assert!(served(&mut lab) > 1.35 * before);
     assert!(said(&mut lab).starts_with("Adding n3 raised throughput from "), "{}", said(&mut lab));
 }

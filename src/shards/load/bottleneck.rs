@@ -111,7 +111,9 @@ pub(super) fn find(session: &Session, frame: &Frame, load: &Load) -> Option<Bott
         operations,
         node,
         workers: workers.len().max(1) as f64,
-        are_all_busy: workers.iter().map(|node| busy(*node)).sum::<f64>() >= HIGH * workers.len() as f64,
+        // A node that has only just received its keys already refuses requests, although its average is still low.
+        are_all_busy: workers.iter().all(|node| of(*node).refused > 0.0)
+            || workers.iter().map(|node| busy(*node)).sum::<f64>() >= HIGH * workers.len() as f64,
     };
     let cause = match &shards {
         Some(shards) => evidence.with_shards(session, shards),
@@ -194,8 +196,7 @@ impl Evidence<'_> {
         }
         let hottest =
             held().reduce(|most, next| if requests_of(next) > requests_of(most) { next } else { most });
-        let Some(shard) = hottest.filter(|_| requests * self.workers > replicas || held().count() == 1)
-        else {
+        let Some(shard) = hottest.filter(|_| requests * self.workers > (1.0 + SOME) * replicas) else {
             return Cause::Unknown;
         };
         if requests_of(shard) < MOST * requests {
