@@ -1,7 +1,7 @@
 //! The shards of a frame, and the replicas that each node holds. Everything is derived from the newest shard map in the frame, so
 //! nothing here depends on a scheme.
 
-use netsplit_sim::frame::Frame;
+use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap, ShardState, ShardView};
 
@@ -220,7 +220,9 @@ impl<'a> Shards<'a> {
                 let state = self.view(to, coming.to.id).map(|copy| copy.state);
                 let comes_in = matches!(state, Some(ShardState::Arriving { .. }));
                 let old = coming.from.iter().filter(|_| comes_in).filter_map(|id| self.map.shard(*id));
-                for from in old.filter(|old| !old.members.contains(&to)).map(|old| old.members[0]) {
+                let is_up = |node: &NodeId| self.frame.nodes[node.index()].status == Status::Up;
+                let source = |old: &Shard| old.members.iter().copied().find(is_up);
+                for from in old.filter(|old| !old.members.contains(&to)).filter_map(source) {
                     if !arrows.contains(&(from, to)) {
                         arrows.push((from, to));
                     }

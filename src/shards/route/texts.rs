@@ -31,7 +31,7 @@ texts! {
     COORDINATOR = "coordinator";
     LEADER = "leader";
     FOLLOWER = "follower";
-    REPLICA = "replica";
+    REPLICA = "has the data";
     FORWARDS = "forwards";
     REDIRECTS = "redirects";
     RETURNS = "returns it";

@@ -104,14 +104,14 @@ impl Tile {
             return self.put_chips(&content.replicas.iter().collect::<Vec<_>>(), room);
         }
         let notable: Vec<&Replica> = content.replicas.iter().filter(|one| one.rank().is_some()).collect();
-        let width = room.width - if notable.is_empty() { 0.0 } else { COUNTED_CHIP + 2.0 };
+        let width = room.width - if notable.is_empty() { 0.0 } else { COUNTED_CHIP + 5.0 };
         let lines = counts(&content.replicas, Area { width, ..room });
         let height = room.height / lines.len().max(1) as f64;
         let mut left = room.x;
         for (index, line) in lines.iter().enumerate() {
             let room = Area::new(room.x, room.y + index as f64 * height, width, height);
             let label = Label::new("count", line, COUNT_FONT, Align::Left, room);
-            left = left.max(label.area.right() + 2.0);
+            left = left.max(label.area.right() + 5.0);
             self.labels.push(label);
         }
         self.put_chips(&notable, Area { x: left, width: room.right() - left, ..room });

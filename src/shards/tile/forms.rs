@@ -2,7 +2,7 @@
 
 use super::chips::Note;
 use super::label::{Align, Area, Label, text_width};
-use super::{Content, Mark, Replica, Tile, texts};
+use super::{Content, Form, Mark, Replica, Tile, texts};
 
 const MARK: f64 = 16.0;
 /// The width of a note at the end of a line. A line that is narrower than `LINE_WITH_NOTE` has a mark instead.
@@ -141,7 +141,14 @@ impl Tile {
         self.badge = self.colour.map(|_| Area::new(3.0, y, width + 6.0, height));
         let align = if self.badge.is_some() { Align::Centre } else { Align::Left };
         self.put_name(content, 15.0, align, Area::new(6.0, y, width, height));
-        width + if self.badge.is_some() { 13.0 } else { 9.0 }
+        width
+            + if self.badge.is_some() {
+                13.0
+            } else if self.shape.form == Form::Line {
+                15.0
+            } else {
+                9.0
+            }
     }
 
     fn put_mark(&mut self, mark: Option<Mark>, x: f64, y: f64) {

@@ -12,6 +12,7 @@ use crate::run::projection::{EDGE_KM, difference, project, sum, unproject};
 
 /// The greatest width at which the world map is drawn, in pixels.
 const WIDEST: f64 = 60_000.0;
+const CAMPUS_KM: f64 = 100.0;
 
 impl Map<'_> {
     /// The site that fills the map. A sharded cluster's only site always does, so that its tiles have all the room.
@@ -70,6 +71,13 @@ impl Map<'_> {
     pub(crate) fn world(&self) -> Option<(Point, f64)> {
         let corner = Position { x_km: -EDGE_KM, y_km: -EDGE_KM };
         let width = 2.0 * f64::from(EDGE_KM) * self.state.view.scale;
-        (self.shows_world() && width < WIDEST).then(|| (self.state.view.point(corner), width))
+        (self.shows_world() && width < WIDEST && !self.is_tiled_campus())
+            .then(|| (self.state.view.point(corner), width))
+    }
+
+    /// Whether tiles are shown, and all sites are in one city. Their places are schematic, so a coastline would be misleading.
+    fn is_tiled_campus(&self) -> bool {
+        let sites = &self.run.frame.sites;
+        self.is_tiled() && sites.iter().all(|site| site.distance_km(sites[0]) < CAMPUS_KM)
     }
 }
