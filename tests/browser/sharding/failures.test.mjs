@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, linkOf, playUntil } from '../support/lab.mjs';
+import { control, linkOf, play } from '../support/lab.mjs';
 import { journey } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -29,7 +29,7 @@ journey('one shard loses its majority, and serves again after “Restart both”
   await control(page, 'why-close').click();
 
   await control(page, 'restart-replicas').click();
-  await playUntil(page, 10_000);
+  await play(page, true);
   await page.waitForSelector('[data-availability="B"][data-condition="working"]');
   assertClean(page);
   await closePage(page);

@@ -95,7 +95,7 @@ test('under modulo most keys move when a node leaves, and undo takes that back',
 test('in a comparison a node joins both runs', async () => {
   const page = await sharded('ring');
   await control(page, 'open-compare').click();
-  await change(page, page.locator('[data-control="add-node"]').nth(1));
+  await change(page, control(page, 'add-node'));
   await finished(page).nth(1).waitFor();
   assert.equal(await page.locator('[data-keys-moved="6"]').count(), 2);
   assertClean(page);
