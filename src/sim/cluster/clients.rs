@@ -310,6 +310,9 @@ impl Cluster {
             }
             return;
         }
+        if let Some(node) = self.history.operations[op.index()].node.filter(|_| waits) {
+            self.served_through(client, node);
+        }
         let Some(outcome) = self.outcome(answer) else { return };
         if waits && outcome.is_success() {
             self.state.clients[client.index()].restraint.succeeded();

@@ -95,9 +95,15 @@ impl Cluster {
     }
 
     pub(super) fn heard_from(&mut self, id: ClientId, node: NodeId) {
+        let routing = &mut self.state.clients[id.index()].routing;
+        routing.unresponsive = routing.unresponsive.without(node);
+        self.served_through(id, node);
+    }
+
+    /// A node that forwards requests never responds itself, but a response to one of them shows that it works.
+    pub(super) fn served_through(&mut self, id: ClientId, node: NodeId) {
         let client = &mut self.state.clients[id.index()];
         let routing = &mut client.routing;
-        routing.unresponsive = routing.unresponsive.without(node);
         if client.setup.failover != Failover::Off {
             routing.last_heard.resize(self.state.nodes.len(), None);
             routing.last_heard[node.index()] = Some(self.state.now);
