@@ -1,10 +1,11 @@
 //! A node on the map: its disc with its state, its role, and the crown of a leader.
 
-use netsplit_lab::geometry::Point;
+use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::ReplicaState;
 use netsplit_lab::map::layout::cards::SIGN;
 use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
 use netsplit_lab::map::picture::{Housing, MapPicture, NodeMark, joined};
+use netsplit_shards::tile::Tile;
 use netsplit_shards_page::load;
 
 use super::{menu_button, summary, texts};
@@ -12,10 +13,7 @@ use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::rect;
-use crate::widgets::shapes::{circle, fitted, symbol, text, translate};
-use netsplit_lab::geometry::Rect;
-use netsplit_shards::tile::Tile;
+use crate::widgets::shapes::{circle, fitted, rect, symbol, text, translate};
 
 const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
 const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";

@@ -9,7 +9,7 @@ use netsplit_shards_page::tile::label;
 
 use super::client::PERSON;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{px, rect, symbol, translate};
+use crate::widgets::shapes::{px, symbol, translate};
 
 /// The room for the person icon, and the margin at each end of a client's label.
 const ICON: f64 = 18.0;

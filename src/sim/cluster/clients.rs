@@ -297,7 +297,9 @@ impl Cluster {
         }
         let call = self.history.operations[op.index()].call;
         let version = answer.version();
-        let waits = self.state.clients[client.index()].waiting.iter().any(|waiting| waiting.op == op);
+        let mut waiting = self.state.clients[client.index()].waiting.iter();
+        let asked = waiting.find(|waiting| waiting.op == op).map(|waiting| waiting.node);
+        let waits = asked.is_some();
         // A late or duplicate response must not add anything to the history.
         if matches!(answer, Answer::Values(_)) && !waits {
             return;
@@ -310,7 +312,7 @@ impl Cluster {
             }
             return;
         }
-        if let Some(node) = self.history.operations[op.index()].node.filter(|_| waits) {
+        if let Some(node) = asked {
             self.served_through(client, node);
         }
         let Some(outcome) = self.outcome(answer) else { return };
