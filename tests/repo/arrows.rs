@@ -53,6 +53,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
             "scenes-page",
             "gradebook",
             "lab",
+            "svg",
         ],
     ),
     ("cli", &["sim", "protocols", "checkers", "scenario", "shards", "scenes", "experiments", "gradebook"]),

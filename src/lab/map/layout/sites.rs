@@ -17,7 +17,7 @@ const CAMPUS_KM: f64 = 100.0;
 impl Map<'_> {
     /// The site that fills the map. A sharded cluster's only site always does, so that its tiles have all the room.
     pub(crate) fn inside(&self) -> Option<SiteId> {
-        self.state.inside.or((self.run.frame.sites.len() == 1 && self.run.wants_tiles()).then_some(SiteId(0)))
+        self.state.inside.or((self.run.frame.sites.len() == 1 && self.wants_tiles()).then_some(SiteId(0)))
     }
 
     pub fn shows_world(&self) -> bool {

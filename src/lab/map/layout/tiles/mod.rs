@@ -91,17 +91,15 @@ pub(crate) struct Tiles {
     curves: RefCell<Vec<((usize, usize), Curve)>>,
 }
 
-impl Run {
+impl Map<'_> {
     /// A protocol that divides the keys by itself has no shard map to draw, and a larger cluster is drawn as dots.
     pub(crate) fn wants_tiles(&self) -> bool {
-        self.session.scenario().partitioning.is_some() && !is_large_cluster(self.frame.nodes.len())
+        self.run.session.scenario().partitioning.is_some() && !is_large_cluster(self.run.frame.nodes.len())
     }
-}
 
-impl Map<'_> {
     /// `None` unless the nodes are drawn as tiles.
     pub(crate) fn tile_plan(&self) -> Option<Rc<Plan>> {
-        let code = SHARDING.get().filter(|_| self.run.wants_tiles())?;
+        let code = SHARDING.get().filter(|_| self.wants_tiles())?;
         let (frame, has_queues) =
             (&self.run.frame, self.run.load.nodes.iter().any(|node| node.busy.is_some()));
         let endpoints = frame.nodes.len() + frame.clients.len();
