@@ -105,7 +105,13 @@ pub(super) fn find(session: &Session, frame: &Frame, load: &Load) -> Option<Bott
     }
 
     let is_empty = |node: &NodeId| shards.as_ref().is_some_and(|shards| shards.copies(*node).is_empty());
-    let (empty, workers): (Vec<NodeId>, Vec<NodeId>) = members.iter().copied().partition(is_empty);
+    // A node can't take a share of the load while its first keys are still arriving.
+    let serves = |node: &NodeId| {
+        shards
+            .as_ref()
+            .is_none_or(|shards| shards.copies(*node).iter().any(|replica| replica.place.is_some()))
+    };
+    let workers: Vec<NodeId> = members.iter().copied().filter(serves).collect();
     let evidence = Evidence {
         load,
         operations,
@@ -119,7 +125,7 @@ pub(super) fn find(session: &Session, frame: &Frame, load: &Load) -> Option<Bott
         Some(shards) => evidence.with_shards(session, shards),
         None => evidence.without_shards(frame, applied, overloaded().count()),
     };
-    let (overloaded, without_shard) = (overloaded().count(), empty.first().copied());
+    let (overloaded, without_shard) = (overloaded().count(), members.iter().copied().find(is_empty));
     Some(Bottleneck { node, cause, overloaded, members: members.len(), idlest, without_shard })
 }
 
@@ -196,7 +202,9 @@ impl Evidence<'_> {
         }
         let hottest =
             held().reduce(|most, next| if requests_of(next) > requests_of(most) { next } else { most });
-        let Some(shard) = hottest.filter(|_| requests * self.workers > (1.0 + SOME) * replicas) else {
+        // During a move, some shards are already small and others not yet.
+        let is_uneven = |_: &_| map.moves.is_empty() && requests * self.workers > (1.0 + SOME) * replicas;
+        let Some(shard) = hottest.filter(is_uneven) else {
             return Cause::Unknown;
         };
         if requests_of(shard) < MOST * requests {
