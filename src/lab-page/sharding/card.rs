@@ -79,7 +79,7 @@ impl Card<'_> {
             })
         };
         let add = move |lab: &mut Lab, side, to| {
-            lab.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true)
+            lab.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true);
         };
         let remove =
             move |lab: &mut Lab, side, gone| lab.sharding.remove_replica(&mut lab.workspace, side, key, gone);

@@ -37,7 +37,7 @@ pub fn add(sharding: &mut Sharding, workspace: &mut Workspace, side: Side) {
         workspace.out.notify(Tone::Plain, texts::too_many_nodes(limits::NODES));
     } else {
         replay(workspace, side, Some(NodeId(count as u16)), &|workspace| {
-            resize_cluster(workspace, side, count + 1)
+            resize_cluster(workspace, side, count + 1);
         });
     }
 }

@@ -63,7 +63,7 @@ impl Tile {
         match Note::of(content, false) {
             Some(note) => self.put_note(note, Align::Left, lower),
             None if keys.dots.is_empty() => {
-                self.put_load(content, Area { y: middle + 6.0, height: 6.0, ..lower })
+                self.put_load(content, Area { y: middle + 6.0, height: 6.0, ..lower });
             }
             None => self.keys = Some((keys.clone(), lower)),
         }

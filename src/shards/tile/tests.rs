@@ -65,7 +65,7 @@ fn the_parts_of_a_tile_never_overlap() {
         |_| {},
         |node| node.name = "a-node-with-a-very-long-name".to_owned(),
         |node| {
-            (node.status, node.mark, node.state) = (Status::Down, Some(Mark::Crashed), "crashed".to_owned())
+            (node.status, node.mark, node.state) = (Status::Down, Some(Mark::Crashed), "crashed".to_owned());
         },
         |node| (node.mark, node.state) = (Some(Mark::AtRisk), "1,200 writes behind".to_owned()),
         |node| node.replicas.iter_mut().step_by(2).for_each(|replica| replica.obstacle = "no majority"),

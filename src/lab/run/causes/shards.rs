@@ -40,7 +40,7 @@ impl Run {
         }
         if let Some(client) = client {
             members().for_each(|member| {
-                add(cut(client.home.into(), member).or_else(|| cut(client.id.into(), member)))
+                add(cut(client.home.into(), member).or_else(|| cut(client.id.into(), member)));
             });
         }
         found

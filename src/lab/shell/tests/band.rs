@@ -238,7 +238,8 @@ fn after_a_hot_shard_is_split_a_new_node_takes_one_half() {
         lab.apply(|lab| lab.sharding.split(&mut lab.workspace, Side::A, split.at));
         play_on(lab, 2_500);
     };
-    let orders: [[&dyn Fn(&mut Lab); 2]; 2] = [[&split, &add_node], [&add_node, &split]];
+    type Gesture<'a> = &'a dyn Fn(&mut Lab);
+    let orders: [[Gesture<'_>; 2]; 2] = [[&split, &add_node], [&add_node, &split]];
     for steps in orders {
         let mut lab = open(scenario(HOT));
         play_on(&mut lab, 2_000);
