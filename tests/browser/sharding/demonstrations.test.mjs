@@ -121,7 +121,7 @@ journey('a hot shard recovers after a split and a new node', async () => {
   await click('[data-control="add-node"]');
   await sees('[data-chip][data-holder="4"][data-serves="true"]');
   await untilServed(page, 700);
-  await page.locator('[data-load="overloaded"]').waitFor({ state: 'detached' });
+  await page.waitForFunction(() => !document.querySelector('[data-load="overloaded"]'));
   await finish();
 });
 

@@ -26,7 +26,7 @@ journey('a write is followed from its key to its replicas, and a query to its sl
 
   await control(page, 'follow').click();
   await headline(/^Ada writes k1 → shard A → n1, n2$/);
-  assert.match(await page.locator('[data-node="n3"]').textContent(), /forwards/);
+  assert.match(await page.locator('.site:has([data-node="n3"])').textContent(), /forwards/);
   assert.match(await page.innerText('.waterfall'), /forwarded request/);
 
   await menuOf(page, 'Ada');
