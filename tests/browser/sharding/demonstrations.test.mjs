@@ -28,9 +28,13 @@ async function lecturer() {
    */
   async function sees(selector, hasText) {
     const element = page.locator(selector, { hasText }).first();
-    await element.waitFor();
-    const box = await element.boundingBox();
-    assert.ok(box && box.y >= 0 && box.y + box.height <= SCREEN.height + 1, `${selector} is at ${JSON.stringify(box)}`);
+    let box = null;
+    // The page may replace the element between the two calls.
+    while (!box) {
+      await element.waitFor();
+      box = await element.boundingBox();
+    }
+    assert.ok(box.y >= 0 && box.y + box.height <= SCREEN.height + 1, `${selector} is at ${JSON.stringify(box)}`);
     return box;
   }
 
