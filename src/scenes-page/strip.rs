@@ -58,8 +58,9 @@ pub(crate) fn Strip(props: &Props) -> Html {
     }
 }
 
+/// Only ASCII letters are changed, because Unicode's case tables would add several kB to the start page.
 pub(crate) fn people(scene: &Scene) -> Vec<String> {
-    scene.names.clients.iter().map(|name| name.to_lowercase()).collect()
+    scene.names.clients.iter().map(|name| name.to_ascii_lowercase()).collect()
 }
 
 /// The sentence, with coloured names.

@@ -119,7 +119,7 @@ fn named<T>(
 
 /// Suggests the role that a word probably means, such as `leader` for `Primary`.
 fn role_hint(word: &str, names: &Names) -> String {
-    let word = word.to_lowercase().replace("primary", "leader").replace("master", "leader");
+    let word = word.to_ascii_lowercase().replace("primary", "leader").replace("master", "leader");
     did_you_mean(&word, Role::ALL.map(Role::name).into_iter().filter(|role| names.find_role(role).is_some()))
 }
 
