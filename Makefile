@@ -162,7 +162,7 @@ test: $(if $(ONLY),$(TEST_ONLY),test-native test-journeys) ## Run the native tes
 	$(SUMMARY)
 
 # The slowest unit tests, by a part of their names: the checkers against brute force and random input, and published results.
-SLOW_TESTS := tests::sequential:: tests::foreign:: tests::lattice:: _with_brute_force _with_force literature:: the_papers_figures figures_are_measured
+SLOW_TESTS := weak_models::sequential:: weak_models::lattice:: recorded::foreign:: _with_brute_force _with_force literature:: the_papers_figures figures_are_measured
 check: have-rust format lint-code ## Check formatting and lints, and run the unit tests, in about a minute (ONLY=word: tests with that in their name)
 	@$(STAGE) --tests 'unit tests' cargo test $(TESTED) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(or $(ONLY),$(SLOW_TESTS:%=--skip %))
 	$(SUMMARY)

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use netsplit_test_seeds::scaled;
 
-use super::causal::{anything, short};
-use super::causal_sets::{Mix, random_sets};
-use super::user_files::opened;
+use super::recorded::user_files::opened;
+use super::weak_models::causal::{anything, short};
+use super::weak_models::causal_sets::{Mix, random_sets};
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::testing::{Numbers, Shape, correct, judge, spoil};
 use crate::{ALL, DEFAULT_BUDGET, Input, Verdict, milestones, recording};

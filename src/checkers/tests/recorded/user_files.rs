@@ -22,7 +22,7 @@ web-2,2026-12-14T09:30:00.180Z,2026-12-14T09:30:00.184Z,read,cart,4,ok
 web-1,2026-12-14T09:30:00.190Z,,write,cart,5,timeout
 ";
 
-pub(super) fn opened(text: &str) -> Observations {
+pub(in crate::tests) fn opened(text: &str) -> Observations {
     open(text, Reading::default()).unwrap_or_else(|problem| panic!("{problem}\n{text}")).1
 }
 

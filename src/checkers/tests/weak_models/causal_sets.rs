@@ -7,9 +7,9 @@ use netsplit_test_seeds::scaled;
 
 use super::causal::short;
 use super::lattice::follow;
-use super::user_files::opened;
 use crate::history::observation::{Call, Observation, Observations, Outcome, ValuesId};
 use crate::testing::{Held, Numbers, history, judge, observations, operation, says};
+use crate::tests::recorded::user_files::opened;
 
 const MODELS: [&str; 4] = ["causal", "causal-convergence", "causal-memory", "pram"];
 const GUARANTEES: [&str; 4] =
@@ -17,7 +17,7 @@ const GUARANTEES: [&str; 4] =
 
 /// The contents of a generated history.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Mix {
+pub(in crate::tests) enum Mix {
     OneSet,
     /// Two sets and a register.
     SeveralKeys,
@@ -26,7 +26,7 @@ pub(super) enum Mix {
 }
 
 /// A history whose reads return arbitrary values. Some operations overlap, are refused or have unknown outcomes.
-pub(super) fn random_sets(seed: u64, count: u64, mix: Mix) -> Observations {
+pub(in crate::tests) fn random_sets(seed: u64, count: u64, mix: Mix) -> Observations {
     const REGISTER: u32 = 2;
     let (mut numbers, mut operations, mut several) = (Numbers(seed), Vec::new(), Vec::new());
     let sessions = 2 + numbers.below(2);

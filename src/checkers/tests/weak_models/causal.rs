@@ -95,7 +95,7 @@ fn check_witness(model: &str, seen: &Observations, verdict: &Verdict) {
 }
 
 /// A history in the short form of `models`.
-pub(super) fn short(seen: &Observations) -> String {
+pub(in crate::tests) fn short(seen: &Observations) -> String {
     let sessions = seen.operations.iter().map(|operation| operation.session.0 + 1).max().unwrap_or(0);
     let of = |session: u32| {
         let own = seen.operations.iter().filter(|operation| operation.session.0 == session);
@@ -160,7 +160,7 @@ fn two_sessions_of_three_agree_with_force_on_one_key_and_two_values() {
 
 /// A small history of anything that can happen to a register: values that repeat, compare-and-sets, unknown outcomes,
 /// refusals, operations of one session at the same time.
-pub(super) fn anything(numbers: &mut Numbers, count: usize, values: u64) -> Observations {
+pub(in crate::tests) fn anything(numbers: &mut Numbers, count: usize, values: u64) -> Observations {
     let mut operations = Vec::new();
     for event in 0..count as u64 {
         let value =

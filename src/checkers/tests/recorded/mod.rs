@@ -1,0 +1,10 @@
+//! Tests how recorded histories are read, written and checked.
+
+mod files;
+mod final_reads;
+mod foreign;
+mod formats;
+mod recordings;
+mod saved_files;
+mod untimed;
+pub(super) mod user_files;
