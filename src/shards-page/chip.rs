@@ -1,4 +1,4 @@
-//! A replica as a chip, in SVG: filled for a leader or an only copy, outlined for a follower, and dashed if it can't serve.
+//! A replica as a chip, in SVG: filled for a leader or a sole replica, outlined for a follower, and dashed if it can't serve.
 
 use netsplit_shards::tile::label::Area;
 use netsplit_shards::tile::{Chip, Flag};

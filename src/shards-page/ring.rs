@@ -112,7 +112,7 @@ fn transfer(ring: &Ring, transfer: &Transfer) -> Html {
     )
 }
 
-/// The way from the key in focus to the next virtual node.
+/// The path from the key in focus to the next virtual node.
 fn walk(ring: &Ring) -> Html {
     let Some((key, from, to)) = ring.walk else { return Html::default() };
     let dot = &ring.keys[key.0 as usize];

@@ -15,9 +15,9 @@ pub struct Pointed {
     pub node: Option<NodeId>,
     /// The selected key, or a key of the selected shard.
     pub chosen: Option<Key>,
-    /// Whether `shard` stands for the whole shard, and not for that key.
+    /// Whether `shard` means the whole shard, and not only that key.
     pub points_at_shard: bool,
-    /// The same for `chosen`.
+    /// Whether `chosen` means the whole shard, and not only that key.
     pub chose_shard: bool,
 }
 
@@ -48,12 +48,12 @@ impl Pointed {
         Self { chosen: self.chosen, chose_shard: self.chose_shard, ..Self::default() }
     }
 
-    /// The key under the pointer or else the selected one, and whether it stands for its whole shard.
+    /// The key under the pointer or else the selected key, and whether it means its whole shard.
     pub fn subject(self) -> Option<(Key, bool)> {
         self.shard.map(|key| (key, self.points_at_shard)).or(self.chosen.map(|key| (key, self.chose_shard)))
     }
 
-    /// The keys that are pointed at or selected as such, and not for their shards.
+    /// The keys that are pointed at or selected individually, without those that only identify a shard.
     pub fn named_keys(self) -> impl Iterator<Item = Key> {
         self.shard
             .filter(|_| !self.points_at_shard)

@@ -68,7 +68,7 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
         (has_two_lines || class == "route") && text_width(&line(&mark.latency), 13.0) <= first.width;
     let latency = if has_latency { mark.latency.as_str() } else { "" };
     let whole = Label::new("", &line(latency), 16.0, Align::Centre, first);
-    // A long name gives way to what follows it.
+    // A long name is shortened to leave room for the text after it.
     let after = joined(&[latency, ending], " ");
     let after =
         if after.is_empty() { 0.0 } else { text_width(&after, whole.size) + text_width(" ", whole.size) };

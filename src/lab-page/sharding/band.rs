@@ -13,7 +13,7 @@ use crate::ring;
 use crate::widgets::fields::typed;
 use crate::widgets::prelude::*;
 
-/// How much narrower than the map the band is taken to be, until the page has measured it.
+/// The band is assumed to be this much narrower than the map, until the page has measured it.
 const MARGINS: f64 = 32.0;
 /// In a narrower band, the aside and the controls go below the title.
 const NARROW: f64 = 680.0;

@@ -1,4 +1,4 @@
-//! The controls of a sharded cluster: the [`band`] above the map, and the panel with what the map doesn't show, which is the
+//! The controls of a sharded cluster: the [`band`] above the map, and the Shards panel, which shows the
 //! metrics and the results of queries.
 
 pub(crate) mod band;

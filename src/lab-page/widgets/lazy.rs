@@ -56,7 +56,7 @@ pub(crate) struct ShardingCode {
     pub(crate) client: fn(&ClientMark, Rect) -> (Html, Html, Rect),
     pub(crate) legend: fn(&[Entry]) -> Html,
     pub(crate) carried_chip: fn(&Lab, Side) -> Option<Html>,
-    /// Gets whether the user may add and remove nodes.
+    /// The flag says whether the user may add and remove nodes.
     pub(crate) row_buttons: fn(&Handle, bool) -> Html,
     pub(crate) status_button: fn(&Lab, &Handle) -> Html,
     pub(crate) restart_button: fn(&Lab, &Handle) -> Option<Html>,
@@ -65,7 +65,7 @@ pub(crate) struct ShardingCode {
     pub(crate) capacity_offer: View,
 }
 
-/// It is there whenever a run is sharded, and whenever the tools are.
+/// It is loaded whenever a run is sharded, and whenever the tools are loaded.
 #[cfg(not(test))]
 pub(crate) static SHARDING: OnDemand<ShardingCode> = OnDemand::missing();
 #[cfg(test)]

@@ -14,7 +14,7 @@ use crate::run::Run;
 
 /// The most arrows without a number. More would hide the critical path.
 const MOST_OTHERS: usize = 24;
-/// The same on a map that is narrower than `NARROW` pixels.
+/// Replaces `MOST_OTHERS` on a map that is narrower than `NARROW` pixels.
 const MOST_OTHERS_IF_NARROW: usize = 10;
 const NARROW: f64 = 480.0;
 

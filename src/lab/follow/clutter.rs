@@ -1,4 +1,4 @@
-//! A coarse raster of the map, which says how much it would hurt to draw over each place.
+//! A coarse raster of the map, with the cost of drawing over each cell.
 
 use crate::geometry::{Curve, Point, Rect, Size};
 

@@ -73,7 +73,7 @@ struct Open {
     choice: Option<Choice>,
     request: Option<Identity>,
     followed: Followed,
-    /// The traced request's way through the shards, if the cluster is sharded.
+    /// The traced request's route through the shards, if the cluster is sharded.
     route: Option<Route>,
     recorder: Recorder,
     /// The playhead and the number of events when `followed` was derived.

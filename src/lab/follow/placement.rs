@@ -26,7 +26,7 @@ const GAP: f64 = 3.0;
 /// The least sine of the angle between an arrow and the side that it meets.
 const STEEPNESS: f64 = 0.45;
 
-// How much it hurts to draw over each kind of thing.
+// The cost of drawing over each kind of element.
 const DIMMED: f32 = 0.3;
 const INVOLVED: f32 = 7.0;
 const SHAFT: f32 = 1.5;
@@ -41,7 +41,7 @@ impl Plan {
         }
         let stop = self.stop.map(|(endpoint, body)| mark_stop(&mut clutter, endpoint, body));
         let mut arrows: Vec<Option<Arrow>> = vec![None; self.routes.len()];
-        // The numbered arrows get a second turn, in which the earlier ones make way for the later ones.
+        // The numbered arrows are placed twice, so that the earlier arrows can make way for the later ones.
         for is_numbered in [true, true, false] {
             for (arrow, (route, ends)) in arrows.iter_mut().zip(&self.routes) {
                 if route.numbers.is_empty() != is_numbered {

@@ -1,4 +1,4 @@
-//! What a run remembers for the load's controls and the throughput meter, and the steps of its script that change the load.
+//! A run's state for the load's controls and the throughput meter, and the steps of its script that change the load.
 
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_shards::load::throughput::Throughput;

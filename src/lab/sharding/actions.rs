@@ -334,7 +334,7 @@ fn crowded_receiver(run: &Run, at: Key) -> Option<(NodeId, Vec<NodeId>)> {
     layout.reshape(&Reshape::Split(at)).ok()?;
     let half = layout.place().into_iter().find(|wanted| wanted.keys[0] == at)?;
     let receiver = *half.owners.first().filter(|node| !shard.shard.members.contains(node))?;
-    // A node without shards is the best place there is.
+    // A node without shards always has room for the new half.
     let has_shards = shards.shards.iter().any(|other| other.shard.members.contains(&receiver));
     let load = run.load.nodes.get(receiver.index()).filter(|load| has_shards && load.served > 0.0)?;
     let added = demand(run, &shards).between(at, Key(shard.first.0 + shard.keys));

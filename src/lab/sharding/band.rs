@@ -1,4 +1,4 @@
-//! The content of the band above the map: where the selected key lives, the key-space bar, and the split that it suggests.
+//! The content of the band above the map: where the selected key lives, the key-space bar, and the suggested split.
 
 use netsplit_shards::Shards;
 use netsplit_shards::bar::{Bar, Source};
@@ -53,7 +53,7 @@ pub(crate) fn headline(workspace: &Workspace, side: Side, news: Option<Headline>
     })
 }
 
-/// Where the key or the shard lives that the user points at or has selected.
+/// The location of the key or the shard that the user points at or has selected.
 pub fn location(workspace: &Workspace, side: Side) -> Option<Headline> {
     let run = &workspace.runs[side];
     headline::location(&run.shards()?, &run.names, form(run), workspace.shows_results(side))

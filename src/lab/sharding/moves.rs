@@ -1,4 +1,4 @@
-//! What the lab shows of the keys that a change moves. A class that is asked to predict their number sees none of it.
+//! The headline and the meters of the keys that a change moves. They are hidden while a class is predicting their number.
 
 use netsplit_shards::headline::Headline;
 use netsplit_shards::moves::{self, Alternative, Meters, Moves};

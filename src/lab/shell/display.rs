@@ -88,7 +88,7 @@ impl Lab {
         badges(self.map(side), self.maps[side].size(), bars.unwrap_or_default())
     }
 
-    /// Everything that a pointer changes in the band by moving, so that the page can tell when to draw it again.
+    /// The state of the band that a moving pointer changes, so that the page can tell when to draw it again.
     pub fn pointing(&self, side: Side) -> (Pointed, Option<SplitDrag>) {
         (self.run(side).pointed, self.sharding.drag(side))
     }

@@ -11,7 +11,7 @@ impl Lab {
     pub fn band_headline(&self, side: Side) -> Option<Headline> {
         let run = self.run(side);
         let shards = run.shards()?;
-        // It already says where the selected key lives.
+        // The followed request's headline already says where the selected key lives.
         if let Some(followed) = self.follow.headline(run) {
             return Some(followed);
         }
@@ -23,7 +23,7 @@ impl Lab {
                     .filter(|_| self.workspace.shows_results(side))
             })
             .or_else(|| health::repair_headline(&shards, results?))
-            // The result of a finished move stays for good, so a later fault comes before it.
+            // The result of a finished move never expires, so a later fault takes precedence.
             .or_else(|| health::at_risk_headline(&shards, results?).filter(|_| shards.map.moves.is_empty()))
             .or_else(|| crate::sharding::moves::headline(&self.workspace, side))
             .or_else(|| health::at_risk_headline(&shards, results?));

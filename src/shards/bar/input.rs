@@ -1,4 +1,4 @@
-//! What a reader can do to the bar, and the keys that are at each position of it.
+//! The user's input on the bar, and the key at each of its positions.
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Key;

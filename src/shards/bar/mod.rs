@@ -69,7 +69,7 @@ pub struct Bar {
 pub struct Boundary {
     /// The first key after it in the shard map.
     pub key: Key,
-    /// The same while it is being dragged, and how far that can go.
+    /// The first key after it during a drag, and the limits of the drag.
     pub now: Key,
     pub room: (Key, Key),
     pub x: f64,

@@ -1,4 +1,4 @@
-//! The segments of the bar: how much each can say at its width, and the keys that are moving out of it.
+//! The segments of the bar: the labels that fit their widths, and the keys that are moving out of them.
 
 use netsplit_scenario::describe::units;
 use netsplit_sim::frame::Status;
@@ -20,7 +20,7 @@ const DETAIL_SIZE: f64 = 16.0;
 pub struct Segment {
     pub x: f64,
     pub width: f64,
-    /// `None` if it stands for several shards.
+    /// `None` if it represents several shards.
     pub identity: Option<Identity>,
     /// `None` draws it in grey.
     pub colour: Option<Colour>,
@@ -28,7 +28,7 @@ pub struct Segment {
     pub condition: Condition,
     /// Its letter, after a sign if it is failing.
     pub full_label: String,
-    /// The same, or nothing if that doesn't fit.
+    /// The label that is drawn. It is empty if it doesn't fit.
     pub label: String,
     pub is_label_small: bool,
     /// Its range, its number of keys or its destination, if that fits.

@@ -61,7 +61,7 @@ pub fn overview(shards: &Shards<'_>, form: Form) -> Headline {
     Headline { title, aside: texts::CLICK_A_SHARD.to_owned(), ..Headline::default() }
 }
 
-/// Where the key or the shard lives that the reader points at or has selected, such as “k25 → shard C → n2, n7, n3”.
+/// The location of the key or the shard that the reader points at or has selected, such as “k25 → shard C → n2, n7, n3”.
 /// The leader comes first, unless `names_leader` is false.
 pub fn location(shards: &Shards<'_>, names: &Names, form: Form, names_leader: bool) -> Option<Headline> {
     let (key, is_shard) = shards.pointed().subject()?;

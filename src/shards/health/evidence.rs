@@ -1,4 +1,4 @@
-//! What requests say about a shard, where the surveys can't tell.
+//! Infers from the outcomes of requests whether a client is cut off from a shard, where the surveys can't tell.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
@@ -11,12 +11,12 @@ use super::{Clients, State};
 
 /// A doubtful client is cut off after this many failures in a row.
 const FAILURES: u8 = 2;
-/// The same once it has been served, because it may have a route for only some of the shard's keys.
+/// Replaces `FAILURES` once the client has been served, because it may have a route for only some of the shard's keys.
 const FAILURES_AFTER_A_SUCCESS: u8 = 12;
 /// How long a node takes to notice that a replica doesn't respond.
 const DETECTION: Span = Span::from_ms(1_500);
 
-/// The [doubtful](State::doubtful) clients of one shard, and how their requests have fared.
+/// The [doubtful](State::doubtful) clients of one shard, and the outcomes of their requests.
 #[derive(Clone, Default)]
 pub(super) struct Doubts(Vec<Doubt>);
 
@@ -50,7 +50,7 @@ impl Doubts {
         }
     }
 
-    /// Counts a request whose deadline has passed. Returns whether it concerns a doubt.
+    /// Counts a request whose deadline has passed. Returns whether it came from a doubtful client.
     pub(super) fn count(&mut self, request: &Operation, state: &State) -> bool {
         let kind = usize::from(request.call.kind() != CallKind::Read);
         let is_relevant = request.node.is_some() && state.doubtful[kind].contains(request.client);

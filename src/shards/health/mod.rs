@@ -1,7 +1,7 @@
 //! Whether each shard serves its keys, and if not, why.
 //!
 //! The kernel surveys which replicas can complete a request. [`state`] works out what that means for the clients, and [`timeline`]
-//! follows it over time. Only a client that may have found another path is judged by its requests ([`evidence`]), so an overloaded
+//! follows it over time. Only a client that may have found another path is assessed by its requests ([`evidence`]), so an overloaded
 //! shard still counts as working. [`rows`] adds the requests that did fail.
 
 mod evidence;
@@ -125,7 +125,7 @@ fn obstacle(cause: Cause, has_primary: bool) -> &'static str {
     }
 }
 
-/// The fraction of their keys that the running replicas that replace a shard have received, judged by the slowest.
+/// The progress of the slowest running replica that replaces a shard, as the fraction of its keys that it has received.
 fn copied(shards: &Shards<'_>, old: &Shard) -> f64 {
     let mut least: f64 = 1.0;
     for coming in shards.map.moves.iter().filter(|coming| coming.from.contains(&old.id)) {

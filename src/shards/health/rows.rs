@@ -297,7 +297,7 @@ fn in_words(condition: Condition) -> &'static str {
     }
 }
 
-/// A lost replica says more than the requests that it makes fail, unless the shard can serve and they keep failing anyway.
+/// The reading names a lost replica rather than the failed requests, unless the shard can serve and requests keep failing anyway.
 fn reading(health: &ShardHealth, recent: Tally) -> (String, Tone) {
     let tone = match health.condition {
         Condition::Working => Tone::Plain,

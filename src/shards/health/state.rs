@@ -259,7 +259,7 @@ impl Routes<'_> {
         let home = match setup.home {
             Home::Node(node) => node,
             Home::Nearest => links.nearest,
-            // Some of its requests go to each node, so it is as badly off as with the worst one.
+            // Some of its requests go to each node, so the worst node decides.
             Home::RoundRobin => (0..count).map(NodeId).find(|node| !responds(*node)).unwrap_or(links.nearest),
         };
         if self.reach.up.contains(home) && links.to.contains(home) {

@@ -32,7 +32,7 @@ pub struct Timeline {
     last: Option<RecordedSurvey>,
     /// It has read the requests whose deadline was before this instant.
     read_until: Time,
-    /// The deadline of the last request that concerned a doubt.
+    /// The deadline of the last request from a doubtful client.
     last_evidence: Option<Time>,
     edit_revision: u64,
     /// By the shard's index in the last survey's map.
@@ -90,7 +90,7 @@ impl Timeline {
         self.periods(key, at).last().map(|period| period.state).unwrap_or_default()
     }
 
-    /// Settles doubts with the requests whose deadline is before an instant.
+    /// Decides whether doubtful clients are cut off, from the requests whose deadline is before an instant.
     fn read_requests(&mut self, session: &Session, until: Time) {
         let from = std::mem::replace(&mut self.read_until, until);
         let has_doubts = self.tracks.iter().any(|track| !track.doubts.is_empty());

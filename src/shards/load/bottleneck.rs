@@ -131,7 +131,7 @@ pub(super) fn find(session: &Session, frame: &Frame, load: &Load) -> Option<Bott
 
 struct Evidence<'a> {
     load: &'a Load,
-    /// Those that were sent in the load's window. There is at least one.
+    /// The operations that were sent in the load's window. There is at least one.
     operations: &'a [Operation],
     node: NodeId,
     /// The number of members that hold data.

@@ -42,7 +42,7 @@ pub enum DotState {
     Left,
 }
 
-/// Beside the ring, a colour stands for a node and not for a shard.
+/// Beside the ring, a colour identifies a node and not a shard.
 pub fn node_colour(node: NodeId) -> Colour {
     Colour::nth(node.index())
 }

@@ -44,7 +44,7 @@ pub struct Source<'a> {
     pub focus: Focus<'a>,
 }
 
-/// What the reader points at, has selected or follows.
+/// The key, node and shards that the reader points at, has selected or follows.
 #[derive(Clone, Copy, Default)]
 pub struct Focus<'a> {
     pub key: Option<Key>,
@@ -107,7 +107,7 @@ pub enum Hit {
     Node(NodeId),
 }
 
-/// What the parts of the layout share.
+/// The inputs that all parts of the layout share.
 struct Plan<'a> {
     source: Source<'a>,
     positions: Positions,

@@ -1,4 +1,4 @@
-//! The way of one request through the shards: from its keys to their shards, and on to the replicas that those had at the time.
+//! The route of one request through the shards: from its keys to their shards, and on to the replicas that those had at the time.
 //!
 //! `derive` works that out, with the help of `recorder` for a query, and `words` describes the result.
 
@@ -64,7 +64,7 @@ pub struct FanOut {
     pub slowest: Option<usize>,
 }
 
-/// What a node did in a request.
+/// A node's role in a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Coordinator,

@@ -66,7 +66,7 @@ fn owners(session: &Session) -> Vec<(ShardId, String)> {
     holders.map(|holder| (holder.shard.id, holder.label.clone())).collect()
 }
 
-/// What holds for every request, whatever happens to the cluster.
+/// Checks the invariants of a route, which hold whatever happens to the cluster.
 fn check(session: &Session, trace: &RequestTrace, route: &Route, name: &str) {
     let history = session.cluster().history();
     let (mut named, mut asked): (Vec<Key>, Vec<Key>) =

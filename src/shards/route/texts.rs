@@ -1,4 +1,4 @@
-//! The texts about a request's way through the shards.
+//! The texts about a request's route through the shards.
 
 use netsplit_texts::texts;
 
@@ -26,7 +26,7 @@ texts! {
     and_more(first, number) = "{first} and {number} more";
 }
 
-// What a node did.
+// Roles of nodes.
 texts! {
     COORDINATOR = "coordinator";
     LEADER = "leader";

@@ -1,4 +1,4 @@
-//! Describes a request's way through the shards, for the lab and the command line.
+//! Describes a request's route through the shards, for the lab and the command line.
 
 use netsplit_scenario::describe::{self, units};
 use netsplit_scenario::request_trace::RequestTrace;

@@ -16,11 +16,11 @@ const NOTE_FONT: f64 = 14.0;
 /// A shorter queue comes and goes too fast to read.
 const NOTABLE_QUEUE: usize = 5;
 
-/// The one thing that a tile has room to say in words.
+/// The most important note about a node, because a tile has room for only one.
 pub(super) enum Note {
-    /// About the node, with its class.
+    /// A note about the node, with its class.
     Node(&'static str, String),
-    /// About the replicas that the function selects.
+    /// A note about the replicas that the function selects.
     Replicas(&'static str, fn(&Replica) -> bool),
 }
 
@@ -93,7 +93,7 @@ impl Tile {
         });
     }
 
-    /// Shows what the node holds: its keys beside the ring, a count if there are many shards, and otherwise chips.
+    /// Shows the node's data: its keys beside the ring, a count if there are many shards, and otherwise chips.
     pub(super) fn put_holdings(&mut self, content: &Content, room: Area) {
         if let Some(keys) = &content.keys {
             let count = keys.now.to_string();

@@ -1,4 +1,4 @@
-//! Where each form of tile puts its parts.
+//! The positions of the parts in each form of tile.
 
 use super::chips::Note;
 use super::label::{Align, Area, Label, text_width};

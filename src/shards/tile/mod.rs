@@ -77,7 +77,7 @@ impl Shape {
 pub enum Mark {
     Working,
     AtRisk,
-    /// It runs, but something that it should do fails.
+    /// The node is running, but some of its work fails.
     Failing,
     Crashed,
     Paused,
@@ -92,7 +92,7 @@ pub struct Content {
     pub mark: Option<Mark>,
     /// The node's state in a word or two, such as “crashed”. It is empty if the node is working.
     pub state: String,
-    /// What it did in the followed request, such as “forwards”.
+    /// The node's role in the followed request, such as “forwards”.
     pub role_in_request: Option<&'static str>,
     pub is_standby: bool,
     pub controller: Option<ControllerRole>,

@@ -1,4 +1,4 @@
-//! What a chip says about one replica.
+//! The state of one replica, as its chip shows it.
 
 use netsplit_scenario::Session;
 use netsplit_sim::frame::Status;
@@ -57,7 +57,7 @@ pub struct Highlight {
     pub dims_others: bool,
 }
 
-/// What the chips of all nodes are derived from.
+/// The inputs from which the chips of all nodes are derived.
 pub struct Surroundings<'a> {
     pub shards: &'a Shards<'a>,
     pub health: &'a Health,

@@ -146,7 +146,7 @@ fn other_hop(trace: &RequestTrace, hop: &Hop, words: Words<'_>) -> Vec<String> {
         (Fate::Handled { at, .. }, _) if trace.stop.is_some() && at <= trace.end => "arrived".to_owned(),
         _ if trace.stop.is_some() => "not handled in time".to_owned(),
         (_, HopRole::Early) => "arrived earlier".to_owned(),
-        // A query waits for every shard, so these may well have been needed.
+        // A query waits for every shard, so a message that arrived in time may have been needed.
         (Fate::Handled { at, .. }, _) if trace.operation.query.is_some() && at <= trace.end => {
             "arrived".to_owned()
         }

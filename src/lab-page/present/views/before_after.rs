@@ -93,7 +93,7 @@ fn has_no_op(overview: &Overview) -> bool {
     overview.has_slot(|slot| matches!(slot, Slot::Entry(entry) if entry.text == "no-op"))
 }
 
-/// The picture marks where each key came from, so it needs no earlier copy beside it.
+/// The picture marks where each key came from, so it needs no “before” picture beside it.
 fn keys(lab: &Lab, run: &Run) -> Html {
     let Some(Keys { says, ring, nodes }) = lab.present.keys(run, lab.is_comparing()) else {
         return texts::HAS_NO_SHARDS.into();

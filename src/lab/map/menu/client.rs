@@ -36,7 +36,7 @@ impl Map<'_> {
             return Some(menu);
         }
         self.operations(id, &mut menu);
-        // The menu scrolls, and these are what a sharded cluster adds.
+        // The menu scrolls, so the queries of a sharded cluster come first.
         if let Some(code) = SHARDING.get() {
             let others = std::mem::replace(&mut menu.items, (code.queries)(self, id));
             menu.items.extend(others);

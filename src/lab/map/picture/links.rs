@@ -142,7 +142,7 @@ fn mark(
     };
     let (curve, is_tiled) = (map.curve(a, b), map.is_tiled());
     let client = b.client().filter(|_| is_tiled).map(|client| &map.run.frame.clients[client.index()]);
-    // Tiles leave little room, so only a link that is long, cut or in hand has a label.
+    // Tiles leave little room, so only a link that is long or cut, or whose end is being dragged, has a label.
     let is_labelled = !is_tiled
         || is_cable && 2.0 * delay.as_ms() >= LOCAL_TILES_MS
         || cut != Cut::No

@@ -28,7 +28,7 @@ const CUT_CLIENT_LINKS: usize = 3;
 /// An arrow that ends further from a tile than this doesn't show which tile it means.
 const NEAR_TILE: f64 = 12.0;
 
-/// What all tiles of one picture share.
+/// The inputs that all tiles of one picture share.
 pub(super) struct TileSource<'a> {
     map: Map<'a>,
     shards: Shards<'a>,
@@ -152,7 +152,7 @@ impl Map<'_> {
         if setup.caches_map || setup.home == Home::RoundRobin {
             return None;
         }
-        // Where a client has turned to gives away that its node has failed.
+        // A client's failover would give away that its node has failed.
         if self.hides_results() || self.run.viewpoint.is_some() {
             return Some(client.home);
         }

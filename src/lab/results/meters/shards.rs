@@ -15,7 +15,7 @@ use crate::workspace::runs::Runs;
 
 /// The most shards that all get a row, and how many of the worst get one if there are more.
 const ROWS: (usize, usize) = (8, 5);
-/// The same for each run of a comparison.
+/// Replaces `ROWS` for each run of a comparison.
 const COMPARED_ROWS: (usize, usize) = (4, 3);
 /// More excluded shards than this are counted instead of named.
 const NAMED: usize = 2;

@@ -125,7 +125,7 @@ impl<'a> Faults<'a> {
                     let site = self.run.site_of(end).filter(is_together);
                     (site, site.map_or(name, |site| self.run.names.site(site)))
                 });
-                // That link has one name, whichever of their nodes and clients are asked about.
+                // The link between two sites has the same name for all of their nodes and clients.
                 if let [(Some(one), _), (Some(other), _)] = ends
                     && one.index() > other.index()
                 {

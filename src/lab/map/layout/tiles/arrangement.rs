@@ -11,7 +11,7 @@ use crate::map::layout::cards::SIGN;
 /// The gap at the edge of the map, and between the tiles of a city.
 pub(super) const EDGE: f64 = 6.0;
 const PADDING: f64 = 5.0;
-/// Enough of a link to tap with a finger.
+/// The least length of a link that a finger can tap.
 pub(super) const LINK: f64 = 44.0;
 /// The room above a row of cities for the links that arch over them.
 const ARCHES: f64 = 36.0;
@@ -43,7 +43,7 @@ const CLIENTS: [Size; 4] = [
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Request {
     pub(super) size: Size,
-    /// The room at the top that is taken by something else.
+    /// The room at the top that is reserved for other elements.
     pub(super) top: f64,
     /// The numbers of nodes and clients of each city from west to east, or of the one place that has no card.
     pub(super) groups: Vec<(usize, usize)>,
@@ -165,7 +165,7 @@ impl Request {
         }
         let has_corner = self.has_cards && self.groups.len() == 3 && width >= NARROW;
         let in_corner = if has_corner { arrange(whole, Some(corner)) } else { None };
-        // A corner is free of charge only below a triangle of cities.
+        // The legend fits into a corner without taking room only if the cities form a triangle.
         in_corner
             .filter(|found| {
                 found.groups[0].nodes.first().map(|n| n.centre.y)

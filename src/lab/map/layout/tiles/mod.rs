@@ -120,7 +120,7 @@ impl Map<'_> {
 
     /// The area of a tile, or of a client among tiles.
     pub fn tile_area(&self, endpoint: Endpoint) -> Option<Rect> {
-        // The other layout asks for this while it is being computed.
+        // Returns early without tiles, because the layout of discs calls this while it is being computed.
         self.tile_plan()?;
         self.layout().tiles.as_ref()?.areas.get(self.number_of(endpoint)).copied()
     }

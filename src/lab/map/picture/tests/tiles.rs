@@ -59,7 +59,7 @@ fn grip(area: Rect) -> Point {
     Point::new(area.centre.x - area.half_width + 12.0, area.centre.y - area.half_height + 10.0)
 }
 
-/// What is wrong with a picture: parts that overlap or leave the map, and links that can't be clicked.
+/// The defects of a picture: parts that overlap or leave the map, and links that can't be clicked.
 fn problems(lab: &Lab) -> Vec<String> {
     let (picture, map) = (lab.picture(Side::A), lab.map(Side::A));
     let around = |area: netsplit_shards::tile::label::Area| {

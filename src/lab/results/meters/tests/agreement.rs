@@ -252,7 +252,7 @@ impl Facts<'_> {
     }
 
     /// The meter counts the red clients. A client is red only if a request failed or is overdue, and always if its last one failed.
-    /// But while some shard serves the client, that takes a dozen failures in a row, and until then the shard's row has the failure.
+    /// But while some shard serves the client, it turns red only after a dozen failures in a row. Until then the shard's row shows them.
     fn assert_red_clients(&self, view: &MetersView) {
         let latency = &view.meters[0].headline;
         let (place, now, mut red) = (&self.place, self.run.session.now(), 0);

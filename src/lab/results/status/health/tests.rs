@@ -1,4 +1,4 @@
-//! What the lab says and measures while shards fail.
+//! Tests the status line and the meters while shards fail.
 
 use netsplit_shards::health::Condition;
 use netsplit_sim::action::Action;
