@@ -160,12 +160,16 @@ test('a query across shards', async () => {
   await finish();
 });
 
-test('nine nodes with Raft on a ring', async () => {
-  const { open, shardBy, sees, finish } = await lecturer();
-  await open(SIX_SHARDS);
-  await shardBy('ring');
+test('nine nodes with Raft on a ring survive a crash', async () => {
+  const { open, crash, sees, finish } = await lecturer();
+  await open('Nine nodes with Raft on a ring');
   await sees('.headline h2', /^9 nodes .*Raft consensus, hash ring sharding/);
   await sees('[data-node="n9"]');
+  await crash('n1');
+  await sees('[data-client="Ada"][data-moved="true"]');
+  await sees('[data-headline]', /^\d+ shards at risk$/);
+  await sees('[data-aside]', 'All 60 keys still work');
+  await sees('[data-availability][data-condition="at-risk"]');
   await finish();
 });
 
