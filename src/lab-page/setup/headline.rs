@@ -25,7 +25,6 @@ pub(crate) fn Headline(HandleProps { handle }: &HandleProps) -> Html {
                     { entries(word, headline::choices(lab.shown_run(), word), handle) }
                 </ul>
             }
-            { crate::setup::revision::offer(lab, handle) }
         </div>
     }
 }
