@@ -13,6 +13,7 @@ const MARGIN: f64 = 16.0;
 const STRIP_WIDTH: f64 = 330.0;
 const FLAGS_HEIGHT: f64 = 60.0;
 const HEAD_HEIGHT: f64 = 68.0;
+const ROW_HEIGHT: f64 = 17.0;
 
 const STYLE: &str = ".m text{font-size:13px;font-family:Georgia,serif;text-anchor:start;fill:#1d1c1a;stroke:none}.m .end{text-anchor:end}.m .middle{text-anchor:middle}\
 .m .title{font-size:20px;font-weight:600}.m .big{font-size:36px;font-weight:600}.m .was{font-size:18px;font-weight:400;fill:#55524b}\
@@ -25,7 +26,17 @@ const STYLE: &str = ".m text{font-size:13px;font-family:Georgia,serif;text-ancho
 /// The picture of the map with the meters to its right, and its new size.
 pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, Size) {
     let meters: Vec<&Meter> = view.throughput.iter().chain(&view.meters).collect();
-    let (width, height) = (size.width + WIDTH, size.height.max(LEAST_HEIGHT * meters.len() as f64 / 3.0));
+    let by_shard = view
+        .by_shard
+        .as_ref()
+        .filter(|rows| !rows.is_empty())
+        .map(|rows| shards::as_strip(rows, &view.flags));
+    let even_height = size.height.max(LEAST_HEIGHT * meters.len() as f64 / 3.0);
+    let each = (even_height - FLAGS_HEIGHT - MARGIN) / meters.len() as f64;
+    // Availability is the last meter, so it can grow until every shard's label has a line.
+    let rows = by_shard.as_ref().map_or(0, |strip| strip.labels.len());
+    let extra = (HEAD_HEIGHT + rows as f64 * ROW_HEIGHT - each).max(0.0);
+    let (width, height) = (size.width + WIDTH, even_height + extra);
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" height=\"{height:.0}\">\
          <style>{STYLE}</style>{map}<g class=\"m\" transform=\"translate({:.0})\">",
@@ -39,12 +50,6 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
     for (x, label) in &view.ticks {
         out += &text(along(*x), 54.0, "middle", &escaped(label));
     }
-    let by_shard = view
-        .by_shard
-        .as_ref()
-        .filter(|rows| !rows.is_empty())
-        .map(|rows| shards::as_strip(rows, &view.flags));
-    let each = (height - FLAGS_HEIGHT - MARGIN) / meters.len() as f64;
     for (index, meter) in meters.into_iter().enumerate() {
         let counts =
             view.counts.iter().filter(|_| meter.kind == Kind::Consistency).map(|count| count.text.as_str());
@@ -54,7 +59,7 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
             by_shard.as_ref().filter(|_| meter.kind == Kind::Availability).unwrap_or(&meter.strip),
             &counts.collect::<Vec<_>>().join(", "),
             FLAGS_HEIGHT + index as f64 * each,
-            each,
+            if meter.kind == Kind::Availability { each + extra } else { each },
         );
     }
     (out + "</g></svg>", Size { width, height })
@@ -131,8 +136,29 @@ fn draw(
 
 #[cfg(test)]
 mod tests {
+    use super::*;
+    use crate::shell::tests::driver::Driver;
+    use crate::shell::tests::{lab, play_on, settle};
+
+    #[test]
+    fn the_labels_of_the_shards_do_not_overlap() {
+        let mut lab = lab();
+        lab.open_example(crate::examples::place_of("six-shards"));
+        settle(&mut lab);
+        play_on(&mut lab, 3_000);
+        let (svg, size) = with_meters("", Size { width: 800.0, height: 400.0 }, &lab.meters_view());
+        let labels =
+            svg.split("<text ").filter(|text| text.contains(" of 3 up") || text.contains("%</text>"));
+        let lines: Vec<f64> = labels.filter_map(|text| text.split('"').nth(3)?.parse().ok()).collect();
+        let lines = &lines[lines.len() - 6..];
+        assert!(
+            lines.windows(2).all(|pair| pair[1] - pair[0] >= 15.0) && lines[5] < size.height,
+            "{lines:?}"
+        );
+    }
+
     #[test]
     fn a_strip_is_stretched_along_each_axis() {
-        assert_eq!(super::in_pixels("M10 50H100V0v-10h0z", 80.0), "M33.0 40.0H330.0V0.0v-8.0h0.0z");
+        assert_eq!(in_pixels("M10 50H100V0v-10h0z", 80.0), "M33.0 40.0H330.0V0.0v-8.0h0.0z");
     }
 }
