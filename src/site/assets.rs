@@ -62,6 +62,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/meters",
     "lab/load",
     "lab/meters-sharded",
+    "lab/sharding-compact",
     "lab/follow",
     "lab/guarantees",
     "lab/fallbacks",

@@ -151,7 +151,9 @@ pub(crate) fn type_scale() -> f64 {
 pub(crate) fn map_scale(map: &Element) -> f64 {
     let (width, height) = (f64::from(map.client_width()), f64::from(map.client_height()));
     if matches!(map.closest(".in-embed"), Ok(Some(_))) {
-        (width / 420.0).min(height / 300.0).clamp(0.45, 1.0)
+        // Tiles drop detail on a low map, so they can keep their text larger.
+        let least_height = if matches!(map.closest(".with-shards"), Ok(Some(_))) { 185.0 } else { 300.0 };
+        (width / 420.0).min(height / least_height).clamp(0.45, 1.0)
     } else if matches!(map.closest("[data-present]"), Ok(Some(_))) {
         // Scale by the screen's width, not the map's: the back row is just as far away when two runs share the screen.
         document().document_element().map_or(1.0, |root| f64::from(root.client_width()) / 960.0).max(1.0)

@@ -28,6 +28,7 @@ use netsplit_lab::page::outbox::Tone;
 use netsplit_lab::page::route::Embedded;
 use netsplit_lab::shell::Download;
 use netsplit_scenario::Session;
+use netsplit_sim::frame::Status;
 use web_sys::Element;
 
 use crate::browser::platform;
@@ -149,6 +150,7 @@ impl Component for Shell {
         let (route, shares) = (lab.page().route.clone(), lab.share.card().is_some());
         let embedded = embed_foot(&lab);
         let embeds_diagram = matches!(route, Route::Embed(_, Embedded::Diagram));
+        let has_crash = lab.shown_run().frame.nodes.iter().any(|node| node.status == Status::Down);
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
@@ -164,6 +166,8 @@ impl Component for Shell {
             lab.why.subject().map(|_| "why-open"),
             lab.follow.is_open().then_some("following"),
             has_tools.then_some("with-tools"),
+            lab.workspace.shows_shards().then_some("with-shards"),
+            has_crash.then_some("with-crash"),
             lab.page().all_controls.then_some("all-controls"),
             has_panel.then_some("panel-open"),
             (has_panel && lab.page().panel_height.is_full()).then_some("panel-full")

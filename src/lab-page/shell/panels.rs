@@ -51,7 +51,7 @@ pub(crate) fn OpenPanel(HandleProps { handle }: &HandleProps) -> Html {
         let choose = handle.press(move |lab, _| lab.workspace.page.panel = Some(panel));
         toggle(format!("panel-{}", panel.0), view.title, panel == open.panel, choose)
     };
-    let height = lab.page().panel_height;
+    let height = lab.workspace.panel_height();
     let enlarge = if height.is_full() { texts::SHOW_MAP } else { texts::ENLARGE_PANEL };
     html! {
         <>
@@ -93,7 +93,7 @@ fn resizer(height: PanelHeight, handle: &Handle) -> Html {
     });
     let onkeydown = handle.keys(|key, _| {
         let is_taller = key == "ArrowUp";
-        act(move |lab, _| resize(lab, lab.page().panel_height.step(is_taller)))
+        act(move |lab, _| resize(lab, lab.workspace.panel_height().step(is_taller)))
             .filter(|_| is_taller || key == "ArrowDown")
     });
     html! {

@@ -60,7 +60,7 @@ pub(crate) fn Tabs(HandleProps { handle }: &HandleProps) -> Html {
     };
     // The content security policy forbids the `style` attribute. Setting a property fails only on a read-only style.
     let toolbox = use_node_ref();
-    use_drawn(&toolbox, lab.page().panel_height.percent(), |toolbox: &HtmlElement, percent| {
+    use_drawn(&toolbox, lab.workspace.panel_height().percent(), |toolbox: &HtmlElement, percent| {
         let _ = toolbox.style().set_property("--height", &format!("{percent}vh"));
     });
     html! {

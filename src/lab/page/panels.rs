@@ -32,31 +32,34 @@ impl Panel {
     pub const GRADING: Self = Self("grades");
 }
 
-/// The height of the open panel, as a percentage of the window's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PanelHeight(u8);
-
-impl Default for PanelHeight {
-    fn default() -> Self {
-        Self(42)
-    }
-}
+/// The height of the open panel, as a percentage of the window's. `None` until the user chooses one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PanelHeight(Option<u8>);
 
 impl PanelHeight {
     pub const STORED: &str = "netsplit.panel-height";
     pub const LOWEST: u8 = 20;
+    const USUAL: u8 = 42;
+    /// A sharded map also needs room for its headline and its bar, and a comparison for its titles.
+    const BELOW_SHARDS: u8 = 28;
+    const BELOW_COMPARED_SHARDS: u8 = 21;
     /// A taller panel would leave the map too little room to be read, so it replaces the map.
     const TALLEST_WITH_MAP: u8 = 58;
     const STEP: i16 = 4;
-    pub(crate) const FULL: Self = Self(100);
+    pub(crate) const FULL: Self = Self(Some(100));
 
     pub fn new(percent: f64) -> Self {
         let percent = (percent as u8).max(Self::LOWEST);
-        if percent > Self::TALLEST_WITH_MAP { Self::FULL } else { Self(percent) }
+        if percent > Self::TALLEST_WITH_MAP { Self::FULL } else { Self(Some(percent)) }
+    }
+
+    /// The height below a sharded map.
+    pub(crate) fn below_shards(self, is_comparing: bool) -> Self {
+        Self(self.0.or(Some(if is_comparing { Self::BELOW_COMPARED_SHARDS } else { Self::BELOW_SHARDS })))
     }
 
     pub fn percent(self) -> u8 {
-        self.0
+        self.0.unwrap_or(Self::USUAL)
     }
 
     pub fn is_full(self) -> bool {
@@ -67,9 +70,9 @@ impl PanelHeight {
     #[must_use]
     pub fn step(self, is_taller: bool) -> Self {
         if self.is_full() && !is_taller {
-            return Self(Self::TALLEST_WITH_MAP);
+            return Self(Some(Self::TALLEST_WITH_MAP));
         }
-        Self::new((i16::from(self.0) + if is_taller { Self::STEP } else { -Self::STEP }).into())
+        Self::new((i16::from(self.percent()) + if is_taller { Self::STEP } else { -Self::STEP }).into())
     }
 
     #[must_use]
@@ -80,7 +83,10 @@ impl PanelHeight {
     /// The full height isn't stored, so that the next visit shows the map.
     pub(super) fn store(self, out: &mut Outbox) {
         if !self.is_full() {
-            out.push(Effect::Store(Self::STORED, self.0.to_string()));
+            out.push(Effect::Store(
+                Self::STORED,
+                self.0.map(|percent| percent.to_string()).unwrap_or_default(),
+            ));
         }
     }
 }

@@ -27,6 +27,7 @@ use netsplit_sim::time::Time;
 use crate::examples;
 use crate::page::Page;
 use crate::page::outbox::Outbox;
+use crate::page::panels::PanelHeight;
 use crate::run::Run;
 use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
@@ -163,6 +164,16 @@ impl Workspace {
         // Their appearance would give away a result that a class is predicting.
         !(self.page.route.is_chapter() || self.page.mode.hides_results)
             && self.runs[Side::A].load_view.asked.unwrap_or_else(is_needed)
+    }
+
+    /// Whether any open run shows its shards.
+    pub fn shows_shards(&self) -> bool {
+        self.runs.sides().iter().any(|side| self.runs[*side].shows_shards())
+    }
+
+    pub fn panel_height(&self) -> PanelHeight {
+        let height = self.page.panel_height;
+        if self.shows_shards() { height.below_shards(self.runs.is_comparing()) } else { height }
     }
 
     /// A trace is a result, and its view needs the lab's own layout with a single map.

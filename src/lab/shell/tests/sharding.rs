@@ -10,6 +10,7 @@ use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::{another, c, frames, lab, n, press_item, script};
 use crate::page::outbox::Tone;
+use crate::page::panels::PanelHeight;
 use crate::queries;
 use crate::run::selection::Target;
 use crate::run::side::Side;
@@ -404,4 +405,14 @@ fn a_label_stays_with_its_data_when_a_node_joins_or_leaves() {
         expected.retain(|label| !label.ends_with("n2"));
         assert_eq!(labels(&lab), expected, "{example}");
     }
+}
+
+#[test]
+fn a_panel_leaves_a_sharded_map_more_room_until_the_user_resizes_it() {
+    let mut lab = open(FIGURE);
+    let usual = PanelHeight::default().percent();
+    assert!(lab.workspace.panel_height().percent() < usual);
+    lab.workspace.page.resize_panel(PanelHeight::new(usual.into()), &mut lab.workspace.out);
+    assert_eq!(lab.workspace.panel_height().percent(), usual);
+    assert_eq!(super::lab().workspace.panel_height().percent(), usual);
 }
