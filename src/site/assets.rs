@@ -148,7 +148,7 @@ mod tests {
         let styles = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/styles");
         let listed = STYLE_SHEETS.iter().flat_map(|(_, parts)| *parts);
         let listed: Vec<PathBuf> = listed.map(|part| styles.join(format!("{part}.css"))).collect();
-        for folder in ["lab", "lab/views", "shards", "site"] {
+        for folder in ["lab", "lab/present", "lab/views", "shards", "site"] {
             for sheet in files(&styles.join(folder), &["css"]).expect("the folder exists") {
                 assert!(listed.contains(&sheet), "{} is in no list", sheet.display());
             }
