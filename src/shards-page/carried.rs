@@ -3,7 +3,8 @@
 use netsplit_shards::carried::{Carried, DropTarget};
 use yew::prelude::*;
 
-use crate::bar::{px, rect};
+use crate::bar::rect;
+use crate::px;
 
 /// The content of an SVG that has the map's coordinates.
 pub fn view(carried: &Carried) -> Html {

@@ -12,3 +12,8 @@ pub mod load;
 pub mod move_meters;
 pub mod ring;
 pub mod tile;
+
+/// A length or a coordinate, as the value of an SVG attribute.
+fn px(value: f64) -> String {
+    format!("{value:.1}")
+}

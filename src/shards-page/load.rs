@@ -5,14 +5,12 @@ use std::fmt::Write;
 use netsplit_shards::load::{Level, NodeLoad};
 use yew::prelude::*;
 
+use crate::px;
+
 /// An unlimited queue is drawn with room for this many requests.
 const USUAL_PLACES: usize = 25;
 /// With more places the dots would be too small to see. The label still has the number.
 const MOST_PLACES: usize = 100;
-
-fn px(value: f64) -> String {
-    format!("{value:.1}")
-}
 
 fn class(load: &NodeLoad) -> &'static str {
     match load.level() {

@@ -7,6 +7,8 @@ use netsplit_shards::names::Colour;
 use netsplit_shards::ring::{Arc, KeyDot, Label, Point, Ring, Transfer, VirtualNode};
 use yew::prelude::*;
 
+use crate::px;
+
 /// The owner provides the `svg` element, and its listeners.
 pub fn view(ring: &Ring) -> Html {
     let zero = line(ring.at(0.0, 0.0), ring.at(0.0, ring.reach + 20.0));
@@ -26,10 +28,6 @@ pub fn view(ring: &Ring) -> Html {
             <g>{ ring.labels.iter().map(label).collect::<Html>() }</g>
         </g>
     }
-}
-
-fn px(value: f64) -> String {
-    format!("{value:.1}")
 }
 
 fn pair(point: Point) -> String {

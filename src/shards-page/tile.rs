@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::chip::{chip, flag};
 use crate::key_dots::key_dots;
-use crate::load;
+use crate::{load, px};
 
 const CORNER: f64 = 7.0;
 const DIAMOND: &str = "M0-6.5l6.5 6.5-6.5 6.5-6.5-6.5z";
@@ -109,10 +109,6 @@ pub fn legend(entries: &[Entry]) -> Html {
             { for entries.iter().map(|entry| html! { <g>{ for entry.symbol.map(sample) }{ label(&entry.label) }</g> }) }
         </g>
     }
-}
-
-fn px(value: f64) -> String {
-    format!("{value:.1}")
 }
 
 pub fn label(label: &Label) -> Html {

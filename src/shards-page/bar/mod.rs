@@ -12,6 +12,8 @@ use netsplit_shards::health::Condition;
 use netsplit_shards::names::Colour;
 use yew::prelude::*;
 
+use crate::px;
+
 /// `selection` describes the selected key for screen readers.
 pub fn view(bar: &Bar, selection: Option<String>, on: &Callback<Input>) -> Html {
     html! {
@@ -138,10 +140,6 @@ fn condition_class(condition: Condition) -> Option<&'static str> {
         Condition::Partial => Some("partial"),
         Condition::Unavailable => Some("unavailable"),
     }
-}
-
-pub(crate) fn px(length: f64) -> String {
-    format!("{length:.1}")
 }
 
 pub(crate) fn rect(class: &'static str, [x, y, width, height]: [f64; 4]) -> Html {
