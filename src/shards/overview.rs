@@ -3,7 +3,7 @@
 
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap, ShardState, ShardView};
+use netsplit_sim::sharding::{Shard, ShardId, ShardMap, ShardState, ShardView};
 
 use crate::names::{Colour, label};
 
@@ -204,12 +204,6 @@ impl<'a> Shards<'a> {
             copy(&coming.to, None, &label(&coming.to), *keys.first()?, lit)
         });
         in_use.chain(coming).collect()
-    }
-
-    /// The label of the shard that a new one replaces, if all its keys come from there.
-    pub fn replaced(&self, coming: &Move) -> Option<&str> {
-        let holder = self.holder(*coming.to.keys.first()?)?;
-        coming.to.keys.iter().all(|key| self.is_at(Some(*key), holder)).then_some(holder.label.as_str())
     }
 
     /// The pairs of nodes between which data is moving, without duplicates.
