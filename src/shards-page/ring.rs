@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 
 use netsplit_shards::health::Condition;
 use netsplit_shards::names::Colour;
-use netsplit_shards::ring::{Arc, KeyDot, Label, Point, Ring, Transfer, VirtualNode};
+use netsplit_shards::ring::{Arc, KeyDot, Label, Point, Ring, Swatch, Transfer, VirtualNode};
 use yew::prelude::*;
 
 use crate::px;
@@ -171,5 +171,13 @@ fn label(label: &Label) -> Html {
         label.colour.map(|_| "coloured"),
         label.colour.map(Colour::class)
     );
-    text(class, label.at, label.size, &label.text)
+    let Some(swatch) = label.swatch else { return text(class, label.at, label.size, &label.text) };
+    let at = |indent: f64| Point { x: label.left() + indent, y: label.at.y };
+    let (kind, width) = if swatch.is_previous { ("previous", 6.0) } else { ("new", 13.0) };
+    html! {
+        <g class="ring-legend">
+            { path(classes!(kind, hue(swatch.colour)), line(at(0.0), at(Swatch::LENGTH)), width) }
+            { text(class, at(Swatch::INDENT), label.size, &label.text) }
+        </g>
+    }
 }

@@ -7,18 +7,20 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::Key;
 
 use super::positions::turn;
-use super::{Arc, KeyDot, Plan, Point, Ring, Source, count_keys, texts};
+use super::{KeyDot, Plan, Point, Ring, Source, Swatch, count_keys, texts};
 use crate::health::Condition;
-use crate::moves::{Cause, DOTTED_KEYS};
+use crate::moves::DOTTED_KEYS;
 use crate::names::Colour;
 use crate::tile::label::text_width;
 
 /// With more keys than this to name, only the key in focus has a name.
 const NAMED_KEYS: usize = 24;
 /// With more moving arcs than this, their labels would hide which label belongs to which arc.
-const LABELLED_ARCS: usize = 8;
+pub(super) const LABELLED_ARCS: usize = 8;
 /// The height of a line, in units of the font size.
 const LINE: f64 = 1.22;
+/// The space to each side of a line, in pixels.
+const PADDING: f64 = 3.0;
 
 /// One line of text, centred on its point.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,23 +31,31 @@ pub struct Label {
     /// `faint`, `plain`, `strong` or `bad`.
     pub class: &'static str,
     pub colour: Option<Colour>,
+    /// In the legend, the sample of an arc before the text.
+    pub swatch: Option<Swatch>,
 }
 
 impl Label {
-    fn new(text: impl Into<String>, size: f64, class: &'static str) -> Self {
-        Self { text: text.into(), at: Point::default(), size, class, colour: None }
+    /// Where its swatch or its text begins.
+    pub fn left(&self) -> f64 {
+        self.at.x - self.half_width() + PADDING
     }
 
-    fn half_width(&self) -> f64 {
-        text_width(&self.text, self.size) / 2.0 + 3.0
+    pub(super) fn new(text: impl Into<String>, size: f64, class: &'static str) -> Self {
+        Self { text: text.into(), at: Point::default(), size, class, colour: None, swatch: None }
     }
 
-    fn half_height(&self) -> f64 {
+    pub(super) fn half_width(&self) -> f64 {
+        let indent = if self.swatch.is_some() { Swatch::INDENT } else { 0.0 };
+        f64::midpoint(indent, text_width(&self.text, self.size)) + PADDING
+    }
+
+    pub(super) fn half_height(&self) -> f64 {
         LINE * self.size / 2.0
     }
 
     /// The point of its box that is nearest to another.
-    fn nearest(&self, to: Point) -> Point {
+    pub(super) fn nearest(&self, to: Point) -> Point {
         let within = |value: f64, middle: f64, half: f64| value.max(middle - half).min(middle + half);
         Point {
             x: within(to.x, self.at.x, self.half_width()),
@@ -60,7 +70,7 @@ impl Label {
 }
 
 /// Puts lines below each other, around a point.
-fn stack(lines: &mut [Label], middle: Point) {
+pub(super) fn stack(lines: &mut [Label], middle: Point) {
     let mut y = middle.y - lines.iter().map(Label::half_height).sum::<f64>();
     for line in lines {
         line.at = Point { x: middle.x, y: y + line.half_height() };
@@ -78,12 +88,13 @@ impl Ring {
         let each = plan.source.shards.map.picture.points.len() / plan.source.moves.members.len().max(1);
         let points = texts::points_of_a_node(units::count(each as u64, texts::POINT));
         self.spoken = texts::spoken(count_keys(self.keys.len()), rule.replace('\n', " "), &points);
+        self.label_failures(plan, size);
+        self.label_moving_arcs(plan, size);
+        self.add_legend();
         match self.walk {
             Some((key, ..)) => self.describe_key(plan, key, size),
             None => self.explain(rule, if each > 1 { &points } else { "" }, size),
         }
-        self.label_failures(plan, size);
-        self.label_moving_arcs(plan, size);
         for transfer in self.transfers.clone() {
             let copy = Label { colour: transfer.colour, ..Label::new(texts::COPY, size - 2.0, "plain") };
             self.place(&mut [copy], f64::midpoint(transfer.from, transfer.to), self.reach + 11.0);
@@ -144,39 +155,7 @@ impl Ring {
         }
     }
 
-    fn label_moving_arcs(&mut self, plan: &Plan<'_>, size: f64) {
-        let Source { moves, names, .. } = plan.source;
-        let is_leave = moves.change.as_ref().is_some_and(|change| matches!(change.cause, Cause::Leave(_)));
-        let mut moving: Vec<Arc> = Vec::new();
-        for arc in self.arcs.iter().filter(|arc| arc.previous.is_some()) {
-            match moving.last_mut().filter(|last| last.to == arc.from) {
-                Some(last) => (last.to, last.moved) = (arc.to, last.moved + arc.moved),
-                None => moving.push(arc.clone()),
-            }
-        }
-        moving.retain(|arc| arc.moved > 0);
-        for arc in moving.iter().filter(|_| moving.len() <= LABELLED_ARCS) {
-            let route = match arc.previous {
-                Some((old, _)) if !is_leave => texts::from_node(names.node(old)),
-                _ => texts::to_node(names.node(arc.owner)),
-            };
-            let count =
-                Label { colour: arc.colour, ..Label::new(count_keys(arc.moved), size + 1.0, "strong") };
-            let mut lines = [count, Label::new(route, size - 1.0, "plain")];
-            let (middle, outside) = (f64::midpoint(arc.from, arc.to), self.reach + 13.0);
-            // Above and below the ring there is no room, so the label slides to the side.
-            let shifts =
-                (0..=16).map(|step| f64::from(step / 2) * if step % 2 == 0 { 0.013 } else { -0.013 });
-            let shift = shifts.into_iter().find(|shift| self.place(&mut lines, middle + shift, outside));
-            if let Some(shift) = shift.filter(|shift| shift.abs() > (arc.to - arc.from) / 2.0) {
-                let end = self.at(if shift > 0.0 { arc.to } else { arc.from }, self.reach + 5.0);
-                let [one, other] = lines.map(|line| line.nearest(end));
-                self.leaders.push((end, if one.distance(end) < other.distance(end) { one } else { other }));
-            }
-        }
-    }
-
-    /// Names the keys that move, or all keys while none does. Many keys have no dots, so each arc gets their count.
+    /// Names the keys beside their dots, unless some move: those are listed beside their arcs. Many keys have no dots, so each arc gets their count.
     fn label_keys(&mut self, size: f64) {
         if self.keys.len() > DOTTED_KEYS {
             for arc in self.arcs.clone().iter().filter(|arc| arc.keys > 0) {
@@ -187,13 +166,13 @@ impl Ring {
             }
             return;
         }
-        let has_moves = self.keys.iter().any(|dot| dot.moves);
+        if self.keys.iter().any(|dot| dot.moves) {
+            return;
+        }
         let mut named = self.keys.clone();
-        named.retain(|dot| dot.moves == has_moves && !dot.is_dimmed);
-        for dot in named.iter().filter(|_| named.len() <= if has_moves { NAMED_KEYS / 2 } else { NAMED_KEYS })
-        {
-            let (size, class) = if has_moves { (size, "strong") } else { (13.0, "plain") };
-            let name = Label { colour: dot.colour, ..Label::new(describe::key(dot.key), size, class) };
+        named.retain(|dot| !dot.is_dimmed);
+        for dot in named.iter().filter(|_| named.len() <= NAMED_KEYS) {
+            let name = Label { colour: dot.colour, ..Label::new(describe::key(dot.key), 13.0, "plain") };
             let inside = dot.at.distance(self.centre) - self.radius - dot.radius - 1.0;
             if self.place(&mut [name], dot.position, inside) {
                 // A name that is as close to another dot would be taken for that dot's.
@@ -206,7 +185,7 @@ impl Ring {
     }
 
     /// Puts lines at a position, beyond `outside`, if they fit there. A negative distance puts them inside the ring.
-    fn place(&mut self, lines: &mut [Label], position: f64, outside: f64) -> bool {
+    pub(super) fn place(&mut self, lines: &mut [Label], position: f64, outside: f64) -> bool {
         let half_width = lines.iter().map(Label::half_width).fold(0.0, f64::max);
         let half_height: f64 = lines.iter().map(Label::half_height).sum();
         let (across, down) = (libm::sin(TAU * position).abs(), libm::cos(TAU * position).abs());
@@ -219,7 +198,7 @@ impl Ring {
         fits
     }
 
-    fn is_free(&self, label: &Label) -> bool {
+    pub(super) fn is_free(&self, label: &Label) -> bool {
         let is_within = |middle: f64, half: f64, length: f64| middle >= half && middle + half <= length;
         let mut dots = self.keys.iter().filter(|dot| dot.is_drawn);
         is_within(label.at.x, label.half_width(), self.width)

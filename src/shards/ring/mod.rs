@@ -6,6 +6,7 @@
 mod arcs;
 mod keys;
 mod labels;
+mod moving;
 mod positions;
 #[cfg(test)]
 mod tests;
@@ -24,6 +25,7 @@ use crate::names::{COLOURS, Colour};
 pub use arcs::{Arc, Transfer};
 pub use keys::KeyDot;
 pub use labels::Label;
+pub use moving::Swatch;
 use positions::Positions;
 
 /// A smaller disc has no room for a name, so its virtual node becomes a tick.

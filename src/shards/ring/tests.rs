@@ -82,6 +82,47 @@ fn a_join_labels_its_arcs_and_recolours_each_key_once_it_has_been_copied() {
 }
 
 #[test]
+fn at_every_size_a_legend_explains_the_arcs_that_move() {
+    let legend = |ring: &Ring| -> Vec<(String, bool)> {
+        ring.labels.iter().filter_map(|label| Some((label.text.clone(), label.swatch?.is_previous))).collect()
+    };
+    let mut run = Played::new(4, 24, RING, JOIN);
+    assert_eq!(legend(&ring(run.until(0), Focus::default())), []);
+    for size in SIZES {
+        let ring =
+            laid_out(run.until(2_000), &Health::default(), Focus::default(), size).expect("it has one");
+        assert_eq!(
+            legend(&ring),
+            [("new owner".to_owned(), false), ("old owner".to_owned(), true)],
+            "{size:?}"
+        );
+    }
+}
+
+#[test]
+fn if_any_moved_key_is_named_the_others_are_named_or_counted() {
+    for (nodes, keys) in [(4, 24), (5, 24), (5, 40), (5, 60), (4, 200)] {
+        let mut run = Played::new(nodes, keys, RING, &JOIN.replace("n4", &format!("n{nodes}")));
+        for size in SIZES.into_iter().chain([(570.0, 380.0)]) {
+            let ring =
+                laid_out(run.until(2_000), &Health::default(), Focus::default(), size).expect("it has one");
+            let (texts, case) = (texts_of(&ring), format!("{keys} keys on {nodes} nodes in {size:?}"));
+            let moved: Vec<String> =
+                ring.keys.iter().filter(|dot| dot.moves).map(|dot| format!("k{}", dot.key.0 + 1)).collect();
+            let named: Vec<&str> =
+                texts.iter().filter(|text| text.starts_with('k')).flat_map(|text| text.split(", ")).collect();
+            let more = |text: &&str| text.strip_prefix("and ")?.strip_suffix(" more")?.parse::<usize>().ok();
+            let counted: usize = texts.iter().filter_map(more).sum();
+            assert!(named.iter().all(|name| moved.iter().any(|key| key == name)), "{case}: {texts:?}");
+            let is_laptop = size.0 > 500.0;
+            if is_laptop || !named.is_empty() {
+                assert_eq!(named.len() + counted, moved.len(), "{case}: {texts:?}");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_node_that_has_left_keeps_an_outline_and_its_arc_names_the_heir() {
     let leave = r#"{ at_ms = 300, action = "leave", node = "n2" }"#;
     let mut run = Played::new(5, 24, r#"scheme = "ring", replicas = 1, virtual_nodes = 1"#, leave);
