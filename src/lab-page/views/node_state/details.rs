@@ -2,7 +2,7 @@
 
 use netsplit_lab::page::announcer::describe_state;
 use netsplit_lab::run::Run;
-use netsplit_lab::views::selected_write;
+use netsplit_lab::views::{node_state, selected_write};
 use netsplit_sim::frame::{EntryView, KeyView, LogView, NodeFrame, Status, TableView};
 
 use crate::views::texts;
@@ -14,7 +14,7 @@ const ENTRIES: usize = 48;
 
 pub(super) fn node(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
     let run = lab.shown_run();
-    let inspection = run.session.inspect(node.id);
+    let inspection = node_state::inspect(run, node);
     let clock = (node.clock_ahead_ns != 0 || node.clock_drift_ppm != 0)
         .then(|| (texts::CLOCK, describe::clock(node.clock_ahead_ns, node.clock_drift_ppm)));
     let fields = inspection.fields.into_iter().chain(clock);

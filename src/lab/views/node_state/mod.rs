@@ -8,6 +8,7 @@ pub mod values;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{Column, Fact, Inspection, NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::sharding::ShardId;
 use netsplit_sim::time::Span;
 
 use super::replicas::log::Logs;
@@ -15,7 +16,7 @@ use crate::page::announcer::describe_state;
 use crate::run::Run;
 pub use focus::Focus;
 use log::{LogRow, LogWindow};
-use netsplit_shards::ShardReplica;
+use netsplit_shards::{ShardReplica, names};
 use values::Values;
 
 /// More nodes than this don't fit in the panel, so it begins with a census, and lists the leaders first.
@@ -83,6 +84,25 @@ pub fn is_crowded(run: &Run) -> bool {
 /// The label of the shard that has a key, if the cluster is sharded.
 pub fn shard_of(run: &Run, key: Key) -> Option<String> {
     Some(run.shards()?.holder(key)?.label.clone())
+}
+
+/// Everything that a node stores. Its tables identify shards as `s3`, so this gives them the letters that the map shows.
+pub fn inspect(run: &Run, node: &NodeFrame) -> Inspection {
+    let mut inspection = run.session.inspect(node.id);
+    let Some(own) = &node.replica.sharding else { return inspection };
+    // A node that is behind may still hold a shard that the newest map no longer has.
+    let maps = || run.shard_map().into_iter().chain([&*own.map]);
+    for table in inspection.tables.iter_mut().filter(|table| table.columns.first() == Some(&"shard")) {
+        for cell in table.rows.iter_mut().filter_map(|row| row.first_mut()) {
+            let id = cell.strip_prefix('s').and_then(|number| number.parse().ok()).map(ShardId);
+            let mut shards =
+                maps().flat_map(|map| map.shards.iter().chain(map.moves.iter().map(|moved| &moved.to)));
+            if let Some(shard) = shards.find(|shard| Some(shard.id) == id) {
+                *cell = names::label(shard);
+            }
+        }
+    }
+    inspection
 }
 
 impl Overview {

@@ -186,6 +186,33 @@ fn the_key_changes_only_for_a_stronger_reason() {
 }
 
 #[test]
+fn a_node_lists_its_shards_by_the_letters_on_the_map_even_while_they_move_or_it_is_cut_off() {
+    let settings = "protocol = { name = \"raft\" }\npartitioning = { scheme = \"modulo\", replicas = 3 }";
+    let script =
+        r#"{ at_ms = 900, action = "crash", node = "n6" }, { at_ms = 1000, action = "leave", node = "n5" }"#;
+    let mut run = scripted(settings, 6, script, 800);
+    let listed = |run: &Run, node: &NodeFrame| -> Vec<String> {
+        let tables =
+            inspect(run, node).tables.into_iter().filter(|table| table.title == "Shards on this node");
+        tables.flat_map(|table| table.rows).map(|row| row[0].clone()).collect()
+    };
+    for node in &run.frame.nodes {
+        let chips = run.shards().expect("it is sharded").copies(node.id);
+        let letters = listed(&run, node);
+        assert!(letters.len() == chips.len() && chips.iter().all(|chip| letters.contains(&chip.label)));
+    }
+    let mut has_moved = false;
+    for ms in (1_000..4_000).step_by(20) {
+        play(&mut run, ms);
+        has_moved |= run.shard_map().is_some_and(|map| !map.moves.is_empty());
+        for name in run.frame.nodes.iter().flat_map(|node| listed(&run, node)) {
+            assert!(name.bytes().all(|letter| letter.is_ascii_uppercase()), "{name} at {ms} ms");
+        }
+    }
+    assert!(has_moved);
+}
+
+#[test]
 fn a_shard_names_the_nodes_of_the_cluster_in_its_vectors() {
     let settings = "protocol = { name = \"quorum\", versions = \"vectors\" }\npartitioning = { scheme = \"modulo\", replicas = 3 }";
     let run = scripted(settings, 6, &(1..=6).map(|key| write(500, "Ada", key)).collect::<String>(), 1_000);
