@@ -8,6 +8,9 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{open_text, picture, settle, values};
 use crate::widgets::prelude::*;
 
+const RING: &str = include_str!("../../../static/runs/sharding/fifth-node-ring.toml");
+const MODULO: &str = include_str!("../../../static/runs/sharding/fifth-node-modulo.toml");
+
 fn after_a_join() -> Lab {
     let mut lab = open_text(include_str!("../../../static/runs/sharding/ring.toml"));
     lab.apply(|lab| playback::scrub_anywhere(&mut lab.workspace, Side::A, Time(900_000_000)));
@@ -38,6 +41,35 @@ fn the_status_line_explains_the_move_and_offers_the_other_scheme() {
         "{html}"
     );
     assert_eq!(values(&picture(lab, "stage").1, "data-keys-moved"), ["19"]);
+}
+
+/// Lets n5 join one of the two examples.
+fn fifth_node(example: &str) -> Lab {
+    let mut lab =
+        open_text(&format!("script = [{{ at_ms = 1000, action = \"join\", node = \"n5\" }}]\n{example}"));
+    lab.apply(|lab| playback::scrub_anywhere(&mut lab.workspace, Side::A, Time(1_500_000_000)));
+    settle(&mut lab);
+    lab
+}
+
+#[test]
+fn the_two_examples_predict_each_other_and_the_ring_moves_a_fifth() {
+    let (lab, ring) = picture(fifth_node(RING), "stage");
+    assert!(ring.contains(">8 of 40 keys move to n5<") && ring.contains(">Modulo would move 34.<"), "{ring}");
+    assert_eq!(ring.matches(r#"class="ring-legend""#).count(), 2);
+    let status = picture(lab, "status").1;
+    assert!(status.contains("from n3 and n4") && !status.contains("even share"), "{status}");
+    let modulo = picture(fifth_node(MODULO), "stage").1;
+    assert!(
+        modulo.contains(">34 of 40 keys move<") && modulo.contains(">A hash ring would move 8.<"),
+        "{modulo}"
+    );
+}
+
+#[test]
+fn the_status_line_says_why_a_ring_moves_far_from_an_even_share() {
+    let status = picture(fifth_node(&RING.replace("virtual_nodes = 4", "virtual_nodes = 2")), "status").1;
+    assert!(status.contains("An even share is about 8 keys, but"), "{status}");
 }
 
 #[test]

@@ -134,10 +134,10 @@ test('modulo against the ring', async () => {
   await open('A fifth node joins: hash ring');
   await sees('[data-ring]');
   await click('[data-control="add-node"]');
-  await sees('[data-headline]', /^3 of 24 keys moved? to n5/);
-  await sees('[data-aside]', 'Modulo would move 20');
+  await sees('[data-headline]', /^8 of 40 keys moved? to n5/);
+  await sees('[data-aside]', 'Modulo would move 34');
   await click('[data-control="try-scheme"]');
-  await sees('[data-headline]', /^20 of 24 keys move/);
+  await sees('[data-headline]', /^34 of 40 keys move/);
   await finish();
 });
 

@@ -43,8 +43,13 @@ fn detail(moves: &Moves, change: &Change, is_join: bool) -> String {
     let others = moves.keys.iter().filter(|key| key.gains_replica && !key.moves()).count();
     let after = moves.members.len();
     let before = if is_join { after - 1 } else { after + 1 };
+    let (keys, nodes) = (moves.keys.len(), before.max(after));
+    let even = (keys + nodes / 2) / nodes;
+    // Off by a third and by more than one key, which rounding can't explain.
+    let is_uneven = change.moved.abs_diff(even) > (even / 3).max(1);
     match change.alternative {
         _ if others > 0 => texts::other_replicas_move(count(others)),
+        _ if moves.follows_ring && is_uneven => texts::uneven_ring(count(even)),
         Some((Alternative::Modulo, moved)) if moved > change.moved => texts::modulo_moves_more(before, after),
         Some((Alternative::Ring, _)) => texts::modulo_keeps(before, after),
         _ => String::new(),

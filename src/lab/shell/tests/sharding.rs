@@ -132,8 +132,8 @@ fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     play(&mut lab, 4_000);
     assert!(split(&lab).map.nodes.contains(&NodeId(4)) && !split(&lab).copies(NodeId(4)).is_empty());
     let moved = measured(&lab).moved;
-    // n5's arcs have three of the 24 keys, which is less than a fifth.
-    assert_eq!((moved.keys, moved.least_keys), (3, 5), "{moved:?}");
+    // n5's arcs have a fifth of the 40 keys.
+    assert_eq!((moved.keys, moved.least_keys), (8, 8), "{moved:?}");
     lab.open_menu(Target::Endpoint(n(5)));
     press_item(&mut lab, "leave", 0);
     play(&mut lab, 8_000);
@@ -360,7 +360,7 @@ fn modulo_moves_four_fifths_where_the_ring_moves_one() {
     lab.set_membership(NodeId(4), true);
     play(&mut lab, 4_000);
     let moved = measured(&lab).moved.keys;
-    assert!((18..=22).contains(&moved), "{moved}");
+    assert_eq!(moved, 34);
     assert_eq!(split(&lab).map.moves, []);
 }
 
