@@ -322,26 +322,22 @@ fn reading(health: &ShardHealth, recent: Tally) -> (String, Tone) {
     (text, tone)
 }
 
-/// Puts each note in the middle of its band, or else beside it where no other band has a note. A later note takes precedence.
+/// Puts each note in the middle of its band, or else after it, unless a later note needs the room. A note never goes before its
+/// band, because it would then seem to precede the fault that caused it.
 fn place_notes(spans: &[(Band, String)]) -> Vec<Note> {
     let (mut notes, mut free_until) = (Vec::new(), 100.0);
-    for (index, (band, text)) in spans.iter().enumerate().rev().filter(|(_, (_, text))| !text.is_empty()) {
-        let (width, end) = (LETTER * (text.chars().count() + 1) as f64, band.x + band.width);
-        let earlier = spans[..index].iter().rfind(|(_, text)| !text.is_empty());
-        let free_from = earlier.map_or(0.0, |(band, _)| band.x + band.width);
-        let x = if width <= band.width {
-            Some(band.x + (band.width - width) / 2.0)
-        } else if end + width <= free_until {
-            Some(end)
-        } else {
-            Some(band.x - width).filter(|x| *x >= free_from)
-        };
-        if let Some(x) = x.filter(|x| x + width <= free_until) {
-            let is_on_outage = width <= band.width && band.look == Look::Unavailable;
-            notes.push(Note { x, text: text.clone(), is_on_outage });
-            free_until = x;
+    for (band, text) in spans.iter().rev().filter(|(_, text)| !text.is_empty()) {
+        let width = LETTER * (text.chars().count() + 1) as f64;
+        let is_inside = width <= band.width;
+        let x = band.x + if is_inside { (band.width - width) / 2.0 } else { band.width };
+        if x + width <= free_until {
+            notes.push(Note {
+                x,
+                text: text.clone(),
+                is_on_outage: is_inside && band.look == Look::Unavailable,
+            });
         }
-        free_until = free_until.min(band.x);
+        free_until = band.x;
     }
     notes
 }
