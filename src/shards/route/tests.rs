@@ -251,3 +251,22 @@ fn a_recorder_that_follows_the_playhead_gives_the_same_routes_as_a_new_one() {
         replies.iter().position(|count| (1..4).contains(count)).expect("the shards reply one by one");
     assert_eq!([1_000 + 4 * partway as u64, 1_002].map(replies_at), [replies[partway], 0]);
 }
+
+#[test]
+fn an_empty_result_is_a_success_and_says_so_if_nothing_was_written() {
+    let script = [
+        ada(500, "'query-all'"),
+        ada(1_000, "'write', key = 2"),
+        ada(1_500, "'delete', key = 2"),
+        ada(2_000, "'query-all'"),
+    ];
+    let session = played(&scenario("single", "scheme = 'range', replicas = 1", &script), 3_000);
+    let [(unwritten, _), _, _, (deleted, _)] = &routes(&session)[..] else { panic!("four requests") };
+    told(&session, |words| {
+        assert_eq!(
+            Route::describe_values(unwritten, words),
+            "The query succeeded. Its result is empty, because no client has written these 12 keys yet."
+        );
+        assert_eq!(Route::describe_values(deleted, words), "12 keys have no value.");
+    });
+}

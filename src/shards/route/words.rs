@@ -3,7 +3,7 @@
 use netsplit_scenario::describe::{self, units};
 use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_scenario::request_trace::words::Words;
-use netsplit_sim::history::{CallKind, Many, Operation, Outcome};
+use netsplit_sim::history::{CallKind, History, Many, Operation, Outcome};
 
 use super::{Branch, Role, Route, parts, query, texts};
 use crate::headline::{Headline, Tone};
@@ -154,6 +154,9 @@ impl Route {
             };
             values.push(texts::has_value(describe::key(key), value));
         }
+        if empty > 1 && empty == parts(words.history, trace).len() && is_unwritten(words.history, trace) {
+            return texts::nothing_written(empty);
+        }
         let values = (!values.is_empty()).then(|| texts::result(first_few(&values, MOST_VALUES)));
         let empty = match empty {
             0 => None,
@@ -162,6 +165,18 @@ impl Route {
         };
         values.into_iter().chain(empty).collect::<Vec<_>>().join(" ")
     }
+}
+
+/// Whether no client had tried to change a key in the query's range before the query ended. Otherwise an empty result is due to
+/// a deletion, a stale replica or a lost write.
+fn is_unwritten(history: &History, trace: &RequestTrace) -> bool {
+    let (mut first, mut last, mut end) = (u32::MAX, 0, trace.operation.invoked);
+    for part in parts(history, trace) {
+        let key = part.call.key().0;
+        (first, last, end) = (first.min(key), last.max(key), end.max(part.returned.unwrap_or(end)));
+    }
+    let mut earlier = history.operations.iter().take_while(|one| one.invoked <= end);
+    !earlier.any(|one| one.call.kind() != CallKind::Read && (first..=last).contains(&one.call.key().0))
 }
 
 impl Role {

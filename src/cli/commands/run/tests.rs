@@ -358,7 +358,10 @@ fn explain_tells_a_query_shard_by_shard() {
         perform(&words, &|_| Ok(Some(source.to_owned())))
     };
     let text = explain(&[]).out;
-    assert!(text.contains("6 keys from 2 shards in ") && text.contains("6 keys have no value."), "{text}");
+    assert!(
+        text.contains("6 keys from 2 shards in ") && text.contains("no client has written these 6 keys yet."),
+        "{text}"
+    );
     assert!(text.lines().any(|line| line.contains("shard B on n2") && line.ends_with("slowest")), "{text}");
     let shard = &json(&explain(&["--json"]))["shards"][1];
     assert_eq!(
