@@ -3,6 +3,7 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Lock, StepAction};
 use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::setup::Failover;
 
@@ -27,8 +28,16 @@ pub(super) fn phrase(run: &Run) -> String {
     match run.members().len() {
         1 if run.has_shops() => texts::ONE_SHOP.to_owned(),
         shops if run.has_shops() => texts::shops(shops),
+        nodes if has_crashed_outsider(run) => texts::some_nodes(nodes, run.frame.nodes.len()),
         nodes => counted(nodes),
     }
+}
+
+/// Whether a crashed node is outside the cluster, for example because the controller has replaced it. The map marks a running
+/// outsider as “standby”, but a crashed one looks like a member.
+fn has_crashed_outsider(run: &Run) -> bool {
+    let members = run.members();
+    run.frame.nodes.iter().any(|node| node.status == Status::Down && !members.contains(&node.id))
 }
 
 pub(super) fn choices(run: &Run) -> Vec<Choice> {
@@ -37,7 +46,12 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     let sites = scenario.site_ids().filter(is_used).count();
     let choice = |(count, id, explains, system)| Choice {
         says: counted(count),
-        ..Choice::new(id, ["", explains, system], count == members, Change::Nodes(count))
+        ..Choice::new(
+            id,
+            ["", explains, system],
+            count == members && !has_crashed_outsider(run),
+            Change::Nodes(count),
+        )
     };
     SIZES.into_iter().filter(|(count, ..)| *count >= sites).map(choice).collect()
 }

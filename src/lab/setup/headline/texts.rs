@@ -8,6 +8,7 @@ texts! {
 
     ONE_NODE = "1 node";
     nodes(count) = "{count} nodes";
+    some_nodes(count, all) = "{count} of {all} nodes";
     ONE_SHOP = "1 ticket shop";
     shops(count) = "{count} ticket shops";
     NODES_3_EXPLAINED = "The smallest cluster that still has a majority after one failure.";
