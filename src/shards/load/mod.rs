@@ -91,7 +91,12 @@ impl NodeLoad {
             return [waiting, String::new(), String::new()];
         }
         let state = if self.queue_limit.is_some() { texts::QUEUE_IS_FULL } else { texts::QUEUE_IS_SLOW };
-        [waiting, state.to_owned(), texts::refused(units::grouped(self.refused.max(1.0)))]
+        [waiting, state.to_owned(), texts::refused(units::grouped(self.shown_refused()))]
+    }
+
+    /// A whole number, and at least 1 if it refuses anything.
+    fn shown_refused(&self) -> f64 {
+        if self.refused > 0.0 { libm::round(self.refused).max(1.0) } else { 0.0 }
     }
 
     /// For screen readers, such as `100% busy, 25 waiting, 190/s refused`. Empty if its capacity is unlimited.
@@ -159,13 +164,20 @@ impl Load {
         }
     }
 
+    /// The sum of the refusals per second that the running nodes show. It adds their rounded rates, as a reader would.
+    pub fn refused(&self, frame: &Frame) -> f64 {
+        let running = self.nodes.iter().zip(&frame.nodes).filter(|(_, node)| node.status == Status::Up);
+        running.map(|(load, _)| load.shown_refused()).sum()
+    }
+
     /// The fraction of its capacity that the busiest node uses.
     pub fn busiest(&self) -> f64 {
         self.nodes.iter().filter_map(|node| node.busy).fold(0.0, f64::max)
     }
 }
 
-/// It starts at the script's last change, once enough time has passed since then, so that the rates follow a change quickly.
+/// It starts after the script's last change, once enough time has passed since then, so that the rates follow a change quickly.
+/// It leaves out the first moments after the change, in which queues fill or drain and keys move.
 fn window(session: &Session, now: Time, length: Span) -> Window {
     let interval = (length.0 / UPDATES).max(1);
     let to = Time(now.0 - now.0 % interval);
@@ -173,6 +185,7 @@ fn window(session: &Session, now: Time, length: Span) -> Window {
     let mut past = script[..script.partition_point(|step| step.at < to)].iter().rev();
     let change =
         past.find(|step| !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..))));
-    let since = change.map_or(0, |step| step.at.0).min(to.0.saturating_sub(2 * interval));
+    let settled = |at: Time| at.0 + to.since(at).min(length).0 / 2;
+    let since = change.map_or(0, |step| settled(step.at)).min(to.0.saturating_sub(2 * interval));
     Window { from: Time(to.0.saturating_sub(length.0).max(since)), to }
 }

@@ -58,8 +58,13 @@ impl Meter {
     }
 
     /// Says that its numbers leave out some shards, so that they are no longer metrics of the command line.
-    fn exclude(&mut self, shards: &str) {
-        self.subtitle = texts::excluding(&self.subtitle, shards);
+    fn exclude(&mut self, shards: &str, is_comparing: bool) {
+        // In a comparison, a warning takes the place of the subtitle.
+        if is_comparing && !self.headline.warning.is_empty() {
+            self.headline.warning = texts::both_excluding(&self.headline.warning, shards);
+        } else {
+            self.subtitle = texts::excluding(&self.subtitle, shards);
+        }
         self.headline.number.metric.clear();
         self.headline.other.iter_mut().for_each(|(number, _)| number.metric.clear());
         self.strip
@@ -232,11 +237,21 @@ impl Meters {
         let run = &mut runs[Side::A];
         let revision = run.session.edit_revision();
         run.previous_protocol.take_if(|previous| previous.revision != revision || is_comparing);
-        let clients = run.names.clients.len();
+        let (clients, has_one_protocol) = (run.names.clients.len(), run.previous_protocol.is_none());
         let code = SHARDING.get();
         let excluded = code
-            .and_then(|code| (code.excluded)(run, windows.before, of_writes))
-            .filter(|_| !is_comparing && run.previous_protocol.is_none());
+            .filter(|_| has_one_protocol)
+            .and_then(|code| (code.excluded)(runs, windows.before, of_writes));
+        let included = excluded.as_ref().map(|excluded| {
+            let mut included = sources.clone();
+            for (source, [latency, ..]) in included.iter_mut().zip(&mut headlines) {
+                let run = &runs[source.side];
+                excluded.remove_from(&mut source.requests, run);
+                [*latency, ..] = numbers::headlines(source, run.names.clients.len(), &windows, of_writes);
+            }
+            included
+        });
+        let run = &mut runs[Side::A];
         let before = match (&run.previous_protocol, windows.before) {
             _ if is_comparing => None,
             (Some(previous), _) => {
@@ -248,12 +263,8 @@ impl Meters {
             }
         };
         let mut latest = headlines.pop().expect("there is at least one run");
-        let (mut latency_before, mut included) = (before.clone(), None);
-        if let Some(excluded) = &excluded {
-            let mut source = sources[0].clone();
-            excluded.remove_from(&mut source.requests, run);
-            [latest[0], ..] = numbers::headlines(&source, clients, &windows, of_writes);
-            included = Some(source.requests);
+        let mut latency_before = before.clone();
+        if let Some(excluded) = excluded.as_ref().filter(|_| !is_comparing) {
             latency_before = windows.before.map(|window| {
                 let mut requests = run.session.requests(window);
                 excluded.remove_from(&mut requests, run);
@@ -297,7 +308,7 @@ impl Meters {
         purpose::adapt(&mut meters, runs, axis);
         meters.iter_mut().for_each(|meter| pairing::name_coverage(meter, &runs[Side::A].names, is_comparing));
         if let Some(excluded) = excluded {
-            meters[0].exclude(&excluded.names);
+            meters[0].exclude(&excluded.names, is_comparing);
         }
         let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, is_by_client));
         let throughput =

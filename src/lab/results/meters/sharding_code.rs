@@ -7,11 +7,10 @@ use super::strips::Source;
 use super::timeline::{Flag, Windows};
 use super::{Meter, throughput};
 use crate::on_demand::OnDemand;
-use crate::run::Run;
 use crate::workspace::runs::Runs;
 
 pub(super) struct Code {
-    pub(super) excluded: fn(&Run, Option<Window>, bool) -> Option<Excluded>,
+    pub(super) excluded: fn(&Runs, Option<Window>, bool) -> Option<Excluded>,
     pub(super) by_shard: fn(&Runs, Window, &Windows, bool) -> Option<ByShard>,
     pub(super) throughput: fn(&mut Runs, &[Source], &Windows, Window, &[Flag]) -> Meter,
 }

@@ -46,13 +46,30 @@ pub(super) fn by_shard(runs: &Runs, axis: Window, windows: &Windows, is_by_clien
 pub(super) struct Excluded {
     /// By key.
     pub(super) keys: Vec<bool>,
-    /// Such as `B`.
+    /// Such as `B`, or `12 keys` in a comparison.
     pub(super) names: String,
 }
 
 impl Excluded {
-    /// `None` if no shard fails, or if all do.
-    pub(super) fn of(run: &Run, before: Option<Window>, of_writes: bool) -> Option<Self> {
+    /// `None` if no shard fails, or if all do. A comparison leaves the same keys out of both runs. It counts them, because a
+    /// letter may stand for different keys in each run.
+    pub(super) fn of(runs: &Runs, before: Option<Window>, of_writes: bool) -> Option<Self> {
+        let mut each = runs.sides().iter().filter_map(|side| Self::of_run(&runs[*side], before, of_writes));
+        let first = each.next()?;
+        if !runs.is_comparing() {
+            return Some(first);
+        }
+        let mut keys = first.keys;
+        if let Some(second) = each.next() {
+            keys.resize(keys.len().max(second.keys.len()), false);
+            keys.iter_mut().zip(second.keys).for_each(|(is_excluded, other)| *is_excluded |= other);
+        }
+        let count = keys.iter().filter(|is_excluded| **is_excluded).count();
+        (0 < count && count < keys.len())
+            .then(|| Self { keys, names: units::count(count as u64, texts::KEY) })
+    }
+
+    fn of_run(run: &Run, before: Option<Window>, of_writes: bool) -> Option<Self> {
         let shards = run.shards()?;
         let instants = [Some(run.session.now()), before.map(|window| Time(window.to.0.saturating_sub(1)))];
         let (mut by_place, mut letters) = (vec![false; shards.map.shards.len()], Vec::new());

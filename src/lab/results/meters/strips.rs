@@ -221,7 +221,7 @@ impl Drawing<'_> {
         &self,
         sources: &[Source],
         previous: &[Request],
-        included: Option<&[Request]>,
+        included: Option<&[Source]>,
         latency: &Headline,
     ) -> [Strip; 3] {
         let groups = groups(self.scenario);
@@ -255,7 +255,7 @@ impl Drawing<'_> {
         let together = [all_clients(texts::EVERY_CLIENT, self.scenario)];
         let lines = if self.has_one_line() { &together[..] } else { &groups };
         let mut strips =
-            [self.latency(sources, previous, included, lines, latency), consistency, availability];
+            [self.latency(included.unwrap_or(sources), previous, lines, latency), consistency, availability];
         for strip in &mut strips {
             for flag in self.flags {
                 let class = if flag.is_election { "election" } else { "gesture" };
@@ -404,12 +404,11 @@ impl Drawing<'_> {
         &self,
         sources: &[Source],
         previous: &[Request],
-        included: Option<&[Request]>,
         groups: &[Group],
         headline: &Headline,
     ) -> Strip {
         let (kind, mut strip) = (usize::from(self.of_writes), Strip::default());
-        let last = included.unwrap_or(sources.last().map_or(&[][..], |source| &source.requests));
+        let last = sources.last().map_or(&[][..], |source| &source.requests);
         let is_sharded = self.scenario.partitioning.is_some();
         let other = if sources.len() > 1 { &sources[0].requests } else { previous };
         let (mut points, mut is_out) = (Vec::new(), Vec::new());

@@ -23,13 +23,16 @@ texts! {
     FRESH = "fresh reads";
     without(quantity, clients) = "{quantity} without {clients}";
     SHARD = "shard";
+    KEY = "key";
     excluding(quantity, shards) = "{quantity}, excluding {shards}";
+    both_excluding(warning, keys) = "{warning}; both exclude {keys}";
     now_with(quantity, clients) = "{quantity}, now with {clients}";
     both_without(warning, clients) = "{warning}; both without {clients}";
 
     STALLED = "stalled";
     BEFORE = "before";
     before(change) = "before {change}";
+    change_at(change, time) = "{change} at {time}";
     OLD_PROTOCOL = "old protocol";
     NO_CHANGE = "no change";
     ABOUT_THE_SAME = "about the same";
@@ -71,5 +74,6 @@ texts! {
     OFFERED = "offered";
     SERVED_RATE = "served";
     refused(rate) = "{rate}/s refused";
+    refused_and_more(rate, more) = "{rate}/s refused, {more}/s more unserved";
     not_served(rate) = "{rate}/s not served";
 }

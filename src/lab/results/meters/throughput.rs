@@ -21,6 +21,8 @@ use crate::workspace::runs::Runs;
 /// The number of periods along the axis. Shorter ones would mostly show the randomness of arrivals.
 const PERIODS: u64 = 20;
 const TRANSIENT: Span = Span::from_s(1);
+/// The fraction of the offered rate that requests in flight can explain, as queues grow and shrink.
+const IN_FLIGHT: f64 = 0.02;
 /// In percent of the strip: the room above the highest rate, and the height of a label.
 const HEADROOM: f64 = 8.0;
 const LABEL_HEIGHT: f64 = 22.0;
@@ -28,17 +30,24 @@ const LABEL_HEIGHT: f64 = 22.0;
 /// The meter's window since the last change, and the one before that change. `None` while the meter is still measuring.
 pub(crate) fn settled_windows(run: &Run) -> Option<(Window, Option<Window>)> {
     let windows = Windows::of(&run.session, run.axis_span);
-    windows.is_settled.then(|| (steady(windows.recent), windows.before.map(steady)))
+    windows.is_settled.then(|| (shown(run, &windows), windows.before.map(steady)))
 }
 
 /// The rates that the meter shows now.
 pub(crate) fn current(run: &mut Run) -> Throughput {
-    let window = shown(&Windows::of(&run.session, run.axis_span));
+    let window = shown(run, &Windows::of(&run.session, run.axis_span));
     Throughput::of(&run.session.requests(window), window, run.session.now())
 }
 
-fn shown(windows: &Windows) -> Window {
-    if windows.is_settled { steady(windows.recent) } else { windows.trailing }
+/// While nodes refuse requests, it is the nodes' window, so that their rates add up to the meter's.
+fn shown(run: &Run, windows: &Windows) -> Window {
+    if run.load.refused(&run.frame) > 0.0 {
+        run.load.window
+    } else if windows.is_settled {
+        steady(windows.recent)
+    } else {
+        windows.trailing
+    }
 }
 
 /// Leaves out the start of a window, because after a change, queues first fill or drain and keys move.
@@ -58,14 +67,23 @@ struct Measured {
     warning: String,
 }
 
-fn measure(run: &Run, source: &Source, window: Window) -> Measured {
-    let rates = Throughput::of(&source.requests, window, run.session.now());
-    let shortfall = rates.shortfall(run.has_overloaded_node());
-    let (tone, warning) = match units::grouped(shortfall) {
-        _ if rates.offered + rates.served == 0.0 => ("none", String::new()),
-        _ if shortfall < 0.5 => ("good", String::new()),
-        rate if run.load.nodes.iter().any(|node| node.refused > 0.0) => ("failed", texts::refused(rate)),
-        rate => ("failed", texts::not_served(rate)),
+fn measure(run: &mut Run, windows: &Windows) -> Measured {
+    let window = shown(run, windows);
+    let rates = Throughput::of(&run.session.requests(window), window, run.session.now());
+    let (shortfall, refused) = (rates.shortfall(run.has_overloaded_node()), run.load.refused(&run.frame));
+    let (is_short, remainder) = (shortfall >= 0.5, shortfall - refused);
+    let tone = match is_short {
+        true => "failed",
+        false if rates.offered + rates.served == 0.0 => "none",
+        false => "good",
+    };
+    let warning = match (refused > 0.0, is_short) {
+        (true, _) if remainder > (IN_FLIGHT * rates.offered).max(1.0) => {
+            texts::refused_and_more(units::grouped(refused), units::grouped(remainder))
+        }
+        (true, _) => texts::refused(units::grouped(refused)),
+        (false, true) => texts::not_served(units::grouped(shortfall)),
+        (false, false) => String::new(),
     };
     Measured { rates, served: number(rates.served, window, tone), warning }
 }
@@ -78,10 +96,10 @@ pub(super) fn meter(
     axis: Window,
     flags: &[Flag],
 ) -> Meter {
-    let (source, window) = (&sources[sources.len() - 1], shown(windows));
+    let source = &sources[sources.len() - 1];
     let before = if runs.is_comparing() { None } else { before(&mut runs[Side::A], windows) };
-    let run = &runs[source.side];
-    let Measured { rates, served, mut warning } = measure(run, source, window);
+    let Measured { rates, served, mut warning } = measure(&mut runs[source.side], windows);
+    let window = served.window;
     let label = |name: &str, rate: f64, tone| Label {
         y: rate,
         name: name.to_owned(),
@@ -90,7 +108,7 @@ pub(super) fn meter(
     let mut labels = vec![label(texts::OFFERED, rates.offered, "offered")];
     let (mut status, mut other) = (if windows.is_settled { "" } else { texts::MEASURING }, None);
     if runs.is_comparing() {
-        let a = measure(&runs[Side::A], &sources[0], window);
+        let a = measure(&mut runs[Side::A], windows);
         let warnings =
             [(Side::A, a.warning), (Side::B, warning)].into_iter().filter(|(_, text)| !text.is_empty());
         warning =
@@ -110,6 +128,7 @@ pub(super) fn meter(
             }
         }
     }
+    let run = &runs[source.side];
     let refused = run.load.bottleneck.as_ref().and_then(|one| run.load.nodes[one.node.index()].first_refused);
     let headline = Headline {
         kind: Kind::Throughput,

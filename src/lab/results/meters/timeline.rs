@@ -4,7 +4,7 @@ use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::metrics::meters::Window;
-use netsplit_scenario::model::{Client, StepAction};
+use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
@@ -21,6 +21,8 @@ use crate::units;
 
 /// Only this many of the latest flags of each kind are shown.
 const FLAGS: usize = 30;
+/// The most letters of a title that fit above an earlier number.
+const SHORT_TITLE: usize = 15;
 /// The width of a letter of a flag, in percent of the axis.
 const LETTER: f64 = 2.5;
 
@@ -236,12 +238,25 @@ fn first_word(title: &str) -> &str {
     &title[..end.map_or(title.len(), |(index, _)| index)]
 }
 
-/// Such as `before Heal`, so that readers know which flag the earlier number belongs to.
+/// Such as `before Crash n2`, so that readers know which flag the earlier number belongs to. A longer title is cut to its first
+/// word, and gets its time if an earlier flag starts with the same word.
 pub(super) fn before_label(run: &Run, window: Window) -> String {
-    let mut later =
-        run.session.scenario().script.iter().filter(|step| step.at >= window.to && is_change(&step.action));
-    let title = later.next().map(|step| run.fault_flag(step).unwrap_or_else(|| title(run, &step.action)));
-    title.map_or_else(String::new, |title| texts::before(first_word(&title)))
+    let played = run.session.played_scenario();
+    let (earlier, later) = played.script.split_at(played.script.partition_point(|step| step.at < window.to));
+    let title_of = |step: &Step| {
+        is_change(&step.action).then(|| run.fault_flag(step).unwrap_or_else(|| title(run, &step.action)))
+    };
+    let Some((at, title)) = later.iter().find_map(|step| Some((step.at, title_of(step)?))) else {
+        return String::new();
+    };
+    let word = first_word(&title);
+    if title.matches(' ').count() == 1 && title.chars().count() <= SHORT_TITLE {
+        texts::before(&title)
+    } else if earlier.iter().rev().filter_map(title_of).take(FLAGS).any(|other| first_word(&other) == word) {
+        texts::before(texts::change_at(word, units::span(at.since(Time::ZERO))))
+    } else {
+        texts::before(word)
+    }
 }
 
 fn title(run: &Run, action: &StepAction) -> String {

@@ -1,6 +1,7 @@
 //! The meters in real runs.
 
 pub(crate) mod agreement;
+mod sharded;
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::ParameterValue::Count as Setting;

@@ -1,0 +1,122 @@
+//! The meters of the sharded examples agree with the rest of the page, and with themselves in a comparison.
+
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{ClientId, NodeId};
+use netsplit_sim::setup::Pace;
+use netsplit_sim::time::{Span, Time};
+
+use crate::results::meters::Meter;
+use crate::run::side::Side;
+use crate::setup::headline;
+use crate::setup::headline::tests::begun;
+use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
+use crate::shell::tests::{play_on, play_to, settle};
+
+/// The rates in a text such as `139/s refused`.
+fn rates_in(text: &str) -> Vec<f64> {
+    text.replace(',', "").split(' ').filter_map(|word| word.strip_suffix("/s")?.parse().ok()).collect()
+}
+
+fn refused_by_nodes(lab: &Lab) -> f64 {
+    lab.run(Side::A).load.nodes.iter().flat_map(|node| rates_in(&node.queue_labels()[2])).sum()
+}
+
+fn throughput(lab: &mut Lab) -> Meter {
+    lab.meters_view().throughput.expect("the meter is shown")
+}
+
+fn crash(lab: &mut Lab, node: u16, then_ms: u64) {
+    assert!(lab.act(Action::Crash(NodeId(node))));
+    play_on(lab, then_ms);
+}
+
+#[test]
+fn the_nodes_rates_add_up_to_the_throughput_meters() {
+    for id in ["hot-shard", "scaling-out"] {
+        let mut lab = begun(id, 3_300);
+        for _ in 0..8 {
+            play_on(&mut lab, 430);
+            let headline = throughput(&mut lab).headline;
+            assert_eq!(rates_in(&headline.warning)[0], refused_by_nodes(&lab), "{id}");
+            let served: f64 = lab.run(Side::A).load.nodes.iter().map(|node| node.served).sum();
+            assert!((headline.number.value().expect("it is measured") - served).abs() < 0.01, "{id}");
+        }
+        assert_eq!(rates_in(&throughput(&mut lab).headline.warning).len(), 1, "{id}");
+    }
+}
+
+#[test]
+fn requests_to_a_crashed_node_are_shown_apart_from_the_refusals() {
+    let mut lab = begun("hot-shard", 3_500);
+    crash(&mut lab, 3, 3_000);
+    let Meter { headline, strip, .. } = throughput(&mut lab);
+    let [refused, more] = rates_in(&headline.warning)[..] else { panic!("{}", headline.warning) };
+    let offered = strip.labels[0].number.as_ref().and_then(|number| number.value()).expect("it is measured");
+    assert_eq!(refused, refused_by_nodes(&lab));
+    assert!((offered - headline.number.value().expect("it is measured") - refused - more).abs() <= 0.51);
+}
+
+#[test]
+fn a_note_on_a_shards_row_never_precedes_the_crash() {
+    let mut lab = begun("six-shards", 8_000);
+    crash(&mut lab, 0, 0);
+    let mut notes = Vec::new();
+    for _ in 0..10 {
+        play_on(&mut lab, 400);
+        let view = lab.meters_view();
+        for note in view.by_shard.iter().flatten().flat_map(|(_, rows)| rows).flat_map(|row| &row.notes) {
+            assert!(note.x >= view.flags[0].x, "{note:?} is before {:?}", view.flags);
+            notes.push(note.text.clone());
+        }
+    }
+    assert!(notes.iter().any(|note| note == "election"), "{notes:?}");
+}
+
+#[test]
+fn an_earlier_number_says_which_change_it_precedes() {
+    let mut lab = begun("hot-shard", 2_000);
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
+    let label = |lab: &mut Lab| throughput(lab).headline.other.expect("the rate has changed").1;
+    play_on(&mut lab, 3_000);
+    crash(&mut lab, 3, 2_000);
+    crash(&mut lab, 1, 2_000);
+    assert_eq!(label(&mut lab), "before Crash n2");
+
+    let mut again = scenario.script[0].clone();
+    again.at = Time::ZERO + Span::from_s(5);
+    again.action = StepAction::Do(Action::SetPace(ClientId(0), Pace::Open { per_second: 100.0 }));
+    scenario.script.push(again);
+    assert!(lab.load(scenario));
+    settle(&mut lab);
+    play_to(&mut lab, Time::ZERO + Span::from_s(7));
+    assert_eq!(label(&mut lab), format!("before Load at {}", crate::units::span(Span::from_s(5))));
+}
+
+#[test]
+fn the_sentence_counts_the_crashed_nodes_that_were_replaced() {
+    let sentence = |lab: &Lab| headline::sentence(lab.run(Side::A), lab.page());
+    let mut lab = begun("losing-a-rack", 4_000);
+    assert!(sentence(&lab).starts_with("8 nodes "), "{}", sentence(&lab));
+    play_on(&mut lab, 5_000);
+    assert!(sentence(&lab).starts_with("6 of 8 nodes in Rack-1, Rack-3 and Rack-4,"), "{}", sentence(&lab));
+}
+
+#[test]
+fn a_comparison_leaves_a_failed_shard_out_of_latency_as_a_single_run_does() {
+    let mut lab = begun("six-shards", 4_000);
+    crash(&mut lab, 0, 3_000);
+    // While the meter is measuring, its window still has requests that shard B served.
+    crash(&mut lab, 1, 1_000);
+    let [single, ..] = lab.meters_view().meters;
+    assert!(single.subtitle.ends_with("excluding B"), "{}", single.subtitle);
+    lab.start_comparison();
+    settle(&mut lab);
+    let [Meter { headline, subtitle, .. }, ..] = lab.meters_view().meters;
+    let (of_a, _) = headline.other.expect("it has run A's number");
+    assert!(single.headline.number.value().is_some());
+    assert_eq!([of_a.value(), headline.number.value()], [single.headline.number.value(); 2]);
+    let shown = if headline.warning.is_empty() { subtitle } else { headline.warning };
+    assert!(shown.ends_with(" 12 keys"), "{shown}");
+}
