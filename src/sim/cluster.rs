@@ -13,6 +13,7 @@ mod diagram;
 mod edits;
 mod effects;
 mod frames;
+mod lifecycle;
 mod load;
 mod lost_writes;
 mod messages;
@@ -34,7 +35,7 @@ use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId};
 use crate::network::Network;
 use crate::node::{Node, Work};
 use crate::observe::activity::{Activity, ActivityKind, Lengths, Service, Step};
-use crate::observe::lost_writes::{Loss, LossKind, LossTracker, Missing, Overwrite};
+use crate::observe::lost_writes::{Loss, LossTracker, Missing, Overwrite};
 use crate::observe::milestone::{self, Reached};
 use crate::observe::service::RecordedSurvey;
 use crate::observe::stamp::Stamps;
@@ -45,7 +46,7 @@ use crate::replicas::{Replicas, ReplicasOf, Task};
 use crate::revision::Revision;
 use crate::setup::Setup;
 use crate::time::{Span, Time};
-use crate::trace::{DropCause, Event, EventKind, TRACE_LIMIT, Trace};
+use crate::trace::{Event, EventKind, TRACE_LIMIT, Trace};
 use messages::{Flight, Payload};
 
 pub use diagram::Observed;
@@ -621,80 +622,5 @@ impl Cluster {
         let Some(Timer { node, .. }) = timer else { return };
         self.state.nodes[node.index()].line.push_back(Work::Timer { id });
         self.serve(node);
-    }
-
-    fn start(&mut self, id: NodeId, cause: EventId) {
-        let node = &mut self.state.nodes[id.index()];
-        node.runs = true;
-        self.state.replicas.boot(id, &node.parameters);
-        self.handle_task(id, cause, None, Task::Start);
-    }
-
-    fn crash(&mut self, id: NodeId, loses_unsynced: bool, cause: EventId) {
-        let node = &mut self.state.nodes[id.index()];
-        if !node.runs {
-            return;
-        }
-        self.reasons.extend(self.state.replicas.unfinished(id).map(|reason| (cause, reason)));
-        self.state.replicas.crash(id, loses_unsynced);
-        node.runs = false;
-        node.paused = false;
-        node.interrupt();
-        let line = std::mem::take(&mut node.line);
-        if let Some((handled, effects)) = node.held.take() {
-            for (_, letter, _) in effects.sends {
-                self.state.replicas.discard(letter);
-            }
-            // The handler's changes reach the disk, even though its messages are never sent.
-            if !loses_unsynced {
-                self.record_milestones(id, handled, effects.milestones, 0);
-            }
-        }
-        self.touch(id);
-        self.note(id, ActivityKind::Crashed);
-        self.record_status(id);
-        for work in line {
-            match work {
-                Work::Message { slot } => self.drop_flight(slot, DropCause::NodeDown),
-                Work::Command { cause, .. } => {
-                    self.idle.push(cause);
-                    self.reasons.push((cause, "the node crashed before it could do that"));
-                }
-                _ => {}
-            }
-        }
-        for slot in 0..self.state.timers.len() {
-            if self.state.timers[slot].as_ref().is_some_and(|timer| timer.node == id) {
-                self.state.timers[slot] = None;
-                self.state.timer_slots.free(slot as u32);
-            }
-        }
-        if loses_unsynced {
-            self.look_for_losses(id, cause, LossKind::Unsynced);
-        }
-    }
-
-    fn pause(&mut self, id: NodeId) {
-        let node = &mut self.state.nodes[id.index()];
-        if node.runs && !node.paused {
-            node.paused = true;
-            node.interrupt();
-            self.note(id, ActivityKind::Stopped);
-            self.record_status(id);
-        }
-    }
-
-    fn resume(&mut self, id: NodeId) {
-        let node = &mut self.state.nodes[id.index()];
-        if !node.paused {
-            return;
-        }
-        node.paused = false;
-        // What it was doing starts again from the beginning.
-        if node.held.is_some() {
-            self.flush(id);
-        }
-        self.record_status(id);
-        self.serve(id);
     }
 }

@@ -160,7 +160,7 @@ pub trait Protocol: Clone + Sized + 'static {
         None
     }
 
-    /// What the shards of a sharded cluster can serve, or `None` if that hasn't changed. Replicas are by node, `None` while
+    /// Returns what each shard can serve, or `None` if that hasn't changed. Replicas are indexed by node, and `None` while
     /// down. It is called after every action, and after a handler that has called [`Context::request_survey`].
     fn survey(_replicas: &[Option<Self>], _surroundings: &Surroundings<'_>) -> Option<RecordedSurvey> {
         None

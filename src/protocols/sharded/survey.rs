@@ -15,7 +15,7 @@ use super::Sharded;
 use super::disk::State;
 use super::member::Member;
 
-/// A protocol may keep each key on only some members. This many keys of a shard stand for all of them.
+/// A protocol may keep each key on only some members. The survey samples this many keys of each shard.
 const SAMPLED_KEYS: usize = 32;
 
 /// `nodes` has `None` for a crashed node. Returns `None` if nothing has changed since the last survey.

@@ -46,7 +46,7 @@ impl Words<'_> {
         texts::hop(self.names.endpoint(hop.from), self.names.endpoint(hop.to))
     }
 
-    /// What a message is. A protocol's messages keep the names from its paper, and those of the routing get plain words.
+    /// A message's name. A protocol's messages keep the names from its paper, and those of the routing get plain words.
     pub fn message(&self, trace: &RequestTrace, hop: &Hop) -> &'static str {
         if trace.is_redirect(hop) { texts::REDIRECT } else { self.kind(hop.label) }
     }
