@@ -8,7 +8,7 @@ import { journey } from '../support/tiers.mjs';
 const FOLDER = new URL('../../../static/styles/', import.meta.url);
 
 /** The pseudo-classes and pseudo-elements that all three know. Look up a new one on MDN before you add it. */
-const SUPPORTED = new Set(`::after ::backdrop ::before :active :checked :disabled :empty :enabled :first-child :focus :focus-visible
+const SUPPORTED = new Set(`::after ::backdrop ::before ::placeholder :active :checked :disabled :empty :enabled :first-child :focus :focus-visible
   :focus-within :hover :is :last-child :not :nth-child :nth-of-type :only-child :root :target :where`.split(/\s+/));
 
 /** Each use of a newer selector, with what the oldest browsers show instead. */
