@@ -48,7 +48,12 @@ impl Titles {
 /// The protocol, and the parameters that differ. If only the sharding or another setting differs, that is the title.
 fn titles(runs: [&Run; 2]) -> [String; 2] {
     let differences = differences(runs);
-    let [one, other] = runs.map(|run| replication_modes::words(&run.session).1);
+    // The nearest real system of a mode, such as a standalone PostgreSQL server, has no shards.
+    let is_sharded = runs.iter().any(|run| run.scheme().is_some());
+    let [one, other] = runs.map(|run| {
+        let (phrase, system) = replication_modes::words(&run.session);
+        if is_sharded { phrase } else { system }
+    });
     if uses_modes(runs[0]) && (one != other || differences.is_empty()) {
         return [format!("A: {one}"), format!("B: {other}")];
     }
