@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 
 use netsplit_shards::health::Condition;
 use netsplit_shards::names::Colour;
-use netsplit_shards::ring::{Arc, KeyDot, Label, Point, Ring, Swatch, Transfer, VirtualNode};
+use netsplit_shards::ring::{Arc, KeyDot, Label, Point, Ring, SMALLEST_TEXT, Swatch, Transfer, VirtualNode};
 use yew::prelude::*;
 
 use crate::px;
@@ -130,7 +130,7 @@ fn state(point: &VirtualNode, kind: &'static str) -> Classes {
 
 fn disc(ring: &Ring, point: &VirtualNode, radius: f64) -> Html {
     let at = ring.at(point.position, 0.0);
-    let size = (0.88 * radius).max(13.0).min(3.3 * radius / point.name.chars().count() as f64);
+    let size = (0.88 * radius).max(SMALLEST_TEXT).min(3.3 * radius / point.name.chars().count() as f64);
     html! { <g class={state(point, "ring-point")}>{ circle(Classes::new(), at, radius) }{ text(Classes::new(), at, size, &point.name) }</g> }
 }
 

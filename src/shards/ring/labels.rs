@@ -17,6 +17,8 @@ use crate::tile::label::text_width;
 const NAMED_KEYS: usize = 24;
 /// With more moving arcs than this, their labels would hide which label belongs to which arc.
 pub(super) const LABELLED_ARCS: usize = 8;
+/// A presentation scales the ring up, and the back row can just read this size then.
+pub const SMALLEST_TEXT: f64 = 14.0;
 /// The height of a line, in units of the font size.
 const LINE: f64 = 1.22;
 /// The space to each side of a line, in pixels.
@@ -42,7 +44,14 @@ impl Label {
     }
 
     pub(super) fn new(text: impl Into<String>, size: f64, class: &'static str) -> Self {
-        Self { text: text.into(), at: Point::default(), size, class, colour: None, swatch: None }
+        Self {
+            text: text.into(),
+            at: Point::default(),
+            size: size.max(SMALLEST_TEXT),
+            class,
+            colour: None,
+            swatch: None,
+        }
     }
 
     pub(super) fn half_width(&self) -> f64 {
@@ -172,7 +181,8 @@ impl Ring {
         let mut named = self.keys.clone();
         named.retain(|dot| !dot.is_dimmed);
         for dot in named.iter().filter(|_| named.len() <= NAMED_KEYS) {
-            let name = Label { colour: dot.colour, ..Label::new(describe::key(dot.key), 13.0, "plain") };
+            let name =
+                Label { colour: dot.colour, ..Label::new(describe::key(dot.key), SMALLEST_TEXT, "plain") };
             let inside = dot.at.distance(self.centre) - self.radius - dot.radius - 1.0;
             if self.place(&mut [name], dot.position, inside) {
                 // A name that is as close to another dot would be taken for that dot's.

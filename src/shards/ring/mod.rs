@@ -24,7 +24,7 @@ use crate::moves::{Cause, Moves, node_colour};
 use crate::names::{COLOURS, Colour};
 pub use arcs::{Arc, Transfer};
 pub use keys::KeyDot;
-pub use labels::Label;
+pub use labels::{Label, SMALLEST_TEXT};
 pub use moving::Swatch;
 use positions::Positions;
 

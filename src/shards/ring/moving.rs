@@ -3,12 +3,10 @@
 use netsplit_scenario::describe;
 
 use super::labels::{LABELLED_ARCS, stack};
-use super::{Arc, Label, Plan, Point, Ring, Source, count_keys, texts};
+use super::{Arc, Label, Plan, Point, Ring, SMALLEST_TEXT, Source, count_keys, texts};
 use crate::moves::Cause;
 use crate::names::Colour;
 
-/// The font size of the legend and of the keys' names.
-const SMALL: f64 = 13.0;
 /// How many keys a line may name, from the widest layout to the narrowest.
 const NAMES_PER_LINE: [usize; 2] = [4, 2];
 
@@ -77,7 +75,9 @@ impl Ring {
         let count = Label { colour: arc.colour, ..Label::new(count_keys(arc.moved), size + 1.0, "strong") };
         let mut layouts = NAMES_PER_LINE.map(|per_line| {
             let mut lines = vec![count.clone(), Label::new(route.as_str(), size - 1.0, "plain")];
-            lines.extend(list(keys, per_line).into_iter().map(|line| Label::new(line, SMALL, "faint")));
+            lines.extend(
+                list(keys, per_line).into_iter().map(|line| Label::new(line, SMALLEST_TEXT, "faint")),
+            );
             lines
         });
         let (middle, outside) = (f64::midpoint(arc.from, arc.to), self.reach + 13.0);
@@ -108,7 +108,7 @@ impl Ring {
         let mut lines = [(texts::NEW_OWNER, false, new), (texts::OLD_OWNER, true, old)].map(
             |(text, is_previous, colour)| Label {
                 swatch: Some(Swatch { is_previous, colour }),
-                ..Label::new(text, SMALL, "faint")
+                ..Label::new(text, SMALLEST_TEXT, "faint")
             },
         );
         let half_width = lines.iter().map(Label::half_width).fold(0.0, f64::max);

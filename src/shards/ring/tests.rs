@@ -46,7 +46,7 @@ fn at_every_size_the_arcs_cover_the_ring_and_each_key_is_on_an_arc_of_its_node()
             }
             for (index, label) in ring.labels.iter().enumerate() {
                 assert!(
-                    label.size >= 13.0 && !ring.labels[..index].iter().any(|other| other.overlaps(label)),
+                    label.size >= 14.0 && !ring.labels[..index].iter().any(|other| other.overlaps(label)),
                     "{case}"
                 );
             }
