@@ -13,7 +13,7 @@ const NAMES_PER_LINE: [usize; 2] = [4, 2];
 /// A sample of an arc.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Swatch {
-    /// Whether it stands for the thin outer arcs, and not for the thick ones.
+    /// Whether it is one of the thin outer arcs.
     pub is_previous: bool,
     pub colour: Option<Colour>,
 }

@@ -111,7 +111,7 @@ fn if_any_moved_key_is_named_the_others_are_named_or_counted() {
                 ring.keys.iter().filter(|dot| dot.moves).map(|dot| format!("k{}", dot.key.0 + 1)).collect();
             let named: Vec<&str> =
                 texts.iter().filter(|text| text.starts_with('k')).flat_map(|text| text.split(", ")).collect();
-            let more = |text: &&str| text.strip_prefix("and ")?.strip_suffix(" more")?.parse::<usize>().ok();
+            let more = |text: &&str| text.strip_prefix('+')?.strip_suffix(" more")?.parse::<usize>().ok();
             let counted: usize = texts.iter().filter_map(more).sum();
             assert!(named.iter().all(|name| moved.iter().any(|key| key == name)), "{case}: {texts:?}");
             let is_laptop = size.0 > 500.0;

@@ -16,7 +16,7 @@ texts! {
     COPY = "copy";
     from_node(node) = "from {node}";
     to_node(node) = "to {node}";
-    and_more(count) = "and {count} more";
+    and_more(count) = "+{count} more";
     NEW_OWNER = "new owner";
     OLD_OWNER = "old owner";
     CRASHED = "crashed";
