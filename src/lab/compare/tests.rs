@@ -114,18 +114,6 @@ fn sides_with_different_sharding_are_titled_by_their_schemes() {
 }
 
 #[test]
-fn sharded_sides_are_not_titled_as_unsharded_systems() {
-    let mut lab = page("#/example/six-shards");
-    does(&mut lab, |lab| lab.start_comparison());
-    lab.dispatch(To::B, &|lab, side| {
-        lab.choose_protocol(side, "single-copy");
-    });
-    settle(&mut lab);
-    let titles = lab.side_titles().expect("two runs");
-    assert_eq!(titles[1], "B: no replication");
-}
-
-#[test]
 fn a_side_is_titled_by_its_protocol_and_what_differs() {
     let mut lab = page("#/lab");
     does(&mut lab, |lab| lab.switch_protocol("quorum"));

@@ -359,7 +359,8 @@ fn explain_tells_a_query_shard_by_shard() {
     };
     let text = explain(&[]).out;
     assert!(
-        text.contains("6 keys from 2 shards in ") && text.contains("no client has written these 6 keys yet."),
+        text.contains("6 keys from 2 shards in ")
+            && text.contains("The query succeeded. Its result is empty"),
         "{text}"
     );
     assert!(text.lines().any(|line| line.contains("shard B on n2") && line.ends_with("slowest")), "{text}");

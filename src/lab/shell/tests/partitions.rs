@@ -154,6 +154,15 @@ fn the_first_buyer_loses_the_seat_unless_every_replica_must_respond() {
 }
 
 #[test]
+fn sharded_sides_are_not_named_after_unsharded_systems() {
+    let mut lab = begun(1);
+    lab.enter("scheme", &crate::setup::controls::Entry::Choice("ring".to_owned()), true);
+    play_on(&mut lab, 1_000);
+    lab.start_comparison();
+    assert_eq!(lab.side_titles().expect("two runs")[1], "B: asynchronous replication");
+}
+
+#[test]
 fn a_comparison_names_its_sides_and_begins_with_its_main_difference() {
     let mut lab = begun(1);
     play_on(&mut lab, 3_000);
