@@ -73,3 +73,9 @@ journey('each selector that an old browser lacks is listed with its fallback', (
   const used = new Set(rules.flatMap(({ prelude }) => newerParts(prelude)).filter((part) => !/^::-(webkit|moz)-/.test(part)));
   assert.deepEqual([...used].sort(), Object.keys(DISPENSABLE).sort(), 'add a fallback if one is needed, and list the selector in DISPENSABLE');
 });
+
+// Chromium collects the subjects of all such rules in one set, so a single `*` makes every insertion restyle a whole subtree.
+journey('a rule that looks into an element with :has() names the elements that it styles', () => {
+  const universal = rules.filter(({ selectors }) => selectors.some((selector) => selector.includes(':has(') && selector.endsWith('*')));
+  assert.deepEqual(universal.map(({ file, prelude }) => `${file}: ${prelude}`), []);
+});
