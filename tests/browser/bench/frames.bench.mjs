@@ -73,6 +73,9 @@ async function frames(page) {
 async function measure(browser, url, { scenario, view = '', newcomer = false }) {
   const page = await openLab(browser, `${url}lab/`, scenario, { viewport: { width: 1280, height: 720 }, newcomer, pauses: 'natural' });
   await page.waitForSelector('[data-replaying="false"]');
+  // An older build refuses a link of a newer revision, and shows its first example instead.
+  const [refusal] = await page.locator('[data-notice="bad"]').allInnerTexts();
+  if (refusal) throw new Error(`${url} did not open the run: ${refusal}`);
   // The link opens at ten seconds; from the start there is less of a past. Raft needs its leader.
   if (!scenario.includes('raft')) await goTo(page, 0);
   if (view) await openTool(page, view);
