@@ -140,7 +140,8 @@ fn topic(
 
 /// Such as `r-w-n` for “R + W > N”.
 pub fn slug(name: &str) -> String {
-    let name = name.to_lowercase();
+    // Only ASCII remains, and Unicode's case tables would add several kB to the start page.
+    let name = name.to_ascii_lowercase();
     let words = name.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
 }
