@@ -28,7 +28,7 @@ pub fn key_range(first: Key, last: Key) -> String {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Colour {
     index: usize,
-    /// Whether the map has so many shards that only selected and unhealthy ones are coloured.
+    /// Whether the map has so many shards that a shard is coloured only if it is selected or has a problem.
     pub is_muted: bool,
 }
 

@@ -76,7 +76,7 @@ impl Cluster {
             return;
         }
         node.paused = false;
-        // What it was doing starts again from the beginning.
+        // Interrupted work starts again from the beginning.
         if node.held.is_some() {
             self.flush(id);
         }

@@ -9,7 +9,7 @@ pub struct About {
     pub title: &'static str,
     /// For newcomers.
     pub summary: &'static str,
-    /// What it follows.
+    /// The publication that the protocol follows.
     pub paper: &'static str,
     /// Values are passed in this order.
     pub parameters: Vec<Parameter>,
@@ -41,7 +41,7 @@ pub struct Command {
     pub title: &'static str,
     /// In one sentence.
     pub summary: &'static str,
-    /// What the person did, such as `asked {node} to step down`. `{target}` is the other node.
+    /// The action in the past tense, such as `asked {node} to step down`. `{target}` is the other node.
     pub done: &'static str,
     /// Whether it needs another node.
     pub target: bool,
@@ -71,7 +71,7 @@ pub struct Parameter {
     /// In scenarios and `data-control`, such as `acks`.
     pub id: &'static str,
     pub title: &'static str,
-    /// What formulas call it, such as `R`.
+    /// Its symbol in formulas, such as `R`.
     pub symbol: Option<&'static str>,
     /// In one sentence.
     pub summary: &'static str,

@@ -52,7 +52,7 @@ pub(super) struct Excluded {
 
 impl Excluded {
     /// `None` if no shard fails, or if all do. A comparison leaves the same keys out of both runs. It counts them, because a
-    /// letter may stand for different keys in each run.
+    /// shard with the same letter may have different keys in each run.
     pub(super) fn of(runs: &Runs, before: Option<Window>, of_writes: bool) -> Option<Self> {
         let mut each = runs.sides().iter().filter_map(|side| Self::of_run(&runs[*side], before, of_writes));
         let first = each.next()?;

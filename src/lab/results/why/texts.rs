@@ -145,7 +145,7 @@ texts! {
     why_unstable(role) = "The shard keeps losing its {role} without a new fault, and its requests wait each time. Heartbeats may be lost or too late for the timeout.";
     WHY_NO_BACKUP = "The primary acknowledges a write only once enough backups have it, and it reaches too few of them.";
     WHY_NO_QUORUM = "A request needs replies from a quorum of the shard’s replicas, and too few of them can reach each other.";
-    WHY_DOWN = "No running node has the shard’s keys. The other nodes hold only other shards, so they can’t stand in for it.";
+    WHY_DOWN = "No running node has the shard’s keys. The other nodes hold only other shards, so they can’t serve these keys.";
     WHY_CUT_OFF = "The shard’s replicas can serve, but a request has to reach the right replica, and its response has to get back.";
     WHY_HANDOVER = "The shard has stopped serving, so that a new shard can take over its keys. Requests wait until that handover finishes or is aborted.";
     WHY_AT_RISK = "The remaining replicas are enough to serve, but the shard now tolerates fewer failures.";
