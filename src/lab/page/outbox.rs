@@ -14,6 +14,23 @@ pub struct Notice {
     pub number: usize,
     pub tone: Tone,
     pub text: String,
+    pub offer: Option<Offer>,
+}
+
+/// The button of a notice. [`Lab::accept`](crate::Lab::accept) performs it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Offer {
+    /// Undoes the removal that the notice reports.
+    Undo,
+}
+
+impl Offer {
+    /// The button's `data-control` name and its text.
+    pub fn label(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Undo => ("undo-removal", texts::UNDO),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,14 +82,22 @@ impl Outbox {
 
     /// Shows a notice, and announces it.
     pub fn notify(&mut self, tone: Tone, text: impl Into<String>) {
-        let text = text.into();
+        self.show(tone, text.into(), None);
+    }
+
+    /// Like [`Self::notify`], with a button.
+    pub fn offer(&mut self, tone: Tone, text: impl Into<String>, offer: Offer) {
+        self.show(tone, text.into(), Some(offer));
+    }
+
+    fn show(&mut self, tone: Tone, text: String, offer: Option<Offer>) {
         self.announce(text.clone());
         self.notices.retain(|notice| notice.text != text);
         if self.notices.len() >= NOTICES {
             self.notices.remove(0);
         }
         self.last_number += 1;
-        self.notices.push(Notice { number: self.last_number, tone, text });
+        self.notices.push(Notice { number: self.last_number, tone, text, offer });
     }
 
     /// Shows the first problem, and the number of the others.

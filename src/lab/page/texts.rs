@@ -7,6 +7,7 @@ pub(crate) use crate::texts::CRASHED;
 texts! {
     IMPOSSIBLE = "That can’t be done";
     and_more_problems(count) = " (and {count} more)";
+    UNDO = "Undo";
 
     TELL_OWN = "only my actions";
     TELL_REMARKABLE = "my actions and any problems";

@@ -11,6 +11,7 @@ mod following;
 mod frame;
 mod headline;
 mod navigation;
+mod offers;
 mod reports;
 mod sharding_code;
 #[cfg(test)]

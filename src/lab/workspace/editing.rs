@@ -7,7 +7,7 @@ use super::clock::SEEK;
 use super::locks::lock_of;
 use super::runs::Comparison;
 use super::{Event, Workspace, texts};
-use crate::page::outbox::Tone;
+use crate::page::outbox::{Offer, Tone};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units;
@@ -160,6 +160,11 @@ impl Workspace {
             self.out.announce(texts::changed_from_the_start(units::playhead(run.session.seek_target())));
         }
         true
+    }
+
+    /// Call it after an edit that removed some of the user's work. It shows `text` in a notice that offers Undo.
+    pub fn report_removal(&mut self, text: &str) {
+        self.out.offer(Tone::Plain, text, Offer::Undo);
     }
 
     pub fn undo(&mut self) {
