@@ -131,7 +131,7 @@ pub(crate) fn project(on: bool) {
 }
 
 /// Sets or removes an attribute of the root element. Errors are ignored, because only an invalid name causes one.
-fn set_root_attribute(name: &str, value: Option<&str>) {
+pub(crate) fn set_root_attribute(name: &str, value: Option<&str>) {
     let Some(root) = document().document_element() else { return };
     let _ = match value {
         Some(value) => root.set_attribute(name, value),

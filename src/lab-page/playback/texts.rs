@@ -13,6 +13,7 @@ texts! {
 
     TIME = "Time";
     TIME_OF_THE_RUN = "Simulated time, in milliseconds";
+    TIME_HINT = "Drag to go back or forward in time";
     BACK_TO_THE_START = "Rewind to the start";
     STEP_BACK = "Step back (,)";
     PAUSE = "Pause";
@@ -21,7 +22,8 @@ texts! {
     PLAY_WITH_KEY = "Play (Space)";
     STEP_FORWARD = "Step forward (.)";
     STEP_SIZE = "Step size";
-    SPEED = "Playback speed, in simulated time per second";
+    SPEED = "Speed";
+    SPEED_HINT = "How much simulated time passes in one second";
     SLOW_DOWN = "Slow down when something happens";
     UNDO = "Undo (Ctrl Z)";
     REDO = "Redo (Ctrl Y)";

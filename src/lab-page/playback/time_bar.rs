@@ -98,7 +98,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     { for lab.shown_run().session.scenario().bookmarks.iter().map(|mark| stroke("bookmark", mark.at, "0", Some(&mark.caption))) }
                     { for marks.iter().map(|mark| stroke(mark_class, mark.at, "0", None)) }
                 </svg>
-                <input type="range" data-control="time" ref={props.moving.scrub.clone()} min="0" step="any" disabled={locked} title={reason}
+                <input type="range" data-control="time" ref={props.moving.scrub.clone()} min="0" step="any" disabled={locked} title={reason.unwrap_or(texts::TIME_HINT)}
                     aria-label={texts::TIME_OF_THE_RUN} oninput={scrubbed} />
             </div>
             <div class="transport">
@@ -122,10 +122,10 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                 <output class="clock" ref={props.moving.clock.clone()} aria-label={texts::TIME}></output>
                 if !few {
                     <div class="speed">
-                        <label for="speed">{ words.clone() }</label>
+                        <label for="speed"><b>{ texts::SPEED }</b>{ " " }<span>{ words.clone() }</span></label>
                         <input type="range" id="speed" data-control="speed" min="0"
                             max={(SPEEDS.len() - 1).to_string()} step="1" value={speed.to_string()}
-                            aria-label={texts::SPEED} aria-valuetext={words} oninput={chose} />
+                            aria-label={texts::SPEED} title={texts::SPEED_HINT} aria-valuetext={words} oninput={chose} />
                     </div>
                     <button type="button" class="quiet" data-control="ease" aria-pressed={lab.clock().easing.on.to_string()}
                         title={texts::SLOW_DOWN} aria-label={texts::SLOW_DOWN}

@@ -66,7 +66,7 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
             if let Some(offer) = notice.offer { { press(offer.label().0, offer.label().1, handle.press(move |lab, _| lab.accept(offer))) } }
             if let Some(tools) = lazy::here().filter(|_| notice.tone == Tone::Retry) { { press("try-again", texts::TRY_AGAIN, handle.press(tools.try_again)) } }
             if notice.tone == Tone::DownloadFailed { { press("try-again", texts::TRY_AGAIN, handle.press(|lab, _| lab.show_download(Some(Download::Running)))) } }
-            <button type="button" class="quiet" aria-label={texts::DISMISS} onclick={away.reform(|_| ())}>{ icon(Icon::CLOSE) }</button>
+            <button type="button" class="quiet" title={texts::DISMISS} aria-label={texts::DISMISS} onclick={away.reform(|_| ())}>{ icon(Icon::CLOSE) }</button>
         </div>
     }
 }

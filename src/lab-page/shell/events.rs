@@ -10,6 +10,7 @@ use netsplit_lab::workspace::saved_runs;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 
+use super::menus;
 use super::tabs::{self, Tab};
 use crate::browser::diagram_input::keystroke;
 use crate::browser::pinch::ZOOM;
@@ -17,17 +18,22 @@ use crate::browser::{platform, touch};
 use crate::widgets::handle::Request;
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
+use crate::widgets::select::browsing;
 
 /// How often runs are stored, if they have changed. Encoding a run as a link takes a few milliseconds.
 const STORE_EVERY_MS: u32 = 3_000;
 
 /// The command for a key press. A presentation's keys take precedence.
 pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
-    let presents = lazy::here().and_then(|tools| (tools.present_key)(lab, &keystroke(event), event));
-    presents.and_then(request).or_else(|| shortcut(lab, event))
+    let is_menu_open = menus::is_any_open(lab);
+    // A slide remote's keys work even then.
+    let is_typing = is_menu_open && event.key().chars().count() == 1;
+    let tools = lazy::here().filter(|_| !is_typing);
+    let presents = tools.and_then(|tools| (tools.present_key)(lab, &keystroke(event), event));
+    presents.and_then(request).or_else(|| shortcut(lab, event, is_menu_open))
 }
 
-fn shortcut(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
+fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Request> {
     let on = event.target_dyn_into::<Element>();
     let tag = on.as_ref().map(Element::tag_name).unwrap_or_default().to_lowercase();
     let kind = on.as_ref().and_then(|on| on.get_attribute("type")).unwrap_or_default();
@@ -82,7 +88,8 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
         }
         _ => None,
     });
-    if closed.is_some() || !lab.page().shortcuts || tag == "select" || lab.page().route.is_page() {
+    let is_off = !lab.page().shortcuts || is_menu_open || tag == "select" || lab.page().route.is_page();
+    if closed.is_some() || is_off {
         return closed;
     }
     let slides = tag == "input";
@@ -216,6 +223,8 @@ pub(crate) fn listeners(callback: &Callback<BrowserEvent>, handle: &Handle) -> V
         on_window("pageshow", BrowserEvent::Stored),
     ];
     listeners.extend(touch::listeners());
+    listeners.extend(browsing::listeners(handle));
+    listeners.push(menus::listener(handle));
     for query in ["(prefers-color-scheme: dark)", "print"] {
         let Ok(Some(list)) = window().match_media(query) else { continue };
         let callback = callback.clone();

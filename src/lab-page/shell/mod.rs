@@ -10,6 +10,7 @@ pub(crate) mod texts;
 
 pub(crate) mod caption;
 pub(crate) mod header;
+pub(crate) mod menus;
 pub(crate) mod modules;
 pub(crate) mod panels;
 pub(crate) mod sharding_code;

@@ -69,6 +69,7 @@ pub(crate) const KEY_HELP: &[(&str, &str)] = &[
         "on the map: select the next item; cut a link, or grab a node (Enter drops it, Esc puts it back)",
     ),
     ("M", "on the map: open the menu"),
+    ("↑ ↓, letters", "in a menu or a list: go to an entry (Enter chooses it, Esc cancels)"),
     ("?", "show this help"),
     ("Page Down, Page Up", "while presenting: next step, previous step"),
     ("B or .", "while presenting: blank the screen, or show it again"),

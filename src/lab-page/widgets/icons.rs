@@ -55,7 +55,7 @@ pub(crate) fn result_icon(kind: VerdictKind) -> Html {
 }
 
 pub(crate) fn closer(name: Option<&'static str>, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="quiet" data-control={name} aria-label={texts::CLOSE} {onclick}>{ icon(Icon::CLOSE) }</button> }
+    html! { <button type="button" class="quiet" data-control={name} title={texts::CLOSE} aria-label={texts::CLOSE} {onclick}>{ icon(Icon::CLOSE) }</button> }
 }
 
 pub(crate) fn button(

@@ -3,6 +3,7 @@
 use netsplit_texts::texts;
 
 texts! {
+    BROWSING_HINT = "Press Enter to choose, or Escape to cancel";
     PAGES = "Pages";
     VALIDATION = "Validation";
     PRESENT = "Present";

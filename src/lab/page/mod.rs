@@ -8,6 +8,7 @@ pub mod effect;
 pub mod emphasis;
 pub mod job_queue;
 pub mod keystroke;
+pub mod menu_keys;
 pub mod outbox;
 pub mod panels;
 pub mod route;

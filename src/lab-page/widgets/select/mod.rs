@@ -1,5 +1,7 @@
 //! Dropdowns and their options.
 
+pub(crate) mod browsing;
+
 use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::{examples, setup};
 
@@ -13,8 +15,12 @@ pub(crate) fn options<N: Into<AttrValue>, W: Into<AttrValue>>(
 ) -> Html {
     let option = |(name, words): (N, W)| {
         let (name, words) = (name.into(), words.into());
-        let selected = name == chosen;
-        html! { <option value={name} {selected}>{ words }</option> }
+        // Browsers ignore a change of `selected` on an option that the user has picked before, so the key makes a new element.
+        if name == chosen {
+            html! { <option key="chosen" value={name} selected=true>{ words }</option> }
+        } else {
+            html! { <option value={name}>{ words }</option> }
+        }
     };
     of.into_iter().map(option).collect()
 }
