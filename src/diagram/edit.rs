@@ -202,9 +202,9 @@ impl<'a> Editor<'a> {
             let played = &played.script.get(index).filter(|_| window.contains(&step.at))?.action;
             let (place, icon) = mark(played)?;
             let earlier = script[..index].iter().filter(|other| other.action == step.action).count();
+            let placed = self.session.scenario().placed_after(index);
             // An operation has no label of its own.
-            let phrasing =
-                if is_operation(played) { Phrasing::Past } else { Phrasing::Label(self.session.scenario()) };
+            let phrasing = if is_operation(played) { Phrasing::Past } else { Phrasing::Label(&placed) };
             let text = describe::step(self.session.names(), self.session.about(), played, phrasing);
             let name = texts::time_of(self.view.say(&text));
             let grip = self.grip(Handle::Step(step.action.clone(), earlier), step.at, place, icon, name);

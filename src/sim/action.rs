@@ -54,6 +54,9 @@ pub enum Action {
     /// needs one.
     Command(NodeId, u8, Option<NodeId>),
     Move(Endpoint, Position),
+    /// Move a node or a client to the centre of another site. The protocol isn't told, so it keeps counting a node for the
+    /// site where the node started.
+    Relocate(Endpoint, SiteId),
     /// Do something to everybody at a site.
     Site(SiteId, SiteAction),
     /// Set a link's quality in both directions.
@@ -82,7 +85,9 @@ impl Action {
             }
             Self::EditMessage(Messages { from, to, .. }, ..) => vec![*from, *to],
             Self::Partition(groups) => groups.concat(),
-            Self::Isolate(endpoint) | Self::Move(endpoint, _) => vec![*endpoint],
+            Self::Isolate(endpoint) | Self::Move(endpoint, _) | Self::Relocate(endpoint, _) => {
+                vec![*endpoint]
+            }
             Self::Crash(node)
             | Self::CrashUnsynced(node)
             | Self::Wipe(node)
@@ -127,7 +132,9 @@ impl Action {
             }
             Self::EditMessage(Messages { from, to, .. }, ..) => [from, to].into_iter().for_each(replace_end),
             Self::Partition(groups) => groups.iter_mut().flatten().for_each(replace_end),
-            Self::Isolate(endpoint) | Self::Move(endpoint, _) => replace_end(endpoint),
+            Self::Isolate(endpoint) | Self::Move(endpoint, _) | Self::Relocate(endpoint, _) => {
+                replace_end(endpoint)
+            }
             Self::Crash(node)
             | Self::CrashUnsynced(node)
             | Self::Wipe(node)

@@ -1,7 +1,7 @@
 //! What a viewer sees at one instant: plain data in the words of the page.
 
 use crate::action::Lie;
-use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, Value, Version};
+use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, SiteId, Value, Version};
 use crate::observe::stamp::Stamp;
 use crate::protocol::TimerId;
 use crate::setup::{LinkQuality, Position};
@@ -14,6 +14,8 @@ pub struct Frame {
     pub now: Time,
     /// Where each site is.
     pub sites: Vec<Coordinates>,
+    /// The site of each node, and then of each client. Without sites, these are their regions.
+    pub membership: Vec<SiteId>,
     pub nodes: Vec<NodeFrame>,
     pub clients: Vec<ClientFrame>,
     /// The links between nodes, and from clients to the nodes that they may turn to; `a < b`, nodes first. Only those

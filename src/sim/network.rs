@@ -183,6 +183,21 @@ impl Network {
         self.find_nearest();
     }
 
+    /// The site of each node, and then of each client. Without sites, these are their regions.
+    pub(crate) fn membership(&self) -> &[SiteId] {
+        &self.map.sites
+    }
+
+    pub(crate) fn site_of(&self, endpoint: Endpoint) -> SiteId {
+        self.map.sites[self.index(endpoint)]
+    }
+
+    pub(crate) fn relocate(&mut self, endpoint: Endpoint, site: SiteId) {
+        let index = self.index(endpoint);
+        self.map.sites[index] = site;
+        self.move_to(endpoint, Position::default());
+    }
+
     /// Who is at a site, and everybody else.
     pub(crate) fn sides(&self, site: SiteId) -> (Vec<Endpoint>, Vec<Endpoint>) {
         self.endpoints().into_iter().partition(|endpoint| self.map.is_at(self.index(*endpoint), site))

@@ -96,13 +96,42 @@ impl SiteAction {
     }
 }
 
+/// The heals and cuts that give an endpoint the connectivity of the site that it moves to, given the endpoints that are
+/// already there. A link is cut if it is cut for all nodes of that site, or for all its clients if it has no other nodes. An
+/// empty site says nothing about any link, so they all stay as they are.
+pub fn links_after_move(
+    moved: Endpoint,
+    there: &[Endpoint],
+    all: &[Endpoint],
+    is_cut: &dyn Fn(Endpoint, Endpoint) -> bool,
+) -> Vec<Action> {
+    let mut actions = Vec::new();
+    for &other in all.iter().filter(|other| **other != moved && !there.is_empty()) {
+        let has_nodes = there.iter().any(|one| *one != other && one.node().is_some());
+        let (mut has_neighbours, mut is_cut_out, mut is_cut_in) = (false, true, true);
+        for &neighbour in there.iter().filter(|one| **one != other && one.node().is_some() == has_nodes) {
+            has_neighbours = true;
+            is_cut_out &= is_cut(neighbour, other);
+            is_cut_in &= is_cut(other, neighbour);
+        }
+        actions.push(Action::Heal(moved, other));
+        if has_neighbours && is_cut_out {
+            actions.push(Action::CutOneWay(moved, other));
+        }
+        if has_neighbours && is_cut_in {
+            actions.push(Action::CutOneWay(other, moved));
+        }
+    }
+    actions
+}
+
 /// The location of each site, and the site of each endpoint. The distances between sites are cached, and
 /// recomputed when a site moves.
 #[derive(Clone, Debug)]
 pub(crate) struct SiteMap {
     places: Vec<Coordinates>,
     /// The site of each endpoint, with nodes before clients.
-    sites: Rc<[SiteId]>,
+    pub(crate) sites: Vec<SiteId>,
     /// The distance between each pair of sites, as a row-major matrix.
     km: Rc<[f64]>,
 }

@@ -1,7 +1,7 @@
 //! Finds the time spans in which links were cut.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::describe::fault_spans::{Cuts, update_cuts};
+use netsplit_scenario::describe::fault_spans::{CutTracker, Cuts};
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::time::Time;
 
@@ -22,14 +22,12 @@ impl Partition {
 
 /// The spans that end after `from`.
 pub(super) fn partitions(scenario: &Scenario, endpoints: &[Endpoint], from: Time) -> Vec<Partition> {
-    let (mut spans, mut cuts) = (Vec::<Partition>::new(), Cuts::new());
+    let (mut spans, mut tracker) = (Vec::<Partition>::new(), CutTracker::new(scenario, endpoints));
     for step in &scenario.script {
-        scenario
-            .expand_sites(&step.action)
-            .iter()
-            .for_each(|action| update_cuts(&mut cuts, endpoints, action));
+        tracker.apply(&step.action);
+        let cuts = &tracker.cuts;
         match spans.last_mut().filter(|span| span.to == Time::MAX) {
-            Some(open) if open.cuts == cuts => continue,
+            Some(open) if open.cuts == *cuts => continue,
             Some(open) => open.to = step.at,
             None => {}
         }

@@ -56,6 +56,7 @@ pub fn is_intervention(step: &StepAction) -> bool {
         StepAction::Do(action) => !matches!(
             action,
             Action::Move(..)
+                | Action::Relocate(..)
                 | Action::Site(_, SiteAction::Move(_))
                 | Action::Operate(..)
                 | Action::Ask(..)

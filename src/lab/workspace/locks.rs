@@ -25,7 +25,7 @@ pub fn title(lock: Lock) -> &'static str {
 
 pub(crate) fn lock_of(action: &Action) -> Lock {
     match action {
-        Action::Move(..) | Action::Site(_, SiteAction::Move(_)) => Lock::Move,
+        Action::Move(..) | Action::Relocate(..) | Action::Site(_, SiteAction::Move(_)) => Lock::Move,
         Action::Operate(..) | Action::Ask(..) | Action::SetPace(..) => Lock::Workload,
         Action::Command(..)
         | Action::SetLink(..)

@@ -57,6 +57,7 @@ fn reach(nodes: usize, around: &Surroundings<'_>) -> Reach {
     let node = |from: NodeId| those(nodes, &|to| from == to || carries(from.into(), to.into()));
     let client = |client: ClientId| ClientReach {
         nearest: around.nearest(client),
+        local: those(nodes, &|node| around.is_local(client, node)),
         to: those(nodes, &|node| carries(client.into(), node.into())),
         from: those(nodes, &|node| carries(node.into(), client.into())),
     };

@@ -1,11 +1,12 @@
 //! Derives the time bar's content from a script: a marker for every step, and the time spans in which a fault was active.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Endpoint;
-use netsplit_sim::sites::SiteAction;
+use netsplit_sim::sites::{SiteAction, links_after_move};
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::texts;
@@ -86,7 +87,7 @@ pub struct StepMarker {
     pub text: String,
 }
 
-/// `describe` gets each step with its index. The moves of one drag within a second share a marker.
+/// `describe` gets each step with its index. The steps of one gesture share a marker.
 pub(crate) fn step_markers(
     script: &[Step],
     describe: &dyn Fn(usize, &StepAction) -> String,
@@ -96,7 +97,8 @@ pub(crate) fn step_markers(
     for (index, step) in script.iter().enumerate() {
         let mark = StepMarker { at: step.at, text: describe(index, &step.action) };
         let goes_on = |before: &Step| {
-            step.at.since(before.at).0 < 1_000_000_000 && is_one_gesture(&before.action, &step.action)
+            is_one_drag(before, step)
+                || step.at.since(before.at).0 < 1_000_000_000 && is_repeated(&before.action, &step.action)
         };
         match marks.last_mut() {
             Some(last) if before.is_some_and(goes_on) => *last = mark,
@@ -107,14 +109,25 @@ pub(crate) fn step_markers(
     marks
 }
 
-/// Whether two steps can be moves of one gesture.
-fn is_one_gesture(before: &StepAction, after: &StepAction) -> bool {
+/// A drag in a playing run takes effect several times. A script doesn't say where it ends, so a pause this long ends it.
+const DRAG_PAUSE: Span = Span::from_s(3);
+
+/// Whether two consecutive steps are moves of one drag.
+pub fn is_one_drag(before: &Step, after: &Step) -> bool {
+    let (StepAction::Do(first), StepAction::Do(second)) = (&before.action, &after.action) else {
+        return false;
+    };
+    after.at.since(before.at) < DRAG_PAUSE
+        && match (first, second) {
+            (Action::Move(a, _), Action::Move(b, _)) => a == b,
+            (Action::Site(a, SiteAction::Move(_)), Action::Site(b, SiteAction::Move(_))) => a == b,
+            _ => false,
+        }
+}
+
+/// Whether a step does the same as the one before it, or changes the same client's pace again.
+fn is_repeated(before: &StepAction, after: &StepAction) -> bool {
     match (before, after) {
-        (StepAction::Do(Action::Move(a, _)), StepAction::Do(Action::Move(b, _))) => a == b,
-        (
-            StepAction::Do(Action::Site(a, SiteAction::Move(_))),
-            StepAction::Do(Action::Site(b, SiteAction::Move(_))),
-        ) => a == b,
         (StepAction::Do(Action::SetPace(a, _)), StepAction::Do(Action::SetPace(b, _))) => a == b,
         // A role may stand for another node each time.
         _ => before == after && after.roles().is_empty(),
@@ -126,14 +139,13 @@ pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     let names = Names::of(scenario);
     let endpoints = names.endpoints();
     let mut spans = Vec::new();
-    let mut cut = Cuts::new();
+    let mut tracker = CutTracker::new(scenario, &endpoints);
     let mut began = Time::ZERO;
     for step in &scenario.script {
-        let was_cut = !cut.is_empty();
+        let was_cut = !tracker.cuts.is_empty();
         // Until the node is known, a repair of the old leader ends the fault of the leader.
-        let each = scenario.expand_sites(&step.action.with_roles(&|_| Some(Role::Leader.id())));
-        each.iter().for_each(|action| update_cuts(&mut cut, &endpoints, action));
-        match (was_cut, !cut.is_empty()) {
+        let each = tracker.apply(&step.action.with_roles(&|_| Some(Role::Leader.id())));
+        match (was_cut, !tracker.cuts.is_empty()) {
             (false, true) => began = step.at,
             (true, false) => spans.push(cut_span(began, step.at)),
             _ => {}
@@ -141,7 +153,7 @@ pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
         each.iter().for_each(|action| track_node(&mut spans, &names, step.at, action));
         track_network(&mut spans, &names, scenario, step);
     }
-    if !cut.is_empty() {
+    if !tracker.cuts.is_empty() {
         spans.push(cut_span(began, Time::MAX));
     }
     spans.put_in_order_by_key(|span| (span.category, span.from));
@@ -155,6 +167,35 @@ fn cut_span(from: Time, to: Time) -> FaultSpan {
 
 /// Links that are cut in at least one direction, with their ends in order.
 pub type Cuts = BTreeSet<(Endpoint, Endpoint)>;
+
+/// Follows a script step by step, and keeps the cuts among some endpoints.
+pub struct CutTracker<'a> {
+    /// The scenario with each endpoint at its site after the steps so far.
+    placed: Cow<'a, Scenario>,
+    endpoints: &'a [Endpoint],
+    pub cuts: Cuts,
+}
+
+impl<'a> CutTracker<'a> {
+    pub fn new(scenario: &'a Scenario, endpoints: &'a [Endpoint]) -> Self {
+        Self { placed: Cow::Borrowed(scenario), endpoints, cuts: Cuts::new() }
+    }
+
+    /// Applies the next step, and returns it as actions on single nodes and links.
+    pub fn apply(&mut self, step: &StepAction) -> Vec<StepAction> {
+        let each = match *step {
+            StepAction::Do(Action::Relocate(moved, site)) if self.placed.site_of(moved) != Some(site) => {
+                let is_cut = |a: Endpoint, b: Endpoint| self.cuts.contains(&(a.min(b), a.max(b)));
+                let links = links_after_move(moved, &self.placed.members(site), self.endpoints, &is_cut);
+                self.placed.to_mut().put_at(moved, site);
+                links.into_iter().map(StepAction::Do).collect()
+            }
+            _ => self.placed.expand_sites(step),
+        };
+        each.iter().for_each(|action| update_cuts(&mut self.cuts, self.endpoints, action));
+        each
+    }
+}
 
 /// Brings the cuts among these endpoints up to date with an action: see [`Scenario::expand_sites`].
 pub fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {

@@ -2,8 +2,7 @@
 //! cuts off its new members.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{Endpoint, EndpointKind, NodeId, SiteId};
-use netsplit_sim::setup::Position;
+use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 
 use crate::model::cities::City;
 use crate::model::limits;
@@ -20,12 +19,15 @@ impl Scenario {
     /// Moves an endpoint to another site from the start of the run. Its old site is removed if it becomes empty.
     pub fn relocate(&mut self, endpoint: Endpoint, to: SiteId) {
         let Some(from) = self.site_of(endpoint).filter(|from| *from != to) else { return };
+        self.start_at(endpoint, to);
+        self.remove_site_if_unused(from);
+    }
+
+    /// Like [`Scenario::relocate`], but every site keeps its number.
+    pub(super) fn start_at(&mut self, endpoint: Endpoint, site: SiteId) {
         let before = self.clone();
-        self.put_at(endpoint, to);
+        self.put_at(endpoint, site);
         self.update_partitions(&before);
-        if self.members(from).is_empty() {
-            self.remove_site(from);
-        }
     }
 
     /// Adds a node, if the limit allows.
@@ -41,25 +43,14 @@ impl Scenario {
     /// Like [`Scenario::resize_nodes`], but each new node goes to the site with the fewest.
     pub fn spread_nodes(&mut self, count: usize) {
         for _ in self.nodes.len()..count {
-            if let Some(site) = self.site_ids().min_by_key(|site| self.nodes_at(*site).count()) {
+            // A site that a step starts must stay empty until then.
+            let exists = |site: &SiteId| !self.members(*site).is_empty() || !self.is_destination(*site);
+            if let Some(site) = self.site_ids().filter(exists).min_by_key(|site| self.nodes_at(*site).count())
+            {
                 self.add_node_at(site);
             }
         }
         self.resize_nodes(count);
-    }
-
-    fn put_at(&mut self, endpoint: Endpoint, site: SiteId) {
-        let there = (site.0, Position::default());
-        match endpoint.kind() {
-            EndpointKind::Node(id) => {
-                let node = &mut self.nodes[id.index()];
-                (node.region, node.position) = there;
-            }
-            EndpointKind::Client(id) => {
-                let client = &mut self.clients[id.index()];
-                (client.region, client.position) = there;
-            }
-        }
     }
 
     /// Updates the partitions that separated whole sites, so that they still do.
@@ -78,13 +69,18 @@ impl Scenario {
         self.script = script;
     }
 
-    fn remove_site(&mut self, gone: SiteId) {
+    pub(super) fn remove_site_if_unused(&mut self, gone: SiteId) {
+        if !self.members(gone).is_empty() || self.is_destination(gone) {
+            return;
+        }
         self.sites.remove(gone.index());
         let renumber = |site: &mut u16| *site -= u16::from(*site > gone.0);
         self.nodes.iter_mut().for_each(|node| renumber(&mut node.region));
         self.clients.iter_mut().for_each(|client| renumber(&mut client.region));
         self.script.retain_mut(|step| {
-            let StepAction::Do(Action::Site(site, _)) = &mut step.action else { return true };
+            let StepAction::Do(Action::Site(site, _) | Action::Relocate(_, site)) = &mut step.action else {
+                return true;
+            };
             let stays = *site != gone;
             renumber(&mut site.0);
             stays

@@ -1,16 +1,52 @@
 //! Looks up the members of a scenario's sites, and the distances between them.
 
+use std::borrow::Cow;
+
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
+use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId, SiteId};
+use netsplit_sim::setup::Position;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::{Scenario, StepAction};
 
 impl Scenario {
-    /// The site where a node or client is; `None` without sites.
+    /// The site where a node or client starts; `None` without sites. For a later time, ask [`Scenario::placed_after`].
     pub fn site_of(&self, endpoint: Endpoint) -> Option<SiteId> {
         netsplit_sim::sites::site_of(&self.sites, &self.nodes, &self.clients, endpoint)
+    }
+
+    /// The scenario with each node and client at its site after this many steps. Use it to look up members, not to play it.
+    pub fn placed_after(&self, steps: usize) -> Cow<'_, Self> {
+        let mut placed = Cow::Borrowed(self);
+        for step in self.script.iter().take(steps) {
+            if let StepAction::Do(Action::Relocate(endpoint, site)) = step.action {
+                placed.to_mut().put_at(endpoint, site);
+            }
+        }
+        placed
+    }
+
+    /// Puts a node or a client at the centre of a site, and changes nothing else. A role is ignored.
+    pub fn put_at(&mut self, endpoint: Endpoint, site: SiteId) {
+        let place = match endpoint.kind() {
+            EndpointKind::Node(id) => {
+                self.nodes.get_mut(id.index()).map(|one| (&mut one.region, &mut one.position))
+            }
+            EndpointKind::Client(id) => {
+                self.clients.get_mut(id.index()).map(|one| (&mut one.region, &mut one.position))
+            }
+        };
+        if let Some((region, position)) = place {
+            (*region, *position) = (site.0, Position::default());
+        }
+    }
+
+    /// Whether a step of the script moves a node or a client to this site.
+    pub fn is_destination(&self, site: SiteId) -> bool {
+        self.script
+            .iter()
+            .any(|step| matches!(step.action, StepAction::Do(Action::Relocate(_, to)) if to == site))
     }
 
     /// The endpoints at a site: its nodes, then its clients.

@@ -74,12 +74,15 @@ impl Session {
         self.current_flaw().or_else(|| earlier.next()).or_else(|| self.about().flaw(&built.parameters))
     }
 
-    /// Whether a client may ask nodes at several sites, one after the other.
+    /// Whether a client may ask nodes at several sites, one after the other. A move to another site can change its nearest node.
     fn clients_change_sites(&self) -> bool {
         let clients = &self.runner.scenario.clients;
         clients
             .iter()
             .any(|client| client.home == Home::RoundRobin || client.retries > 0 || client.hedge > Span::ZERO)
+            || self.script()[..self.runner.applied]
+                .iter()
+                .any(|timed| matches!(timed.action, Action::Relocate(..)))
     }
 
     /// A lookup by checker name: whether this run guarantees the property, given its settings and its faults so far, and

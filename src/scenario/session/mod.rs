@@ -458,7 +458,9 @@ impl Session {
     /// The metrics of the lab's meters, followed by those of [`Metrics::window`].
     pub fn window_metrics(&mut self, window: Window) -> Vec<Metric> {
         let reading = Reading::of(&self.requests(window), self.runner.scenario.clients.len(), window);
-        let mut list = meters::list(&reading, &self.runner.scenario);
+        let scenario = &self.runner.scenario;
+        let steps = scenario.script.partition_point(|step| step.at < window.to);
+        let mut list = meters::list(&reading, &scenario.placed_after(steps));
         list.extend(self.metrics().window(window.from, Time(window.to.0.saturating_add(1))));
         list
     }

@@ -220,12 +220,13 @@ impl Routes<'_> {
             self.reach.up.contains(node) && links.to.contains(node) && links.from.contains(node)
         };
         let replica = if setup.caches_map {
-            self.choose(setup.region, &responds)
+            self.choose(&|node| links.local.contains(node), &responds)
         } else {
             let Some(entry) = self.entry(setup, links, &responds) else { return false };
             let own = self.members.iter().position(|member| *member == entry);
-            let place = own
-                .unwrap_or_else(|| self.choose(self.region(entry), &|node| self.reach.connects(entry, node)));
+            let is_local = |node| self.region(node) == self.region(entry);
+            let place =
+                own.unwrap_or_else(|| self.choose(&is_local, &|node| self.reach.connects(entry, node)));
             let is_direct = self.is_direct && own.is_none();
             if !is_direct && !self.reach.carries(entry, self.members[place]) {
                 return false;
@@ -237,14 +238,14 @@ impl Routes<'_> {
             && self.service.executors[replica][kind].is_some_and(|executor| links.from.contains(executor))
     }
 
+    /// The region that the nodes know, which a move to another site doesn't change.
     fn region(&self, node: NodeId) -> u16 {
         self.setup.nodes[node.index()].region
     }
 
-    /// The index of the first member that responds, preferably in a region.
-    fn choose(&self, region: u16, responds: &dyn Fn(NodeId) -> bool) -> usize {
-        let drawbacks =
-            |place: &usize| (!responds(self.members[*place]), self.region(self.members[*place]) != region);
+    /// The index of the first member that responds, preferably a local one.
+    fn choose(&self, is_local: &dyn Fn(NodeId) -> bool, responds: &dyn Fn(NodeId) -> bool) -> usize {
+        let drawbacks = |place: &usize| (!responds(self.members[*place]), !is_local(self.members[*place]));
         (0..self.members.len()).min_by_key(drawbacks).unwrap_or(0)
     }
 
@@ -266,7 +267,7 @@ impl Routes<'_> {
             return Some(home);
         }
         let others = || (1..count).map(|step| NodeId((home.0 + step) % count)).filter(|node| responds(*node));
-        let nearby = others().find(|node| self.region(*node) == setup.region);
+        let nearby = others().find(|node| links.local.contains(*node));
         match setup.failover {
             Failover::Off => None,
             Failover::OwnSite => nearby,

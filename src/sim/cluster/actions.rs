@@ -12,7 +12,7 @@ use crate::observe::lost_writes::LossKind;
 use crate::protocol::Effects;
 use crate::queue::Due;
 use crate::replicas::Task;
-use crate::sites::SiteAction;
+use crate::sites::{SiteAction, links_after_move};
 use crate::time::Span;
 use crate::trace::{DropCause, EventKind};
 
@@ -96,6 +96,7 @@ impl Cluster {
                 }
             }
             Action::Move(endpoint, position) => self.state.network.move_to(*endpoint, *position),
+            Action::Relocate(endpoint, site) => self.relocate(*endpoint, *site, cause),
             Action::Site(site, SiteAction::Move(to)) => self.state.network.move_site(*site, *to),
             Action::Site(site, what) => {
                 for each in self.expand_site_action(*site, *what) {
@@ -140,6 +141,7 @@ impl Cluster {
             Action::DropMessage(message) | Action::DuplicateMessage(message) => flying(message, |_| true),
             Action::HoldMessage(message) => flying(message, |flight| flight.held.is_none()),
             Action::ReleaseMessage(message) => flying(message, |flight| flight.held.is_some()),
+            Action::Relocate(endpoint, site) => self.state.network.site_of(endpoint) != site,
             Action::Site(_, SiteAction::Move(_)) => true,
             Action::Site(site, what) => {
                 self.expand_site_action(site, what).iter().any(|each| self.has_effect(each))
@@ -181,6 +183,22 @@ impl Cluster {
         let unrecorded = if node.takes_time() { 0 } else { waiting.count() };
         node.disk_delay = Some(delay);
         (0..unrecorded).for_each(|_| self.note(id, ActivityKind::Came));
+    }
+
+    fn relocate(&mut self, endpoint: Endpoint, site: SiteId, cause: EventId) {
+        let network = &self.state.network;
+        if network.site_of(endpoint) == site {
+            return;
+        }
+        let (there, others) = (network.sides(site).0, network.endpoints());
+        let links = links_after_move(endpoint, &there, &others, &|from, to| network.is_cut(from, to));
+        for each in links {
+            self.apply(&each, cause);
+        }
+        self.state.network.relocate(endpoint, site);
+        if let Some(client) = endpoint.client() {
+            self.state.clients[client.index()].routing.fallback = None;
+        }
     }
 
     fn expand_site_action(&self, site: SiteId, what: SiteAction) -> Vec<Action> {

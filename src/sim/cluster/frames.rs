@@ -75,6 +75,8 @@ impl State {
         frame.waiting_changes = self.waiting_changes().count();
         frame.sites.clear();
         frame.sites.extend_from_slice(self.network.places());
+        frame.membership.clear();
+        frame.membership.extend_from_slice(self.network.membership());
         frame.nodes.truncate(self.nodes.len());
         for (n, node) in self.nodes.iter().enumerate() {
             let id = NodeId(n as u16);

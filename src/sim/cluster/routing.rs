@@ -27,7 +27,7 @@ pub(crate) struct Routing {
     /// The nodes at which a request has timed out, and that haven't responded since.
     pub(super) unresponsive: Nodes,
     /// The node that it uses while its own is unresponsive.
-    fallback: Option<NodeId>,
+    pub(super) fallback: Option<NodeId>,
     /// When each node last responded. Only a client with failover records this.
     last_heard: Vec<Option<Time>>,
     next_check: Time,
@@ -54,7 +54,7 @@ impl Cluster {
     }
 
     fn is_at_another_site(&self, id: ClientId, node: NodeId) -> bool {
-        self.state.nodes[node.index()].setup.region != self.state.clients[id.index()].setup.region
+        self.state.network.site_of(node.into()) != self.state.network.site_of(id.into())
     }
 
     /// The node that a client uses instead of an unresponsive one, or that same node if its setting allows no other.

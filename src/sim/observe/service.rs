@@ -42,6 +42,8 @@ pub struct Reach {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientReach {
     pub nearest: NodeId,
+    /// The nodes at its site.
+    pub local: Nodes,
     /// The nodes that its requests reach.
     pub to: Nodes,
     /// The nodes whose responses reach it.
@@ -132,6 +134,10 @@ impl Surroundings<'_> {
 
     pub fn nearest(&self, client: ClientId) -> NodeId {
         self.network.nearest_node(client)
+    }
+
+    pub fn is_local(&self, client: ClientId, node: NodeId) -> bool {
+        self.network.site_of(client.into()) == self.network.site_of(node.into())
     }
 
     /// Makes the record's next entry.

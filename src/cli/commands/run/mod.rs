@@ -165,6 +165,7 @@ fn weight(action: &StepAction) -> u8 {
             | Action::Partition(_)
             | Action::Isolate(_)
             | Action::Site(..)
+            | Action::Relocate(..)
             | Action::Heal(..)
             | Action::HealAll => 0,
             Action::Operate(..) | Action::Ask(..) | Action::Move(..) => 2,

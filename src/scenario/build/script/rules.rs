@@ -60,6 +60,7 @@ impl ScriptState {
                 check.clock(&at("ahead_ms"), *ahead_ns, &at("drift_ppm"), *drift_ppm);
             }
             Action::Move(_, position) => check.position(field, *position),
+            Action::Relocate(_, site) => check.site(&at("site"), *site),
             Action::Site(site, what) => {
                 check.site(&at("site"), *site);
                 if let SiteAction::Move(to) = what {

@@ -159,6 +159,7 @@ impl Describer<'_> {
             Action::Partition(ref groups) => self.partition(groups),
             Action::Isolate(one) => phrase!(self, texts::isolated(name(one)), label::isolate(name(one))),
             Action::Move(one, _) => phrase!(self, texts::moved(name(one)), label::moved(name(one))),
+            Action::Relocate(one, site) => self.relocation(one, site),
 
             Action::Crash(id) => phrase!(self, texts::crashed(node(id)), label::crash(node(id)), texts::already_down(node(id))),
             Action::CrashUnsynced(id) => phrase!(self, texts::crashed_unsynced(node(id)), label::crash(node(id)), texts::already_down(node(id))),
@@ -215,6 +216,13 @@ impl Describer<'_> {
             SiteAction::BringBack => phrase!(self, texts::brought_back(site), label::restart(site)),
             SiteAction::Move(_) => phrase!(self, texts::moved(site), label::moved(site)),
         }
+    }
+
+    fn relocation(&self, endpoint: Endpoint, site: SiteId) -> String {
+        // Even a site's only node goes by its own name here, because the site itself stays.
+        let name = Describer { names: self.names, phrasing: Phrasing::Past }.endpoint(endpoint).to_owned();
+        let site = self.names.site(site);
+        phrase!(self, texts::relocated(&name, site), label::relocate(&name, site))
     }
 
     fn reshape(&self, change: &Reshape) -> String {

@@ -41,6 +41,7 @@ texts! {
     held(message) = "held message {message}";
     released(message) = "released message {message}";
     moved(endpoint) = "moved {endpoint}";
+    relocated(endpoint, site) = "moved {endpoint} to {site}";
     asked(client, what) = "asked {client} to {what}";
     write_to(key) = "write to {key}";
     insert_new(key) = "insert a new element into {key}";
@@ -107,6 +108,7 @@ pub(super) mod label {
         skew(name) = "Clock of {name}";
         byzantine(name) = "Byzantine {name}";
         moved(name) = "Move {name}";
+        relocate(name, site) = "Move {name} to {site}";
         promote(name) = "Promote {name}";
         command(name) = "Command to {name}";
         add(name) = "Add {name}";

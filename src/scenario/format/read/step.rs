@@ -23,7 +23,7 @@ use crate::problem::texts;
 /// The names of all actions, with spaces between them.
 pub const ACTIONS: &str = "cut cut-one-way heal heal-all partition isolate rejoin lose bring-back crash crash-unsynced wipe \
     restart pause resume slow slow-disk clock lie delay-message drop-message duplicate-message hold-message release-message \
-    set-timeout command move set-link set-network read write delete cas add insert remove scan query-all pair join leave remove-node split merge \
+    set-timeout command move relocate set-link set-network read write delete cas add insert remove scan query-all pair join leave remove-node split merge \
     shift assign set-pace configure";
 
 /// The action that a user probably means by a name that other tools use.
@@ -180,6 +180,10 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
                 endpoint.map(|endpoint| Action::Move(endpoint, position))
             }
         },
+        "relocate" => {
+            let (endpoint, site) = (endpoint(fields, "name"), site(fields, names));
+            endpoint.zip(site).map(|(endpoint, site)| Action::Relocate(endpoint, site))
+        }
         "set-link" => {
             return Some(StepAction::SetLink { between: between(fields, names), quality: overrides(fields) });
         }

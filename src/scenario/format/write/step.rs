@@ -115,6 +115,10 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
             begin("move", "site", Some(*endpoint));
             position(fields, *to);
         }
+        Action::Relocate(endpoint, site) => {
+            begin("relocate", "name", Some(*endpoint));
+            fields.put("site", text(names.site(*site)));
+        }
         Action::Site(site, what) => {
             let word = match what {
                 SiteAction::CutOff => "isolate",

@@ -2,6 +2,7 @@
 
 mod capacity;
 mod large;
+mod relocation;
 mod sharding;
 mod sites;
 mod workload;

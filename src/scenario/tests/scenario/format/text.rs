@@ -248,7 +248,7 @@ fn problems_name_line_field_and_what_was_expected() {
             "line 7: script[1].at_ms: missing; expected milliseconds since the start (0 or more)\n\
              line 8: script[1].action: expected cut, cut-one-way, heal, heal-all, partition, isolate, rejoin, lose, bring-back, crash, \
              crash-unsynced, wipe, restart, pause, resume, slow, slow-disk, clock, lie, delay-message, drop-message, duplicate-message, \
-             hold-message, release-message, set-timeout, command, move, set-link, set-network, read, write, delete, cas, add, \
+             hold-message, release-message, set-timeout, command, move, relocate, set-link, set-network, read, write, delete, cas, add, \
              insert, remove, scan, query-all, pair, join, leave, remove-node, split, merge, shift, assign, set-pace or configure, but found \"explode\"\n\
              line 10: script[2].at_ms: expected milliseconds since the start (0 or more), but found -1\n\
              line 12: script[2].node: unknown field; expected at_ms or action",
