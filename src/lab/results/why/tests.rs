@@ -446,6 +446,6 @@ fn a_broadcast_that_is_never_resent_is_blamed_on_the_cut_after_it_has_healed() {
     assert_eq!(said(&mut lab), "Chie can’t write, because requests stall at Tokyo.");
     let op = latest_unserved(&lab, "Chie");
     let why = explained(&mut lab, Subject::Unserved(op));
-    assert_eq!(bars(&why)[0], "Fault: A partition separates Ashburn from Tokyo for 2,000 ms");
+    assert_eq!(bars(&why)[0], "Fault: Ashburn–Tokyo is cut for 2,000 ms");
     assert!(why.says.contains(" at Tokyo."), "{}", why.says);
 }

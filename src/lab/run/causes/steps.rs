@@ -76,7 +76,12 @@ impl Run {
                     ))
                 };
                 let ((a, one), (b, other)) = (side(one)?, side(other)?);
-                cut(texts::partition_separates(one, other), [a, b])
+                if groups.len() == 2 && nodes().any(|node| groups.iter().all(|group| !group.contains(&node)))
+                {
+                    cut(texts::link_is_cut(one, other), [a, b])
+                } else {
+                    cut(texts::partition_separates(one, other), [a, b])
+                }
             }
             Action::Site(site, SiteAction::CutOff) => {
                 let inside = *scenario.members(site).first()?;

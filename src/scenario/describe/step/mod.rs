@@ -200,6 +200,13 @@ impl Describer<'_> {
         let members = |group: &Vec<Endpoint>| {
             group.iter().map(|one| self.endpoint(*one)).collect::<Vec<_>>().join(", ")
         };
+        // The map cuts the link between two sites this way. The nodes in neither group still reach both.
+        if let [one, other] = groups
+            && groups.iter().flatten().filter_map(|end| end.node()).count() < self.names.nodes.len()
+        {
+            let past = texts::cut_between(members(one), members(other));
+            return phrase!(self, past, self.group_cut_label(one, other));
+        }
         let past = match &groups.iter().map(members).collect::<Vec<_>>()[..] {
             [one] => texts::healed_among(one),
             several => texts::partitioned(several.join(" | ")),
@@ -248,6 +255,21 @@ impl Describer<'_> {
         match self.site_in_label(a).zip(self.site_in_label(b)).filter(|(a, b)| a != b) {
             Some((a, b)) => label::cut(self.names.site(a.min(b)), self.names.site(a.max(b))),
             None => label::cut(self.endpoint(a), self.endpoint(b)),
+        }
+    }
+
+    /// Names the link if the groups are two sites or two endpoints.
+    fn group_cut_label(&self, one: &[Endpoint], other: &[Endpoint]) -> String {
+        let site = |group: &[Endpoint]| {
+            let first = self.site_in_label(*group.first()?)?;
+            group.iter().all(|end| self.site_in_label(*end) == Some(first)).then_some(first)
+        };
+        match (one, other) {
+            ([a], [b]) => self.cut_label(*a, *b),
+            ([a, ..], [b, ..]) if site(one).zip(site(other)).is_some_and(|(a, b)| a != b) => {
+                self.cut_label(*a, *b)
+            }
+            _ => label::CUT_LINKS.to_owned(),
         }
     }
 

@@ -43,11 +43,25 @@ fn only_labels_name_sites_instead_of_nodes() {
 
 #[test]
 fn a_partition_into_one_group_is_a_heal() {
-    let (one, other) = (vec![N1.into(), ClientId(0).into()], vec![N2.into()]);
+    let (one, other) = (vec![N1.into(), ClientId(0).into()], vec![N2.into(), N3.into()]);
     let [past, _, label] = of_action(Action::Partition(vec![one.clone(), other]));
-    assert_eq!([past, label], ["partitioned the network: n1, c1 | n2", "Partition"]);
+    assert_eq!([past, label], ["partitioned the network: n1, c1 | n2, n3", "Partition"]);
     let [past, _, label] = of_action(Action::Partition(vec![one]));
     assert_eq!([past, label], ["healed the links between n1, c1", "Heal"]);
+}
+
+#[test]
+fn two_groups_that_another_node_still_connects_are_a_cut() {
+    let scenario = templates::with_sites("primary-backup", &[("paris", 2), ("tokyo", 1), ("oslo", 1)]);
+    let (names, about) = (Names::of(&scenario), (netsplit_protocols::PRIMARY_BACKUP.about)());
+    let describe = |groups: [Vec<Endpoint>; 2], phrasing| {
+        step(&names, &about, &StepAction::Do(Action::Partition(groups.into())), phrasing)
+    };
+    let sites = [SiteId(1), SiteId(0)].map(|site| scenario.members(site));
+    assert_eq!(describe(sites, Phrasing::Label(&scenario)), "Cut Paris–Tokyo");
+    let mixed = [vec![N1.into()], vec![N2.into(), N3.into()]];
+    assert_eq!(describe(mixed.clone(), Phrasing::Label(&scenario)), "Cut links");
+    assert_eq!(describe(mixed, Phrasing::Past), "cut the links between n1 and n2, n3");
 }
 
 #[test]

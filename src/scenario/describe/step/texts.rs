@@ -9,6 +9,7 @@ texts! {
     healed(a, b) = "healed {a}–{b}";
     HEALED_ALL = "healed every link";
     healed_among(names) = "healed the links between {names}";
+    cut_between(one, other) = "cut the links between {one} and {other}";
     partitioned(groups) = "partitioned the network: {groups}";
     isolated(endpoint) = "isolated {endpoint}";
     rejoined(site) = "reconnected {site}";
@@ -88,6 +89,7 @@ texts! {
 pub(super) mod label {
     netsplit_texts::texts! {
         cut(a, b) = "Cut {a}–{b}";
+        CUT_LINKS = "Cut links";
         PARTITION = "Partition";
         HEAL = "Heal";
         isolate(name) = "Isolate {name}";
