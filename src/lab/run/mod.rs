@@ -3,6 +3,7 @@
 //! A run knows nothing of the features that display it. They keep their own state, and read the run.
 
 pub mod causes;
+pub mod changes;
 pub(crate) mod events;
 pub mod large_cluster;
 pub(crate) mod load_view;

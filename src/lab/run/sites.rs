@@ -45,7 +45,7 @@ impl Run {
 
     /// A site that is named after a city takes the name of the nearest free city when it is moved. The scenario keeps the
     /// old name. Also returns whether the site is far from that city.
-    fn site_name(&self, site: SiteId, at: Coordinates) -> (String, bool) {
+    pub(super) fn site_name(&self, site: SiteId, at: Coordinates) -> (String, bool) {
         let sites = &self.session.scenario().sites;
         let own = &sites[site.index()];
         if at == own.place || at.distance_km(own.place) < SAME_CITY_KM || City::find(&own.name).is_none() {

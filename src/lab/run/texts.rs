@@ -23,6 +23,17 @@ texts! {
     move_to(city) = "Move to {city}";
     near(city) = "near {city}";
 
+    moved_to(site, city) = "moved {site} to {city}";
+    cut(link) = "cut {link}";
+    cut_one_way(link) = "cut {link} in one direction";
+    healed(link) = "healed {link}";
+    changed_link(link) = "changed the link {link}";
+    set_load(rate) = "set the load to {rate} requests a second";
+    CHANGED_THE_LOAD = "changed the load";
+    dropped(message) = "dropped the {message}";
+    duplicated(message) = "duplicated the {message}";
+    held(message) = "held the {message}";
+
     seat(number) = "seat {number}";
     FREE = "free";
     SOLD = "sold";

@@ -1,0 +1,168 @@
+//! Groups the steps of a script into the changes that a person made, and describes them. One gesture can record many steps.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::fault_spans::is_one_drag;
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{Endpoint, SiteId};
+use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::{Span, Time};
+
+use super::load_view::total_rate;
+use super::{Run, texts};
+use crate::describe::{self, Names, Phrasing};
+use crate::units;
+
+/// Changes of the load that are closer together than this count as one, such as those of the arrow keys.
+const LOAD_PAUSE: Span = Span::from_s(1);
+
+/// One gesture, or one scripted fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// The time of its first step.
+    pub from: Time,
+    /// The time of its last step.
+    pub to: Time,
+    /// The index of its last step in the script.
+    pub step: usize,
+    /// How many steps it recorded.
+    pub steps: usize,
+}
+
+impl Run {
+    /// The changes of the whole script, in order, including those after the playhead.
+    pub fn changes(&self) -> Vec<Change> {
+        let played = self.session.played_scenario();
+        let mut changes: Vec<Change> = Vec::new();
+        for (index, step) in played.script.iter().enumerate().filter(|(_, step)| self.is_gesture(step)) {
+            match changes.last_mut() {
+                Some(last) if is_one_gesture(&played, last.step, step) => {
+                    *last = Change { to: step.at, step: index, steps: last.steps + 1, ..*last };
+                }
+                _ => changes.push(Change { from: step.at, to: step.at, step: index, steps: 1 }),
+            }
+        }
+        changes
+    }
+
+    /// Scripted requests are the workload. In the ticket shops, they are what the user did.
+    fn is_gesture(&self, step: &Step) -> bool {
+        match step.action {
+            StepAction::Do(Action::Operate(client, _) | Action::Ask(client, _)) => {
+                self.has_shops() && self.is_client_shown(client)
+            }
+            StepAction::Do(Action::Skip) => false,
+            _ => true,
+        }
+    }
+
+    /// Such as `moved Tokyo to Delhi`, with the names that the map showed when the change was made.
+    pub(crate) fn describe_change(&self, change: Change) -> String {
+        if !self.session.scenario().script[change.step].action.roles().is_empty() {
+            return self.session.describe_step(change.step);
+        }
+        let placed = self.session.scenario().placed_after(change.step);
+        let (step, mut names) = (&placed.script[change.step], self.names_before(change));
+        // A site's only node goes by the site's name, unless it is leaving that site.
+        if !matches!(step.action, StepAction::Do(Action::Relocate(..))) {
+            for node in &self.frame.nodes {
+                names.nodes[node.id.index()] = names.place(&placed, node.id.into()).to_owned();
+            }
+        }
+        self.describe_gesture(&placed, &names, step, change.steps > 1)
+            .unwrap_or_else(|| describe::step(&names, self.session.about(), &step.action, Phrasing::Past))
+    }
+
+    /// The map renames a site that is moved to another city.
+    fn names_before(&self, change: Change) -> Names {
+        let mut names = self.session.names().clone();
+        let mut gestures = self.session.scenario().script[..=change.step].iter().rev();
+        // Skips the change's own steps, so that a drag is named after where it began.
+        gestures.by_ref().filter(|step| self.is_gesture(step)).take(change.steps).for_each(drop);
+        let mut renamed = Vec::new();
+        for step in gestures {
+            if let StepAction::Do(Action::Site(site, SiteAction::Move(to))) = step.action
+                && !renamed.contains(&site)
+            {
+                names.sites[site.index()] = self.site_name(site, to).0;
+                renamed.push(site);
+            }
+        }
+        names
+    }
+
+    /// `None` where the step's own description says what the user did.
+    fn describe_gesture(
+        &self,
+        placed: &Scenario,
+        names: &Names,
+        step: &Step,
+        is_group: bool,
+    ) -> Option<String> {
+        let link = |sites: [SiteId; 2]| format!("{}–{}", names.site(sites[0]), names.site(sites[1]));
+        let of_cable = |a, b| cable(placed, a, b).filter(|_| is_group).map(link);
+        let message = || {
+            let (kind, [from, to]) = self.message_of(step)?;
+            Some(texts::message_from_to(kind, names.endpoint(from), names.endpoint(to)))
+        };
+        let action = match &step.action {
+            StepAction::Do(action) => action,
+            StepAction::SetLink { between: [a, b], .. } => return of_cable(*a, *b).map(texts::changed_link),
+            _ => return None,
+        };
+        match *action {
+            Action::Site(site, SiteAction::Move(to)) => {
+                let is_renamed = self.site_name(site, to).0 != names.site(site);
+                is_renamed.then(|| texts::moved_to(names.site(site), self.site_title(site, to)))
+            }
+            Action::Cut(a, b) => of_cable(a, b).map(texts::cut),
+            Action::CutOneWay(a, b) => of_cable(a, b).map(texts::cut_one_way),
+            Action::Heal(a, b) => of_cable(a, b).map(texts::healed),
+            // A click on the link between two sites is recorded as a partition.
+            Action::Partition(ref groups) => match (groups.len(), &placed.whole_sites(&groups.concat())?[..])
+            {
+                (1, &[a, b]) => Some(texts::healed(link([a, b]))),
+                (2, &[a, b]) if placed.whole_sites(&groups[0]).is_some() => Some(texts::cut(link([a, b]))),
+                _ => None,
+            },
+            Action::SetPace(..) if is_group => Some(
+                total_rate(&self.paces_before(step.at + Span(1)))
+                    .map_or(texts::CHANGED_THE_LOAD.to_owned(), |rate| texts::set_load(units::grouped(rate))),
+            ),
+            Action::DropMessage(_) => message().map(texts::dropped),
+            Action::DuplicateMessage(_) => message().map(texts::duplicated),
+            Action::HoldMessage(_) => message().map(texts::held),
+            _ => None,
+        }
+    }
+}
+
+/// Whether a step continues the gesture of the step with this index.
+fn is_one_gesture(scenario: &Scenario, earlier: usize, step: &Step) -> bool {
+    let before = &scenario.script[earlier];
+    // A gesture on the link between two sites acts on every link between their nodes and clients.
+    let is_one_cable = |[a, b]: [Endpoint; 2], [c, d]: [Endpoint; 2]| {
+        before.at == step.at && {
+            let placed = scenario.placed_after(earlier);
+            cable(&placed, a, b).is_some_and(|sites| cable(&placed, c, d) == Some(sites))
+        }
+    };
+    match (&before.action, &step.action) {
+        (StepAction::Do(Action::SetPace(..)), StepAction::Do(Action::SetPace(..))) => {
+            step.at.since(before.at) < LOAD_PAUSE
+        }
+        (&StepAction::Do(Action::Cut(a, b)), &StepAction::Do(Action::Cut(c, d)))
+        | (&StepAction::Do(Action::CutOneWay(a, b)), &StepAction::Do(Action::CutOneWay(c, d)))
+        | (&StepAction::Do(Action::Heal(a, b)), &StepAction::Do(Action::Heal(c, d)))
+        | (&StepAction::SetLink { between: [a, b], .. }, &StepAction::SetLink { between: [c, d], .. }) => {
+            is_one_cable([a, b], [c, d])
+        }
+        _ => is_one_drag(before, step),
+    }
+}
+
+/// The sites of two endpoints, in order. `None` unless they differ.
+fn cable(scenario: &Scenario, a: Endpoint, b: Endpoint) -> Option<[SiteId; 2]> {
+    let (a, b) = (scenario.site_of(a)?, scenario.site_of(b)?);
+    (a != b).then(|| [a.min(b), a.max(b)])
+}
