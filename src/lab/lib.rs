@@ -4,8 +4,8 @@
 //!
 //! 1. [`shell`] has [`Lab`], which owns the features and routes between them.
 //! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`load`], [`results`], [`follow`], [`views`],
-//!    [`charts`], [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`fault_search`], [`history_check`] and
-//!    [`jobs`]. `netsplit-lab-page` draws each one in a folder of the same name.
+//!    [`charts`], [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`unfinished`], [`fault_search`],
+//!    [`history_check`] and [`jobs`]. `netsplit-lab-page` draws each one in a folder of the same name.
 //! 3. The features share the [`workspace`], which holds one [`run`] or two, the clock and the [`page`]. They give long tasks
 //!    to a [`worker`].
 //!
@@ -34,6 +34,7 @@ pub mod sharding;
 pub mod share;
 pub mod shell;
 mod texts;
+pub mod unfinished;
 pub mod views;
 pub mod worker;
 pub mod workspace;

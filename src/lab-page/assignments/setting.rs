@@ -5,13 +5,14 @@ use netsplit_gradebook::assignment::guessing::TRIES;
 use netsplit_gradebook::assignment::marks::Mark;
 use netsplit_gradebook::assignment::part_name;
 use netsplit_gradebook::assignment::{Assignment, GOALS, Goal, Part, Terms, Trial, WORDS, puzzles};
-use netsplit_lab::assignments::{self, Marks};
+use netsplit_lab::assignments::Marks;
 use netsplit_lab::page::job_queue::Batch;
 use netsplit_lab::share::local_address_warning;
 use web_sys::HtmlInputElement;
 
 use super::student::to_copy;
 use super::{goals, texts};
+use crate::unfinished;
 use crate::widgets::buttons::{link, press};
 use crate::widgets::fields::typed;
 use crate::widgets::prelude::*;
@@ -51,9 +52,9 @@ fn Setting(HandleProps { handle }: &HandleProps) -> Html {
                     { press("task-preview", texts::SEE_AS_STUDENT, handle.press(|lab, _| lab.workspace.page.close_panel(&mut lab.workspace.out))) }
                     if !is_puzzle {
                         { link("task-puzzle", texts::ASSIGN_A_PUZZLE, handle.press(|lab, _| lab.assign_puzzle())) }
-                        { link("task-leave", texts::CLOSE_ASSIGNMENT, handle.press(|lab, _| assignments::leave(&mut lab.workspace))) }
                     }
                 </p>
+                { unfinished::alternatives(lab, handle) }
             </div>
         </div>
     }

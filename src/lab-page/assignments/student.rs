@@ -8,6 +8,7 @@ use netsplit_lab::page::job_queue::Batch;
 
 use super::{goals, texts};
 use crate::browser::platform;
+use crate::unfinished;
 use crate::widgets::buttons::{link, press};
 use crate::widgets::fields::words_field;
 use crate::widgets::prelude::*;
@@ -30,7 +31,14 @@ pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
                     if !assignment.terms.free.contains(&Part::Faults) { { " " }{ texts::FAULTS_DONT_COUNT } }</p>
             }
             { submission(lab, handle) }
-            <p class="small">{ link("task-edit", texts::EDIT_OR_GRADE, handle.press(|lab, _| lab.edit_assignment())) }</p>
+            { unfinished::alternatives(lab, handle) }
+            <p class="small exports">
+                { link("task-edit", texts::EDIT_OR_GRADE, handle.press(|lab, _| lab.edit_assignment())) }
+                // A puzzle has this button below its diagram.
+                if assignment.puzzle().is_none() && !lab.assignments.is_at_start(&lab.workspace) {
+                    { link("task-restart", texts::START_OVER, handle.press(|lab, _| lab.start_over())) }
+                }
+            </p>
         </section>
     }
 }

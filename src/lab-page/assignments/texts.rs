@@ -54,7 +54,6 @@ texts! {
     LINK_CHANGES = "Every edit changes the link, so copy it last.";
     SEE_AS_STUDENT = "See it as a student";
     ASSIGN_A_PUZZLE = "Assign a puzzle instead";
-    CLOSE_ASSIGNMENT = "Leave this assignment";
     PUZZLE = "Puzzle";
     puzzle_of_chapter(chapter, title) = "Chapter {chapter}: {title}";
     REQUIRE_PAR = "Require par, the fewest edits found";

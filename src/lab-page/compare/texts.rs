@@ -28,8 +28,8 @@ texts! {
     panels_show(side) = " The panels show {side}.";
     SAME_SO_FAR = " So far both runs are the same.";
     END_COMPARISON = "End the comparison";
-    KEEP_A = "Keep only A";
-    KEEP_B = "Keep only B";
+    KEEP_A = "End, keep A";
+    KEEP_B = "End, keep B";
 }
 
 pub(crate) const COMPARE_TAB: PanelTexts =

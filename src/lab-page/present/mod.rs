@@ -114,7 +114,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
                     { press("present-blank", texts::BLACK, handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))) }
                     { press("present-fullscreen", texts::FULL_SCREEN, handle.press(|lab, _| lab.workspace.out.push(Effect::FullScreen))) }
                 }
-                { button(Icon::CLOSE, if is_student { texts::OPEN_IN_THE_LAB } else { texts::STOP_PRESENTING }, "present-leave", false, handle.press(|lab, _| lab.present.leave(&mut lab.workspace))) }
+                { press("present-leave", texts::EXIT, handle.press(|lab, _| lab.present.leave(&mut lab.workspace))) }
             </div>
             // A caption takes the question's place above the answers.
             if (is_scene || present.has_bet() && lab.present.caption(&lab.workspace).is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }

@@ -14,8 +14,8 @@ texts! {
     BACK = "Back";
     BLACK = "Blank screen";
     FULL_SCREEN = "Full screen";
-    STOP_PRESENTING = "Stop presenting";
-    OPEN_IN_THE_LAB = "Open in the lab";
+    EXIT = "Exit";
+    DONE = "Done";
     UNBLANK = "The screen is blank. Show the presentation again";
     PRESENT_SAYS = "You ask a question, the class predicts, and the run shows the answer. Page Down continues, Page Up \
         goes back, B blanks the screen, and Escape exits.";

@@ -4,7 +4,7 @@ use gloo::events::EventListener;
 use gloo::utils::document;
 use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::present::STORED_SCREEN;
-use netsplit_lab::{Route, setup};
+use netsplit_lab::{Route, setup, unfinished};
 
 use super::{modules, texts};
 use crate::browser::platform;
@@ -19,6 +19,8 @@ pub(crate) struct Arrival {
     tool: Option<String>,
     /// The tab's stored presentation, if it may resume.
     presentation: Option<String>,
+    /// Whether the user asked for the lab itself, and gets the run that this tab had before.
+    is_return: bool,
 }
 
 impl Arrival {
@@ -47,6 +49,7 @@ impl Arrival {
         Self {
             hash: if is_tool && !is_resumed { String::new() } else { platform::hash() },
             presentation: platform::stored(STORED_SCREEN).filter(|stored| may_present && !stored.is_empty()),
+            is_return: is_resumed && !is_tool,
             tool: is_tool.then_some(asked),
         }
     }
@@ -67,11 +70,18 @@ impl Arrival {
         if preferences.stored_runs.number.is_none() {
             setup::examples::welcome(&mut lab.workspace, &self.hash);
         }
+        // The tools offer that run when they arrive, so the first screen doesn't wait for them.
+        let has_new_run = platform::stored(unfinished::STORED_NEW_RUN).is_some_and(|value| !value.is_empty());
+        if has_new_run && lab.page().route == Route::Lab {
+            lazy::wanted();
+        }
         let effects = lab.dispatch(To::A, &|lab, _| {
             let Some(tools) = tools else { return };
             (tools.add_to_lab)(lab);
             if let Some(tool) = &self.tool {
                 lab.open_address(tool, None);
+            } else if self.is_return {
+                (tools.arrive_outside_assignment)(lab);
             } else if let Some(stored) = self.presentation.as_ref().filter(|_| !preferences.is_part) {
                 (tools.resume_presentation)(lab, stored);
             }

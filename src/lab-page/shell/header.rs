@@ -1,4 +1,4 @@
-//! The lab's row below the site's header: the run's name, the examples, sharing, and a menu with the rest.
+//! The lab's row below the site's header: the run's name, the way out of a mode, the examples, sharing, and a menu with the rest.
 
 use netsplit_lab::page::site_address;
 use netsplit_lab::setup::topology;
@@ -6,6 +6,7 @@ use netsplit_lab::setup::topology;
 use super::texts;
 use crate::widgets::fields::name_field;
 use crate::widgets::icons::{Icon, button, icon};
+use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 use crate::widgets::select::example_menu;
 
@@ -22,6 +23,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 { name_field("title", texts::NAME_THIS_RUN, &lab.shown_run().session.scenario().title, handle.to(To::Each).enter(|lab, side, title| topology::retitle(&mut lab.workspace, side, &title))) }
             }
             <div class="tools">
+                { lazy::here().map(|tools| (tools.exit)(handle)).unwrap_or_default() }
                 if lab.page().has_tools() && lab.assignment().is_none() {
                     <label class="examples">{ texts::EXAMPLES }{ icon(Icon::EXPAND) }{ example_menu(lab, handle) }</label>
                 }
@@ -44,6 +46,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                         <button type="button" class="quiet question" data-control="help" title={texts::HELP_WITH_KEY} aria-label={texts::HELP}
                             onclick={handle.press(|lab, _| lab.workspace.page.help = !lab.page().help)}>{ "?" }</button>
                     </p>
+                    { lazy::here().map(|tools| (tools.changed_runs)(handle)).unwrap_or_default() }
                 </div>
             </div>
         </section>

@@ -5,6 +5,7 @@ pub(crate) mod announcer;
 pub(crate) mod arrival;
 pub(crate) mod dialogs;
 pub(crate) mod events;
+pub(crate) mod exit;
 pub(crate) mod frame_rate;
 pub(crate) mod texts;
 
@@ -180,6 +181,7 @@ impl Component for Shell {
         html! {
             <>
                 if !lab.page().is_embedded() { <Header handle={page.clone()} /> }
+                { lazy::here().map(|tools| (tools.unfinished_offer)(&page)).unwrap_or_default() }
                 if lab.present.is_on() || lab.present.is_preparing() { { lazy::show(|tools| tools.present, &page) } }
                 if route.is_page() { { notices() } }
                 if shares { { lazy::show(|tools| tools.share, &page) } }

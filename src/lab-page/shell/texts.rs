@@ -16,6 +16,11 @@ texts! {
     MORE = "More";
     NAME_THIS_RUN = "Name this run";
     EXAMPLES = "Examples";
+    LEAVE_ASSIGNMENT = "Leave assignment";
+    LEAVE_PUZZLE = "Leave puzzle";
+    LEAVE_GRADING = "Leave grading";
+    LEAVE_SCENE = "Leave scene";
+    BACK_TO_THE_LAB = "Back to the lab";
 
     TOOLS = "Tools";
     NODE_STATE = "Node state";

@@ -11,11 +11,11 @@ use crate::browser::platform;
 use crate::jobs::evidence;
 use crate::jobs::workers::Workers;
 use crate::present::views;
-use crate::shell::{dialogs, modules, panels};
+use crate::shell::{dialogs, exit, modules, panels};
 use crate::widgets::lazy::{self, Services, State, Tools};
 use crate::widgets::panel::view;
 use crate::widgets::prelude::*;
-use crate::{compare, follow, guided, history_check, present, share};
+use crate::{compare, follow, guided, history_check, present, share, unfinished};
 
 pub(crate) static TOOLS: Tools = Tools {
     panel: view::<panels::OpenPanel>,
@@ -26,6 +26,9 @@ pub(crate) static TOOLS: Tools = Tools {
     presentation: view::<views::PresentationView>,
     assignment: |handle| student::card(&handle.read(), handle),
     puzzle: view::<puzzle::PuzzlePage>,
+    exit: exit::button,
+    unfinished_offer: unfinished::offer_bar,
+    changed_runs: unfinished::changed_runs,
     read_submissions: files::read,
     diagram: view::<crate::views::spacetime::Diagram>,
     strip: view::<guided::Strip>,
@@ -44,6 +47,7 @@ pub(crate) static TOOLS: Tools = Tools {
         lab.add_teaching_tools();
         lab.load_storage(platform::stored);
     },
+    arrive_outside_assignment: Lab::arrive_outside_assignment,
     resume_presentation: |lab, stored| lab.present.resume_after_reload(&mut lab.workspace, stored),
     try_again: |lab, side| lab.retry_jobs(side),
     services: |handle| {

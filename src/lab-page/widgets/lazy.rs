@@ -27,6 +27,10 @@ pub(crate) struct Tools {
     pub(crate) presentation: View,
     pub(crate) assignment: View,
     pub(crate) puzzle: View,
+    /// The header's way out of a mode.
+    pub(crate) exit: View,
+    pub(crate) unfinished_offer: View,
+    pub(crate) changed_runs: View,
     pub(crate) read_submissions: fn(&Handle, Vec<web_sys::File>),
     /// The space-time diagram, in place of an embed's map.
     pub(crate) diagram: View,
@@ -44,6 +48,7 @@ pub(crate) struct Tools {
     pub(crate) new_lab: fn(&str, &str, &Preferences) -> Lab,
     /// Gives the lab the teaching tools, and loads their stored data. Calling it again reloads that data.
     pub(crate) add_to_lab: fn(&mut Lab),
+    pub(crate) arrive_outside_assignment: fn(&mut Lab),
     pub(crate) resume_presentation: fn(&mut Lab, &str),
     pub(crate) try_again: fn(&mut Lab, Side),
     pub(crate) services: fn(&Handle) -> Box<dyn Services>,

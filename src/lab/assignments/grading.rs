@@ -4,7 +4,7 @@ use netsplit_gradebook::files::Document;
 use netsplit_gradebook::{Class, Gradebook, Options, Site};
 use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
-use super::{Assignments, texts};
+use super::{Assignments, Origin, texts};
 use crate::page::effect::Effect;
 use crate::page::job_queue::Batch;
 use crate::page::outbox::{Outbox, Tone};
@@ -28,6 +28,21 @@ impl Assignments {
 
     pub fn has_submissions(&self) -> bool {
         !self.documents.is_empty()
+    }
+
+    /// Notes that the run that was just opened is a student's.
+    pub(crate) fn mark_as_submission(&mut self) {
+        self.origin = Origin::Submission;
+    }
+
+    pub(crate) fn shows_submission(&self) -> bool {
+        self.origin == Origin::Submission
+    }
+
+    /// Whether the open run came with an address while this tab has a class's submissions.
+    pub(crate) fn may_show_submission(&self) -> bool {
+        let has_class = self.has_submissions() || self.stored_submissions().is_some();
+        self.shows_submission() || self.origin == Origin::Address && has_class
     }
 
     /// `None` while the worker is still grading.

@@ -18,7 +18,7 @@ use netsplit_scenario::link::decode;
 use crate::page::Page;
 use crate::page::effect::Effect;
 use crate::page::job_queue::{Batch, JobQueue};
-use crate::page::outbox::{Outbox, Tone};
+use crate::page::outbox::{Offer, Outbox, Tone};
 use crate::page::route::Route;
 use crate::present::list::{self, Slide};
 use crate::workspace::Workspace;
@@ -29,6 +29,11 @@ pub struct Assignments {
     /// Kept when another run is opened, so that the Back button returns to its grades.
     assignment: Assignment,
     refusal: String,
+    /// How many addresses of assignments have been opened.
+    openings: u64,
+    /// Increases whenever the assignment, the student's texts or the puzzle's run change.
+    revision: u64,
+    origin: Origin,
 
     draft: Draft,
     /// The text stored under [`solving::DRAFT`].
@@ -36,6 +41,10 @@ pub struct Assignments {
     /// The run that was last sent for grading: its id, branch and edit revision.
     sent: Option<(u64, usize, u64)>,
     puzzle_openings: u32,
+    /// Whether the puzzle's diagram has yet to report the run that it was asked to load.
+    is_puzzle_loading: bool,
+    /// The link of the puzzle's run without any edits, if the diagram began with that run.
+    puzzle_start: Option<String>,
 
     /// The files and texts that the lecturer has loaded, and the students in them.
     documents: Vec<Document>,
@@ -45,6 +54,15 @@ pub struct Assignments {
     stored_answers: String,
 
     batches: [Marks; 3],
+}
+
+/// Where the open run came from.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Origin {
+    #[default]
+    Start,
+    Address,
+    Submission,
 }
 
 #[derive(Default)]
@@ -75,7 +93,10 @@ impl Assignments {
             Ok(assignment) => assignment,
             Err(why) => return workspace.out.notify(Tone::Bad, texts::link_unreadable(why)),
         };
-        workspace.page.mode.puzzle_run = None;
+        (workspace.page.mode.puzzle_run, self.is_puzzle_loading) = (None, false);
+        self.openings += 1;
+        self.origin = if run.is_some() { Origin::Address } else { Origin::Start };
+        workspace.out.dismiss(&|notice| notice.offer == Some(Offer::ReturnToAssignment));
         if assignment != self.assignment {
             self.assignment = assignment;
             (self.documents, self.class, self.options) = Default::default();
@@ -93,8 +114,17 @@ impl Assignments {
         self.recall(workspace);
     }
 
+    pub(crate) fn openings(&self) -> u64 {
+        self.openings
+    }
+
+    pub(crate) fn revision(&self) -> u64 {
+        self.revision
+    }
+
     /// Tells the rest of the lab about the assignment.
-    fn publish(&self, workspace: &mut Workspace) {
+    fn publish(&mut self, workspace: &mut Workspace) {
+        self.revision += 1;
         let start = decode(&self.assignment.start).ok();
         workspace.page.mode.rules = start.map(|start| (self.assignment.terms.clone(), start.scenario));
         workspace.page.mode.check_rules = Some(admitted);
@@ -184,11 +214,4 @@ impl Assignments {
         });
         [words.clone()].into_iter().chain(goals).collect()
     }
-}
-
-/// Closes the assignment, and keeps its run open.
-pub fn leave(workspace: &mut Workspace) {
-    workspace.page.mode.assignment = None;
-    workspace.page.panel = None;
-    workspace.push_history_entry();
 }

@@ -3,7 +3,7 @@
 use netsplit_gradebook::assignment::token::Token;
 use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
-use super::Assignments;
+use super::{Assignments, Origin};
 use crate::page::effect::Effect;
 use crate::page::job_queue::Batch;
 use crate::page::outbox::Outbox;
@@ -27,6 +27,7 @@ impl Assignments {
 
     pub fn change_draft(&mut self, out: &mut Outbox, change: impl FnOnce(&mut Draft)) {
         change(&mut self.draft);
+        self.revision += 1;
         let [name, explanation] =
             [&self.draft.name, &self.draft.explanation].map(|text| percent_encoded(text));
         self.stored_draft = format!("{} {name} {explanation}", self.assignment.code());
@@ -44,6 +45,31 @@ impl Assignments {
     pub fn own_token(&self) -> Option<String> {
         let own = self.batch(Batch::Own).marks.first().filter(|_| !self.draft.name.trim().is_empty())?;
         Some(Token::new(&self.draft.name, &own.link).explained(&self.draft.explanation).to_string())
+    }
+
+    /// The link of the run on the map, or in the puzzle's diagram.
+    pub(crate) fn open_link(&self, workspace: &Workspace) -> Option<String> {
+        match self.assignment.puzzle() {
+            Some(_) => workspace.page.mode.puzzle_run.clone(),
+            None => workspace.runs[Side::A].session.link().ok(),
+        }
+    }
+
+    /// Whether the open run is the one that every student starts with.
+    pub fn is_at_start(&self, workspace: &Workspace) -> bool {
+        match &workspace.page.mode.rules {
+            Some((_, start)) => start == workspace.runs[Side::A].session.scenario(),
+            None => workspace.page.mode.puzzle_run == self.puzzle_start,
+        }
+    }
+
+    /// Increases whenever an address or “Start over” has opened a run.
+    pub(crate) fn attempts_opened(&self) -> u64 {
+        self.openings + u64::from(self.puzzle_openings)
+    }
+
+    pub(crate) fn is_puzzle_loading(&self) -> bool {
+        self.is_puzzle_loading
     }
 
     /// Grades the open run if it has changed. Call it once per frame, except during a drag.
@@ -69,10 +95,18 @@ impl Assignments {
     pub fn open_puzzle_run(&mut self, workspace: &mut Workspace, run: Option<&str>) {
         workspace.page.mode.puzzle_run = run.map(str::to_owned);
         self.puzzle_openings += 1;
+        self.is_puzzle_loading = true;
+        if run.is_none() {
+            self.origin = Origin::Start;
+        }
     }
 
     /// Called when the puzzle's diagram has loaded a run, and after each edit.
     pub fn set_puzzle_run(&mut self, workspace: &mut Workspace, link: &str) {
+        if std::mem::take(&mut self.is_puzzle_loading) {
+            self.puzzle_start = workspace.page.mode.puzzle_run.is_none().then(|| link.to_owned());
+        }
+        self.revision += 1;
         workspace.page.mode.puzzle_run = Some(link.to_owned());
         self.grade_own(&mut workspace.out, link);
     }

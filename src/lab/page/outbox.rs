@@ -22,6 +22,10 @@ pub struct Notice {
 pub enum Offer {
     /// Undoes the removal that the notice reports.
     Undo,
+    /// Opens the assignment that the user has just left.
+    ReturnToAssignment,
+    /// Opens the run that the user changed on an earlier visit.
+    ContinueRun,
 }
 
 impl Offer {
@@ -29,6 +33,8 @@ impl Offer {
     pub fn label(self) -> (&'static str, &'static str) {
         match self {
             Self::Undo => ("undo-removal", texts::UNDO),
+            Self::ReturnToAssignment => ("task-return", texts::RETURN_TO_ASSIGNMENT),
+            Self::ContinueRun => ("continue-run", texts::CONTINUE_RUN),
         }
     }
 }

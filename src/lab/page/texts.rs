@@ -8,6 +8,8 @@ texts! {
     IMPOSSIBLE = "That can’t be done";
     and_more_problems(count) = " (and {count} more)";
     UNDO = "Undo";
+    RETURN_TO_ASSIGNMENT = "Return to it";
+    CONTINUE_RUN = "Continue that run";
 
     TELL_OWN = "only my actions";
     TELL_REMARKABLE = "my actions and any problems";

@@ -11,6 +11,8 @@ pub(super) struct TeachingTools {
     pub(super) open_presentation: fn(&mut Lab, &str, usize, Audience),
     /// Gets the assignment's code, the student's run, and whether that run is open already.
     pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
+    pub(super) return_to_assignment: fn(&mut Lab),
+    pub(super) continue_run: fn(&mut Lab),
     pub(super) tick: fn(&mut Lab),
     pub(super) track_request: fn(&mut Lab, &mut dyn FnMut() -> bool),
 }
@@ -23,9 +25,12 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     open_assignment: |lab, code, run, is_restored| {
         lab.assignments.open(&mut lab.workspace, code, run, is_restored);
     },
+    return_to_assignment: Lab::return_to_assignment,
+    continue_run: Lab::continue_latest_run,
     tick: |lab| {
         if !lab.is_holding() {
             lab.assignments.tick(&mut lab.workspace);
+            lab.keep_work();
         }
         lab.present.tick(&mut lab.workspace);
     },

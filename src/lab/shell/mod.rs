@@ -7,6 +7,7 @@
 mod actions;
 mod display;
 mod downloads;
+mod exits;
 mod following;
 mod frame;
 mod headline;
@@ -17,9 +18,12 @@ mod sharding_code;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod texts;
+mod unfinished_work;
 
 pub use self::downloads::Download;
 use self::downloads::{TEACHING_TOOLS, TeachingTools};
+pub use self::exits::Exit;
+use self::exits::LeftAssignment;
 use self::sharding_code::SHARDING;
 pub use self::sharding_code::provide_sharding;
 use crate::assignments::Assignments;
@@ -50,6 +54,7 @@ use crate::setup::Setup;
 use crate::setup::headline::Headline;
 use crate::sharding::actions::Sharding;
 use crate::share::Share;
+use crate::unfinished::Unfinished;
 use crate::views::Views;
 use crate::workspace::saved_runs::StoredRuns;
 use crate::workspace::{Event, Workspace};
@@ -74,6 +79,8 @@ pub struct Lab {
     pub guided: Guided,
     pub present: Present,
     pub assignments: Assignments,
+    left_assignment: Option<LeftAssignment>,
+    pub unfinished: Unfinished,
     pub fault_search: FaultSearch,
     pub history: History,
     pub jobs: Jobs,
@@ -184,6 +191,8 @@ impl Lab {
             guided: Guided::default(),
             present: Present::default(),
             assignments: Assignments::default(),
+            left_assignment: None,
+            unfinished: Unfinished::default(),
             fault_search: FaultSearch::default(),
             history: History::default(),
             jobs: Jobs::new(preferences.cores),

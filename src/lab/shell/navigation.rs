@@ -79,6 +79,7 @@ impl Lab {
             self.present.remember(&list);
         }
         self.assignments.load_storage(&mut self.workspace, stored);
+        self.load_unfinished(stored);
     }
 
     pub fn press_scene_button(&mut self, press: Press) {
@@ -130,7 +131,7 @@ impl Lab {
     }
 
     /// Without an open assignment, the panel asks for its link.
-    fn show_grading(&mut self) {
+    pub(super) fn show_grading(&mut self) {
         assignments::grading::show(&mut self.workspace);
         self.workspace.out.push(Effect::Show("grading"));
     }
@@ -138,6 +139,7 @@ impl Lab {
     /// Plays a student's run.
     pub fn open_submission(&mut self, link: &str) {
         self.go_to(&self.assignments.route(Some(link)));
+        self.assignments.mark_as_submission();
         let Workspace { clock, page, out, .. } = &mut self.workspace;
         clock.playing = !page.route.is_puzzle();
         if page.panel_height.is_full() {

@@ -8,6 +8,10 @@ impl Lab {
     pub fn accept(&mut self, offer: Offer) {
         self.workspace.out.dismiss(&|notice| notice.offer == Some(offer));
         match offer {
+            Offer::ReturnToAssignment => {
+                self.teaching_tools.map_or((), |tools| (tools.return_to_assignment)(self))
+            }
+            Offer::ContinueRun => self.teaching_tools.map_or((), |tools| (tools.continue_run)(self)),
             Offer::Undo => self.workspace.undo(),
         }
     }

@@ -15,7 +15,6 @@ use super::sharing::CopyButton;
 use super::texts;
 use crate::widgets::buttons::press;
 use crate::widgets::dom::use_drawn;
-use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 
 pub(super) fn view(lab: &Lab, handle: &Handle) -> Html {
@@ -76,7 +75,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
         <section class="share present-panel" ref={panel} role="dialog" tabindex="-1" aria-label={texts::PRESENT}>
             <div class="share-head">
                 <h2>{ texts::PRESENT }</h2>
-                { closer(Some("present-close"), handle.press(|lab, _| lab.present.toggle_preparing())) }
+                { press("present-close", texts::DONE, handle.press(|lab, _| lab.present.toggle_preparing())) }
             </div>
             <p class="exports">
                 { press("present-run", texts::PRESENT_RUN, handle.press(|lab, _| lab.present.start(&mut lab.workspace))) }

@@ -1,6 +1,7 @@
 //! Renders the whole page to HTML natively. Tests that need a browser are in `tests/browser`.
 
 pub(crate) mod driver;
+mod exits;
 mod hooks;
 
 use std::collections::BTreeMap;

@@ -40,6 +40,7 @@ mod sharding;
 mod share;
 mod shops;
 mod sites;
+mod unfinished_work;
 mod wear;
 
 pub(crate) const BASE: &str = "https://netsplit.example/";

@@ -1,0 +1,82 @@
+//! Offers unfinished work again: the bar below the header, and the lists of other attempts, drafts and runs.
+
+pub(crate) mod texts;
+
+use netsplit_lab::unfinished::{Kind, Work};
+
+use crate::widgets::buttons::{link, press};
+use crate::widgets::prelude::*;
+
+pub(crate) fn offer_bar(handle: &Handle) -> Html {
+    let lab = &*handle.read();
+    let Some(work) = lab.unfinished.offer() else { return Html::default() };
+    let (says, label, control) = if work.kind == Kind::Draft {
+        (texts::HAS_DRAFT, texts::CONTINUE_DRAFT, "continue-draft")
+    } else {
+        (texts::HAS_ATTEMPT, texts::CONTINUE_ATTEMPT, "continue-attempt")
+    };
+    html! {
+        <section class="unfinished-bar" aria-label={texts::UNFINISHED_WORK}>
+            <p><b>{ says }</b>{ " " }<span>{ summary(lab, work) }</span></p>
+            <button type="button" class="primary" data-control={control} onclick={resume(handle, work)}>{ label }</button>
+            { press("start-afresh", texts::START_AFRESH, handle.press(|lab, _| lab.unfinished.decline_offer())) }
+        </section>
+    }
+}
+
+/// The other attempts on the student's card, or the other drafts in the teacher's panel.
+pub(crate) fn alternatives(lab: &Lab, handle: &Handle) -> Html {
+    let works = lab.unfinished.alternatives();
+    let title = match works.first().map(|work| work.kind) {
+        Some(Kind::Attempt) => texts::other_attempts(works.len()),
+        Some(Kind::Draft) => texts::other_drafts(works.len()),
+        Some(Kind::Run) | None => return Html::default(),
+    };
+    html! {
+        <details class="unfinished-list" data-control="other-work">
+            <summary>{ title }</summary>
+            { for works.into_iter().map(|work| link("continue-work", summary(lab, work), resume(handle, work))) }
+        </details>
+    }
+}
+
+/// A part of the header's menu, which closes when a run is chosen.
+pub(crate) fn changed_runs(handle: &Handle) -> Html {
+    let lab = &*handle.read();
+    let runs = lab.unfinished.runs();
+    let entry = |work: &&Work| {
+        html! {
+            <button type="button" class="text" data-control="continue-work" popovertarget="more" popovertargetaction="hide"
+                onclick={resume(handle, work)}>{ work.summary.clone() }</button>
+        }
+    };
+    html! {
+        if !runs.is_empty() {
+            <div class="unfinished-list" role="group" aria-label={texts::CHANGED_RUNS}>
+                <b aria-hidden="true">{ texts::CHANGED_RUNS }</b>
+                { for runs.iter().map(entry) }
+            </div>
+        }
+    }
+}
+
+fn resume(handle: &Handle, work: &Work) -> Callback<MouseEvent> {
+    let work = work.clone();
+    handle.press(move |lab, _| {
+        lab.continue_work(&work);
+        // The pressed button is gone, so the work takes the focus.
+        let place = if lab.page().route.is_puzzle() { "puzzle" } else { "stage" };
+        lab.workspace.out.push(netsplit_lab::Effect::Show(place));
+    })
+}
+
+fn summary(lab: &Lab, work: &Work) -> String {
+    let Some(assignment) = lab.assignment().filter(|_| work.kind == Kind::Attempt) else {
+        return work.summary.clone();
+    };
+    let goals = match work.goals_met {
+        Some(met) => texts::goals_met(met, assignment.terms.goals.len()),
+        None => texts::NOT_CHECKED.to_owned(),
+    };
+    if work.summary.is_empty() { goals } else { format!("{}. {goals}", work.summary) }
+}

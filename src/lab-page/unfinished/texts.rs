@@ -1,0 +1,17 @@
+//! The texts of unfinished work.
+
+use netsplit_texts::texts;
+
+texts! {
+    UNFINISHED_WORK = "Unfinished work";
+    HAS_ATTEMPT = "You’ve worked on this before.";
+    CONTINUE_ATTEMPT = "Continue your attempt";
+    HAS_DRAFT = "You’ve edited an assignment before.";
+    CONTINUE_DRAFT = "Continue your draft";
+    START_AFRESH = "Start afresh";
+    other_attempts(count) = "Your other attempts ({count})";
+    other_drafts(count) = "Your other drafts ({count})";
+    CHANGED_RUNS = "Runs that you changed";
+    goals_met(met, all) = "Goals met: {met} of {all}";
+    NOT_CHECKED = "Goals not checked yet";
+}

@@ -1,0 +1,263 @@
+//! Unfinished work is offered again, and leaving a mode loses none of it. Each [`Tab`] shares the browser's storage.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+use netsplit_gradebook::assignment::token::Token;
+use netsplit_scenario::Scenario;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+
+use super::{page, settle};
+use crate::compare;
+use crate::page::effect::Effect;
+use crate::page::outbox::Offer;
+use crate::page::panels::Panel;
+use crate::run::side::Side;
+use crate::shell::{Exit, Lab, To};
+use crate::unfinished::{STORED, STORED_NEW_RUN};
+
+thread_local! {
+    static STORAGE: RefCell<BTreeMap<&'static str, String>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+fn stored(key: &str) -> Option<String> {
+    STORAGE.with_borrow(|storage| storage.get(key).cloned())
+}
+
+struct Tab {
+    lab: Lab,
+    can_store: bool,
+}
+
+impl Tab {
+    fn open(hash: &str) -> Self {
+        let mut tab = Self { lab: page(hash), can_store: true };
+        tab.does(|_| {});
+        tab
+    }
+
+    /// Performs an action after the news from other tabs, and then a frame.
+    fn does(&mut self, action: impl Fn(&mut Lab)) {
+        let mut effects = self.lab.dispatch(To::A, &|lab, _| {
+            lab.load_storage(stored);
+            action(lab);
+        });
+        effects.extend(self.lab.tick(20.0, &mut || true));
+        settle(&mut self.lab);
+        for effect in effects.into_iter().filter(|_| self.can_store) {
+            // The other keys belong to a single tab.
+            if let Effect::Store(key @ (STORED | STORED_NEW_RUN), value) = effect {
+                STORAGE.with_borrow_mut(|storage| storage.insert(key, value));
+            }
+        }
+    }
+
+    fn crash(&mut self, node: u16) -> Scenario {
+        self.does(|lab| assert!(lab.workspace.act(Side::A, Action::Crash(NodeId(node)))));
+        self.scenario()
+    }
+
+    fn scenario(&self) -> Scenario {
+        self.lab.run(Side::A).session.scenario().clone()
+    }
+
+    fn link(&self) -> String {
+        self.lab.run(Side::A).session.link().expect("it is short")
+    }
+
+    fn continues(&mut self) {
+        let work = self.lab.unfinished.offer().expect("there is an offer").clone();
+        self.does(|lab| lab.continue_work(&work));
+    }
+
+    fn offers(&self, offer: Offer) -> bool {
+        self.lab.workspace.out.notices().iter().any(|notice| notice.offer == Some(offer))
+    }
+}
+
+/// The students' link of an assignment with these instructions.
+fn assignment(words: &str) -> String {
+    let mut lab = page("#/open/assignment");
+    lab.assignments.change_terms(&mut lab.workspace, &|terms| words.clone_into(&mut terms.words));
+    lab.assignments.route(None).print()
+}
+
+/// The runs that a new tab can continue from this link, the latest first.
+fn attempts(link: &str) -> Vec<Scenario> {
+    let tab = Tab::open(link);
+    let runs = tab.lab.unfinished.alternatives().into_iter().map(|work| page(&work.address));
+    runs.map(|lab| lab.run(Side::A).session.scenario().clone()).collect()
+}
+
+#[test]
+fn an_attempt_is_offered_with_its_explanation_and_only_for_its_own_assignment() {
+    let link = assignment("First");
+    let mut first = Tab::open(&link);
+    assert!(first.lab.unfinished.offer().is_none() && stored(STORED).is_none());
+    first.crash(0);
+    let attempt = first.crash(1);
+    first.does(|lab| {
+        lab.assignments
+            .change_draft(&mut lab.workspace.out, |draft| draft.explanation = "Two down".to_owned());
+    });
+    assert!(Tab::open(&assignment("Second")).lab.unfinished.offer().is_none());
+
+    let mut later = Tab::open(&link);
+    assert!(later.lab.assignments.is_at_start(&later.lab.workspace));
+    later.continues();
+    assert_eq!(later.scenario(), attempt);
+    assert_eq!(later.lab.assignments.draft().explanation, "Two down");
+    assert!(later.lab.unfinished.offer().is_none() && later.lab.assignment().is_some());
+    let continued = later.crash(2);
+    assert_eq!(attempts(&link), [continued]);
+}
+
+#[test]
+fn a_slip_or_a_fresh_start_keeps_the_earlier_attempt() {
+    let link = assignment("Slips");
+    let attempt = Tab::open(&link).crash(0);
+    let mut later = Tab::open(&link);
+    let slip = later.crash(1);
+    later.continues();
+    assert_eq!(later.scenario(), attempt);
+    later.does(Lab::start_over);
+    later.does(|lab| lab.unfinished.decline_offer());
+    let fresh = later.crash(2);
+    assert_eq!(attempts(&link), [fresh, slip, attempt]);
+}
+
+#[test]
+fn two_tabs_that_continue_one_attempt_keep_both_results() {
+    let link = assignment("Tabs");
+    Tab::open(&link).crash(0);
+    let mut tabs = [Tab::open(&link), Tab::open(&link)];
+    tabs.iter_mut().for_each(Tab::continues);
+    let (first, second) = (tabs[0].crash(1), tabs[1].crash(2));
+    assert_eq!(attempts(&link), [second, first]);
+}
+
+#[test]
+fn a_submission_never_becomes_the_teachers_attempt() {
+    let link = assignment("Grading");
+    let mut student = Tab::open(&link);
+    student.can_store = false;
+    student.crash(1);
+    let mut teacher = Tab::open(&link);
+    let own = teacher.crash(0);
+    // A short solution is often the same as the teacher's.
+    for submission in [student.link(), teacher.link()] {
+        let token = Token::new("Mina", &submission).to_string();
+        teacher.does(|lab| lab.assignments.paste(&mut lab.workspace, token.clone()));
+        teacher.does(|lab| lab.open_submission(&submission));
+        teacher.does(|lab| lab.workspace.page.panel = None);
+        teacher.crash(2);
+    }
+    // The Back button, or a reload, opens a submission by its address.
+    teacher.does(|lab| lab.open_address(&format!("{link}/{}", student.link()), None));
+    teacher.crash(2);
+    assert_eq!(attempts(&link), [own]);
+}
+
+#[test]
+fn a_puzzle_is_offered_again_and_starting_over_keeps_it() {
+    let link = page("#/open/puzzle").assignments.route(None).print();
+    // The diagram reports any run as a link.
+    let mut runs = Tab { lab: page("#/lab"), can_store: false };
+    let start = runs.link();
+    runs.crash(0);
+    let edited = runs.link();
+    let report =
+        |tab: &mut Tab, run: &str| tab.does(|lab| lab.assignments.set_puzzle_run(&mut lab.workspace, run));
+
+    let mut first = Tab::open(&link);
+    report(&mut first, &start);
+    assert_eq!(stored(STORED), None);
+    report(&mut first, &edited);
+    first.does(|lab| lab.assignments.open_puzzle_run(&mut lab.workspace, None));
+    report(&mut first, &start);
+    assert!(first.lab.unfinished.offer().is_some());
+
+    let mut later = Tab::open(&link);
+    report(&mut later, &start);
+    later.continues();
+    assert_eq!(later.lab.assignments.puzzle_run(&later.lab.workspace).0, Some(edited.as_str()));
+}
+
+#[test]
+fn a_draft_is_offered_for_a_new_assignment_and_is_no_attempt() {
+    let mut teacher = Tab::open("#/open/assignment");
+    assert_eq!(stored(STORED), None);
+    for words in ["Surv", "Survive"] {
+        teacher.does(|lab| {
+            lab.assignments.change_terms(&mut lab.workspace, &|terms| words.clone_into(&mut terms.words));
+        });
+    }
+    let map = teacher.crash(0);
+    teacher.does(|lab| lab.workspace.page.panel = None);
+    assert_eq!(attempts(&teacher.lab.assignments.route(None).print()), []);
+
+    let mut later = Tab::open("#/open/assignment");
+    assert_eq!(later.lab.unfinished.alternatives().len(), 1);
+    later.continues();
+    assert_eq!(later.lab.assignment(), teacher.lab.assignment());
+    assert!(later.lab.page().is_open(Panel::ASSIGNMENT) && later.scenario() == map);
+}
+
+#[test]
+fn a_changed_run_is_offered_once_and_not_to_the_recipient_of_a_link() {
+    let mut first = Tab::open("#/lab");
+    assert!(first.lab.workspace.out.notices().is_empty() && stored(STORED).is_none());
+    let link = format!("#/lab/{}", first.link());
+    first.crash(0);
+    first.does(|lab| compare::start(&mut lab.workspace));
+    let changed = first.crash(1);
+    assert!(!Tab::open(&link).offers(Offer::ContinueRun));
+
+    let (mut second, third) = (Tab::open("#/lab"), Tab::open("#/lab"));
+    assert!(second.offers(Offer::ContinueRun) && !third.offers(Offer::ContinueRun));
+    assert_eq!(third.lab.unfinished.runs().len(), 1);
+    second.does(|lab| lab.accept(Offer::ContinueRun));
+    assert!(second.scenario() == changed && second.lab.is_comparing());
+}
+
+#[test]
+fn damaged_storage_is_harmless() {
+    let link = assignment("Damage");
+    let damaged = format!("\u{0}é nonsense\nattempt 7 1 {link}/3.cut-off   \nattempt 8");
+    STORAGE.with_borrow_mut(|storage| storage.insert(STORED, damaged));
+    let mut tab = Tab::open(&link);
+    tab.continues();
+    assert!(tab.lab.assignment().is_some() && tab.lab.assignments.is_at_start(&tab.lab.workspace));
+    let attempt = tab.crash(0);
+    assert_eq!(attempts(&link)[0], attempt);
+}
+
+#[test]
+fn leaving_an_assignment_keeps_the_run_and_offers_to_return_even_without_storage() {
+    for leave in [Lab::leave, Lab::arrive_outside_assignment] {
+        let mut tab = Tab { lab: page(&assignment("Exits")), can_store: false };
+        let attempt = tab.crash(0);
+        assert_eq!(tab.lab.exit(), Some(Exit::Assignment));
+        tab.does(leave);
+        assert!(tab.lab.exit().is_none() && tab.lab.assignment().is_none() && tab.scenario() == attempt);
+        assert!(tab.lab.workspace.address().is_some_and(|address| address.contains("#/lab/")));
+        assert!(tab.offers(Offer::ReturnToAssignment));
+        tab.crash(1);
+        tab.does(|lab| lab.accept(Offer::ReturnToAssignment));
+        assert!(tab.lab.assignment().is_some() && tab.scenario() == attempt);
+        assert!(tab.lab.run(Side::A).session.can_undo());
+    }
+}
+
+#[test]
+fn leaving_grading_shows_the_map_and_keeps_the_submissions() {
+    let mut tab = Tab::open(&assignment("Class"));
+    let token = Token::new("Mina", &tab.link()).to_string();
+    tab.does(|lab| lab.assignments.paste(&mut lab.workspace, token.clone()));
+    assert_eq!(tab.lab.exit(), Some(Exit::Grading));
+    tab.does(Lab::leave);
+    assert!(tab.lab.exit().is_none() && !tab.lab.page().panel_height.is_full());
+    tab.does(|lab| lab.accept(Offer::ReturnToAssignment));
+    assert!(tab.lab.page().is_open(Panel::GRADING) && tab.lab.assignments.has_submissions());
+}

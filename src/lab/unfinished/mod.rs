@@ -1,0 +1,148 @@
+//! Keeps unfinished work in the browser, and offers it again: attempts at assignments, drafts of assignments, and changed runs.
+//!
+//! All tabs share one list. Work is stored once the user has changed it, and then replaces only the entry that it grew from.
+//! So merely opening a link stores nothing, and a fresh start or a second tab adds an entry of its own.
+
+pub(crate) mod list;
+pub(crate) mod texts;
+
+pub use list::{Kind, Work};
+
+use crate::page::effect::Effect;
+use crate::page::outbox::{Offer, Outbox, Tone};
+
+/// The key of the list in the browser's storage.
+pub const STORED: &str = "netsplit.unfinished";
+/// The key of a value that isn't empty while the latest changed run hasn't been offered. The first screen reads only this.
+pub const STORED_NEW_RUN: &str = "netsplit.unfinished-run";
+
+#[derive(Default)]
+pub struct Unfinished {
+    /// The latest first.
+    list: Vec<Work>,
+    /// The counters that [`Self::is_outdated`] saw last.
+    counters: Option<[u64; 8]>,
+    tracked: Option<Open>,
+    /// The id of the entry that the next change replaces.
+    entry: Option<u64>,
+    offer: Option<Work>,
+}
+
+/// The work that is on the screen.
+pub(crate) struct Open {
+    pub(crate) work: Work,
+    /// Differs whenever the user has opened something, as opposed to changing what was open.
+    pub(crate) opening: u64,
+    pub(crate) run_id: u64,
+    /// A hash of everything that is worth storing again when it changes.
+    pub(crate) content: u64,
+    /// Whether it is what everyone starts with: an assignment's starting run, or a new assignment.
+    pub(crate) is_blank: bool,
+    /// Whether it is a student's submission, which is never stored, whatever the teacher does to it.
+    pub(crate) is_submission: bool,
+}
+
+impl Unfinished {
+    /// Loads the stored list, from the last visit or from another tab.
+    pub(crate) fn load(&mut self, stored: &str) {
+        self.list = list::read(stored);
+    }
+
+    /// Earlier work in place of the blank that was opened. It stays on offer while the user changes the blank, which may be a slip.
+    pub fn offer(&self) -> Option<&Work> {
+        self.offer.as_ref()
+    }
+
+    /// The work stays in the list.
+    pub fn decline_offer(&mut self) {
+        self.offer = None;
+    }
+
+    /// The other attempts at the open assignment, or the other drafts while the teacher edits one.
+    pub fn alternatives(&self) -> Vec<&Work> {
+        let Some(open) = self.tracked.as_ref().filter(|open| !open.is_submission) else { return Vec::new() };
+        let is_other = |work: &&Work| work.is_alternative_to(&open.work) && work.id != open.work.id;
+        self.list.iter().filter(is_other).collect()
+    }
+
+    /// The changed runs, except the open one.
+    pub fn runs(&self) -> Vec<&Work> {
+        let is_open =
+            |work: &Work| self.tracked.as_ref().is_some_and(|open| open.work.is(work.kind, work.id));
+        self.list.iter().filter(|work| work.kind == Kind::Run && !is_open(work)).collect()
+    }
+
+    pub(crate) fn find(&self, kind: Kind, id: u64) -> Option<&Work> {
+        self.list.iter().find(|work| work.is(kind, id))
+    }
+
+    /// Shows a notice about the latest changed run, which no later visit repeats.
+    pub(crate) fn offer_run(&self, out: &mut Outbox) {
+        if !self.runs().is_empty() {
+            out.offer(Tone::Plain, texts::HAS_CHANGED_RUN, Offer::ContinueRun);
+        }
+        out.push(Effect::Store(STORED_NEW_RUN, String::new()));
+    }
+
+    /// Whether it has seen any work yet, or the lack of it.
+    pub(crate) fn has_started(&self) -> bool {
+        self.counters.is_some()
+    }
+
+    /// Whether the counters differ from those of the last call. Encoding the open work is too slow for every frame.
+    pub(crate) fn is_outdated(&mut self, counters: [u64; 8]) -> bool {
+        self.counters.replace(counters) != Some(counters)
+    }
+
+    /// Whether this is other work than the last call of [`Self::track`] had, and not a change to it.
+    pub(crate) fn is_newly_opened(&self, open: &Open) -> bool {
+        self.tracked
+            .as_ref()
+            .is_none_or(|last| (last.work.kind, last.opening) != (open.work.kind, open.opening))
+    }
+
+    /// Stores the open work if the user has changed it.
+    pub(crate) fn track(&mut self, out: &mut Outbox, open: Option<Open>) {
+        let Some(mut open) = open else {
+            (self.tracked, self.entry, self.offer) = (None, None, None);
+            return;
+        };
+        let stored = self.find(open.work.kind, open.work.id).map(|work| (work.id, work.goals_met));
+        let is_new = self.is_newly_opened(&open);
+        match self.tracked.take().filter(|_| !is_new) {
+            None => {
+                self.entry = stored.map(|(id, _)| id);
+                let is_other = |work: &&Work| work.is_alternative_to(&open.work) && work.id != open.work.id;
+                let latest = self.list.iter().find(is_other);
+                self.offer = latest.filter(|_| open.is_blank && !open.is_submission).cloned();
+            }
+            Some(last) if last.is_submission => open.is_submission = true,
+            Some(last) => {
+                open.is_submission = false;
+                let is_attempt = open.work.kind == Kind::Attempt;
+                // Going back to the start, or to a whole new run, begins another attempt.
+                if is_attempt && (open.is_blank || open.run_id != last.run_id) {
+                    self.entry = stored.map(|(id, _)| id);
+                }
+                let is_empty = is_attempt && open.is_blank && open.work.explanation.is_empty();
+                let has_new_grade = open.work.goals_met.is_some()
+                    && stored.is_some_and(|(_, goals_met)| goals_met != open.work.goals_met);
+                if !is_empty && (open.content != last.content || has_new_grade) {
+                    self.store(out, open.work.clone());
+                }
+            }
+        }
+        self.tracked = Some(open);
+    }
+
+    /// Stores work in place of the entry that it grew from.
+    pub(crate) fn store(&mut self, out: &mut Outbox, work: Work) {
+        if let Some(id) = self.entry.replace(work.id) {
+            self.list.retain(|old| !(old.id == id && old.is_alternative_to(&work)));
+        }
+        if work.kind == Kind::Run {
+            out.push(Effect::Store(STORED_NEW_RUN, "new".to_owned()));
+        }
+        out.push(Effect::Store(STORED, list::add(&mut self.list, work)));
+    }
+}

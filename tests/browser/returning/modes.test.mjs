@@ -1,0 +1,69 @@
+// A student's attempt is offered again, and every mode has a way out that a laptop and a phone show.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+
+import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, linkOf } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
+
+const site = useSite();
+const TASK = readFileSync(new URL('../../../src/gradebook/tests/exports/task.txt', import.meta.url), 'utf8').trim().replace(/^[^#]*/, '');
+const SCENARIO = 'protocol = { name = "primary-backup" }\nnodes = [{ name = "n1" }, { name = "n2", x_km = 500 }]\nclients = [{ name = "Ada" }]';
+const SCREENS = { laptop: { viewport: { width: 1280, height: 720 } }, phone: { viewport: { width: 360, height: 640 }, touch: true } };
+
+journey('an attempt survives the header’s “Lab”, and the teacher’s link offers it in a new tab', async () => {
+  const page = await openPage(site.browser, site.url + TASK, { newcomer: true });
+  await page.waitForSelector('[data-solved]');
+  await expect(control(page, 'continue-attempt')).toHaveCount(0);
+  await page.locator('[data-link]').first().press('Enter');
+  await control(page, 'task-restart').waitFor();
+
+  await page.locator('.site-header [data-area="glossary/"]').click();
+  await page.locator('.site-header [data-area="lab/"]').click();
+  await page.locator('.examples').waitFor();
+  await control(page, 'task-return').click();
+  await control(page, 'task-restart').waitFor();
+
+  const later = await page.context().newPage();
+  await later.goto(site.url + TASK);
+  await waitForApp(later);
+  await expect(control(later, 'task-restart')).toHaveCount(0);
+  await control(later, 'continue-attempt').click();
+  await control(later, 'task-restart').waitFor();
+  await later.close();
+  await assertGood(page);
+  await closePage(page);
+});
+
+for (const [screen, options] of Object.entries(SCREENS)) {
+  test(`on a ${screen}, every mode has a way out that leads to the lab`, async () => {
+    const [run, locked] = [SCENARIO, `locked = ["move"]\n${SCENARIO}`].map((text) => linkOf(text, 500).replace(/.*#\/lab\//, '').split('?')[0]);
+    const modes = [
+      [TASK, 'task-leave'],
+      ['#/open/puzzle', 'task-leave'],
+      ['#/open/grading', 'task-leave'],
+      ['#/chapter/1/leader', 'scene-leave'],
+      ['#/history', 'page-leave'],
+      ['../validation/', 'page-leave'],
+      [`#/present/${run}~A~B`, 'present-leave'],
+      [`#/ask/${run}~A~B`, 'present-leave'],
+      ['#/open/lessons', 'present-close'],
+      [`#/compare/${run}/${run}`, 'keep-a'],
+      [`#/lab/${locked}`, 'unlock'],
+      [`#/lab/${run}?request=0`, 'follow-done'],
+    ];
+    for (const [address, name] of modes) {
+      const page = await openPage(site.browser, new URL(address, site.url).href, { newcomer: true, ...options });
+      const exit = control(page, name);
+      await expect(exit).toBeInViewport({ ratio: 1 });
+      assert.match(await exit.innerText(), /\w{4}|End/, name);
+      await exit.click();
+      await expect(exit).toHaveCount(0);
+      await page.locator('.examples').waitFor();
+      assertClean(page);
+      await closePage(page);
+    }
+  });
+}
