@@ -51,6 +51,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/present/phone",
     "lab/share",
     "lab/assignments",
+    "lab/unfinished",
     "lab/map-marks",
     "shards/tiles",
     "lab/map",

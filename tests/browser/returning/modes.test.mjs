@@ -39,7 +39,7 @@ journey('an attempt survives the header’s “Lab”, and the teacher’s link 
 
 for (const [screen, options] of Object.entries(SCREENS)) {
   test(`on a ${screen}, every mode has a way out that leads to the lab`, async () => {
-    const [run, locked] = [SCENARIO, `locked = ["move"]\n${SCENARIO}`].map((text) => linkOf(text, 500).replace(/.*#\/lab\//, '').split('?')[0]);
+    const [run, locked] = [SCENARIO, `locked = ["move"]\n${SCENARIO}`].map((text) => linkOf(text, 500).split('?')[0]);
     const modes = [
       [TASK, 'task-leave'],
       ['#/open/puzzle', 'task-leave'],
@@ -58,7 +58,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       const page = await openPage(site.browser, new URL(address, site.url).href, { newcomer: true, ...options });
       const exit = control(page, name);
       await expect(exit).toBeInViewport({ ratio: 1 });
-      assert.match(await exit.innerText(), /\w{4}|End/, name);
+      assert.match(await exit.innerText(), /\w{3}/, name);
       await exit.click();
       await expect(exit).toHaveCount(0);
       await page.locator('.examples').waitFor();

@@ -195,7 +195,7 @@ fn a_draft_is_offered_for_a_new_assignment_and_is_no_attempt() {
     }
     let map = teacher.crash(0);
     teacher.does(|lab| lab.workspace.page.panel = None);
-    assert_eq!(attempts(&teacher.lab.assignments.route(None).print()), []);
+    assert!(attempts(&teacher.lab.assignments.route(None).print()).is_empty());
 
     let mut later = Tab::open("#/open/assignment");
     assert_eq!(later.lab.unfinished.alternatives().len(), 1);
