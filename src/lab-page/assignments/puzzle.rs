@@ -104,7 +104,7 @@ fn Diagram(Props { handle, name, run, opening }: &Props) -> Html {
             <p class="puzzle-task">{ dialogue.render(&dialogue.current_beat().ask) }</p>
             <p class="exports">
                 <button type="button" data-control="puzzle-undo" disabled={!player.can_undo()} onclick={edit.reform(|_| Press::Undo)}>{ texts::UNDO }</button>
-                { press("puzzle-restart", texts::START_OVER, handle.press(|lab, _| lab.assignments.open_puzzle_run(&mut lab.workspace, None))) }
+                { press("puzzle-restart", texts::START_OVER, handle.press(|lab, _| lab.assignments.restart_puzzle(&mut lab.workspace))) }
             </p>
         </section>
     }

@@ -81,7 +81,7 @@ fn bookmark(Bookmark { at, caption: text }: &Bookmark, here: bool, handle: &Hand
                 <input type="text" maxlength="280" aria-label={texts::caption_at(when)} value={text.clone()}
                     onchange={handle.enter(move |lab, _, text| bookmarks::set_caption(&mut lab.workspace, at, &text))} />
             }) }
-            { button(Icon::CLOSE, texts::REMOVE_BOOKMARK, "drop-bookmark", false, handle.press(move |lab, _| bookmarks::set_caption(&mut lab.workspace, at, ""))) }
+            { button(Icon::DELETE, texts::REMOVE_BOOKMARK, "drop-bookmark", false, handle.press(move |lab, _| bookmarks::set_caption(&mut lab.workspace, at, ""))) }
         </li>
     }
 }
@@ -115,7 +115,7 @@ fn branch(lab: &Lab, branch: &Branch, depth: usize, handle: &Handle) -> Html {
                 <path d={format!("M{from:.1} 0V6H{to:.1}")} vector-effect="non-scaling-stroke" />
             </svg>
             <span class="small">{ words }</span>
-            if !here { { button(Icon::CLOSE, texts::DELETE_BRANCH, "drop-branch", false, drop) } }
+            if !here { { button(Icon::DELETE, texts::DELETE_BRANCH, "drop-branch", false, drop) } }
         </li>
     }
 }

@@ -38,7 +38,7 @@ texts! {
     NEXT_BOOKMARK = "Next (N)";
     BRANCHES = "Branches";
     NO_BRANCHES = "None yet. Fork the run (F) to try something different from this point without losing the original.";
-    BRANCHES_SAY = "Each branch has its own undo history.";
+    BRANCHES_SAY = "Each branch has its own actions and bookmarks.";
     caption_at(time) = "Caption at {time}";
     REMOVE_BOOKMARK = "Remove this bookmark";
     forked_at(time, changes) = "forked at {time}, {changes}";

@@ -86,6 +86,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
     let marks = lab.shown_run().marks();
     let mark_class = if marks.len() > MANY_MARKS { "mark faint" } else { "mark" };
     let words = units::speed(SPEEDS[speed]);
+    let (can_undo, can_redo) = (lab.workspace.can_undo(), lab.workspace.can_redo());
     let has_tools = lab.page().has_tools();
     let few =
         !lab.page().shows_all_controls() || lab.present.is_on() && !lab.present.showing().stops.is_empty();
@@ -135,12 +136,10 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     { button(Icon::FORK, texts::FORK_WITH_KEY, "fork", false, handle.to(To::Each).press(|lab, side| branches::fork(&mut lab.workspace, side))) }
                     { button(Icon::FLAG, texts::BOOKMARK_WITH_KEY, "bookmark", false, handle.press(|lab, _| bookmarks::begin(&mut lab.workspace))) }
                 }
-                if !few || lab.workspace.runs.can_undo() || lab.workspace.runs.can_redo() {
-                    <div class="history">
-                        { button(Icon::UNDO, texts::UNDO, "undo", !lab.workspace.runs.can_undo(), handle.press(|lab, _| lab.workspace.undo())) }
-                        { button(Icon::REDO, texts::REDO, "redo", !lab.workspace.runs.can_redo(), handle.press(|lab, _| lab.workspace.redo())) }
-                    </div>
-                }
+                <div class={if few && !can_undo && !can_redo { "history unused" } else { "history" }}>
+                    { button(Icon::UNDO, texts::UNDO, "undo", !can_undo, handle.press(|lab, _| lab.workspace.undo())) }
+                    { button(Icon::REDO, texts::REDO, "redo", !can_redo, handle.press(|lab, _| lab.workspace.redo())) }
+                </div>
                 if has_tools {
                     <button type="button" class="quiet" data-control="tools" aria-expanded={(!few).to_string()}
                         title={texts::ALL_CONTROLS_HINT} aria-label={texts::ALL_CONTROLS}

@@ -14,7 +14,7 @@ use super::menus;
 use super::tabs::{self, Tab};
 use crate::browser::diagram_input::keystroke;
 use crate::browser::pinch::ZOOM;
-use crate::browser::{platform, touch};
+use crate::browser::{double_click, platform, touch};
 use crate::widgets::handle::Request;
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
@@ -210,6 +210,7 @@ pub(crate) fn listeners(callback: &Callback<BrowserEvent>, handle: &Handle) -> V
     let mut listeners = vec![
         keys,
         navigated,
+        double_click::listener(),
         EventListener::new(&window(), "pagehide", move |_| {
             leaves();
             platform::store_last_run();

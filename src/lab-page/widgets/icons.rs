@@ -27,6 +27,7 @@ impl Icon {
     pub(crate) const EXPAND: Self = Self("M6 9l6 6 6-6");
     pub(crate) const START: Self = Self("M19 5v14l-7-7zM12 5v14l-7-7zM4 5v14");
     pub(crate) const CLOSE: Self = Self("M6 6l12 12M18 6 6 18");
+    pub(crate) const DELETE: Self = Self("M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13M10 11v5M14 11v5");
     pub(crate) const LOCK: Self = Self("M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4");
     pub(crate) const CROWN: Self = Self("M3 18V7l5 5 4-8 4 8 5-5v11z");
 }

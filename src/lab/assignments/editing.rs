@@ -6,16 +6,26 @@ use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_scenario::{Problem, Scenario};
 use netsplit_sim::time::Time;
 
-use super::Assignments;
+use super::{Assignments, texts};
 use crate::page::effect::Effect;
 use crate::page::route::Route;
+use crate::page::work::{Edit, Work};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
 impl Assignments {
     pub fn change_terms(&mut self, workspace: &mut Workspace, change: &dyn Fn(&mut Terms)) {
+        let (goals, words) = (self.assignment.terms.goals.len(), self.assignment.terms.words.clone());
         change(&mut self.assignment.terms);
+        if let Some(code) = workspace.page.mode.assignment.clone() {
+            let (from, to) = (Work::Assignment(code), Work::Assignment(self.assignment.code()));
+            let field = (self.assignment.terms.words != words).then_some((0, 0));
+            workspace.out.report_edit(Edit { from, to, field });
+        }
+        if self.assignment.terms.goals.len() < goals {
+            workspace.report_removal(texts::GOAL_REMOVED);
+        }
         self.refusal.clear();
         self.publish(workspace);
         self.regrade(workspace);
@@ -54,6 +64,7 @@ impl Assignments {
                 workspace.open_link(&start, true);
                 self.assignment.start = start;
                 self.change_terms(workspace, &|_| {});
+                workspace.report_removal(texts::START_REPLACED);
             }
             Err(problem) => workspace.out.report(&[problem]),
         }

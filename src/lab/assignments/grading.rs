@@ -9,6 +9,7 @@ use crate::page::effect::Effect;
 use crate::page::job_queue::Batch;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::panels::{Panel, PanelHeight};
+use crate::page::work::{Edit, Work};
 use crate::workspace::Workspace;
 
 /// The key under which this tab stores the submissions. The value is the assignment's code, and then a line for each document:
@@ -99,6 +100,7 @@ impl Assignments {
     }
 
     pub fn add_documents(&mut self, workspace: &mut Workspace, documents: &[Document]) {
+        let from = self.submissions();
         for document in documents {
             if !self.documents.contains(document) {
                 self.documents.push(document.clone());
@@ -106,6 +108,12 @@ impl Assignments {
         }
         show(workspace);
         self.choose_export(&mut workspace.out, self.class.chosen());
+        workspace.out.report_edit(Edit { from, to: self.submissions(), field: None });
+    }
+
+    fn submissions(&self) -> Work {
+        let stored = if self.has_submissions() { self.stored_answers.clone() } else { String::new() };
+        Work::Submissions { assignment: self.assignment.code(), stored }
     }
 
     /// Reads the submissions again as this kind of export. With `None`, the kind is recognised.
@@ -115,8 +123,16 @@ impl Assignments {
     }
 
     pub fn clear_submissions(&mut self, out: &mut Outbox) {
+        let from = self.submissions();
+        self.replace_submissions(out, String::new());
+        out.report_edit(Edit { from, to: self.submissions(), field: None });
+        out.report_removal(texts::SUBMISSIONS_CLEARED);
+    }
+
+    /// Unloads the submissions, and stores this text for [`Self::recall_submissions`].
+    pub(super) fn replace_submissions(&mut self, out: &mut Outbox, stored: String) {
         (self.documents, self.class, self.options.replaces_grades) = Default::default();
-        self.store(out, String::new());
+        self.store(out, stored);
         self.grade_class(out);
     }
 

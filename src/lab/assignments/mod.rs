@@ -4,6 +4,7 @@ pub(crate) mod editing;
 pub mod grading;
 pub mod solving;
 pub(crate) mod texts;
+mod undoing;
 
 use crate::worker::{Report, Task};
 use netsplit_gradebook::assignment::guessing::GUESSES;
@@ -109,6 +110,7 @@ impl Assignments {
             self.open_puzzle_run(workspace, run);
         } else if !is_restored {
             workspace.open_link(run.unwrap_or(&self.assignment.start), true);
+            workspace.forget_earlier_runs();
             workspace.out.dismiss(&|notice| notice.tone != Tone::Bad);
         }
         self.recall(workspace);

@@ -3,10 +3,11 @@
 use netsplit_gradebook::assignment::token::Token;
 use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
-use super::{Assignments, Origin};
+use super::{Assignments, Origin, texts};
 use crate::page::effect::Effect;
 use crate::page::job_queue::Batch;
 use crate::page::outbox::Outbox;
+use crate::page::work::{Edit, Work};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
@@ -101,13 +102,24 @@ impl Assignments {
         }
     }
 
+    pub fn restart_puzzle(&mut self, workspace: &mut Workspace) {
+        let work = |run| Work::Puzzle { assignment: self.assignment.code(), run };
+        if let Some(run) = workspace.page.mode.puzzle_run.take() {
+            workspace.out.report_edit(Edit { from: work(Some(run)), to: work(None), field: None });
+            workspace.report_removal(texts::PUZZLE_RESTARTED);
+        }
+        self.open_puzzle_run(workspace, None);
+    }
+
     /// Called when the puzzle's diagram has loaded a run, and after each edit.
     pub fn set_puzzle_run(&mut self, workspace: &mut Workspace, link: &str) {
         if std::mem::take(&mut self.is_puzzle_loading) {
             self.puzzle_start = workspace.page.mode.puzzle_run.is_none().then(|| link.to_owned());
         }
         self.revision += 1;
-        workspace.page.mode.puzzle_run = Some(link.to_owned());
+        if workspace.page.mode.puzzle_run.replace(link.to_owned()).is_some_and(|old| old != link) {
+            workspace.out.withdraw_undo();
+        }
         self.grade_own(&mut workspace.out, link);
     }
 }

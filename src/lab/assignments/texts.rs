@@ -8,5 +8,10 @@ texts! {
     YOUR_SOLUTIONS = "Your solutions";
     WHICH_SOLUTION = "All three solutions meet the goals. Whose writes are the slowest? And which site can each one afford to lose?";
 
+    GOAL_REMOVED = "Goal removed.";
+    START_REPLACED = "Students now start with the cluster on the map.";
+    SUBMISSIONS_CLEARED = "Submissions cleared.";
+    PUZZLE_RESTARTED = "The puzzle was reset.";
+
     NO_TOKEN_PASTED = "The pasted text has no token. A token begins with “netsplit:”.";
 }

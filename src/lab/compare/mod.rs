@@ -28,6 +28,7 @@ pub fn start(workspace: &mut Workspace) {
         return;
     }
     if let Some(b) = workspace.build(workspace.runs[Side::A].session.scenario().clone()) {
+        workspace.keep_runs_for_undo();
         workspace.compare_with(b);
         workspace.page.open_panel(Panel::COMPARE, &mut workspace.out);
         workspace.out.announce(texts::COMPARING);

@@ -189,7 +189,7 @@ fn a_gesture_on_either_map_is_applied_to_both_and_undone_on_both() {
         let at = lab.run(side).place_of(endpoint(2));
         assert_eq!(at, Position { x_km: 90, y_km: 90 }, "{side:?}");
     }
-    assert!(lab.workspace.runs.can_undo());
+    assert!(lab.workspace.can_undo());
     does(&mut lab, |lab| lab.undo());
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 1));
     does(&mut lab, |lab| lab.undo());
@@ -200,9 +200,10 @@ fn a_gesture_on_either_map_is_applied_to_both_and_undone_on_both() {
     // The next undo reverts the preset, which changed only B.
     lab.dispatch(To::A, &|lab, _| lab.workspace.undo());
     does(&mut lab, |lab| lab.undo());
-    assert!(!lab.workspace.runs.can_undo());
     let [a, b] = hashes(&mut lab);
     assert_eq!(a, b);
+    does(&mut lab, |lab| lab.undo());
+    assert!(!lab.is_comparing() && !lab.workspace.can_undo());
 }
 
 #[test]
@@ -223,7 +224,8 @@ fn a_drag_is_one_undo_on_both() {
     assert!(is_level(&mut lab));
     does(&mut lab, |lab| lab.undo());
     assert_eq!(steps(&mut lab), start);
-    assert!(!lab.workspace.runs.can_undo());
+    does(&mut lab, |lab| lab.undo());
+    assert!(!lab.is_comparing(), "the drag was the only step since the comparison started");
 }
 
 fn enter(lab: &mut Lab, control: &str, number: f64) {
@@ -387,6 +389,8 @@ fn both_runs_stay_in_lockstep_under_any_actions() {
     };
     let mut lab = comparing();
     make_b_differ(&mut lab);
+    // Undo would otherwise end the comparison.
+    lab.workspace.forget_earlier_runs();
     for _ in 0..250 {
         let node = NodeId(draw(4) as u16);
         let wish = draw(18);

@@ -11,7 +11,7 @@ use crate::page::outbox::Outbox;
 use crate::page::route::Route;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::workspace::Workspace;
+use crate::workspace::{Workspace, texts};
 
 pub(super) struct Shown {
     scenario: Scenario,
@@ -72,7 +72,9 @@ impl FaultSearch {
     pub fn return_to_own_run(&mut self, workspace: &mut Workspace) {
         let came_from = self.shown.as_ref().and_then(|shown| shown.came_from);
         if let Some(came_from) = came_from.filter(|_| self.can_return_to_own_run(workspace)) {
-            workspace.undo();
+            // The user may have renamed a branch or ended a comparison since.
+            while self.shows_failure(&workspace.runs[Side::A]) && workspace.undo_in_runs() {}
+            workspace.out.announce(texts::UNDONE);
             workspace.seek(Side::A, came_from);
         }
     }

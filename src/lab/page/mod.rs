@@ -12,6 +12,7 @@ pub mod menu_keys;
 pub mod outbox;
 pub mod panels;
 pub mod route;
+pub(crate) mod work;
 
 use netsplit_gradebook::assignment::{Part, Terms};
 use netsplit_scenario::Scenario;

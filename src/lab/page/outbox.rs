@@ -1,9 +1,10 @@
-//! Collects the output of an action: effects for the page to perform, and notices for the user.
+//! Collects the output of an action: effects for the page to perform, notices for the user, and edits to undo.
 
 use netsplit_scenario::Problem;
 
 use super::effect::Effect;
 use super::texts;
+use super::work::Edit;
 
 /// The most notices that are shown at the same time.
 const NOTICES: usize = 3;
@@ -57,6 +58,8 @@ pub struct Outbox {
     effects: Vec<Effect>,
     notices: Vec<Notice>,
     last_number: usize,
+    edits: Vec<Edit>,
+    has_offered_undo: bool,
 }
 
 impl Outbox {
@@ -97,6 +100,10 @@ impl Outbox {
     }
 
     fn show(&mut self, tone: Tone, text: String, offer: Option<Offer>) {
+        if offer == Some(Offer::Undo) {
+            self.withdraw_undo();
+            self.has_offered_undo = true;
+        }
         self.announce(text.clone());
         self.notices.retain(|notice| notice.text != text);
         if self.notices.len() >= NOTICES {
@@ -104,6 +111,35 @@ impl Outbox {
         }
         self.last_number += 1;
         self.notices.push(Notice { number: self.last_number, tone, text, offer });
+    }
+
+    /// Says what an action has removed, and offers to undo that.
+    pub(crate) fn report_removal(&mut self, text: &str) {
+        self.show(Tone::Plain, text.to_owned(), Some(Offer::Undo));
+    }
+
+    pub(crate) fn withdraw_undo(&mut self) {
+        self.dismiss(&|notice| notice.offer == Some(Offer::Undo));
+    }
+
+    /// Makes a change of the user's work undoable.
+    pub(crate) fn report_edit(&mut self, edit: Edit) {
+        if edit.from != edit.to {
+            self.edits.push(edit);
+        }
+    }
+
+    pub(crate) fn take_edits(&mut self) -> Vec<Edit> {
+        std::mem::take(&mut self.edits)
+    }
+
+    /// Whether a notice has offered Undo since the last call.
+    pub(crate) fn take_undo_offer(&mut self) -> bool {
+        std::mem::take(&mut self.has_offered_undo)
+    }
+
+    pub(crate) fn offers_undo(&self) -> bool {
+        self.notices.iter().any(|notice| notice.offer == Some(Offer::Undo))
     }
 
     /// Shows the first problem, and the number of the others.

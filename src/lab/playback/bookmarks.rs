@@ -17,8 +17,11 @@ pub fn begin(workspace: &mut Workspace) {
 
 /// Sets the caption of a bookmark. An empty one removes the bookmark.
 pub fn set_caption(workspace: &mut Workspace, at: Time, caption: &str) {
-    match workspace.runs[Side::A].session.bookmark(at, caption) {
-        Ok(()) if caption.trim().is_empty() => workspace.out.announce(texts::BOOKMARK_REMOVED),
+    let session = &mut workspace.runs[Side::A].session;
+    let exists = session.scenario().bookmarks.iter().any(|bookmark| bookmark.at == at);
+    match session.bookmark(at, caption) {
+        Ok(()) if caption.trim().is_empty() && !exists => {}
+        Ok(()) if caption.trim().is_empty() => workspace.report_removal(texts::BOOKMARK_REMOVED),
         Ok(()) => workspace.out.announce(texts::BOOKMARK_SAVED),
         Err(problem) => workspace.out.report(&[problem]),
     }

@@ -13,12 +13,19 @@ pub fn fork(workspace: &mut Workspace, side: Side) {
     if !workspace.allows(side, Lock::Time) {
         return;
     }
+    let old = workspace.branches.clone();
     if workspace.runs.is_comparing() {
         // In a comparison, both runs just drop their later script steps.
+        let revision = workspace.runs.edit_revision();
         workspace.runs[side].session.fork();
         workspace.invalidate(side);
-        workspace.out.announce(texts::BOTH_FORKED);
+        if workspace.runs.edit_revision() == revision {
+            workspace.out.announce(texts::BOTH_FORKED);
+        } else {
+            workspace.report_removal(texts::LATER_ACTIONS_REMOVED);
+        }
     } else if let Some(number) = workspace.branches.fork(&mut workspace.runs[side].session) {
+        workspace.keep_branches_for_undo(old);
         workspace.invalidate(side);
         workspace.out.notify(Tone::Good, texts::forked(number));
         // The list of branches shows that both are kept.
@@ -31,13 +38,19 @@ pub fn fork(workspace: &mut Workspace, side: Side) {
 }
 
 pub fn remove(workspace: &mut Workspace, number: usize) {
+    let old = workspace.branches.clone();
     if let Some(dropped) = workspace.branches.remove(number) {
-        workspace.out.announce(texts::branch_dropped(&dropped.name));
+        workspace.keep_branches_for_undo(old);
+        workspace.report_removal(&texts::branch_dropped(&dropped.name));
     }
 }
 
 pub fn rename(workspace: &mut Workspace, number: usize, name: &str) {
+    let old = workspace.branches.clone();
     workspace.branches.rename(number, name);
+    if workspace.branches.touched != old.touched {
+        workspace.keep_branches_for_undo(old);
+    }
 }
 
 pub fn switch(workspace: &mut Workspace, number: usize) {
@@ -45,13 +58,7 @@ pub fn switch(workspace: &mut Workspace, number: usize) {
         return;
     }
     workspace.end_comparison(Side::A);
-    match workspace.branches.switch(number, &mut workspace.runs[Side::A].session) {
-        Ok(name) => {
-            workspace.clock.playing = false;
-            workspace.invalidate(Side::A);
-            workspace.refit(Side::A);
-            workspace.out.announce(name);
-        }
-        Err(problems) => workspace.out.report(&problems),
+    if let Some(name) = workspace.open_branch(number) {
+        workspace.out.announce(name);
     }
 }

@@ -18,13 +18,14 @@ texts! {
     message(message, carried, arrival) = "{message}{carried}: {arrival}.";
     NOTHING_YET = "Nothing has happened yet.";
 
-    BOOKMARK_REMOVED = "Bookmark removed";
+    BOOKMARK_REMOVED = "Bookmark removed.";
     BOOKMARK_SAVED = "Bookmark saved";
     NO_LATER_BOOKMARK = "There is no later bookmark";
     NO_EARLIER_BOOKMARK = "There is no earlier bookmark";
 
     BOTH_FORKED = "Both runs were forked here";
+    LATER_ACTIONS_REMOVED = "Both runs were forked here, so their later actions were removed.";
     forked(number) = "Branch {number} starts here. The original run is kept.";
     too_many_branches(most) = "There can be at most {most} branches. Delete one first.";
-    branch_dropped(name) = "{name} deleted";
+    branch_dropped(name) = "Deleted “{name}”.";
 }

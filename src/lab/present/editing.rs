@@ -1,13 +1,17 @@
 //! Edits the list of slides for a presentation.
 
-use super::list::{self, RUNS, Slide};
+use super::list::{self, ANSWERS, RUNS, Slide};
 use super::{Present, STORED, texts, timing};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::Route;
+use crate::page::work::{Edit, Field};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
+
+/// A slide's title, question and answers.
+const TEXT_FIELDS: usize = 2 + ANSWERS;
 
 impl Present {
     pub fn toggle_preparing(&mut self) {
@@ -26,24 +30,35 @@ impl Present {
         own
     }
 
-    fn change_list(&mut self, out: &mut Outbox, change: impl FnOnce(&mut Vec<Slide>)) {
+    /// `change` returns the field that it was made in, if any. Returns false if the list is too long to be changed.
+    fn change_list(
+        &mut self,
+        out: &mut Outbox,
+        change: impl FnOnce(&mut Vec<Slide>) -> Option<Field>,
+    ) -> bool {
         let own = self.to_append();
         if own.len() + self.list.len() > RUNS {
-            return out.notify(Tone::Bad, texts::list_is_full(RUNS));
+            out.notify(Tone::Bad, texts::list_is_full(RUNS));
+            return false;
         }
-        change(&mut self.list);
+        let from = self.work();
+        let field = change(&mut self.list);
         self.list.extend(own);
         self.is_from_link = false;
         self.stored = list::write(&self.list);
         out.push(Effect::Store(STORED, self.stored.clone()));
+        out.report_edit(Edit { from, to: self.work(), field });
+        true
     }
 
     /// Appends a list that came from a link to the stored one.
     pub fn keep_linked_list(&mut self, out: &mut Outbox) {
         let linked_count = self.list.len();
-        self.change_list(out, |_| {});
-        if !self.is_from_link {
-            self.change_list(out, |list| list.rotate_left(linked_count));
+        if self.change_list(out, |_| None) {
+            self.change_list(out, |list| {
+                list.rotate_left(linked_count);
+                None
+            });
             (self.at, self.expanded) = (None, None);
             out.notify(Tone::Good, texts::LIST_KEPT);
         }
@@ -51,7 +66,24 @@ impl Present {
 
     /// Changes an entry. Another tab may have removed it meanwhile.
     pub fn change_entry(&mut self, out: &mut Outbox, index: usize, change: impl FnOnce(&mut Slide)) {
-        self.change_list(out, |list| list.get_mut(index).map_or((), change));
+        self.change_field(out, index, None, change);
+    }
+
+    /// Like [`Self::change_entry`], for a field of the slide's timing. Returns false if the change was refused.
+    pub(super) fn change_field(
+        &mut self,
+        out: &mut Outbox,
+        index: usize,
+        timing_field: Option<usize>,
+        change: impl FnOnce(&mut Slide),
+    ) -> bool {
+        self.change_list(out, |list| {
+            let slide = list.get_mut(index)?;
+            let old = slide.clone();
+            change(slide);
+            let field = timing_field.map(|field| TEXT_FIELDS + field).or(changed_text(&old, slide))?;
+            Some((index, field))
+        })
     }
 
     pub fn add_address(&mut self, out: &mut Outbox, address: Result<String, String>) {
@@ -68,7 +100,10 @@ impl Present {
                 let title = if entry.title.is_empty() { texts::untitled_run(runs + 1) } else { entry.title };
                 entry.title = list::shortened(&title);
                 out.announce(texts::is_listed(&entry.title));
-                self.change_list(out, |list| list.push(entry));
+                self.change_list(out, |list| {
+                    list.push(entry);
+                    None
+                });
                 self.expanded = Some(runs);
             }
             Err(problem) => out.notify(Tone::Bad, texts::cant_be_listed(&problem)),
@@ -101,13 +136,17 @@ impl Present {
             if index + 1 < list.len() {
                 list.swap(index, index + 1);
             }
+            None
         });
     }
 
     pub fn remove(&mut self, out: &mut Outbox, index: usize) {
-        if let Some(entry) = self.list.get(index) {
-            out.announce(texts::is_unlisted(entry.title.clone()));
-            self.change_list(out, |list| drop(list.remove(index)));
+        let remove = |list: &mut Vec<Slide>| {
+            list.remove(index);
+            None
+        };
+        if index < self.list.len() && self.change_list(out, remove) {
+            out.report_removal(texts::SLIDE_REMOVED);
             self.expanded = None;
         }
     }
@@ -136,4 +175,10 @@ impl Present {
     pub fn set_preparing(&mut self, preparing: bool) {
         (self.preparing, self.draft, self.shared) = (preparing, None, None);
     }
+}
+
+/// The number of the first text field in which two slides differ.
+fn changed_text(old: &Slide, new: &Slide) -> Option<usize> {
+    let words = [(&old.title, &new.title), (&old.question, &new.question)];
+    words.into_iter().chain(old.answers.iter().zip(&new.answers)).position(|(old, new)| old != new)
 }

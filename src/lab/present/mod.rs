@@ -12,6 +12,7 @@ pub mod sharing;
 pub mod shelf;
 pub(crate) mod texts;
 pub mod timing;
+mod undoing;
 pub mod views;
 
 use list::{ANSWERS, Hidden, Kind, Slide, View};

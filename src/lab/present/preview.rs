@@ -41,10 +41,16 @@ impl Present {
     /// Changes a slide's start or stops, and shows the moment that has changed.
     pub fn retime(&mut self, workspace: &mut Workspace, guided: &mut Guided, index: usize, change: &Change) {
         let Some(mut timing) = self.list.get(index).and_then(|slide| Timing::of(&slide.code)) else { return };
+        let stops = timing.stops().len();
         let moment = timing.apply(change);
-        match timing.code() {
-            Ok(code) => self.change_entry(&mut workspace.out, index, |slide| slide.code = code),
+        let is_done = match timing.code() {
+            Ok(code) => {
+                self.change_field(&mut workspace.out, index, change.field(), |slide| slide.code = code)
+            }
             Err(problem) => return workspace.out.notify(Tone::Bad, texts::cant_be_changed(problem)),
+        };
+        if is_done && timing.stops().len() < stops {
+            workspace.report_removal(texts::STOP_REMOVED);
         }
         if let Some(at) = moment {
             self.preview(workspace, guided, index, at);
@@ -84,8 +90,12 @@ impl Present {
         let index = Some(index).filter(|index| self.list.get(*index) == Some(&old));
         match index.or_else(|| self.list.iter().position(|slide| *slide == *old)) {
             Some(index) => {
-                out.announce(texts::slide_updated(&slide.title));
-                self.change_entry(out, index, |entry| *entry = slide);
+                let text = texts::slide_updated(&slide.title);
+                if slide == *old {
+                    out.announce(text);
+                } else if self.change_field(out, index, None, |entry| *entry = slide) {
+                    out.report_removal(&text);
+                }
                 self.expanded = Some(index);
             }
             None => self.add_slide(out, Ok(slide)),
@@ -94,7 +104,7 @@ impl Present {
     }
 }
 
-/// The Back button leads to the run that was open before.
+/// Undo and the Back button lead to the run that was open before.
 fn open_in_lab(workspace: &mut Workspace, guided: &mut Guided, slide: &Slide) {
     open_slide(workspace, guided, slide);
     workspace.out.push(Effect::Address(workspace.page.route.print()));

@@ -10,7 +10,8 @@ texts! {
     untitled_run(number) = "Slide {number}";
     is_listed(title) = "Added {title} to the list";
     cant_be_listed(problem) = "This can’t be added to the list: {problem}.";
-    is_unlisted(title) = "Removed {title} from the list";
+    SLIDE_REMOVED = "Slide removed.";
+    STOP_REMOVED = "Stop removed.";
     slide_updated(title) = "Saved the run to “{title}”.";
     CANT_BE_TIMED = "this slide has no run whose start or stops can be changed";
     cant_be_changed(problem) = "The slide wasn’t changed: {problem}.";

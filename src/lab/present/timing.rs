@@ -28,6 +28,18 @@ pub enum Change {
     RemoveStop(usize),
 }
 
+impl Change {
+    /// The number of the slider or text field that makes this change, again and again while it is used.
+    pub(super) fn field(&self) -> Option<usize> {
+        match self {
+            Self::Start(_) => Some(0),
+            Self::Stop(stop, _) => Some(2 * stop + 1),
+            Self::Caption(stop, _) => Some(2 * stop + 2),
+            Self::AddStop | Self::RemoveStop(_) => None,
+        }
+    }
+}
+
 pub struct Timing {
     /// One or two.
     pub(super) runs: Vec<SharedRun>,

@@ -17,7 +17,7 @@ pub fn can_reset(workspace: &Workspace) -> bool {
     is_free && is_own && steps.any(|step| step.at <= now && is_reset(&workspace.runs[Side::A], step))
 }
 
-/// Starts the run again without its faults. The browser's Back button leads to the old run.
+/// Starts the run again without its faults. Undo and the browser's Back button lead to the old run.
 pub fn reset(workspace: &mut Workspace) {
     let (mut scenario, speed) = (workspace.runs[Side::A].session.scenario().clone(), workspace.clock.speed);
     scenario.script.retain(|step| !is_reset(&workspace.runs[Side::A], step));
@@ -26,7 +26,7 @@ pub fn reset(workspace: &mut Workspace) {
         workspace.clock.speed = speed;
         workspace.warm_up();
         workspace.push_address();
-        workspace.out.announce(texts::WAS_RESET);
+        workspace.report_removal(texts::WAS_RESET);
     }
 }
 

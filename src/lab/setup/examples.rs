@@ -9,7 +9,7 @@ use crate::run::side::Side;
 use crate::workspace::Workspace;
 
 pub fn open(workspace: &mut Workspace, number: usize) {
-    // The browser's Back button returns to the previous run.
+    // Undo and the browser's Back button return to the previous run.
     if load(workspace, number) && workspace.page.route.is_lab() {
         workspace.push_address();
     }
@@ -19,8 +19,8 @@ pub fn open(workspace: &mut Workspace, number: usize) {
 pub(crate) fn open_by_id(workspace: &mut Workspace, id: &str) {
     match examples::ALL.iter().position(|example| example.id == id) {
         Some(number) => {
-            workspace.page.mode.assignment = None;
             load(workspace, number);
+            workspace.page.mode.assignment = None;
         }
         None => {
             workspace.out.notify(Tone::Bad, texts::no_such_example(id.chars().take(60).collect::<String>()));

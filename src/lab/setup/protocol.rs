@@ -56,7 +56,7 @@ fn report_switch(workspace: &mut Workspace, side: Side, before: &About, dropped:
         workspace.out.announce(texts::protocol_changed(title));
     } else {
         let steps = left_out(&workspace.runs[side].names, before, dropped);
-        workspace.out.notify(Tone::Plain, texts::protocol_changed_without(title, steps));
+        workspace.report_removal(&texts::protocol_changed_without(title, steps));
     }
     if had_flaw && workspace.runs[side].session.scenario().flaws().next().is_none() {
         workspace.out.notify(Tone::Plain, texts::FLAW_IS_OFF);

@@ -3,7 +3,6 @@
 use netsplit_scenario::model::{Revision, Scenario};
 
 use super::texts;
-use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
@@ -20,6 +19,6 @@ pub fn rerun_with_fixes(workspace: &mut Workspace, side: Side) {
     let scenario =
         Scenario { revision: Revision::CURRENT, ..workspace.runs[side].session.scenario().clone() };
     if workspace.edit_from_start(side, scenario) {
-        workspace.out.notify(Tone::Plain, texts::WHAT_WAS_FIXED);
+        workspace.report_removal(texts::WHAT_WAS_FIXED);
     }
 }

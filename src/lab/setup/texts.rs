@@ -10,7 +10,7 @@ texts! {
 
     protocol_changed(protocol) = "Now running {protocol}, on the same cluster with the same faults";
     protocol_changed_without(protocol, steps) = "Now running {protocol}. These steps applied only to the previous protocol, so they were \
-        removed: {steps}. Undo restores them.";
+        removed: {steps}.";
 
     opened(title) = "Opened: {title}";
     no_such_example(id) = "There is no example called “{id}”. Choose one under “Examples”.";
@@ -26,7 +26,7 @@ texts! {
     FLAW_IS_OFF = "The deliberate flaw is switched off.";
 
     WHAT_WAS_FIXED = "Rerun with these simulator bugs fixed: one node could depose a healthy primary, clients forgot the leader too \
-        early, and failure detectors raised false alarms after a pause or a clock jump. Undo brings back the old run.";
+        early, and failure detectors raised false alarms after a pause or a clock jump.";
 
     FAULT_RATE = "Fault rate";
     FAULT_RATE_HELP = "Faults of each kind per simulated minute. They start at random times.";

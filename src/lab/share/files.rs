@@ -8,7 +8,7 @@ use netsplit_sim::time::Time;
 use super::texts;
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
-use crate::page::outbox::{Outbox, Tone};
+use crate::page::outbox::{Offer, Outbox, Tone};
 use crate::page::route::Route;
 use crate::run::Run;
 use crate::units;
@@ -91,6 +91,11 @@ pub(crate) fn on_scenario_report(report: Report, out: &mut Outbox) -> Option<(St
 }
 
 pub(crate) fn confirm_opened(name: &str, out: &mut Outbox) {
+    let has_replaced_work = out.offers_undo();
     out.dismiss_all();
-    out.notify(Tone::Good, texts::file_is_open(name));
+    if has_replaced_work {
+        out.offer(Tone::Good, texts::file_is_open(name), Offer::Undo);
+    } else {
+        out.notify(Tone::Good, texts::file_is_open(name));
+    }
 }

@@ -3,6 +3,7 @@
 use super::{Lab, texts};
 use crate::page::outbox::Tone;
 use crate::page::route::{Audience, Tool};
+use crate::page::work::{Edit, Work};
 
 /// The shell reaches presentations, assignments and a request's trace only through these pointers, so that the first download
 /// doesn't contain them.
@@ -13,6 +14,7 @@ pub(super) struct TeachingTools {
     pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
     pub(super) return_to_assignment: fn(&mut Lab),
     pub(super) continue_run: fn(&mut Lab),
+    pub(super) revert: fn(&mut Lab, &Edit),
     pub(super) tick: fn(&mut Lab),
     pub(super) track_request: fn(&mut Lab, &mut dyn FnMut() -> bool),
 }
@@ -27,6 +29,12 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     },
     return_to_assignment: Lab::return_to_assignment,
     continue_run: Lab::continue_latest_run,
+    revert: |lab, edit| match (&edit.from, &edit.to) {
+        (Work::Slides { own: from, .. }, Work::Slides { own, linked }) => {
+            lab.present.revert(&mut lab.workspace.out, from, own, linked.as_deref());
+        }
+        (_, to) => lab.assignments.revert(&mut lab.workspace, to),
+    },
     tick: |lab| {
         if !lab.is_holding() {
             lab.assignments.tick(&mut lab.workspace);

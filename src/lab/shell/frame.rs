@@ -46,10 +46,10 @@ impl Lab {
             let workspace = &mut self.workspace;
             workspace.synchronize(Side::A);
             workspace.refresh(Side::B);
-            workspace.runs.record_undo_step();
             workspace.verify_pair();
         }
         self.deliver_events();
+        self.workspace.record_undo_step();
         self.workspace.out.take_effects()
     }
 

@@ -210,6 +210,7 @@ impl Lab {
             lab.open_address(hash, preferences.stored_runs.number);
         }
         lab.deliver_events();
+        lab.workspace.record_undo_step();
         lab
     }
 
@@ -228,7 +229,7 @@ impl Lab {
             self.workspace.synchronize(side);
             self.deliver_events();
         }
-        self.workspace.runs.record_undo_step();
+        self.workspace.record_undo_step();
         self.workspace.out.take_effects()
     }
 
@@ -265,6 +266,16 @@ impl Lab {
             for event in &events {
                 match event {
                     Event::Blocked(gesture) => self.guided.on_blocked_gesture(&mut self.workspace, gesture),
+                    Event::Reverted(edit) => {
+                        if let Some(tools) = self.teaching_tools {
+                            (tools.revert)(self, edit);
+                        }
+                    }
+                    Event::AssignmentReopened(code) => {
+                        if let Some(tools) = self.teaching_tools {
+                            (tools.open_assignment)(self, code, None, true);
+                        }
+                    }
                     Event::ClientClicked(client) => self.follow_request(Choice::Latest(*client)),
                     &Event::ReplicaDropped { side, key, from, to } => {
                         if let Some(code) = SHARDING.get() {
@@ -310,6 +321,8 @@ impl Lab {
             Event::Updated(_)
             | Event::Refit(_)
             | Event::Stepped(_)
+            | Event::Reverted(_)
+            | Event::AssignmentReopened(_)
             | Event::Blocked(_)
             | Event::ClientClicked(_)
             | Event::ReplicaDropped { .. } => {}

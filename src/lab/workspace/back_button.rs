@@ -9,8 +9,8 @@ use netsplit_sim::time::Time;
 use super::Workspace;
 use super::clock::FIRST_SEEK;
 use super::links::{Opening, PairOpening};
-use super::runs::Comparison;
 use super::saved_runs::{OPEN, SavedPair, SavedRun};
+use super::undo::history::{Direction, RunHistory};
 use crate::page::effect::Effect;
 use crate::page::route::Route;
 use crate::run::Run;
@@ -53,6 +53,7 @@ impl Workspace {
 
     /// Saves the open run, if it has any state that its address doesn't carry.
     fn save_open_run(&mut self) {
+        self.count_changes();
         let compared = self.save_b();
         let progress = std::mem::take(&mut self.scene);
         self.earlier_steps.clear();
@@ -68,27 +69,28 @@ impl Workspace {
         let has_playhead = progress.slug.is_none() && !self.page.route.is_chapter();
         let session = &self.runs[Side::A].session;
         let playhead = if has_playhead { session.seek_target() } else { Time::ZERO };
-        let is_own =
-            !is_borrowed && (session.can_undo() || session.can_redo() || session.horizon() > playhead);
+        let has_steps = session.can_undo() || session.can_redo() || !self.history.runs.is_empty();
+        let is_own = !is_borrowed && (has_steps || session.horizon() > playhead);
         if has_more || is_own {
-            let (kept, branches) = (session.save(), self.branches.clone());
-            self.saved.save(SavedRun { kept, branches, compared, progress, stored: false });
+            let (kept, branches, history) =
+                (session.save(), self.branches.clone(), self.history.runs.clone());
+            self.saved.save(SavedRun { kept, branches, compared, history, progress, stored: false });
         }
     }
 
     fn save_b(&self) -> Option<SavedPair> {
-        let Comparison { b, done, undone, .. } = self.runs.comparison.as_deref()?;
-        Some(SavedPair { kept: b.session.save(), done: done.clone(), undone: undone.clone() })
+        let [_, b] = self.runs.both()?;
+        let [done, undone] =
+            [Direction::Undo, Direction::Redo].map(|way| self.history.runs.session_counts(way));
+        Some(SavedPair { kept: b.session.save(), done, undone })
     }
 
-    fn restore_b(&mut self, saved: &SavedPair) {
+    fn restore_b(&mut self, saved: &SavedPair, is_stored: bool) {
         let Ok(session) = Session::restore(&saved.kept) else { return };
-        self.compare_with(Run::of(session));
-        if let Some(comparison) = &mut self.runs.comparison {
-            (comparison.done, comparison.undone) = (saved.done.clone(), saved.undone.clone());
+        self.reopen_b(Run::of(session));
+        if is_stored {
+            self.history.set_session_counts(self.branches.current, [&saved.done, &saved.undone]);
         }
-        self.invalidate(Side::B);
-        self.refit(Side::B);
     }
 
     /// Reopens the saved run with this id. Returns false if it is gone, and has to be opened from its address.
@@ -106,8 +108,9 @@ impl Workspace {
         self.store_run_id();
         self.install(Run::of(session), saved.branches);
         (self.scene, self.example, self.clock.playing) = (saved.progress, None, false);
+        self.history.runs = saved.history;
         if let Some(compared) = &saved.compared {
-            self.restore_b(compared);
+            self.restore_b(compared, saved.stored);
         }
         match (route, &saved.compared) {
             (Route::Run(code) | Route::Assignment(_, Some(code)), _) if saved.stored => {
@@ -118,7 +121,6 @@ impl Workspace {
                 let a = self.catch_up(Side::A, a, &saved.kept);
                 let b = self.catch_up(Side::B, b, &compared.kept);
                 self.synchronize(Side::A);
-                self.runs.record_undo_step();
                 self.expect_pair(a.zip(b).map(|(a, b)| PairOpening { until: [a.0, b.0], hash: [a.1, b.1] }));
             }
             _ => {}
@@ -163,6 +165,7 @@ impl Workspace {
             kept: self.runs[Side::A].session.save(),
             branches: std::mem::take(&mut self.branches),
             compared: self.save_b(),
+            history: RunHistory::default(),
             progress: state.1.clone(),
             stored: false,
         };

@@ -1,5 +1,7 @@
-//! The branches of a run. A fork keeps the run as it is and continues on a new branch. Each branch has its own script and undo
-//! history, and one of them is open. A link holds only the open one.
+//! The branches of a run. A fork keeps the run as it is and continues on a new branch. Each branch has its own script,
+//! and one of them is open. A link holds only the open one.
+
+use std::rc::Rc;
 
 use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
@@ -21,8 +23,8 @@ pub struct Branch {
     pub name: String,
     /// The branch that it was forked from, and when.
     pub from: Option<(usize, Time)>,
-    /// Its state when it was last open.
-    pub kept: SavedSession,
+    /// Its state when it was last open. The undo history's copies of the branches share it.
+    pub kept: Rc<SavedSession>,
 }
 
 /// All branches; empty if the run was never forked.
@@ -43,15 +45,15 @@ impl Branches {
         }
         if self.all.is_empty() {
             let name = texts::FIRST_RUN.to_owned();
-            self.all.push(Branch { number: 0, name, from: None, kept: session.save() });
+            self.all.push(Branch { number: 0, name, from: None, kept: Rc::new(session.save()) });
         } else if let Some(branch) = self.find(self.current) {
-            branch.kept = session.save();
+            branch.kept = Rc::new(session.save());
         }
         session.fork();
         self.touched += 1;
         let number = self.all.iter().map(|branch| branch.number + 1).max().unwrap_or(0);
         let from = Some((self.current, session.now()));
-        self.all.push(Branch { number, name: texts::branch(number), from, kept: session.save() });
+        self.all.push(Branch { number, name: texts::branch(number), from, kept: Rc::new(session.save()) });
         self.current = number;
         Some(number)
     }
@@ -62,10 +64,10 @@ impl Branches {
 
     pub fn switch(&mut self, number: usize, session: &mut Session) -> Result<String, Vec<Problem>> {
         if let Some(branch) = self.find(self.current) {
-            branch.kept = session.save();
+            branch.kept = Rc::new(session.save());
         }
         let branch = self.find(number).ok_or_else(Vec::new)?;
-        *session = Session::restore(&branch.kept)?;
+        *session = Session::restore(&branch.kept)?.with_thinning();
         let name = branch.name.clone();
         self.current = number;
         self.touched += 1;
@@ -144,7 +146,7 @@ impl Branches {
             let is_in_order = all.last().is_none_or(|last| last.number < number)
                 && from.is_none_or(|(from, _)| all.iter().any(|branch| branch.number == from));
             let name = Some(shortened(words.next()?)).filter(|name| is_in_order && !name.is_empty())?;
-            all.push(Branch { number, name, from, kept });
+            all.push(Branch { number, name, from, kept: Rc::new(kept) });
         }
         if all.is_empty() {
             return Some(Self::default());

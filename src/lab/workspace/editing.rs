@@ -1,13 +1,12 @@
-//! Changes a run: actions at the playhead, edits of the scenario, and undo. In a comparison, a gesture goes to both runs.
+//! Changes a run: actions at the playhead, and edits of the scenario. In a comparison, a gesture goes to both runs.
 
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::action::Action;
 
 use super::clock::SEEK;
 use super::locks::lock_of;
-use super::runs::Comparison;
 use super::{Event, Workspace, texts};
-use crate::page::outbox::{Offer, Tone};
+use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units;
@@ -152,6 +151,7 @@ impl Workspace {
         if scenario == *self.runs[side].session.scenario() {
             return true;
         }
+        let loses_steps = scenario.script.len() < self.runs[side].session.scenario().script.len();
         if !self.edit(side, scenario) {
             return false;
         }
@@ -159,46 +159,9 @@ impl Workspace {
         if !run.is_at_start() || run.session.is_replaying() {
             self.out.announce(texts::changed_from_the_start(units::playhead(run.session.seek_target())));
         }
-        true
-    }
-
-    /// Call it after an edit that removed some of the user's work. It shows `text` in a notice that offers Undo.
-    pub fn report_removal(&mut self, text: &str) {
-        self.out.offer(Tone::Plain, text, Offer::Undo);
-    }
-
-    pub fn undo(&mut self) {
-        if !self.page.route.is_chapter() && self.step_history(true) {
-            self.out.announce(texts::UNDONE);
+        if loses_steps {
+            self.report_removal(texts::ACTIONS_REMOVED);
         }
-    }
-
-    pub fn redo(&mut self) {
-        if self.step_history(false) {
-            self.out.announce(texts::REDONE);
-        }
-    }
-
-    /// Undoes or redoes one step, in both runs of a comparison. Returns false if there is none.
-    pub(crate) fn step_history(&mut self, undoes: bool) -> bool {
-        let step: fn(&mut Session) -> bool = if undoes { Session::undo } else { Session::redo };
-        let Some(comparison) = &mut self.runs.comparison else {
-            let has_changed = step(&mut self.runs[Side::A].session);
-            if has_changed {
-                self.invalidate(Side::A);
-            }
-            return has_changed;
-        };
-        let Comparison { done, undone, .. } = &mut **comparison;
-        let (from, to) = if undoes { (done, undone) } else { (undone, done) };
-        let Some(counts) = from.pop() else { return false };
-        to.push(counts);
-        for (side, count) in Side::BOTH.into_iter().zip(counts) {
-            if (0..count).filter(|_| step(&mut self.runs[side].session)).count() > 0 {
-                self.invalidate(side);
-            }
-        }
-        self.synchronize(Side::A);
         true
     }
 }

@@ -3,7 +3,6 @@
 use netsplit_scenario::{Problem, Session};
 use netsplit_sim::time::Time;
 
-use super::branches::Branches;
 use super::clock::{FIRST_SEEK, SEEK};
 use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
@@ -58,8 +57,7 @@ impl Workspace {
     pub(crate) fn open_link(&mut self, code: &str, is_back: bool) {
         match Session::open(code) {
             Ok((session, until, hash)) => {
-                self.archive_run();
-                self.install(Run::of(session), Branches::default());
+                self.open_run(Run::of(session), is_back);
                 self.play_link(until, hash, is_back);
             }
             Err(problems) => {
@@ -120,9 +118,9 @@ impl Workspace {
         };
         if has_a && self.runs[Side::A].session.edit(a.scenario().clone()).is_ok() {
             self.invalidate(Side::A);
+            self.keep_runs_for_undo();
         } else {
-            self.archive_run();
-            self.install(Run::of(a), Branches::default());
+            self.open_run(Run::of(a), has_a);
         }
         self.example = None;
         (self.clock.playing, self.clock.rebuilding) = (false, true);

@@ -19,18 +19,28 @@ const SHORTEST: Span = Span(1_000);
 impl Workspace {
     /// Opens a second run beside run A, at the same instant.
     pub(crate) fn compare_with(&mut self, b: Run) {
+        self.count_changes();
         self.runs.start_comparison(b);
+        self.restart_count();
         self.events.push(Event::ComparisonStarted);
         self.page.panel = Some(Panel::COMPARE);
         self.synchronize(Side::A);
     }
 
-    /// Ends the comparison. The Back button leads to it.
+    /// Like [`Self::compare_with`], for a run that has a past.
+    pub(super) fn reopen_b(&mut self, b: Run) {
+        self.compare_with(b);
+        self.invalidate(Side::B);
+        self.refit(Side::B);
+    }
+
+    /// Ends the comparison. Undo and the Back button lead to it.
     pub fn end_comparison(&mut self, keep: Side) {
         if !self.runs.is_comparing() {
             return;
         }
         self.archive_run();
+        self.keep_runs_for_undo();
         self.drop_comparison(keep);
         if keep == Side::B {
             self.events.push(Event::KeptB);
@@ -38,11 +48,12 @@ impl Workspace {
             self.refit(Side::A);
         }
         self.push_address();
-        self.out.announce(texts::comparison_ended(keep.letter()));
+        self.report_removal(&texts::comparison_ended(keep.letter()));
     }
 
     pub(super) fn drop_comparison(&mut self, keep: Side) {
         self.runs.end_comparison(keep);
+        self.restart_count();
         self.clock.paused_by = self.clock.paused_by.filter(|side| *side == keep).map(|_| Side::A);
         self.page.panel.take_if(|panel| *panel == Panel::COMPARE);
     }

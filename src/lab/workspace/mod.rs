@@ -1,7 +1,7 @@
 //! The state that all features share: the open runs, the clock that plays them, and the page around them.
 //!
-//! Features change a run only through the [`Workspace`]: `editing` for changes, `links` to open an address, and
-//! `back_button` for the runs that were open before. The workspace knows no feature. It queues an [`Event`] when
+//! Features change a run only through the [`Workspace`]: `editing` for changes, `undo` to revert them, `links` to open an
+//! address, and `back_button` for the runs that were open before. The workspace knows no feature. It queues an [`Event`] when
 //! something happens that features have to react to, and [`Lab`](crate::Lab) delivers it.
 
 mod back_button;
@@ -16,6 +16,7 @@ mod rules;
 pub mod runs;
 pub mod saved_runs;
 pub(crate) mod texts;
+mod undo;
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::{Scenario, Session};
@@ -28,6 +29,7 @@ use crate::examples;
 use crate::page::Page;
 use crate::page::outbox::Outbox;
 use crate::page::panels::PanelHeight;
+use crate::page::work::Edit;
 use crate::run::Run;
 use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
@@ -36,6 +38,7 @@ use clock::{Clock, SEEK};
 use earlier_step::EarlierStep;
 use runs::Runs;
 use saved_runs::{SavedRuns, SceneProgress, StoredRuns};
+use undo::history::History;
 
 /// Virtual milliseconds per second. At a lower speed, timers take too long to fire.
 const SLOWEST_MS: f64 = 20.0;
@@ -63,6 +66,10 @@ pub(crate) enum Event {
     ScreenCleared,
     /// The address changed.
     Navigated,
+    /// An undo or a redo asks a feature to make this edit.
+    Reverted(Box<Edit>),
+    /// An undo or a redo has brought back a run of the assignment with this code.
+    AssignmentReopened(String),
     /// A guided scene blocked a gesture. It may be the one that the scene is waiting for.
     Blocked(Action),
     /// The user clicked a client on the map, to follow its latest request.
@@ -88,6 +95,7 @@ pub struct Workspace {
     /// The steps of that scene that the user can go back to. They aren't saved.
     pub(crate) earlier_steps: Vec<EarlierStep>,
     saved: SavedRuns,
+    history: History,
     /// A scene's run that continues in the lab, with its edit revision. It becomes the lab's own run once it is changed.
     borrowed: Option<(u64, u64)>,
     opening: Option<links::Opening>,
@@ -115,6 +123,7 @@ impl Workspace {
             scene: SceneProgress::default(),
             earlier_steps: Vec::new(),
             saved: SavedRuns::new(stored),
+            history: History::default(),
             borrowed: None,
             opening: None,
             undo_group: 0,
@@ -237,17 +246,30 @@ impl Workspace {
         self.refresh(side);
     }
 
-    /// Starts a new run, and saves the old one for the Back button. Returns false if the scenario is invalid.
+    /// Starts a new run, and keeps the old one for Undo and the Back button. Returns false if the scenario is invalid.
     pub(crate) fn load(&mut self, scenario: Scenario) -> bool {
         let Some(run) = self.build(scenario) else { return false };
-        self.archive_run();
-        self.install(run, Branches::default());
+        self.open_run(run, false);
         true
     }
 
-    /// Like [`Self::load`], but discards the old run.
+    /// `is_back`: the user is returning to this run, and so expects to leave the other one.
+    fn open_run(&mut self, run: Run, is_back: bool) {
+        let is_removal = !is_back && self.page.has_tools() && self.has_work();
+        self.archive_run();
+        self.keep_runs_for_undo();
+        self.install(run, Branches::default());
+        if is_removal {
+            self.report_removal(texts::RUN_REPLACED);
+        }
+    }
+
+    /// Like [`Self::load`], but discards the old run and its undo history.
     pub(crate) fn replace(&mut self, scenario: Scenario) -> bool {
-        self.build(scenario).map(|run| self.install(run, Branches::default())).is_some()
+        let Some(run) = self.build(scenario) else { return false };
+        self.install(run, Branches::default());
+        self.forget_earlier_runs();
+        true
     }
 
     /// Reports the problems of an invalid scenario.
@@ -259,6 +281,7 @@ impl Workspace {
         self.drop_comparison(Side::A);
         (self.watched, self.is_key_chosen) = (run.first_key(), false);
         self.runs[Side::A] = run;
+        self.restart_count();
         (self.branches, self.opening, self.clock.paused_by) = (branches, None, None);
         // A request for reduced motion counts as Pause, until the user plays this run.
         self.clock.stays_paused = self.page.reduced_motion;

@@ -44,12 +44,6 @@ pub(super) struct Comparison {
     chosen: Sides,
     /// How far both runs play before they wait for each other.
     pub(super) chunk: Span,
-    /// How many changes of each run one undo reverts, the latest last.
-    pub(super) done: Vec<[u64; 2]>,
-    /// The same for redo.
-    pub(super) undone: Vec<[u64; 2]>,
-    /// Each run's number of changes when they were last counted.
-    pub(super) counted: [u64; 2],
     pub(super) opening: Option<PairOpening>,
 }
 
@@ -104,34 +98,11 @@ impl Runs {
         self.all().map(|run| run.session.edit_revision()).sum()
     }
 
-    pub fn can_undo(&self) -> bool {
-        self.comparison.as_ref().map_or_else(|| self.a.session.can_undo(), |both| !both.done.is_empty())
-    }
-
-    pub fn can_redo(&self) -> bool {
-        self.comparison.as_ref().map_or_else(|| self.a.session.can_redo(), |both| !both.undone.is_empty())
-    }
-
-    /// Records the changes since the last call as one undo step for both runs.
-    pub(crate) fn record_undo_step(&mut self) {
-        let Some(comparison) = &mut self.comparison else { return };
-        let now = [&self.a, &comparison.b].map(|run| run.session.change_count());
-        let new = [0, 1].map(|side: usize| now[side].saturating_sub(comparison.counted[side]));
-        if new != [0, 0] {
-            comparison.done.push(new);
-            comparison.undone.clear();
-        }
-        comparison.counted = now;
-    }
-
     pub(super) fn start_comparison(&mut self, b: Run) {
         self.comparison = Some(Box::new(Comparison {
-            counted: [&self.a, &b].map(|run| run.session.change_count()),
             b,
             chosen: Sides::default(),
             chunk: Span::from_ms(1),
-            done: Vec::new(),
-            undone: Vec::new(),
             opening: None,
         }));
     }

@@ -9,6 +9,7 @@ use netsplit_scenario::session::SavedSession;
 use netsplit_scenes::cluster::Guide;
 
 use crate::workspace::branches::{Branches, NOTHING};
+use crate::workspace::undo::history::RunHistory;
 
 /// The key of the runs in the tab's storage.
 pub const STORED: &str = "netsplit.runs";
@@ -88,6 +89,8 @@ pub struct SavedRun {
     pub kept: SavedSession,
     pub branches: Branches,
     pub compared: Option<SavedPair>,
+    /// It isn't stored, so after a reload only the sessions' changes can be undone.
+    pub history: RunHistory,
     /// The guided scene that it belongs to, and the user's progress in it.
     pub progress: SceneProgress,
     /// Whether it was read from storage. Then its address may be newer.
@@ -131,7 +134,7 @@ impl SavedRun {
             compared => Some(SavedPair::read(compared, &kept)?),
         };
         let branches = Branches::read(branches, current, &kept)?;
-        Some(Self { kept, branches, compared, progress, stored: true })
+        Some(Self { kept, branches, compared, history: RunHistory::default(), progress, stored: true })
     }
 }
 
@@ -273,7 +276,14 @@ mod tests {
             undone: Vec::new(),
         };
         let progress = SceneProgress { slug: Some("floor".to_owned()), ..SceneProgress::default() };
-        SavedRun { kept: session.save(), branches, compared: Some(compared), progress, stored: false }
+        SavedRun {
+            kept: session.save(),
+            branches,
+            compared: Some(compared),
+            history: RunHistory::default(),
+            progress,
+            stored: false,
+        }
     }
 
     fn seed(saved_run: Option<SavedRun>) -> Option<u64> {
@@ -334,6 +344,7 @@ mod tests {
             kept: changed(seed, 6, 500).save(),
             branches: Branches::default(),
             compared: None,
+            history: RunHistory::default(),
             progress: SceneProgress::default(),
             stored: false,
         };

@@ -10,6 +10,8 @@ texts! {
     changed_from_the_start(time) = "Applied the change from the start, and replayed to {time}";
     UNDONE = "Undone";
     REDONE = "Redone";
+    RUN_REPLACED = "Your run was replaced.";
+    ACTIONS_REMOVED = "Some of the run’s actions no longer apply, so they were removed.";
     no_such_command(protocol, command) = "{protocol} has no command “{command}”";
     only_done_in(side, other, problem) = "This worked only in {side}. It failed in {other}: {problem}.";
 
@@ -40,6 +42,6 @@ texts! {
 
     BOTH = "both";
 
-    comparison_ended(side) = "The comparison has ended, leaving only {side}. Your browser’s Back button returns to it.";
+    comparison_ended(side) = "The comparison has ended, leaving only {side}.";
     record_is_full_of(side) = "The recording of {side} has reached its size limit, so both runs end here. Rewind, or start again.";
 }

@@ -217,8 +217,6 @@ test('the “…” beside a node opens its menu by a tap, which presses nothing
 
 test('while one holds a node, another presses pause', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, PHONE);
-  // The lines under the map change as the run plays, which would move the play button between two taps.
-  await page.locator('.caption-row').evaluate((row) => { row.style.cssText = 'height: 4rem; min-height: 4rem; overflow: hidden'; });
   await play(page, true);
   const node = page.locator('[data-node="n3"]');
   const from = await centre(node);

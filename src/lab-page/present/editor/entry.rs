@@ -30,7 +30,7 @@ pub(super) fn row(present: &Present, index: usize, entry: &Slide, handle: &Handl
                 { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, handle.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index.saturating_sub(1)))) }
                 { sign("↓".into(), texts::move_down(place), "entry-down", place == present.list().len(), handle.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index))) }
                 <a href={address} data-control="entry-open" aria-label={texts::open_run(place)}>{ texts::OPEN }</a>
-                { button(Icon::CLOSE, texts::remove_run(place), "entry-remove", false, handle.press(move |lab, _| lab.present.remove(&mut lab.workspace.out, index))) }
+                { button(Icon::DELETE, texts::remove_run(place), "entry-remove", false, handle.press(move |lab, _| lab.present.remove(&mut lab.workspace.out, index))) }
             </div>
             if is_expanded { { details(index, entry, handle) } }
         </li>

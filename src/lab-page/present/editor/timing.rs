@@ -29,7 +29,7 @@ pub(super) fn TimingEditor(Props { handle, index }: &Props) -> Html {
             <div class="moment" data-stop={(stop + 1).to_string()}>
                 { moment(handle, index, timing, Some(stop), bookmark.at) }
                 { words_field(handle, ("stop-caption", texts::caption_of_stop(stop + 1), own_caption(bookmark)), write) }
-                { button(Icon::CLOSE, texts::remove_stop(stop + 1), "stop-remove", false, change(Change::RemoveStop(stop))) }
+                { button(Icon::DELETE, texts::remove_stop(stop + 1), "stop-remove", false, change(Change::RemoveStop(stop))) }
             </div>
         }
     };

@@ -2,6 +2,7 @@
 
 pub(crate) mod texts;
 
+use gloo::timers::callback::Timeout;
 use netsplit_lab::page::emphasis::{Piece, Screens, pieces};
 use netsplit_lab::results::reset;
 use netsplit_lab::results::status::{self, Status, Tone};
@@ -12,9 +13,15 @@ use crate::widgets::icons::{Icon, button};
 use crate::widgets::lazy::{self, SHARDING};
 use crate::widgets::prelude::*;
 
-/// In a comparison there is one sentence for each run.
+/// How long a button keeps its place after a click, so that a second click can't hit its neighbour.
+const HOLD_MS: u32 = 1_000;
+
+/// In a comparison there is one sentence for each run. The buttons that stay longest are last, so that the others don't move
+/// them.
 #[component]
 pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
+    // Whether Heal was there at the last click, and the button that restarts replicas.
+    let held = use_state(|| (false, None::<Html>));
     let lab = &mut *handle.write();
     let side = lab.shown_side();
     if lab.why.subject().is_some() || !lab.workspace.shows_results(side) {
@@ -25,18 +32,28 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
     let code = SHARDING.get().filter(|_| lab.run(side).shows_shards());
     let restart = code.and_then(|code| (code.restart_button)(lab, handle));
+    let can_heal = status::can_heal(lab.run(side));
+    let hold = {
+        let (held, buttons) = (held.setter(), (can_heal, restart.clone()));
+        move |_: MouseEvent| {
+            let held = held.clone();
+            held.set(buttons.clone());
+            Timeout::new(HOLD_MS, move || held.set((false, None))).forget();
+        }
+    };
+    let (shows_heal, restart) = (can_heal || held.0, restart.or_else(|| held.1.clone()));
     html! {
-        <section class={classes!("status", restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), status::can_heal(lab.run(side)).then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
+        <section class={classes!("status", restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), shows_heal.then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
-            <div class="status-row">
+            <div class="status-row" onclick={hold}>
                 { each }
                 { for code.map(|code| (code.status_button)(lab, handle)) }
+                { for restart.clone() }
+                if shows_heal {
+                    <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
+                }
                 if reset::can_reset(&lab.workspace) {
                     <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
-                }
-                { for restart.clone() }
-                if status::can_heal(lab.run(side)) {
-                    <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} onclick={heal}>{ texts::HEAL }</button>
                 }
             </div>
         </section>

@@ -249,6 +249,8 @@ fn a_locked_run_or_a_comparison_is_not_edited() {
         prepare(&mut lab);
         let found = find(&mut lab, "linearizable", "clocks", 20).expect("a skewed clock reorders writes");
         replayed(&mut lab, &found);
-        assert!(!lab.workspace.runs.can_undo() && !lab.fault_search.can_return_to_own_run(&lab.workspace));
+        assert!(
+            !lab.run(Side::A).session.can_undo() && !lab.fault_search.can_return_to_own_run(&lab.workspace)
+        );
     }
 }

@@ -180,7 +180,7 @@ impl Present {
         if self.showing.stops.is_empty() {
             return;
         }
-        while self.is_changed_live(workspace) && workspace.step_history(true) {}
+        while self.is_changed_live(workspace) && workspace.undo_in_runs() {}
         self.showing.is_live = false;
         workspace.seek(Side::A, self.stop().map_or(self.showing.begins, |stop| stop.at));
         workspace.synchronize(Side::A);
@@ -205,7 +205,6 @@ impl Present {
             for &side in workspace.runs.sides() {
                 cancel_repairs(workspace, side);
             }
-            workspace.runs.record_undo_step();
             workspace.use_default_speed();
             self.play_as_listed(workspace);
             workspace.clock.playing = !self.waits();

@@ -17,5 +17,5 @@ texts! {
     OVERWRITTEN_WRITE = "overwritten write";
     STALE_READ = "stale read";
     UNSERVED_REQUEST = "unserved request";
-    WAS_RESET = "The faults are cleared, and the run starts again. Your browser’s Back button returns to the previous run.";
+    WAS_RESET = "The run was reset.";
 }

@@ -256,13 +256,13 @@ fn a_comparison_is_there_after_a_reload_with_its_undo() {
     );
     tab.does(|lab| lab.redo());
     assert_eq!(tab.scripts(), [4, 4]);
-    assert!(!tab.lab.workspace.runs.can_redo());
+    assert!(!tab.lab.workspace.can_redo());
     tab.does(|lab| lab.undo());
     tab.does(|lab| lab.undo());
     assert!(tab.scripts() == [3, 3] && compare::is_same_run(&tab.lab.workspace.runs), "only B was changed");
     tab.does(|lab| lab.undo());
     assert_eq!(tab.scripts(), [2, 2]);
-    assert!(!tab.lab.workspace.runs.can_undo(), "what A was before is no part of the comparison");
+    assert!(!tab.lab.workspace.can_undo(), "what A was before is no part of the comparison");
     // A change that only the address holds becomes one more undo step.
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(2))));
     tab.reload();

@@ -101,6 +101,7 @@ impl Driver for Lab {
     fn apply<T>(&mut self, action: impl FnOnce(&mut Self) -> T) -> T {
         let result = action(self);
         self.deliver_events();
+        self.workspace.record_undo_step();
         result
     }
 }

@@ -40,6 +40,7 @@ mod sharding;
 mod share;
 mod shops;
 mod sites;
+mod undo;
 mod unfinished_work;
 mod wear;
 
