@@ -127,7 +127,7 @@ fn will_send(run: &Run, client: ClientId) -> bool {
 /// The request of the point's row that is drawn nearest to it. The kind that the row shows, reads or writes, is preferred.
 fn nearest(run: &Run, point: &StripPoint) -> Option<OpId> {
     let StripPoint { kind, axis, ceiling_ms, x, y } = *point;
-    let rows = rows_of_clients(run.session.scenario());
+    let rows = rows_of_clients(run.placed());
     let position = (y / 100.0).clamp(0.0, 0.999) * rows.len() as f64;
     let row = rows.get(position as usize);
     // A strip that shows the protocol's own property has no row for each client.

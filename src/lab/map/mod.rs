@@ -66,6 +66,8 @@ pub struct MapState {
     layout: RefCell<Option<Rc<Layout>>>,
     detail: Cell<Option<Chosen>>,
     tiles: TileState,
+    /// The members of the sites for which the layout was made.
+    membership: Vec<SiteId>,
 }
 
 /// A map with the run that it shows.
@@ -105,6 +107,7 @@ impl MapState {
             layout: RefCell::default(),
             detail: Cell::default(),
             tiles: TileState::default(),
+            membership: Vec::new(),
         }
     }
 
@@ -171,7 +174,11 @@ impl MapState {
     /// Catches up with the run's new frame.
     pub(crate) fn update(&mut self, workspace: &mut Workspace) {
         let run = &mut workspace.runs[self.side];
+        let has_moved =
+            self.membership.len() == run.frame.membership.len() && self.membership != run.frame.membership;
         self.follow(run, workspace.clock.playing);
+        self.follow_sites(workspace, has_moved);
+        let run = &workspace.runs[self.side];
         if let Some(Target::Message(message)) = self.menu
             && !workspace.clock.rebuilding
             && !run.is_in_flight(message)
@@ -185,17 +192,25 @@ impl MapState {
         self.endpoint_stop = self.endpoint_stop.or_else(|| Some(NodeId(0).into()));
         self.link_stop = self.link_stop.or_else(|| run.frame.links.first().map(|link| (link.a, link.b)));
         self.health.update(run, is_playing);
+        if self.membership != run.frame.membership {
+            self.membership.clone_from(&run.frame.membership);
+            self.forget_layout();
+        }
         if self.tiles.is_outdated(run) {
             self.tiles = TileState::anchored(run);
         }
     }
 
-    /// Drops state that is stale after the run's past has changed.
-    pub(crate) fn invalidate(&mut self, run: &Run) {
-        (self.health, self.dropped, self.hovered) = (Health::default(), None, None);
+    fn forget_layout(&mut self) {
         self.layout.take();
         self.detail.take();
         self.tiles.invalidate();
+    }
+
+    /// Drops state that is stale after the run's past has changed.
+    pub(crate) fn invalidate(&mut self, run: &Run) {
+        (self.health, self.dropped, self.hovered) = (Health::default(), None, None);
+        self.forget_layout();
         self.inside = self.inside.filter(|site| run.has(Target::Site(*site)));
         self.endpoint_stop = self.endpoint_stop.filter(|endpoint| run.has(Target::Endpoint(*endpoint)));
         self.link_stop = self.link_stop.filter(|(a, b)| run.has(Target::Link(*a, *b)));

@@ -83,6 +83,17 @@ impl MapState {
         })
     }
 
+    /// Leaves a site that has become empty. A fitted view also follows a node or client that has moved out of sight.
+    pub(super) fn follow_sites(&mut self, workspace: &Workspace, has_moved: bool) {
+        let run = &workspace.runs[self.side];
+        let is_gone = |site: SiteId| !run.is_occupied(site) && !run.session.is_replaying();
+        self.menu.take_if(|target| matches!(*target, Target::Site(site) if is_gone(site)));
+        let has_left = self.inside.take_if(|site| is_gone(*site)).is_some();
+        if has_left || has_moved && run.has_sites() && self.fitted && !self.shows_all(run) {
+            self.fit(workspace);
+        }
+    }
+
     /// Shows the whole cluster, unless something is being dragged.
     pub fn fit(&mut self, workspace: &Workspace) {
         self.fit_run(&workspace.runs[self.side], workspace);

@@ -58,6 +58,8 @@ pub struct Run {
     pub session: Session,
     pub frame: Frame,
     pub names: Names,
+    /// See [`Self::placed`]. `None` while everything is at the site where it started.
+    relocated: Option<Scenario>,
     pub versions: ValueColours,
     pub(crate) sides: Partition,
     /// The events that are marked on the time bar.
@@ -98,6 +100,7 @@ impl Run {
             frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
             axis_span: time_scale::axis_span(session.scenario()),
             session: session.with_thinning(),
+            relocated: None,
             versions: ValueColours::default(),
             sides: Partition::default(),
             markers: Markers::default(),
@@ -141,6 +144,7 @@ impl Run {
     pub(crate) fn invalidate(&mut self) {
         self.versions = ValueColours::default();
         self.markers = Markers::default();
+        self.relocated = None;
         self.traces = Traces::default();
         self.load = Load::default();
         self.axis_span = time_scale::axis_span(self.session.scenario());

@@ -77,8 +77,7 @@ impl Run {
         let node = match endpoint.kind() {
             EndpointKind::Node(node) => node,
             EndpointKind::Client(client) => {
-                let near =
-                    self.site_of(endpoint).and_then(|site| self.session.scenario().nodes_at(site).next());
+                let near = self.site_of(endpoint).and_then(|site| self.placed().nodes_at(site).next());
                 near.unwrap_or(self.frame.clients.get(client.index())?.home)
             }
         };

@@ -29,7 +29,7 @@ pub(crate) struct ReplicationMode {
     pub(crate) least_replicas: u16,
     phrase_with_values: fn(ParameterLookup<'_>, usize) -> Option<String>,
     settings: &'static [(&'static str, PresetValue)],
-    offered: Offered,
+    pub(crate) offered: Offered,
 }
 
 /// The presets of all protocols, in the order of the menu. The first one that matches a run describes it.

@@ -1,9 +1,13 @@
-//! The sites of a run: their names, and their positions on the world map.
+//! The sites of a run: their members at the playhead, their names, and their positions on the world map.
 
+use std::borrow::Cow;
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::model::Step;
 use netsplit_scenario::model::cities::{CITIES, City};
 use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
-use netsplit_sim::sites::Coordinates;
+use netsplit_sim::sites::{Coordinates, Site};
 
 use super::projection::{project, sum};
 use super::{Run, texts};
@@ -17,7 +21,72 @@ impl Run {
     }
 
     pub(crate) fn site_of(&self, endpoint: Endpoint) -> Option<SiteId> {
-        self.session.scenario().site_of(endpoint)
+        self.placed().site_of(endpoint)
+    }
+
+    /// The cluster with each node and client at its site at the playhead. Read the script from the session instead.
+    pub(crate) fn placed(&self) -> &Scenario {
+        self.relocated.as_ref().unwrap_or(self.session.scenario())
+    }
+
+    /// Like [`Self::placed`], at the time of a step of the script.
+    pub(crate) fn placed_before(&self, step: &Step) -> Cow<'_, Scenario> {
+        let scenario = self.session.scenario();
+        scenario.placed_after(
+            scenario.script.iter().take_while(|other| *other != step && other.at <= step.at).count(),
+        )
+    }
+
+    /// Whether a site has a node or a client at the playhead. Otherwise the lab doesn't show it.
+    pub(crate) fn is_occupied(&self, site: SiteId) -> bool {
+        self.frame.membership.contains(&site)
+    }
+
+    pub(crate) fn occupied_sites(&self) -> Vec<SiteId> {
+        self.session.scenario().site_ids().filter(|site| self.is_occupied(*site)).collect()
+    }
+
+    /// The occupied site that the map shows under this name.
+    pub(crate) fn find_site(&self, name: &str) -> Option<SiteId> {
+        self.occupied_sites().into_iter().find(|site| self.names.site(*site) == name)
+    }
+
+    /// An empty site in the same city as this place. Using it again keeps the scenario from collecting sites.
+    pub(crate) fn vacant_site_at(&self, place: Coordinates) -> Option<SiteId> {
+        self.session.scenario().site_ids().find(|site| {
+            let at = self.frame.sites[site.index()];
+            !self.is_occupied(*site)
+                && at.distance_km(place) < SAME_CITY_KM
+                && City::nearest(at) == City::nearest(place)
+        })
+    }
+
+    /// A site for this place, with a name that neither the scenario nor the map uses.
+    pub(crate) fn new_site_at(&self, place: Coordinates) -> Site {
+        let mut taken = self.session.scenario().clone();
+        taken.sites.extend(self.names.sites.iter().map(|name| Site {
+            name: name.clone(),
+            place,
+            replicas: 0,
+        }));
+        taken.site_at(place)
+    }
+
+    fn follow_membership(&mut self) {
+        let placed = self.placed();
+        let regions =
+            placed.nodes.iter().map(|node| node.region).chain(placed.clients.iter().map(|one| one.region));
+        if regions.zip(&self.frame.membership).all(|(region, site)| region == site.0) {
+            return;
+        }
+        let mut placed = self.session.scenario().clone();
+        placed.script.clear();
+        for (endpoint, site) in self.names.endpoints().into_iter().zip(&self.frame.membership) {
+            if placed.site_of(endpoint) != Some(*site) {
+                placed.put_at(endpoint, *site);
+            }
+        }
+        self.relocated = Some(placed);
     }
 
     /// Converts the frame's positions from site-relative to map-relative, and updates the names of moved sites.
@@ -25,21 +94,16 @@ impl Run {
         if self.frame.sites.is_empty() {
             return;
         }
+        self.follow_membership();
         for site in self.session.scenario().site_ids() {
             let name = self.site_name(site, self.frame.sites[site.index()]).0;
             self.names.sites[site.index()] = name;
         }
         let middles: Vec<Position> = self.frame.sites.iter().map(|site| project(*site)).collect();
-        let scenario = self.session.scenario();
         let nodes = self.frame.nodes.iter_mut().map(|node| &mut node.position);
         let clients = self.frame.clients.iter_mut().map(|client| &mut client.position);
-        let regions = scenario
-            .nodes
-            .iter()
-            .map(|node| node.region)
-            .chain(scenario.clients.iter().map(|one| one.region));
-        for (position, region) in nodes.chain(clients).zip(regions) {
-            *position = sum(*position, middles[usize::from(region)]);
+        for (position, site) in nodes.chain(clients).zip(&self.frame.membership) {
+            *position = sum(*position, middles[site.index()]);
         }
     }
 
@@ -48,7 +112,9 @@ impl Run {
     pub(super) fn site_name(&self, site: SiteId, at: Coordinates) -> (String, bool) {
         let sites = &self.session.scenario().sites;
         let own = &sites[site.index()];
-        if at == own.place || at.distance_km(own.place) < SAME_CITY_KM || City::find(&own.name).is_none() {
+        // “Move to…” puts a site exactly at a city, which may be a close neighbour.
+        let is_near = at.distance_km(own.place) < SAME_CITY_KM && CITIES.iter().all(|city| city.place != at);
+        if at == own.place || is_near || City::find(&own.name).is_none() {
             return (own.name.clone(), false);
         }
         let mut nearest = (f64::MAX, own.name.clone());
@@ -57,8 +123,11 @@ impl Run {
             if km < nearest.0 {
                 let name = city.site_name();
                 // Of two moved sites, the first one gets the name.
-                let is_taken = sites.iter().any(|other| other.name == name && name != own.name)
-                    || self.names.sites[..site.index()].contains(&name);
+                let is_taken = (0..).map(SiteId).zip(sites).any(|(id, other)| {
+                    id != site
+                        && (other.name == name || id < site && self.names.site(id) == name)
+                        && self.is_occupied(id)
+                });
                 if !is_taken {
                     nearest = (km, name);
                 }

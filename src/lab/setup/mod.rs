@@ -6,6 +6,7 @@ pub mod flaw;
 pub mod headline;
 pub(crate) mod protocol;
 pub mod random_faults;
+pub mod relocation;
 pub mod revision;
 pub mod settings;
 pub mod sharding;

@@ -5,6 +5,8 @@ use netsplit_texts::texts;
 pub(crate) use crate::texts::{SEED, STEP, and_more};
 
 texts! {
+    still_counts_for(node, site) = "{node} keeps its data, and still counts as a node of {site} for replicas and quorums. To change that, move it \
+        at the start of the run.";
     no_such_control(name) = "There is no setting called “{name}”.";
     faults_added(steps, from, until) = "Added {steps} between {from} and {until}. One undo removes them all.";
 

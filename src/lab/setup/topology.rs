@@ -1,9 +1,7 @@
-//! Edits the topology: the site of each node and client, and their names. These changes apply from the start of the run.
+//! Edits the topology: which nodes and sites there are, and their names. These changes apply from the start of the run.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::cities::City;
-use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
-use netsplit_sim::sites::{Coordinates, Site};
+use netsplit_sim::ids::EndpointKind;
 
 use crate::run::replication_modes;
 use crate::run::selection::Target;
@@ -21,31 +19,6 @@ pub(crate) fn change(workspace: &mut Workspace, side: Side, change: &dyn Fn(&mut
     }
     workspace.begin_undo_group();
     workspace.edit_from_start(side, scenario);
-}
-
-pub(crate) fn add_site(workspace: &mut Workspace, side: Side, endpoint: Endpoint, place: Coordinates) {
-    change(workspace, side, &|scenario| {
-        scenario.sites.push(scenario.site_at(place));
-        scenario.relocate(endpoint, SiteId(scenario.sites.len() as u16 - 1));
-    });
-}
-
-/// Moves a node, a client or a site to a site or a city, given by its name.
-pub fn move_to(workspace: &mut Workspace, side: Side, target: Target, place: &str) {
-    match (target, workspace.runs[side].names.find_site(place), City::find(place)) {
-        (Target::Endpoint(endpoint), Some(site), _) => {
-            change(workspace, side, &|scenario| scenario.relocate(endpoint, site));
-        }
-        (Target::Endpoint(endpoint), None, Some(city)) => add_site(workspace, side, endpoint, city.place),
-        (Target::Site(site), _, Some(city)) => change(workspace, side, &|scenario| {
-            let (there, site) = (scenario.site_at(city.place), &mut scenario.sites[site.index()]);
-            // A name that the user chose is kept.
-            let name = if City::find(&site.name).is_some() { there.name } else { site.name.clone() };
-            *site = Site { name, place: there.place, ..*site };
-        }),
-        _ => {}
-    }
-    workspace.refit(side);
 }
 
 pub fn rename(workspace: &mut Workspace, side: Side, target: Target, name: &str) {

@@ -15,7 +15,7 @@ use crate::run::selection::{Selected, Target};
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
 use crate::setup::headline::Phrase;
-use crate::setup::{protocol, settings, topology};
+use crate::setup::{protocol, relocation, settings, topology};
 use crate::share::handout::{self, Handout};
 use crate::share::pictures::{self, DrawMap};
 use crate::views::spacetime::follow::witness;
@@ -94,8 +94,7 @@ impl Lab {
     /// Moves the target of a menu to a site or a city.
     pub fn move_to(&mut self, side: Side, target: Target, place: &str) {
         self.maps[side].close_menu(&mut self.workspace);
-        topology::move_to(&mut self.workspace, side, target, place);
-        self.workspace.resume_after_gesture();
+        relocation::move_to(&mut self.workspace, side, target, place);
     }
 
     /// Opens or closes the menu of a phrase of the sentence.

@@ -184,6 +184,12 @@ fn translate(action: &Action, here: &Session, there: &Session) -> Result<Action,
                 None => Err(Problem::general(texts::no_such_command(there.about().title, known.title))),
             }
         }
+        &Action::Relocate(endpoint, site) => {
+            let name = here.names().site(site);
+            let site =
+                there.names().find_site(name).ok_or_else(|| Problem::general(texts::no_such_site(name)))?;
+            Ok(Action::Relocate(endpoint, site))
+        }
         action => Ok(action.clone()),
     }
 }

@@ -12,6 +12,7 @@ pub mod editing;
 pub mod links;
 pub mod locks;
 mod lockstep;
+mod new_site;
 mod rules;
 pub mod runs;
 pub mod saved_runs;

@@ -12,6 +12,7 @@ texts! {
     REDONE = "Redone";
     RUN_REPLACED = "Your run was replaced.";
     ACTIONS_REMOVED = "Some of the run’s actions no longer apply, so they were removed.";
+    no_such_site(site) = "the other run has no site called {site}";
     no_such_command(protocol, command) = "{protocol} has no command “{command}”";
     only_done_in(side, other, problem) = "This worked only in {side}. It failed in {other}: {problem}.";
 

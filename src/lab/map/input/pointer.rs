@@ -11,7 +11,7 @@ use crate::map::{Map, MapState, texts};
 use crate::page::panels::Panel;
 use crate::run::projection::unproject;
 use crate::run::selection::{Selected, Target};
-use crate::setup::topology;
+use crate::setup::relocation;
 use crate::workspace::Workspace;
 use crate::workspace::clock::Clock;
 use crate::workspace::editing::Reach;
@@ -179,15 +179,12 @@ impl MapState {
         let near = layout.cards.iter().filter(|card| card.ground.overlap(&reach) > 0.0);
         let distance = |card: Rect| card.edge(at).distance(at);
         match near.min_by(|one, other| distance(one.ground).total_cmp(&distance(other.ground))) {
-            Some(card) => {
-                topology::change(workspace, self.side, &|scenario| scenario.relocate(endpoint, card.site));
-            }
+            Some(card) => relocation::to_site(workspace, self.side, endpoint, card.site),
             None if Rect::around(at, 0.0, 0.0).inside(self.size) => {
-                topology::add_site(workspace, self.side, endpoint, unproject(self.view.place(at)));
+                relocation::to_place(workspace, self.side, endpoint, unproject(self.view.place(at)));
             }
-            None => return,
+            None => {}
         }
-        workspace.resume_after_gesture();
     }
 }
 
@@ -223,9 +220,7 @@ impl Map<'_> {
             Target::Endpoint(endpoint) => {
                 (endpoint, self.is_its_site(endpoint) && self.workspace.page.assignment().is_none())
             }
-            Target::Site(site) if self.shows_world() => {
-                (*self.run.session.scenario().members(site).first()?, true)
-            }
+            Target::Site(site) if self.shows_world() => (*self.run.placed().members(site).first()?, true),
             _ => return None,
         };
         // A site or a tile is dragged by its true position, even if it is drawn elsewhere.

@@ -82,8 +82,7 @@ impl Map<'_> {
 
     /// The number of node-to-node links in a cable.
     pub(crate) fn link_count(&self, a: Endpoint, b: Endpoint) -> usize {
-        let count =
-            |end| self.card_of(end).map_or(1, |site| self.run.session.scenario().nodes_at(site).count());
+        let count = |end| self.card_of(end).map_or(1, |site| self.run.placed().nodes_at(site).count());
         count(a) * count(b)
     }
 
@@ -158,7 +157,7 @@ impl Map<'_> {
     /// The endpoints at each end of a link or cable.
     fn at_ends(&self, a: Endpoint, b: Endpoint) -> [Vec<Endpoint>; 2] {
         [a, b].map(|end| match self.card_of(end) {
-            Some(site) if self.is_cable(a, b) => self.run.session.scenario().members(site),
+            Some(site) if self.is_cable(a, b) => self.run.placed().members(site),
             _ => vec![end],
         })
     }

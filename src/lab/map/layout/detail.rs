@@ -108,10 +108,10 @@ impl Map<'_> {
             return detail;
         }
         if let Some(site) = self.inside() {
-            nodes = self.run.session.scenario().nodes_at(site).count();
-            clients = self.run.session.scenario().members(site).len() - nodes;
+            nodes = self.run.placed().nodes_at(site).count();
+            clients = self.run.placed().members(site).len() - nodes;
         }
-        let sites = if self.shows_world() { self.run.frame.sites.len() } else { 0 };
+        let sites = if self.shows_world() { self.run.occupied_sites().len() } else { 0 };
         let has_room = |detail: Detail, headers: usize, fraction: f64| {
             // The layout is tried out with this detail.
             state.detail.set(Some((inputs, detail)));

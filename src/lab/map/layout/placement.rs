@@ -50,7 +50,7 @@ impl Map<'_> {
             let own = &scenario.sites[site.index()];
             self.site_area(site, own.name.clone(), Point::new(own.place.longitude, 0.0)).room
         };
-        let mut rooms: Vec<Rect> = scenario.site_ids().map(room).collect();
+        let mut rooms: Vec<Rect> = self.run.occupied_sites().into_iter().map(room).collect();
         arrange_in_rows(&mut rooms, self.state.size);
         rooms.iter().all(|room| room.inside(self.state.size))
     }
@@ -172,7 +172,7 @@ impl Map<'_> {
 
     fn put_on_cards(&self, points: &mut [Point]) -> Vec<SiteCard> {
         let inside = self.inside();
-        let sites = (0..self.run.frame.sites.len() as u16).map(SiteId).filter(|site| Some(*site) != inside);
+        let sites = self.run.occupied_sites().into_iter().filter(|site| Some(*site) != inside);
         let site_area = |site| {
             let at = self.state.view.point(project(self.site_shown_at(site)));
             let title = self.run.site_title(site, self.site_shown_at(site));
@@ -198,8 +198,7 @@ impl Map<'_> {
         let bounds =
             Rect::around(Point::new(width / 2.0, height / 2.0), width / 2.0, height / 2.0 - 2.5 * SIGN);
         let ground = Rect::around(Point::default(), text_width(&title, 16.0) / 2.0 + 12.0, SIGN / 2.0);
-        let members =
-            self.run.session.scenario().members(site).into_iter().map(|one| (one, Point::default()));
+        let members = self.run.placed().members(site).into_iter().map(|one| (one, Point::default()));
         SiteArea {
             title,
             room: Rect::around(bounds.edge(at), ground.half_width, SIGN),
@@ -211,7 +210,7 @@ impl Map<'_> {
     /// A card with the site's nodes in rows, and its clients in rows below the card.
     fn site_area(&self, site: SiteId, title: String, at: Point) -> SiteArea {
         let (nodes, clients): (Vec<Endpoint>, Vec<Endpoint>) =
-            self.run.session.scenario().members(site).into_iter().partition(|member| member.node().is_some());
+            self.run.placed().members(site).into_iter().partition(|member| member.node().is_some());
         let widest = |all: &[Endpoint]| {
             let cells = all.iter().map(|one| self.cell(*one));
             cells.fold(Extent::default(), |most, cell| if cell.side > most.side { cell } else { most })

@@ -17,7 +17,11 @@ const CAMPUS_KM: f64 = 100.0;
 impl Map<'_> {
     /// The site that fills the map. A sharded cluster's only site always does, so that its tiles have all the room.
     pub(crate) fn inside(&self) -> Option<SiteId> {
-        self.state.inside.or((self.run.frame.sites.len() == 1 && self.wants_tiles()).then_some(SiteId(0)))
+        let membership = &self.run.frame.membership;
+        let is_only = |site: &SiteId| {
+            self.run.has_sites() && self.wants_tiles() && membership.iter().all(|other| other == site)
+        };
+        self.state.inside.or_else(|| membership.first().copied().filter(is_only))
     }
 
     pub fn shows_world(&self) -> bool {
@@ -40,7 +44,7 @@ impl Map<'_> {
 
     /// Whether the endpoint is its site's only node. Dragging it then moves the site too.
     pub(crate) fn is_its_site(&self, endpoint: Endpoint) -> bool {
-        let is_alone = |site| self.run.session.scenario().nodes_at(site).map(Endpoint::from).eq([endpoint]);
+        let is_alone = |site| self.run.placed().nodes_at(site).map(Endpoint::from).eq([endpoint]);
         self.card_of(endpoint).is_some_and(is_alone)
     }
 
@@ -77,7 +81,7 @@ impl Map<'_> {
 
     /// Whether tiles are shown, and all sites are in one city. Their places are schematic, so a coastline would be misleading.
     fn is_tiled_campus(&self) -> bool {
-        let sites = &self.run.frame.sites;
-        self.is_tiled() && sites.iter().all(|site| site.distance_km(sites[0]) < CAMPUS_KM)
+        let (sites, place) = (self.run.occupied_sites(), |site: SiteId| self.run.frame.sites[site.index()]);
+        self.is_tiled() && sites.iter().all(|site| place(*site).distance_km(place(sites[0])) < CAMPUS_KM)
     }
 }

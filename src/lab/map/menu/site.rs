@@ -16,7 +16,7 @@ use crate::units;
 
 impl Map<'_> {
     pub(super) fn site_menu(&self, site: SiteId) -> Menu {
-        let scenario = self.run.session.scenario();
+        let scenario = self.run.placed();
         let (name, site_action) = (self.run.names.site(site), |what| Action::Site(site, what));
         let mut menu = Menu::new(texts::site(name));
         let mut links: Vec<LinkFrame> =
@@ -52,7 +52,7 @@ impl Map<'_> {
     }
 
     /// The places that a node, a client or a site can move to: the other sites, then the big clouds' regions. Each comes with
-    /// its name for [`topology::move_to`](crate::setup::topology::move_to).
+    /// its name for [`relocation::move_to`](crate::setup::relocation::move_to).
     pub fn places_for(&self, target: Target) -> Vec<(String, String)> {
         let names = &self.run.names;
         let own = match target {
@@ -60,8 +60,9 @@ impl Map<'_> {
             Target::Site(_) => None,
             _ => return Vec::new(),
         };
-        let others = names.sites.iter().filter(|name| own.is_some_and(|own| names.site(own) != *name));
-        let cities = CITIES.iter().filter(|city| names.find_site(&city.site_name()).is_none());
+        let others = self.run.occupied_sites().into_iter().filter(|site| own.is_some_and(|own| own != *site));
+        let others = others.map(|site| names.site(site).to_owned());
+        let cities = CITIES.iter().filter(|city| self.run.find_site(&city.site_name()).is_none());
         // A list's type-ahead matches only the first letters, so regions get their own entries.
         let mut all = Vec::new();
         for city in cities {
@@ -71,7 +72,7 @@ impl Map<'_> {
             );
         }
         all.put_in_order();
-        others.map(|name| (name.clone(), name.clone())).chain(all).collect()
+        others.map(|name| (name.clone(), name)).chain(all).collect()
     }
 
     /// Switches between straight cables and realistic ones. It is offered beside the cloud regions, because people who

@@ -103,8 +103,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
 
 /// Finds the link that carries a round trip, and adds it if it is not drawn yet. A trip within a site has no link on the map.
 fn place_among(map: Map<'_>, trip: RoundTrip, shown: &mut Vec<LinkFrame>) -> Option<usize> {
-    let first_at_site =
-        |end| map.card_of(end).and_then(|site| map.run.session.scenario().nodes_at(site).next());
+    let first_at_site = |end| map.card_of(end).and_then(|site| map.run.placed().nodes_at(site).next());
     let [a, b] = trip.wait.link.map(|end| first_at_site(end).map_or(end, Endpoint::from));
     let link = map.cable(a, b).filter(|_| map.is_drawn(a) || map.is_drawn(b))?;
     shown.iter().position(|one| (one.a, one.b) == (link.a, link.b)).or_else(|| {

@@ -167,8 +167,7 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
     let clients: Vec<ClientMark> = clients.map(|client| marks.client(client)).collect();
     let mut cards = map.layout().cards.clone();
     for card in &mut cards {
-        let mut sides =
-            map.run.session.scenario().nodes_at(card.site).map(|node| map.run.side_of(node.into()));
+        let mut sides = map.run.placed().nodes_at(card.site).map(|node| map.run.side_of(node.into()));
         card.side = sides.next().flatten().filter(|first| sides.all(|side| side == Some(*first)));
     }
     let dragged_site = map.drag().and_then(|drag| drag.site).map(|(site, _)| site);
@@ -215,7 +214,7 @@ pub(super) fn add_shards(map: Map<'_>, picture: &mut MapPicture) {
     }
     if map.has_closed_cities() && map.run.viewpoint.is_none() {
         for card in &mut picture.cards {
-            let own = || map.run.session.scenario().nodes_at(card.site);
+            let own = || map.run.placed().nodes_at(card.site);
             let up = own().filter(|node| map.run.frame.nodes[node.index()].status == Status::Up);
             card.count = texts::some_are_up(up.count(), own().count());
         }

@@ -106,7 +106,12 @@ impl Distances<'_> {
     fn write(&self, trace: Rc<RequestTrace>) -> Option<Write> {
         let (run, request) = (self.map.run, &trace.operation);
         let is_move = |action: &StepAction| {
-            matches!(action, StepAction::Do(Action::Move(..) | Action::Site(_, SiteAction::Move(_))))
+            matches!(
+                action,
+                StepAction::Do(
+                    Action::Move(..) | Action::Relocate(..) | Action::Site(_, SiteAction::Move(_))
+                )
+            )
         };
         let has_moved =
             self.before.or(self.map.drag()).is_some() || run.last_step(&is_move) > request.invoked;

@@ -290,14 +290,8 @@ impl Meters {
         let previous = run.previous_protocol.as_ref().map_or(&[][..], |previous| &previous.requests);
         // The ring has no letters that the rows could refer to.
         let is_by_client = self.is_by_client.unwrap_or_else(|| run.shows_ring());
-        let drawing = strips::Drawing {
-            axis,
-            now,
-            of_writes,
-            scenario: run.session.scenario(),
-            flags: &flags,
-            is_by_client,
-        };
+        let drawing =
+            strips::Drawing { axis, now, of_writes, scenario: run.placed(), flags: &flags, is_by_client };
         let mut strips = drawing.draw(&sources, previous, included.as_deref(), &latest[0]).into_iter();
         let mut meters = latest.map(|headline| Meter {
             kind: headline.kind,

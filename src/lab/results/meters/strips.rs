@@ -142,7 +142,8 @@ fn groups(scenario: &Scenario) -> Vec<Group> {
         suffix: format!(".{kind}.{name}"),
         clients,
     };
-    let mut groups: Vec<Group> = if scenario.clients.len() <= CLIENT_ROWS || scenario.sites.len() < 2 {
+    let occupied = scenario.site_ids().filter(|site| !scenario.members(*site).is_empty());
+    let mut groups: Vec<Group> = if scenario.clients.len() <= CLIENT_ROWS || occupied.count() < 2 {
         // This client only sells seats before the run begins.
         let shown = clients().filter(|(_, client)| {
             scenario.seat.is_none() || client.name != netsplit_scenes::theatre::recorder::OTHERS

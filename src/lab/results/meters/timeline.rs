@@ -1,10 +1,11 @@
 //! The meters' time axis: its length, the windows that the numbers cover, and the flags for gestures, faults and elections.
 
 use netsplit_protocols::profile::Coordinator;
+use netsplit_scenario::describe::fault_spans::is_one_drag;
 use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::metrics::meters::Window;
-use netsplit_scenario::model::{Client, Step, StepAction};
+use netsplit_scenario::model::{Client, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
@@ -83,16 +84,17 @@ impl Windows {
             |to: Time, since: Time| Window { from: since.max(Time(to.0.saturating_sub(span / 2))), to };
         let script = &session.scenario().script;
         let past = script[..script.partition_point(|step| step.at <= now)].iter().rev();
-        let mut changes = past.filter(|step| is_change(&step.action)).map(|step| step.at);
-        let last = changes.next().unwrap_or(Time::ZERO);
+        let mut changes = past.filter(|step| is_change(&step.action));
+        let mut later = changes.next();
+        let last = later.map_or(Time::ZERO, |step| step.at);
         // Steps in quick succession, such as those of a drag, are one change.
         let (mut first, mut earlier) = (last, Time::ZERO);
-        for at in changes {
-            if first.since(at).0 >= span / 10 {
-                earlier = at;
+        for step in changes {
+            if first.since(step.at).0 >= span / 10 && !later.is_some_and(|later| is_one_drag(step, later)) {
+                earlier = step.at;
                 break;
             }
-            first = at;
+            (first, later) = (step.at, Some(step));
         }
         Self {
             recent: up_to(now, last),
@@ -145,16 +147,20 @@ fn flag(axis: Window, at: Time, title: String, is_election: bool) -> Flag {
 pub(super) fn gesture_flags(run: &Run, axis: Window) -> Vec<Flag> {
     let played = run.session.played_scenario();
     let (script, now) = (&played.script, run.session.now());
-    let past = script[..script.partition_point(|step| step.at <= now)].iter().rev();
+    let past = script[..script.partition_point(|step| step.at <= now)].iter().enumerate().rev();
     let mut flags: Vec<Flag> = Vec::new();
-    for step in past.take_while(|step| step.at >= axis.from) {
+    for (index, step) in past.take_while(|(_, step)| step.at >= axis.from) {
+        // A drag is many steps, and its flag is where it began.
+        if index > 0 && is_one_drag(&script[index - 1], step) {
+            continue;
+        }
         let Some(title) =
-            run.fault_flag(step).or_else(|| is_change(&step.action).then(|| title(run, &step.action)))
+            run.fault_flag(step).or_else(|| is_change(&step.action).then(|| title(run, &played, index)))
         else {
             continue;
         };
         let new = flag(axis, step.at, title, false);
-        // A drag is many steps, and its flag is where it began.
+        // Other gestures can be several steps too, such as a cut of all links between two sites.
         flags.pop_if(|later| later.title == new.title && later.x - new.x < 10.0);
         if flags.len() == FLAGS {
             break;
@@ -242,27 +248,33 @@ fn first_word(title: &str) -> &str {
 /// word, and gets its time if an earlier flag starts with the same word.
 pub(super) fn before_label(run: &Run, window: Window) -> String {
     let played = run.session.played_scenario();
-    let (earlier, later) = played.script.split_at(played.script.partition_point(|step| step.at < window.to));
-    let title_of = |step: &Step| {
-        is_change(&step.action).then(|| run.fault_flag(step).unwrap_or_else(|| title(run, &step.action)))
+    let (script, first) = (&played.script, played.script.partition_point(|step| step.at < window.to));
+    let title_of = |index: usize| {
+        let step = &script[index];
+        is_change(&step.action).then(|| run.fault_flag(step).unwrap_or_else(|| title(run, &played, index)))
     };
-    let Some((at, title)) = later.iter().find_map(|step| Some((step.at, title_of(step)?))) else {
+    let Some((at, title)) =
+        (first..script.len()).find_map(|index| Some((script[index].at, title_of(index)?)))
+    else {
         return String::new();
     };
     let word = first_word(&title);
     if title.matches(' ').count() == 1 && title.chars().count() <= SHORT_TITLE {
         texts::before(&title)
-    } else if earlier.iter().rev().filter_map(title_of).take(FLAGS).any(|other| first_word(&other) == word) {
+    } else if (0..first).rev().filter_map(title_of).take(FLAGS).any(|other| first_word(&other) == word) {
         texts::before(texts::change_at(word, units::span(at.since(Time::ZERO))))
     } else {
         texts::before(word)
     }
 }
 
-fn title(run: &Run, action: &StepAction) -> String {
+/// The title of a step of the played scenario. A drag is named after where it ends.
+fn title(run: &Run, played: &Scenario, index: usize) -> String {
+    let rest = played.script[index..].windows(2).take_while(|pair| is_one_drag(&pair[0], &pair[1])).count();
+    let action = &played.script[index + rest].action;
     // The map renames a site that is moved to another city.
     if let StepAction::Do(Action::Site(site, SiteAction::Move(to))) = action {
         return run.describe_move(*site, *to);
     }
-    describe::step(&run.names, run.session.about(), action, Phrasing::Label(run.session.scenario()))
+    describe::step(&run.names, run.session.about(), action, Phrasing::Label(&played.placed_after(index)))
 }

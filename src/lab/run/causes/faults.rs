@@ -1,7 +1,8 @@
 //! Looks up the faults that were active during an operation, the leader at a given time, and where a write was first applied.
 
 use netsplit_protocols::profile::Coordinator;
-use netsplit_scenario::describe::fault_spans::{self, FaultSpan, fault_spans};
+use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::fault_spans::{self, CutTracker, FaultSpan, fault_spans};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Operation;
@@ -100,8 +101,8 @@ impl<'a> Faults<'a> {
     pub(crate) fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
         let (mut since, mut until) = (None, Time::MAX);
         let played = self.run.session.played_scenario();
-        for step in played.script.iter().filter(|_| a != b) {
-            match (self.cuts(&step.action, a, b), since) {
+        for (index, step) in played.script.iter().enumerate().filter(|_| a != b) {
+            match (cuts(&played, index, a, b), since) {
                 (Some(true), None) if step.at <= self.to => since = Some(step),
                 (Some(false), Some(_)) if step.at <= self.from => since = None,
                 (Some(false), Some(_)) => {
@@ -116,13 +117,14 @@ impl<'a> Faults<'a> {
             StepAction::Do(Action::Isolate(endpoint)) => texts::is_isolated(self.run.place_name(endpoint)),
             StepAction::Do(Action::Site(site, _)) => texts::is_isolated(self.run.names.site(site)),
             StepAction::Do(Action::Partition(ref groups)) => {
+                let placed = self.run.placed_before(step);
                 // A click on the link between two sites separates all of their nodes and clients.
                 let mut ends = [(a.min(b), one), (a.max(b), other)].map(|(end, name)| {
                     let is_together = |site: &SiteId| {
-                        let members = played.members(*site);
+                        let members = placed.members(*site);
                         groups.iter().any(|group| members.iter().all(|member| group.contains(member)))
                     };
-                    let site = self.run.site_of(end).filter(is_together);
+                    let site = placed.site_of(end).filter(is_together);
                     (site, site.map_or(name, |site| self.run.names.site(site)))
                 });
                 // The link between two sites has the same name for all of their nodes and clients.
@@ -137,26 +139,36 @@ impl<'a> Faults<'a> {
         };
         Some(Fault { from: step.at, to: until, text, place: Some([a, b]) })
     }
+}
 
-    /// Whether a step cuts a link or heals it. `None` if it does neither.
-    fn cuts(&self, step: &StepAction, a: Endpoint, b: Endpoint) -> Option<bool> {
-        let StepAction::Do(action) = step else { return None };
-        let is_link = |one: Endpoint, other: Endpoint| [(a, b), (b, a)].contains(&(one, other));
-        match *action {
-            Action::Cut(one, other) | Action::CutOneWay(one, other) => is_link(one, other).then_some(true),
-            Action::Heal(one, other) => is_link(one, other).then_some(false),
-            Action::HealAll => Some(false),
-            Action::Isolate(one) => (one == a || one == b).then_some(true),
-            Action::Partition(ref groups) => {
-                let group = |end| groups.iter().position(|group| group.contains(&end));
-                Some(group(a)? != group(b)?)
-            }
-            Action::Site(site, what @ (SiteAction::CutOff | SiteAction::Rejoin)) => {
-                let is_there = |end| self.run.site_of(end) == Some(site);
-                (is_there(a) != is_there(b)).then_some(what == SiteAction::CutOff)
-            }
-            _ => None,
+/// Whether the step with this index cuts a link or heals it. `None` if it does neither.
+fn cuts(played: &Scenario, index: usize, a: Endpoint, b: Endpoint) -> Option<bool> {
+    let StepAction::Do(action) = &played.script[index].action else { return None };
+    let is_link = |one: Endpoint, other: Endpoint| [(a, b), (b, a)].contains(&(one, other));
+    match *action {
+        Action::Cut(one, other) | Action::CutOneWay(one, other) => is_link(one, other).then_some(true),
+        Action::Heal(one, other) => is_link(one, other).then_some(false),
+        Action::HealAll => Some(false),
+        Action::Isolate(one) => (one == a || one == b).then_some(true),
+        Action::Partition(ref groups) => {
+            let group = |end| groups.iter().position(|group| group.contains(&end));
+            Some(group(a)? != group(b)?)
         }
+        Action::Site(site, what @ (SiteAction::CutOff | SiteAction::Rejoin)) => {
+            let placed = played.placed_after(index);
+            let is_there = |end| placed.site_of(end) == Some(site);
+            (is_there(a) != is_there(b)).then_some(what == SiteAction::CutOff)
+        }
+        // An endpoint gets the cuts of its new site.
+        Action::Relocate(one, _) if one == a || one == b => {
+            let endpoints = Names::of(played).endpoints();
+            let mut tracker = CutTracker::new(played, &endpoints);
+            for step in &played.script[..=index] {
+                tracker.apply(&step.action);
+            }
+            Some(tracker.cuts.contains(&(a.min(b), a.max(b))))
+        }
+        _ => None,
     }
 }
 
@@ -172,7 +184,7 @@ impl Run {
 
     /// A site's only node goes by the site's name, as it does on the map.
     pub(crate) fn place_name(&self, endpoint: Endpoint) -> &str {
-        self.names.place(self.session.scenario(), endpoint)
+        self.names.place(self.placed(), endpoint)
     }
 
     /// The names of all endpoints as [`Self::place_name`] gives them.
@@ -187,7 +199,7 @@ impl Run {
     /// The site that consists of exactly these nodes.
     fn whole_site(&self, nodes: &[NodeId]) -> Option<SiteId> {
         let site = self.site_of((*nodes.first()?).into())?;
-        self.session.scenario().nodes_at(site).eq(nodes.iter().copied()).then_some(site)
+        self.placed().nodes_at(site).eq(nodes.iter().copied()).then_some(site)
     }
 
     /// One or two names, a site, or a count: short enough for the status line.

@@ -42,7 +42,7 @@ impl Run {
     }
 
     fn fault_of_action(&self, step: &Step, action: &Action) -> Option<Fault> {
-        let (scenario, name) = (self.session.scenario(), |end: Endpoint| self.place_name(end));
+        let (scenario, name) = (self.placed_before(step), |end: Endpoint| self.place_name(end));
         let nodes = || self.frame.nodes.iter().map(|node| Endpoint::from(node.id));
         let lasting = |text, place| Fault { from: step.at, to: Time::MAX, text, place: Some(place) };
         let cut = |text, [a, b]: [Endpoint; 2]| {
@@ -85,11 +85,12 @@ impl Run {
             }
             Action::Site(site, SiteAction::CutOff) => {
                 let inside = *scenario.members(site).first()?;
-                let outside = nodes().find(|node| self.site_of(*node) != Some(site)).unwrap_or(inside);
+                let outside = nodes().find(|node| scenario.site_of(*node) != Some(site)).unwrap_or(inside);
                 cut(texts::is_isolated(self.names.site(site)), [inside, outside])
             }
             Action::Site(site, SiteAction::Lose) => {
-                on_node(Kind::Down, scenario.nodes_at(site).next()?, texts::is_down(self.names.site(site)))
+                let node = scenario.nodes_at(site).next()?;
+                on_node(Kind::Down, node, texts::is_down(self.names.site(site)))
             }
             Action::Crash(node) => on_node(Kind::Down, node, texts::is_down(name(node.into()))),
             Action::CrashUnsynced(node) => {
@@ -150,7 +151,10 @@ impl Run {
 
     /// The script's own words, such as `made London primary by force`, with the names that the map shows.
     fn as_in_script(&self, step: &Step) -> Fault {
-        let text = describe::step(&self.map_names(), self.session.about(), &step.action, Phrasing::Past);
+        // A node that changes its site can't go by that site's name.
+        let is_relocation = matches!(step.action, StepAction::Do(Action::Relocate(..)));
+        let names = if is_relocation { self.names.clone() } else { self.map_names() };
+        let text = describe::step(&names, self.session.about(), &step.action, Phrasing::Past);
         Fault {
             from: step.at,
             to: Time::MAX,

@@ -56,7 +56,7 @@ const LONGEST_NAMES: usize = 28;
 
 /// The sites that have a node of the cluster. Others have only clients, or nodes on standby.
 fn used_sites(run: &Run) -> Vec<SiteId> {
-    let (scenario, members) = (run.session.scenario(), run.members());
+    let (scenario, members) = (run.placed(), run.members());
     scenario.site_ids().filter(|site| scenario.nodes_at(*site).any(|node| members.contains(&node))).collect()
 }
 
@@ -78,7 +78,7 @@ fn current(run: &Run) -> Option<&'static Placement> {
 
 /// A city without a site yet in which a new node fits the present placement.
 pub(crate) fn next_city(run: &Run) -> Option<&'static City> {
-    let is_free = |city: &&City| run.frame.sites.iter().all(|place| City::nearest(*place) != *city);
+    let is_free = |city: &&City| run.occupied_sites().into_iter().all(|site| city_of(run, site) != *city);
     current(run)?.more_cities.iter().filter_map(|name| City::find(name)).find(is_free)
 }
 

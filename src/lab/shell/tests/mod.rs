@@ -34,6 +34,7 @@ mod moving_keys;
 mod partitions;
 mod playhead;
 mod playing;
+mod relocation;
 mod resuming;
 mod revision;
 mod sharding;

@@ -150,7 +150,8 @@ fn a_node_moves_to_another_site_and_shares_its_fate() {
     let city = crate::run::projection::project(
         netsplit_scenario::model::cities::City::find("Delhi").expect("known").place,
     );
-    assert_eq!(carry(n(2), &|lab| lab.maps[Side::A].view().point(city)), (Some(SiteId(3)), false));
+    // Like a site that is dragged, it takes its cuts along to a place where there is no site yet.
+    assert_eq!(carry(n(2), &|lab| lab.maps[Side::A].view().point(city)), (Some(SiteId(3)), true));
     assert_eq!(lab.run(Side::A).names.sites[3], "Delhi");
 }
 
@@ -169,7 +170,7 @@ fn realistic_delays_are_offered_with_the_regions_and_can_be_switched_off() {
 }
 
 #[test]
-fn an_empty_site_is_removed() {
+fn an_empty_site_is_hidden() {
     let mut lab = lab();
     for site in [0, 2] {
         lab.open_menu(Target::Site(SiteId(site)));
@@ -179,8 +180,8 @@ fn an_empty_site_is_removed() {
         .into_iter()
         .for_each(|one| lab.apply(|lab| lab.move_to(Side::A, Target::Endpoint(one), "London")));
     super::play_on(&mut lab, 1);
-    assert_eq!(lab.run(Side::A).names.sites, ["London", "Tokyo"]);
-    assert_eq!(up(&lab), [true, true, true, true, false]);
+    assert_eq!(super::relocation::cards(&lab), ["London", "Tokyo"]);
+    assert_eq!(up(&lab), [false, false, true, true, false]);
 }
 
 #[test]

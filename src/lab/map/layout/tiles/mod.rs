@@ -126,8 +126,8 @@ impl Map<'_> {
     }
 
     pub(crate) fn new_plan(&self, (size, inside, endpoints, shows_keys, has_queues): Inputs) -> Option<Plan> {
-        let (scenario, has_cards) = (self.run.session.scenario(), self.shows_world());
-        let mut sites: Vec<usize> = (0..self.run.frame.sites.len()).collect();
+        let (scenario, has_cards) = (self.run.placed(), self.shows_world());
+        let mut sites: Vec<usize> = self.run.occupied_sites().into_iter().map(SiteId::index).collect();
         let anchors = &self.state.tiles.anchors.0;
         // Racks of one data centre keep their order.
         let east = |site: usize| anchors.get(site).map_or(0, |anchor| anchor.x_km / 100);
@@ -187,15 +187,14 @@ impl Map<'_> {
     }
 
     pub(crate) fn place_tiles(&self, plan: Rc<Plan>) -> (Tiles, Vec<SiteCard>) {
-        let (scenario, anchors, size) =
-            (self.run.session.scenario(), &self.state.tiles.anchors, self.state.size);
+        let (scenario, anchors, size) = (self.run.placed(), &self.state.tiles.anchors, self.state.size);
         let (held, endpoints) = (self.state.moving.map(|(held, _)| held), self.run.names.endpoints());
         // The endpoints, then the cards.
         let mut areas = plan.areas.clone();
         areas.extend(plan.cards.iter().map(|card| card.unwrap_or_default()));
         let card_number = |site: SiteId| plan.areas.len() + site.index();
         if self.shows_world() {
-            for site in scenario.site_ids() {
+            for site in self.run.occupied_sites() {
                 let mut parts: Vec<usize> =
                     scenario.members(site).into_iter().map(|one| self.number_of(one)).collect();
                 parts.push(card_number(site));

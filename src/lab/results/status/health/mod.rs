@@ -272,9 +272,9 @@ pub(super) fn layout(run: &Run) -> Option<Status> {
         let has_one = |site| {
             shard.shard.members.iter().filter(|node| run.site_of((**node).into()) == Some(site)).count() == 1
         };
-        run.session.scenario().site_ids().all(has_one)
+        run.occupied_sites().into_iter().all(has_one)
     };
-    let is_spread = most == run.names.sites.len() && shards.shards.iter().all(is_spread);
+    let is_spread = most == run.occupied_sites().len() && shards.shards.iter().all(is_spread);
     let places = if is_spread { texts::ONE_AT_EACH_SITE } else { "" };
     let others = |word: &str| units::count(most as u64 - 1, word);
     let (text, detail) = match run.session.profile().coordinator {
