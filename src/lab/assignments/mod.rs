@@ -89,7 +89,9 @@ impl Assignments {
         run: Option<&str>,
         is_restored: bool,
     ) {
-        workspace.page.mode.assignment = None;
+        // Undo may lead to an earlier attempt, but not to a run from outside the assignment, or to a student's.
+        let is_next_attempt = workspace.page.mode.assignment.take().is_some_and(|open| open == code)
+            && !self.shows_submission();
         let assignment = match Assignment::read(code) {
             Ok(assignment) => assignment,
             Err(why) => return workspace.out.notify(Tone::Bad, texts::link_unreadable(why)),
@@ -110,7 +112,9 @@ impl Assignments {
             self.open_puzzle_run(workspace, run);
         } else if !is_restored {
             workspace.open_link(run.unwrap_or(&self.assignment.start), true);
-            workspace.forget_earlier_runs();
+            if !is_next_attempt {
+                workspace.forget_earlier_runs();
+            }
             workspace.out.dismiss(&|notice| notice.tone != Tone::Bad);
         }
         self.recall(workspace);

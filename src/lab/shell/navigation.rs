@@ -140,6 +140,7 @@ impl Lab {
     pub fn open_submission(&mut self, link: &str) {
         self.go_to(&self.assignments.route(Some(link)));
         self.assignments.mark_as_submission();
+        self.workspace.forget_earlier_runs();
         let Workspace { clock, page, out, .. } = &mut self.workspace;
         clock.playing = !page.route.is_puzzle();
         if page.panel_height.is_full() {

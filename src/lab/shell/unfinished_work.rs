@@ -7,7 +7,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_sim::time::Time;
 
-use super::Lab;
+use super::{Lab, texts};
 use crate::assignments::solving::Draft;
 use crate::page::job_queue::Batch;
 use crate::page::outbox::Tone;
@@ -44,6 +44,7 @@ impl Lab {
     /// Opens the assignment's starting run. The attempt is then on offer.
     pub fn start_over(&mut self) {
         self.go_to(&self.assignments.route(None));
+        self.workspace.report_removal(texts::STARTED_OVER);
     }
 
     /// Loads the stored work. If the visit began on the first screen, it also offers a run that no visit has offered yet.

@@ -86,7 +86,7 @@ async function open(hash, options) {
   await waitForApp(page);
   await settled(page);
   await page.evaluate(() => document.fonts.ready);
-  for (const button of await page.locator('.notice button').all()) await button.click();
+  for (const button of await page.locator('.notice button:last-child').all()) await button.click();
   return page;
 }
 

@@ -115,7 +115,7 @@ journey('a visitor with a phone opens a link, crashes a node by touch, and scrub
   });
   await waitForApp(page);
   await settled(page);
-  for (const button of await page.locator('.notice button').all()) await button.tap();
+  for (const button of await page.locator('.notice button:last-child').all()) await button.tap();
   const verified = await run(page);
   assert.equal(verified.ns, 200_000_000n);
   const node = page.locator('[data-node="n3"]');

@@ -73,7 +73,7 @@ test('a step back is the step forward undone, by every stride, by button and by 
   await closePage(page);
 });
 
-test('a fork keeps both branches, with names, and each its own undo', async () => {
+test('a fork keeps both branches, with names, and undo finds the branch of the last change', async () => {
   const page = await atStart(QUORUM);
   await playUntil(page, 60);
   await page.keyboard.press('f');
@@ -97,6 +97,9 @@ test('a fork keeps both branches, with names, and each its own undo', async () =
   await settled(page);
   assert.deepEqual(await still(page), { ...cut, playing: false });
   assert.equal(await tree.locator('[data-branch="1"] input').inputValue(), 'n1 and n2 apart');
+  await control(page, 'undo').click();
+  await settled(page);
+  assert.equal(await tree.locator('[data-branch="1"] input').inputValue(), 'Branch 1');
   await control(page, 'undo').click();
   await settled(page);
   assert.equal(await page.locator('[data-link="n1-n2"].cut').count(), 0, 'undone on its own branch');

@@ -212,6 +212,7 @@ export async function clickMessage(page, touch = false, tries = 3) {
   await play(page, false);
   await page.locator('#stage').scrollIntoViewIfNeeded();
   const { x, y } = await findMessage(page);
+  const cuts = await page.locator('.link.cut').count();
   await control(page, 'speed').fill('6');
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press(' ');
@@ -221,7 +222,7 @@ export async function clickMessage(page, touch = false, tries = 3) {
   if (!(await opened.then(() => true, (error) => { if (tries === 1) throw error; }))) {
     // A press that misses the message may have cut its link.
     await play(page, false);
-    if (await control(page, 'undo').isEnabled()) await control(page, 'undo').click();
+    if (await page.locator('.link.cut').count() > cuts) await control(page, 'undo').click();
     return clickMessage(page, touch, tries - 1);
   }
   const id = await page.locator('.menu').getAttribute('data-menu-of');

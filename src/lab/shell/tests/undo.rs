@@ -87,7 +87,7 @@ fn add_submission(lab: &mut Lab) {
 }
 
 /// Each list of actions ends with a removal.
-const REMOVALS: [(&str, &[Act]); 15] = [
+const REMOVALS: [(&str, &[Act]); 16] = [
     ("Reset", &[crash, |lab| reset::reset(&mut lab.workspace)]),
     ("an example", &[crash, fork, |lab| examples::open(&mut lab.workspace, 2)]),
     ("a file", &[crash, open_file]),
@@ -116,6 +116,7 @@ const REMOVALS: [(&str, &[Act]); 15] = [
     ("a branch", &[fork, crash, |lab| branches::remove(&mut lab.workspace, 0)]),
     ("a slide", &[add_slide, crash, remove_slide]),
     ("a stop", &[add_slide, |lab| retime(lab, &Change::AddStop), |lab| retime(lab, &Change::RemoveStop(0))]),
+    ("an attempt", &[Lab::edit_assignment, crash, Lab::start_over]),
     ("a goal", &[Lab::edit_assignment, remove_goal]),
     (
         "the starting cluster",
