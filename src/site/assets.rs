@@ -64,6 +64,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/load",
     "lab/meters-sharded",
     "lab/sharding-compact",
+    "lab/short",
     "lab/follow",
     "lab/guarantees",
     "lab/fallbacks",
