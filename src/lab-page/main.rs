@@ -23,6 +23,7 @@ mod setup;
 pub(crate) mod sharding;
 mod share;
 mod shell;
+mod story;
 mod unfinished;
 mod views;
 mod widgets;

@@ -66,6 +66,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/sharding-compact",
     "lab/short",
     "lab/follow",
+    "lab/story",
     "lab/guarantees",
     "lab/fallbacks",
     "lab/print",

@@ -50,6 +50,7 @@ use crate::shell::dialogs::Notices;
 use crate::shell::frame_rate::FrameRate;
 use crate::shell::header::Header;
 use crate::shell::tabs::Tabs;
+use crate::story;
 use crate::widgets::handle::Request;
 use crate::widgets::lazy::{self, SHARDING, Services};
 use crate::widgets::prelude::*;
@@ -167,6 +168,8 @@ impl Component for Shell {
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
             lab.why.subject().map(|_| "why-open"),
             lab.follow.is_open().then_some("following"),
+            lab.story.has_room().then_some("from-link"),
+            lab.story.banner(&lab.workspace).map(|_| "with-story"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),
             has_crash.then_some("with-crash"),
@@ -203,12 +206,14 @@ impl Component for Shell {
                             }) }
                         </div>
                         if !embeds_diagram { <ControlRow handle={page.clone()} /> }
-                        if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) } }
+                        if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) }{ story::banner(&lab, &page) } }
                         if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             <StatusLine handle={page.clone()} />
                             if lab.follow.is_open() { { follow::caption_frame(&page) } }
                             <Caption handle={handle.clone()} />
+                            // Otherwise it is in the header.
+                            if lab.page().is_embedded() && !embeds_diagram { { story::banner(&lab, &page) } }
                             if !route.is_page() && !has_tools { { notices() } }
                         </div>
                         <WhyPanel handle={page.clone()} />

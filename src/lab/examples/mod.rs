@@ -85,7 +85,12 @@ impl Example {
         }
         (&own.protocol, &own.partitioning, own.nodes.len())
             == (&scenario.protocol, &scenario.partitioning, scenario.nodes.len())
-            && own.script.iter().all(|step| scenario.script.contains(step))
+            && self.is_played_in(scenario)
+    }
+
+    /// Whether a scenario still has all of the example's steps.
+    pub(crate) fn is_played_in(&self, scenario: &Scenario) -> bool {
+        self.unpacked().script.iter().all(|step| scenario.script.contains(step))
     }
 }
 

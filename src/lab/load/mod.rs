@@ -18,7 +18,6 @@ use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
-use crate::page::route::{Route, opens_load};
 use crate::results::meters::throughput;
 use crate::run::Run;
 use crate::run::load_view::{Earlier, total_rate};
@@ -126,13 +125,6 @@ pub fn toggle(workspace: &mut Workspace) {
     let is_shown = workspace.shows_load();
     for &side in workspace.runs.sides() {
         workspace.runs[side].load_view.asked = Some(!is_shown);
-    }
-}
-
-/// Call it when an address has been opened.
-pub(crate) fn open_if_linked(workspace: &mut Workspace, hash: &str) {
-    if opens_load(hash) && matches!(workspace.page.route, Route::Run(_)) {
-        workspace.runs[Side::A].load_view.asked = Some(true);
     }
 }
 

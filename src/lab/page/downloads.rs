@@ -4,7 +4,8 @@
 use netsplit_protocols::{ALL, on_demand};
 use netsplit_scenario::{Scenario, link};
 
-use super::route::{Route, followed_request};
+use super::route::Route;
+use super::suffix::{REQUEST, Suffix};
 use crate::examples;
 
 /// The parts that something needs besides the first download. The default is nothing.
@@ -39,7 +40,8 @@ impl Needs {
             example.map(|example| Self::of_run(&example.scenario())).unwrap_or_default()
         };
         match Route::parse(hash) {
-            Route::Run(_) if followed_request(hash).is_some() => Self::EVERYTHING,
+            // A tab or “Why?” fetches the tools when it is drawn, but a followed request needs them to find its trace.
+            Route::Run(_) if Suffix::of(hash).get(REQUEST).is_some() => Self::EVERYTHING,
             // The run's undo history and branches may have other protocols.
             Route::Lab | Route::Run(_) | Route::Example(_) if is_return => Self::ALL_PROTOCOLS,
             Route::Lab => of_example(examples::welcome_id(hash)),

@@ -12,11 +12,11 @@ pub mod menu_keys;
 pub mod outbox;
 pub mod panels;
 pub mod route;
+pub(crate) mod suffix;
 pub(crate) mod work;
 
 use netsplit_gradebook::assignment::{Part, Terms};
 use netsplit_scenario::Scenario;
-use netsplit_sim::ids::OpId;
 
 use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 
@@ -24,6 +24,7 @@ use effect::{Effect, Theme};
 use outbox::Outbox;
 use panels::{Panel, PanelHeight};
 use route::Route;
+use suffix::Suffix;
 
 /// The address of another page of the site, given relative to the site's root. The lab is one folder below that.
 pub fn site_address(path: &str) -> String {
@@ -66,10 +67,8 @@ pub(crate) struct Mode {
     pub(crate) hides_results: bool,
     /// The open guided scene has asked the user to try something, so every gesture is allowed.
     pub(crate) scene_allows_gestures: bool,
-    /// The request that is being followed, which the run's address names.
-    pub(crate) followed: Option<OpId>,
-    /// Whether the run's address has to open the load's controls.
-    pub(crate) has_opened_load: bool,
+    /// The open view, which the run's address carries.
+    pub(crate) view: Suffix,
     /// The code of the open assignment.
     pub(crate) assignment: Option<String>,
     /// Its terms and its starting cluster, unless it is a puzzle.

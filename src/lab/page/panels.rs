@@ -1,5 +1,5 @@
 //! The tool panels under the map: their names, and their height. The page has a component for each. This crate knows only their
-//! names, so a new one needs no change here.
+//! names.
 
 use super::effect::Effect;
 use super::outbox::Outbox;
@@ -30,6 +30,27 @@ impl Panel {
     pub const SETUP: Self = Self("setup");
     pub const ASSIGNMENT: Self = Self("task");
     pub const GRADING: Self = Self("grades");
+
+    /// The panels that a link can open: all but the instructor's.
+    pub const LINKED: [Self; 17] = [
+        Self::NODE_STATE,
+        Self::REPLICAS,
+        Self::SHARDING,
+        Self::TERMS,
+        Self::SPACE_TIME,
+        Self::OPERATIONS,
+        Self::EVENTS,
+        Self::CODE,
+        Self::BOOKMARKS,
+        Self::RESULTS,
+        Self::MODELS,
+        Self::METRICS,
+        Self::CHARTS,
+        Self::FAULT_SEARCH,
+        Self::SWEEP,
+        Self::COMPARE,
+        Self::SETUP,
+    ];
 }
 
 /// The height of the open panel, as a percentage of the window's. `None` until the user chooses one.

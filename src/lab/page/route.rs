@@ -2,13 +2,6 @@
 
 use netsplit_gradebook::assignment::PUZZLE;
 use netsplit_scenario::link::percent_decoded;
-use netsplit_sim::ids::OpId;
-
-/// Introduces the number of the operation to follow, in the suffix of a run's address.
-const REQUEST: &str = "request=";
-
-/// In the same suffix, it opens the load's controls.
-const LOAD: &str = "load";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Route {
@@ -79,8 +72,8 @@ impl Tool {
 impl Route {
     pub fn parse(hash: &str) -> Self {
         let path = hash.trim_start_matches('#').trim_start_matches('/');
-        // A shared run may end with the names of its modules. Other routes can have a question mark in a caption.
-        let is_run = path.starts_with("lab/") || path.starts_with("embed/");
+        // A shared run may end with a suffix. Other routes can have a question mark in a caption.
+        let is_run = ["lab/", "embed/", "compare/"].iter().any(|start| path.starts_with(start));
         let path = path.split_once('?').filter(|_| is_run).map_or(path, |(route, _)| route);
         let mut parts = path.split('/').filter(|part| !part.is_empty());
         match (parts.next(), parts.next(), parts.next()) {
@@ -154,6 +147,11 @@ impl Route {
         matches!(self, Self::Assignment(code, _) if has_puzzle(code))
     }
 
+    /// Whether this is the link of a run or a comparison, which can have a suffix.
+    pub(crate) fn is_link(&self) -> bool {
+        matches!(self, Self::Run(_) | Self::Compare(..) | Self::Embed(..))
+    }
+
     pub fn is_embed(&self) -> bool {
         matches!(self, Self::Embed(..))
     }
@@ -173,26 +171,6 @@ impl Route {
     pub fn is_page(&self) -> bool {
         self.is_evidence() || self.is_history() || self.is_puzzle()
     }
-}
-
-/// The text after `request=` in the suffix of an address.
-pub(crate) fn followed_request(hash: &str) -> Option<&str> {
-    hash.split_once('?')?.1.split('&').find_map(|part| part.strip_prefix(REQUEST))
-}
-
-/// Adds a request to a suffix, which may be empty.
-pub(crate) fn with_followed_request(suffix: String, request: Option<OpId>) -> String {
-    let Some(OpId(number)) = request else { return suffix };
-    format!("{suffix}{}{REQUEST}{number}", if suffix.is_empty() { '?' } else { '&' })
-}
-
-pub(crate) fn opens_load(hash: &str) -> bool {
-    hash.split_once('?').is_some_and(|(_, suffix)| suffix.split('&').any(|part| part == LOAD))
-}
-
-/// Adds the load's controls to a suffix, which may be empty.
-pub(crate) fn with_load(suffix: String, is_open: bool) -> String {
-    if is_open { format!("{suffix}{}{LOAD}", if suffix.is_empty() { '?' } else { '&' }) } else { suffix }
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 
 use super::replay::texts;
+use crate::examples::{self, Example};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
@@ -22,6 +23,11 @@ pub fn reset(workspace: &mut Workspace) {
     let (mut scenario, speed) = (workspace.runs[Side::A].session.scenario().clone(), workspace.clock.speed);
     scenario.script.retain(|step| !is_reset(&workspace.runs[Side::A], step));
     scenario.bookmarks.clear();
+    // A title such as “Look: the leader dies” is about the faults. Only an example without any is known not to be.
+    let is_true = |example: &Example| example.has_title(&scenario.title) && example.is_played_in(&scenario);
+    if !examples::origin(&scenario).is_some_and(is_true) {
+        scenario.title.clear();
+    }
     if workspace.load(scenario) {
         workspace.clock.speed = speed;
         workspace.warm_up();

@@ -45,7 +45,8 @@ impl Share {
             None => {
                 let route = Route::Embed(card.run.clone()?, card.embed.view);
                 let scenario = run.session.scenario();
-                (format!("{base}{}{}", route.print(), Needs::of_run(scenario).link_suffix()), &scenario.title)
+                let suffix = page.mode.view.for_embed().after(&Needs::of_run(scenario).link_suffix());
+                (format!("{base}{}{suffix}", route.print()), &scenario.title)
             }
         };
         Some(card.embed.host.snippet(&address, if title.is_empty() { texts::UNTITLED } else { title }))

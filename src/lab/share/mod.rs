@@ -15,7 +15,7 @@ use crate::page::Page;
 use crate::page::downloads::Needs;
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
-use crate::page::route::{Route, with_followed_request, with_load};
+use crate::page::route::Route;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units;
@@ -61,11 +61,12 @@ impl Card {
             }
         };
         card.address = page.address(&route);
-        if matches!(route, Route::Run(_)) {
-            let modules = Needs::of_run(session.scenario()).link_suffix();
-            card.address +=
-                &with_followed_request(with_load(modules, page.mode.has_opened_load), page.mode.followed);
-        }
+        card.address += &match route {
+            Route::Run(_) => page.mode.view.after(&Needs::of_run(session.scenario()).link_suffix()),
+            // A comparison waits for all modules anyway.
+            Route::Compare(..) => page.mode.view.after(""),
+            _ => String::new(),
+        };
         card.code = qr_code::code(&card.address);
         let (at, scenario) = (units::playhead(session.now()), session.scenario());
         let what = if let Route::Run(payload) = route {

@@ -123,6 +123,13 @@ impl Lab {
         }
     }
 
+    /// Plays what the sender of the link did. A followed request would hide the meters, so it closes.
+    pub fn watch_story(&mut self) {
+        self.why.dismiss();
+        self.follow.dismiss();
+        self.story.watch(&mut self.workspace);
+    }
+
     /// Opens the failure that the search found, replays it, and ends with “Why?”.
     pub fn replay_failure(&mut self) {
         if let Some(checker) = self.fault_search.open_failure(&mut self.workspace) {

@@ -1,6 +1,5 @@
 //! The ways to start following a request, and the changes in other features that end it.
 
-use netsplit_scenario::link;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key, Value};
@@ -8,7 +7,6 @@ use netsplit_sim::ids::{ClientId, Key, Value};
 use super::Lab;
 use crate::follow::{Choice, shards};
 use crate::page::panels::PanelHeight;
-use crate::page::route::{Route, followed_request};
 use crate::run::side::Side;
 
 impl Lab {
@@ -62,17 +60,6 @@ impl Lab {
         if self.workspace.act(Side::A, action) {
             self.workspace.clock.playing = was_playing;
             self.follow_request(Choice::Sent(client));
-        }
-    }
-
-    /// Follows the request that an address names. Call it after opening that address.
-    pub(super) fn follow_linked_request(&mut self, hash: &str) {
-        let (Some(number), Route::Run(code)) = (followed_request(hash), Route::parse(hash)) else { return };
-        // A damaged link has left the previous run open.
-        if link::decode(&code).is_ok() {
-            // Opening the run closes the view, so that has to happen first.
-            self.deliver_events();
-            self.follow_request(Choice::Linked(number.to_owned()));
         }
     }
 

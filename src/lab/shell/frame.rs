@@ -21,6 +21,7 @@ impl Lab {
         self.workspace.clock.clock_ms += real_ms;
         self.advance_playhead(real_ms, has_time);
         self.deliver_events();
+        self.open_linked_why();
         self.tick_follow(has_time);
         self.deliver_events();
 
@@ -28,6 +29,7 @@ impl Lab {
         self.maps[Side::A].tick(workspace);
         self.why.tick(workspace);
         self.replay.tick(workspace, &mut self.why, real_ms);
+        self.story.tick(workspace, real_ms);
         let (run, clock) = (&mut workspace.runs[Side::A], &workspace.clock);
         let news =
             self.announcer.follow(&mut run.session, &run.names, run.viewpoint, clock.playing, clock.clock_ms);
@@ -58,7 +60,8 @@ impl Lab {
             playback::rebuild(&mut self.workspace, has_time);
         } else if self.workspace.clock.playing {
             let now = self.run(Side::A).session.now();
-            let limits = self.replay.limits(now, self.clock());
+            let limits =
+                self.story.limits(&self.workspace).unwrap_or_else(|| self.replay.limits(now, self.clock()));
             let bookmark = self.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
             let until = limits.until.min(self.guided.play_limit(&self.workspace)).min(bookmark);
             playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, has_time);

@@ -11,6 +11,7 @@ mod exits;
 mod following;
 mod frame;
 mod headline;
+mod linked_view;
 mod navigation;
 mod offers;
 mod reports;
@@ -36,7 +37,7 @@ use crate::history_check::History;
 use crate::jobs::Jobs;
 use crate::jobs::evidence::Evidence;
 use crate::jobs::sweep::ParameterSweep;
-use crate::load::{self, LoadControls};
+use crate::load::LoadControls;
 use crate::map::MapState;
 use crate::page::announcer::{Announcer, Verbosity};
 use crate::page::effect::{Effect, Theme};
@@ -54,6 +55,7 @@ use crate::setup::Setup;
 use crate::setup::headline::Headline;
 use crate::sharding::actions::Sharding;
 use crate::share::Share;
+use crate::story::Story;
 use crate::unfinished::Unfinished;
 use crate::views::Views;
 use crate::workspace::saved_runs::StoredRuns;
@@ -76,6 +78,9 @@ pub struct Lab {
     pub replay: Replay,
     titles: Titles,
     pub share: Share,
+    pub story: Story,
+    /// The subject of a link's “Why?”, until the run has reached the link's moment.
+    linked_why: Option<String>,
     pub guided: Guided,
     pub present: Present,
     pub assignments: Assignments,
@@ -188,6 +193,8 @@ impl Lab {
             replay: Replay::default(),
             titles: Titles::default(),
             share: Share::default(),
+            story: Story::default(),
+            linked_why: None,
             guided: Guided::default(),
             present: Present::default(),
             assignments: Assignments::default(),
@@ -204,8 +211,7 @@ impl Lab {
         lab.invalidate(Side::A);
         if is_open {
             lab.workspace.page.route = route;
-            load::open_if_linked(&mut lab.workspace, hash);
-            lab.follow_linked_request(hash);
+            lab.arrive(hash, false);
         } else {
             lab.open_address(hash, preferences.stored_runs.number);
         }
@@ -238,13 +244,12 @@ impl Lab {
         loop {
             self.workspace.page.mode.hides_results = self.present.hides();
             self.workspace.page.mode.scene_allows_gestures = self.guided.allows_gestures(&self.workspace);
-            self.workspace.page.mode.followed = self.follow.operation();
             if self.follow.route().is_none() {
                 self.workspace.runs[Side::A].spotlight = None;
             }
-            self.workspace.page.mode.has_opened_load = self.workspace.runs[Side::A].has_opened_load();
             let events = self.workspace.take_events();
             if events.is_empty() {
+                self.workspace.page.mode.view = self.open_view();
                 return;
             }
             // The workspace is already in its final state, so stale data is dropped before anything reads the runs.
@@ -289,6 +294,10 @@ impl Lab {
     }
 
     fn drop_stale_state(&mut self, event: &Event) {
+        if matches!(event, Event::Replaced | Event::ComparisonStarted | Event::Navigated) {
+            self.story.forget();
+            self.linked_why = None;
+        }
         match *event {
             Event::Replaced => {
                 self.reset(Side::A);

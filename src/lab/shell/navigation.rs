@@ -8,6 +8,7 @@ use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
 use crate::page::panels::{Panel, PanelHeight};
 use crate::page::route::{Route, Tool};
+use crate::page::suffix::Suffix;
 use crate::run::side::Side;
 use crate::share::files;
 use crate::workspace::Workspace;
@@ -29,10 +30,23 @@ impl Lab {
                 (tools.open_presentation)(self, &list, index, audience);
             }
             (route, _) => {
+                let (is_link, before) = (route.is_link(), self.workspace.run_id());
                 self.open_route(route, run_id);
-                crate::load::open_if_linked(&mut self.workspace, hash);
-                self.follow_linked_request(hash);
+                // A damaged link has left the previous run open.
+                if is_link && (self.workspace.run_id() != before || run_id == Some(before)) {
+                    self.arrive(hash, run_id.is_some());
+                }
             }
+        }
+    }
+
+    /// Shows the view of a link that has just been opened. Its story is told unless this tab has had the run open before.
+    pub(super) fn arrive(&mut self, hash: &str, is_return: bool) {
+        // Opening a run resets the views, so that has to happen first.
+        self.deliver_events();
+        self.show_linked_view(&Suffix::of(hash));
+        if !is_return {
+            self.story.begin(&mut self.workspace);
         }
     }
 

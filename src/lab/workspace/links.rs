@@ -6,7 +6,7 @@ use netsplit_sim::time::Time;
 use super::clock::{FIRST_SEEK, SEEK};
 use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
-use crate::page::route::{Route, with_followed_request, with_load};
+use crate::page::route::Route;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units;
@@ -194,9 +194,7 @@ impl Workspace {
     /// `None` if the run is too long for a link.
     pub fn address(&self) -> Option<String> {
         let route = self.own_route().ok()?;
-        let followed = self.page.mode.followed.filter(|_| matches!(route, Route::Run(_)));
-        let suffix =
-            with_load(String::new(), matches!(route, Route::Run(_)) && self.page.mode.has_opened_load);
-        Some(self.page.address(&route) + &with_followed_request(suffix, followed))
+        let suffix = if route.is_link() { self.page.mode.view.after("") } else { String::new() };
+        Some(self.page.address(&route) + &suffix)
     }
 }

@@ -7,7 +7,7 @@ texts! {
     HEAL = "Heal";
     HEAL_SAYS = "Reconnect every link that is cut";
     RESET = "Reset";
-    RESET_SAYS = "Clear the faults and start again";
+    RESET_SAYS = "Remove the faults and other changes from this run";
     WHY = "Why?";
     CLOSE = "Close the explanation";
     NOT_TO_SCALE = "not to scale";

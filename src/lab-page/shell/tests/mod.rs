@@ -208,6 +208,12 @@ fn every_panel_is_in_exactly_one_tab() {
     assert_eq!(in_tabs, PANELS.iter().map(|view| view.panel).collect::<Vec<_>>());
 }
 
+#[test]
+fn a_link_can_open_every_panel_but_the_instructors() {
+    let unlinked = PANELS.iter().map(|view| view.panel).filter(|panel| !Panel::LINKED.contains(panel));
+    assert_eq!(unlinked.collect::<Vec<_>>(), [Panel::ASSIGNMENT, Panel::GRADING]);
+}
+
 fn runs() -> Vec<(String, Lab)> {
     let mut runs: Vec<(String, Lab)> = Vec::new();
     runs.push(("start".to_owned(), fresh()));

@@ -201,6 +201,23 @@ impl Meters {
         self.is_by_client = Some(is_by_client);
     }
 
+    /// Whether the rows are by client, if the user has chosen.
+    pub(crate) fn chosen_rows(&self) -> Option<bool> {
+        self.is_by_client
+    }
+
+    /// Whether the latency meter shows writes, if the user has switched it.
+    pub(crate) fn chosen_latency(&self) -> Option<bool> {
+        let meters = &self.runs[Side::A];
+        meters.is_swapped.then_some(meters.shows_writes)
+    }
+
+    pub(crate) fn choose_latency(&mut self, runs: &Runs, of_writes: bool) {
+        if self.runs[Side::A].shows_writes != of_writes {
+            self.swap_latency(runs);
+        }
+    }
+
     /// Switches the latency meter between writes and reads.
     pub fn swap_latency(&mut self, runs: &Runs) {
         for &side in runs.sides() {

@@ -27,6 +27,7 @@ pub(crate) mod driver;
 pub(crate) mod faulty_runs;
 mod flaws;
 mod gestures;
+mod linked_view;
 mod links;
 mod long_runs;
 mod manual_actions;

@@ -1,0 +1,103 @@
+//! Reads and writes the end of a link, such as `?raft&tab=events&node=2`. It names the modules that the run needs, and the view
+//! that was open. A reader skips the parts that it doesn't know, so new ones don't break older builds.
+
+use std::fmt::{Display, Write};
+
+/// The number of the followed operation.
+pub(crate) const REQUEST: &str = "request";
+/// The load's controls are open.
+pub(crate) const LOAD: &str = "load";
+/// The open panel, or [`NO_TAB`].
+pub(crate) const TAB: &str = "tab";
+pub(crate) const NO_TAB: &str = "none";
+/// The subject of the open “Why?”.
+pub(crate) const WHY: &str = "why";
+/// The runs of a comparison that the controls change and the panels show.
+pub(crate) const SIDE: &str = "side";
+/// The selected node.
+pub(crate) const NODE: &str = "node";
+/// The key whose value the map shows.
+pub(crate) const KEY: &str = "key";
+/// The key that is selected on the bar or the ring.
+pub(crate) const SELECTED_KEY: &str = "selected-key";
+/// A key of the selected shard.
+pub(crate) const SELECTED_SHARD: &str = "selected-shard";
+
+/// A part with two values: its name, the value for `false`, and the value for `true`.
+pub(crate) type Switch = (&'static str, &'static str, &'static str);
+
+pub(crate) const RING: Switch = ("show", "shards", "ring");
+pub(crate) const BY_CLIENT: Switch = ("meters", "shard", "client");
+pub(crate) const WRITE_LATENCY: Switch = ("latency", "reads", "writes");
+
+/// The parts, without the question mark before them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Suffix(String);
+
+impl Suffix {
+    pub(crate) fn of(address: &str) -> Self {
+        Self(address.split_once('?').map_or("", |(_, parts)| parts).to_owned())
+    }
+
+    /// Each part's name and value. A part without a value has an empty one.
+    fn parts(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.split('&').map(|part| part.split_once('=').unwrap_or((part, "")))
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Option<&str> {
+        self.parts().find(|(found, _)| *found == name).map(|(_, value)| value)
+    }
+
+    /// Links count nodes and keys from 1, as their names do. `None` unless the index is below `count`.
+    pub(crate) fn index(&self, name: &str, count: usize) -> Option<usize> {
+        self.get(name)?.parse::<usize>().ok()?.checked_sub(1).filter(|index| *index < count)
+    }
+
+    pub(crate) fn switch(&self, (name, off, on): Switch) -> Option<bool> {
+        self.get(name).filter(|value| [off, on].contains(value)).map(|value| value == on)
+    }
+
+    pub(crate) fn add_flag(&mut self, name: &str) {
+        if !self.0.is_empty() {
+            self.0.push('&');
+        }
+        self.0.push_str(name);
+    }
+
+    pub(crate) fn add(&mut self, name: &str, value: &dyn Display) {
+        self.add_flag(name);
+        // Writing to a string can't fail.
+        let _ = write!(self.0, "={value}");
+    }
+
+    pub(crate) fn add_index(&mut self, name: &str, index: Option<usize>) {
+        if let Some(index) = index {
+            self.add(name, &(index + 1));
+        }
+    }
+
+    pub(crate) fn add_switch(&mut self, (name, off, on): Switch, is_on: Option<bool>) {
+        if let Some(is_on) = is_on {
+            self.add(name, &if is_on { on } else { off });
+        }
+    }
+
+    /// Leaves out the parts that need the lab's tools, which an embed doesn't have.
+    pub(crate) fn for_embed(&self) -> Self {
+        let mut kept = Self::default();
+        for (name, value) in self.parts().filter(|(name, _)| !["", REQUEST, LOAD, TAB, WHY].contains(name)) {
+            kept.add(name, &value);
+        }
+        kept
+    }
+
+    /// The end of an address. `modules` is empty, or a suffix that starts with its question mark.
+    pub(crate) fn after(&self, modules: &str) -> String {
+        let separator = match (self.0.is_empty(), modules.is_empty()) {
+            (true, _) => "",
+            (false, true) => "?",
+            (false, false) => "&",
+        };
+        format!("{modules}{separator}{}", self.0)
+    }
+}

@@ -1,0 +1,134 @@
+//! The view that a link carries in its suffix: the open tab, the selection, and the other choices that
+//! decide what its recipient sees. Only choices that differ from the default are written, and invalid ones are ignored.
+
+use netsplit_sim::ids::{Key, NodeId};
+
+use super::Lab;
+use crate::follow::Choice;
+use crate::page::panels::Panel;
+use crate::page::suffix::{self, Suffix};
+use crate::run::causes::Subject;
+use crate::run::selection::{Selected, Target};
+use crate::run::side::Side;
+use crate::workspace::runs::Sides;
+
+impl Lab {
+    pub(super) fn open_view(&self) -> Suffix {
+        let (mut view, workspace, run) = (Suffix::default(), &self.workspace, self.shown_run());
+        if self.run(Side::A).has_opened_load() {
+            view.add_flag(suffix::LOAD);
+        }
+        if let Some(op) = self.follow.operation() {
+            view.add(suffix::REQUEST, &op.0);
+        }
+        // A presentation or a scene decides what it shows, and may be hiding a result.
+        if !workspace.page.has_tools() {
+            return view;
+        }
+        let panel = workspace.page.panel.filter(|panel| Panel::LINKED.contains(panel));
+        if panel != self.is_comparing().then_some(Panel::COMPARE) {
+            view.add(suffix::TAB, &panel.map_or(suffix::NO_TAB, |panel| panel.0));
+        }
+        if let Some((side, subject)) = self.why.side().zip(self.why.subject()) {
+            view.add(suffix::WHY, &subject_name(side, subject));
+        }
+        for (sides, name, _) in Sides::ALL {
+            if self.is_comparing() && sides == workspace.runs.chosen() && sides != Sides::default() {
+                view.add(suffix::SIDE, &name);
+            }
+        }
+        view.add_index(suffix::NODE, run.selected_node().map(NodeId::index));
+        view.add_index(suffix::KEY, workspace.chosen_key().map(|key| key.0 as usize));
+        let selection = if run.pointed.chose_shard { suffix::SELECTED_SHARD } else { suffix::SELECTED_KEY };
+        view.add_index(selection, run.pointed.chosen.map(|key| key.0 as usize));
+        view.add_switch(suffix::RING, run.prefers_ring);
+        view.add_switch(suffix::BY_CLIENT, self.meters.chosen_rows().filter(|_| run.shows_shards()));
+        view.add_switch(suffix::WRITE_LATENCY, self.meters.chosen_latency());
+        view
+    }
+
+    /// Call it when the runs of a link have been opened, and their events delivered.
+    pub(super) fn show_linked_view(&mut self, view: &Suffix) {
+        if self.page().has_tools() {
+            self.open_linked_tools(view);
+        }
+        let (side, workspace) = (self.shown_side(), &mut self.workspace);
+        let keys = workspace.runs[side].session.scenario().keys as usize;
+        let key = |name| view.index(name, keys).map(|index| Key(index as u32));
+        if let Some(key) = key(suffix::KEY) {
+            workspace.watch(key);
+        }
+        let run = &mut workspace.runs[side];
+        if let Some(index) = view.index(suffix::NODE, run.names.nodes.len()) {
+            run.select(Some(Selected::Target(Target::Endpoint(NodeId(index as u16).into()))));
+        }
+        if run.session.scenario().partitioning.is_some() {
+            match (key(suffix::SELECTED_SHARD), key(suffix::SELECTED_KEY)) {
+                (Some(key), _) => run.pointed.select_shard(key),
+                (None, key) => run.pointed.select_key(key),
+            }
+        }
+        if let Some(shows_ring) = view.switch(suffix::RING) {
+            for &side in workspace.runs.sides() {
+                workspace.runs[side].prefers_ring = Some(shows_ring);
+                workspace.refit(side);
+            }
+        }
+        if let Some(is_by_client) = view.switch(suffix::BY_CLIENT) {
+            self.meters.show_by_client(is_by_client);
+        }
+        if let Some(of_writes) = view.switch(suffix::WRITE_LATENCY) {
+            self.meters.choose_latency(&workspace.runs, of_writes);
+        }
+        self.open_linked_why();
+    }
+
+    fn open_linked_tools(&mut self, view: &Suffix) {
+        let workspace = &mut self.workspace;
+        if view.get(suffix::LOAD).is_some() {
+            workspace.runs[Side::A].load_view.asked = Some(true);
+        }
+        let is_named = |panel: &Panel| view.get(suffix::TAB) == Some(panel.0);
+        let applies = |panel: &Panel| *panel != Panel::COMPARE || workspace.runs.is_comparing();
+        let panel = Panel::LINKED.into_iter().find(is_named).filter(applies);
+        if panel.is_some() || view.get(suffix::TAB) == Some(suffix::NO_TAB) {
+            workspace.page.panel = panel;
+        }
+        for (sides, name, _) in Sides::ALL {
+            if view.get(suffix::SIDE) == Some(name) {
+                workspace.runs.choose(sides);
+            }
+        }
+        self.linked_why = view.get(suffix::WHY).map(str::to_owned);
+        if let Some(number) = view.get(suffix::REQUEST) {
+            self.follow_request(Choice::Linked(number.to_owned()));
+        }
+    }
+
+    /// Opens the link's “Why?” once the run is at the link's moment, if the status line offers the same one there. So a link
+    /// can't ask about something that didn't happen.
+    pub(super) fn open_linked_why(&mut self) {
+        let is_replaying = self.clock().rebuilding;
+        let Some(name) = self.linked_why.take_if(|_| !is_replaying) else { return };
+        for &side in self.workspace.runs.sides() {
+            let offered = self.status(side).and_then(|status| status.why);
+            if let Some(subject) = offered.filter(|subject| subject_name(side, *subject) == name) {
+                self.why.open_here(&mut self.workspace, side, subject);
+            }
+        }
+    }
+}
+
+/// Such as `stale-41`, or `b-stale-41` for run B.
+fn subject_name(side: Side, subject: Subject) -> String {
+    let side = if side == Side::B { "b-" } else { "" };
+    let (kind, number) = match subject {
+        Subject::StaleRead(op) => ("stale", op.index()),
+        Subject::LostWrite(op) => ("lost", op.index()),
+        Subject::OverwrittenWrite(op) => ("overwritten", op.index()),
+        Subject::Unserved(op) => ("unserved", op.index()),
+        Subject::Shard(key) => ("shard", key.0 as usize + 1),
+        Subject::Violation(checker) => return format!("{side}{checker}"),
+    };
+    format!("{side}{kind}-{number}")
+}
