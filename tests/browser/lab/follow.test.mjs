@@ -40,7 +40,7 @@ journey('a request is sent while paused, followed, reloaded and closed, and a fa
   assert.equal(await page.locator('.meters').count(), 0);
   await assertGood(page, '.waterfall');
 
-  await page.waitForFunction(() => location.hash.endsWith('?request=0'));
+  await page.waitForFunction(() => /\?request=0(&|$)/.test(location.hash));
   await page.reload();
   await waitForApp(page);
   await page.waitForSelector('[data-request="0"]');

@@ -40,7 +40,7 @@ journey('a write is followed from its key to its replicas, and a query to its sl
   assert.match(await page.innerText('.waterfall'), /k1 = v1/);
   await assertGood(page, '.waterfall');
 
-  await page.waitForFunction(() => location.hash.endsWith('?request=60'));
+  await page.waitForFunction(() => /\?request=60(&|$)/.test(location.hash));
   await page.reload();
   await waitForApp(page);
   await headline(/^60 keys from 4 shards in /);

@@ -1,0 +1,57 @@
+// A link tells its recipient what its sender did.
+
+import assert from 'node:assert/strict';
+
+import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, linkOf, run, settled } from '../support/lab.mjs';
+import { journey } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
+
+const site = useSite();
+const SCENARIO = `
+protocol = { name = "primary-backup", acks = 2 }
+sites = [{ name = "Ashburn", latitude = 39, longitude = -77.5 }, { name = "London", latitude = 51.5, longitude = -0.1 },
+  { name = "Tokyo", latitude = 35.7, longitude = 139.7 }]
+nodes = [{ name = "n1", site = "Ashburn" }, { name = "n2", site = "London" }, { name = "n3", site = "Tokyo" }]
+clients = [{ name = "Ada", site = "Ashburn", pace = { kind = "open", per_second = 4 } }]
+script = [{ at = "2s", action = "move", site = "Tokyo", latitude = 28.6, longitude = 77.2 }, { at = "4s", action = "cut", between = ["n1", "n2"] }]`;
+const SUMMARY = 'Moved Tokyo to Delhi, then cut Ashburn–London.';
+const AT_THE_SHARED_MOMENT = '[data-run-time-ns="6000000000"][data-replaying="false"][data-playing="false"]';
+
+/** Where the map, the meters and the diagram are. */
+const places = (page) => page.locator('#stage, .meters, .spacetime').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+
+journey('a link says what happened, plays it, and nothing moves when its banner goes', async () => {
+  const code = linkOf(SCENARIO, 6000);
+  for (const [route, width, height] of [
+    [`lab/${code}?tab=spacetime`, 1280, 720],
+    [`compare/${code}/${code}`, 390, 844],
+    [`embed/clients/${code}`, 360, 600],
+    [`embed/diagram/${code}`, 640, 480],
+  ]) {
+    const page = await openPage(site.browser, `${site.url}#/${route}`, { newcomer: true, viewport: { width, height } });
+    await waitForApp(page);
+    const text = page.locator('[data-story] p');
+    await expect(text).toHaveText(SUMMARY);
+    await expect(control(page, 'watch')).toBeInViewport();
+    await assertGood(page, '[data-story]');
+    if (route.startsWith('lab')) {
+      await page.waitForSelector('[data-view="spacetime"]');
+      await expect(control(page, 'reset')).toBeHidden();
+      const shared = await run(page);
+      await control(page, 'watch').click();
+      await expect(text).toHaveText('Change 2 of 2: cut Ashburn–London');
+      await page.waitForSelector(AT_THE_SHARED_MOMENT);
+      await expect(text).toHaveText(SUMMARY);
+      assert.deepEqual(await run(page), shared);
+    }
+    await settled(page);
+    const before = await places(page);
+    await control(page, 'story-close').click();
+    await expect(text).toHaveCount(0);
+    await settled(page);
+    assert.deepEqual(await places(page), before, route);
+    assertClean(page);
+    await closePage(page);
+  }
+});
