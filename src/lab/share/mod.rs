@@ -8,7 +8,6 @@ pub mod pictures;
 pub mod qr_code;
 pub(crate) mod texts;
 
-use netsplit_scenario::Session;
 use netsplit_scenario::model::{Lock, Locks};
 
 use crate::page::Page;
@@ -38,8 +37,9 @@ pub struct Card {
 }
 
 impl Card {
-    /// The card for a route, or for the reason why there is no link. `session` must be at the same time as the route.
-    pub fn new(page: &Page, route: Result<Route, String>, session: &Session, locks: Locks) -> Self {
+    /// The card for a route, or for the reason why there is no link. `run` must be at the same time as the route.
+    pub fn new(page: &Page, route: Result<Route, String>, run: &Run, locks: Locks) -> Self {
+        let session = &run.session;
         let mut card = Self {
             address: String::new(),
             said: texts::SHARES_THIS_RUN,
@@ -68,10 +68,10 @@ impl Card {
             _ => String::new(),
         };
         card.code = qr_code::code(&card.address);
-        let (at, scenario) = (units::playhead(session.now()), session.scenario());
+        let at = units::playhead(session.now());
         let what = if let Route::Run(payload) = route {
             card.run = Some(payload);
-            let changes = match scenario.script.len() as u64 {
+            let changes = match run.changes().len() as u64 {
                 0 => String::new(),
                 count => texts::with_changes(units::count(count, texts::CHANGE)),
             };
@@ -115,7 +115,7 @@ impl Share {
     pub fn open(&mut self, workspace: &mut Workspace) {
         workspace.clock.playing = false;
         let run = &workspace.runs[Side::A];
-        let card = Card::new(&workspace.page, workspace.own_route(), &run.session, run.locks().clone());
+        let card = Card::new(&workspace.page, workspace.own_route(), run, run.locks().clone());
         if !card.address.is_empty() {
             workspace.out.push(Effect::Copy(card.address.clone()));
         }
@@ -174,6 +174,6 @@ impl Share {
         }
         let route =
             run.session.link_with(locks.clone()).map(Route::Run).map_err(|problem| problem.to_string());
-        self.card = Some(Card { embed: card.embed, ..Card::new(page, route, &run.session, locks) });
+        self.card = Some(Card { embed: card.embed, ..Card::new(page, route, run, locks) });
     }
 }

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::cities::City;
-use netsplit_scenario::model::{Lock, StepAction};
+use netsplit_scenario::model::{Lock, Locks, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::SiteId;
@@ -14,6 +14,7 @@ use crate::Lab;
 use crate::geometry::Size;
 use crate::run::selection::Target;
 use crate::run::side::Side;
+use crate::share::Card;
 use crate::shell::tests::driver::Driver;
 
 const LONDON: SiteId = SiteId(1);
@@ -108,7 +109,7 @@ fn a_site_moves_to_a_city_at_the_playhead() {
 }
 
 #[test]
-fn a_drag_has_one_flag_with_its_destination() {
+fn a_drag_is_one_change_and_has_one_flag_with_its_destination() {
     let mut lab = playing(three_cities("primary-backup"), 8_000);
     for city in ["Seoul", "Hong Kong", "Delhi"] {
         assert!(lab.act(Action::Site(TOKYO, SiteAction::Move(City::find(city).expect("a city").place))));
@@ -116,6 +117,9 @@ fn a_drag_has_one_flag_with_its_destination() {
     }
     assert_eq!(flags(&mut lab), ["Move to Delhi"]);
     assert_eq!(lab.run(Side::A).marks().len(), 1);
+    lab.toggle_link(n(1), n(2));
+    let card = Card::new(&lab.workspace.page, lab.workspace.own_route(), lab.run(Side::A), Locks::new());
+    assert!(card.opens.contains("with its 2 changes"), "{}", card.opens);
 }
 
 #[test]
