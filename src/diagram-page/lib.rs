@@ -176,6 +176,9 @@ impl Component for DiagramView {
                         onpointerup={link.callback(Message::Up)} onpointercancel={link.callback(Message::Up)}>
                         if self.canvas.is_some() {
                             { Html::from_html_unchecked(picture.svg().into()) }
+                            if let Some(ruler) = picture.pinned_ruler.clone() {
+                                <div class="sd-pinned">{ Html::from_html_unchecked(ruler.into()) }</div>
+                            }
                             <svg class="sd-controls" viewBox={format!("0 0 {:.1} {:.1}", picture.size.0, picture.size.1)}>
                                 <g>{ controls::menu_buttons(picture, link) }</g>
                                 <g>{ controls::handles(picture, props.zero, link) }</g>

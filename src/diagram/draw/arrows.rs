@@ -1,5 +1,6 @@
 //! Draws messages as labelled arrows, and routine messages as ticks.
 
+use netsplit_scenario::describe::units;
 use netsplit_sim::observe::caption::Topic;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
@@ -14,6 +15,10 @@ use crate::view::{Bands, Routine};
 const MOST_ARROWS: usize = 600;
 /// With more arrows than this, a label can't be matched to its arrow.
 pub(super) const MOST_LABELLED: usize = 90;
+/// The same limit for lanes that leave no room for labels between them.
+const MOST_LABELLED_IF_CRAMPED: usize = 20;
+/// What a label may then cover, as `Paper::clearest` counts it: a band and one line.
+const MOST_COVERED_IF_CRAMPED: usize = 3;
 const CROSS: &str = "m-5 -5l10 10m0 -10l-10 10";
 
 pub(super) struct Arrow<'a> {
@@ -27,24 +32,29 @@ impl<'a> Drawing<'a> {
     pub(super) fn arrows(&mut self) -> Vec<Arrow<'a>> {
         let (recording, view) = (self.recording, self.view);
         if view.routine == Routine::Ticks {
-            view.messages(recording)
-                .filter(|message| message.is_routine)
-                .take(MOST_ARROWS)
-                .for_each(|message| self.tick(message));
+            let routine: Vec<_> =
+                view.messages(recording).filter(|message| message.is_routine).take(MOST_ARROWS).collect();
+            self.paper.begin_crowd(routine.len());
+            for message in routine {
+                self.tick(message);
+            }
+            self.paper.end_crowd();
         }
         let count = view.arrows(recording).count();
         if count > MOST_ARROWS || recording.is_full {
-            let text = texts::too_many(
-                count.min(MOST_ARROWS),
-                if recording.is_full { format!("{count}+") } else { count.to_string() },
-            );
+            let all = units::grouped(count as f64) + if recording.is_full { "+" } else { "" };
+            let text = texts::too_many(count.min(MOST_ARROWS), all);
             let size = self.paper.measure(&text);
             let corner = Point { x: self.paper.size.0 / 2.0, y: size.1 / 2.0 };
             if let Some(place) = self.paper.first_free(size, [corner, corner.moved(0.0, 50.0)]) {
-                self.paper.text("sd-label sd-bad", place, &text);
+                self.paper.boxed_text("sd-bad", place, &text);
             }
         }
-        view.arrows(recording).take(MOST_ARROWS).filter_map(|message| self.arrow(message)).collect()
+        self.paper.begin_crowd(count);
+        let arrows =
+            view.arrows(recording).take(MOST_ARROWS).filter_map(|message| self.arrow(message)).collect();
+        self.paper.end_crowd();
+        arrows
     }
 
     /// The whole line of a message that arrives at an instant, from the edge of one band to the edge of the other.
@@ -159,8 +169,9 @@ impl<'a> Drawing<'a> {
     pub(super) fn arrow_labels(&mut self, arrows: &[Arrow<'_>]) {
         let is_selected =
             |arrow: &Arrow<'_>| self.overlay.selected == Some(Target::Message(arrow.message.id));
+        let most = if self.is_cramped() { MOST_LABELLED_IF_CRAMPED } else { MOST_LABELLED };
         let mut wanted: Vec<_> =
-            arrows.iter().filter(|arrow| arrows.len() <= MOST_LABELLED || is_selected(arrow)).collect();
+            arrows.iter().filter(|arrow| arrows.len() <= most || is_selected(arrow)).collect();
         wanted.retain(|arrow| is_selected(arrow) || !self.is_told_by_its_bar(arrow.message, arrows));
         // Short arrows have the fewest places to choose from.
         let length = |arrow: &&Arrow<'_>| arrow.line.0.distance(arrow.line.1) as i64;
@@ -202,6 +213,8 @@ impl<'a> Drawing<'a> {
         let (from, to) = arrow.line;
         let length = from.distance(to).max(1e-9);
         let normal = ((to.y - from.y) / length, (from.x - to.x) / length);
+        let may_cover_more =
+            !self.is_cramped() || self.overlay.selected == Some(Target::Message(arrow.message.id));
         let place = |text: &str| {
             let text = self.view.say(text);
             let size = self.paper.measure(&text);
@@ -210,7 +223,8 @@ impl<'a> Drawing<'a> {
                 [reach, -reach, 0.0]
                     .map(|shift| from.towards(to, fraction).moved(normal.0 * shift, normal.1 * shift))
             });
-            self.paper.clearest(size, centres).map(|(covered, place)| (covered, place, text))
+            let (covered, place) = self.paper.clearest(size, centres)?;
+            (may_cover_more || covered <= MOST_COVERED_IF_CRAMPED).then_some((covered, place, text))
         };
         let caption = &arrow.message.caption;
         let places = if self.view.bands == Bands::Events {

@@ -5,7 +5,7 @@ use netsplit_scenario::describe::units;
 use netsplit_sim::time::Time;
 
 use super::geometry::{Axes, Point, Rect};
-use super::paper::{Paper, text_width};
+use super::paper::{Paper, number, text_width};
 use super::{Canvas, Drawing, Overlay};
 use crate::record::Recording;
 use crate::texts;
@@ -15,6 +15,8 @@ use crate::view::View;
 const NARROW: f64 = 600.0;
 /// The least distance between lanes. With many lanes, the picture grows instead.
 const LEAST_GAP: f64 = 26.0;
+/// The lanes move this close together if the picture then needs no scrolling.
+const SQUEEZED_GAP: f64 = 24.0;
 const LEAST_COLUMN: f64 = 44.0;
 const MOST_GAP: f64 = 150.0;
 pub(super) const CARD: (f64, f64) = (104.0, 44.0);
@@ -40,7 +42,8 @@ pub(super) fn lay_out(
         (start, end) = (top + 40.0, height - if has_cards { CARD.1 + 10.0 } else { 12.0 });
         (first, last, ruler) = (36.0, canvas.width - 2.0, 34.0);
     } else {
-        height = canvas.height.max(top + count * LEAST_GAP + 36.0);
+        let needed = |gap: f64| top + count * gap + 36.0;
+        height = if needed(SQUEEZED_GAP) <= canvas.height { canvas.height } else { needed(LEAST_GAP) };
         let names = view.lanes.iter().map(|lane| text_width(&view.name(recording, *lane), font));
         start = names.fold(34.0, f64::max).min(canvas.width / 4.0) + 36.0;
         end = canvas.width - if has_cards { CARD.0 + 22.0 } else { 24.0 };
@@ -63,7 +66,8 @@ pub(super) fn lay_out(
 }
 
 impl Drawing<'_> {
-    pub(super) fn frame(&mut self) {
+    /// Returns the elements of the time axis.
+    pub(super) fn frame(&mut self) -> String {
         if !self.overlay.title.is_empty() {
             let title = shortened(&self.overlay.title, (self.paper.size.0 - 20.0) / 1.25, self.paper.font);
             let size = (text_width(&title, self.paper.font * 1.25), 22.0);
@@ -84,8 +88,15 @@ impl Drawing<'_> {
             );
         }
         self.names();
+        let position = self.paper.position();
         self.ruler();
+        let ruler = self.paper.elements_since(position);
         self.moment();
+        self.now_line();
+        ruler
+    }
+
+    fn now_line(&mut self) {
         let (axes, Some((_, first))) = (&self.axes, self.axes.lanes.first()) else { return };
         if self.now < axes.end - 0.5
             || self.overlay.grips.iter().any(|grip| grip.handle == crate::edit::Handle::Now)
@@ -128,6 +139,15 @@ impl Drawing<'_> {
             self.paper.text(&class, place, &name);
             self.paper.path("sd-lane", &[axes.point(axes.start, across), axes.point(axes.end, across)]);
         }
+    }
+
+    /// A copy of the time axis as an `svg` element that covers the bottom of the picture.
+    pub(super) fn pinned_ruler(&self, elements: &str) -> String {
+        let (top, (width, height)) = (self.axes.ruler - 8.0, self.paper.size);
+        let [top, width, height, font] = [top, width, height - top, self.paper.font].map(number);
+        format!(
+            r#"<svg class="sd-ruler" viewBox="0 {top} {width} {height}" font-size="{font}" aria-hidden="true">{elements}</svg>"#
+        )
     }
 
     /// The time between two ticks of a ruler, in nanoseconds.

@@ -57,6 +57,13 @@ impl Rect {
             && other.top < self.top + self.height
     }
 
+    pub(crate) fn contains(self, other: Self) -> bool {
+        self.left <= other.left
+            && other.left + other.width <= self.left + self.width
+            && self.top <= other.top
+            && other.top + other.height <= self.top + self.height
+    }
+
     /// How far a point is outside it.
     pub(crate) fn distance(self, point: Point) -> f64 {
         let outside = |at: f64, from: f64, length: f64| (from - at).max(at - from - length).max(0.0);

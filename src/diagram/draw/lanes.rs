@@ -42,7 +42,9 @@ impl Drawing<'_> {
     }
 
     pub(super) fn bands(&mut self) {
-        for (band, span, across) in self.each_band() {
+        let bands = self.each_band();
+        self.paper.begin_crowd(bands.len());
+        for (band, span, across) in bands {
             let axes = &self.axes;
             if band.class == "sd-down" {
                 self.paper.path("sd-down", &[axes.point(span.0, across), axes.point(span.1, across)]);
@@ -58,6 +60,7 @@ impl Drawing<'_> {
                 self.paper.areas.push(rect);
             }
         }
+        self.paper.end_crowd();
     }
 
     pub(super) fn band_labels(&mut self) {
@@ -73,7 +76,13 @@ impl Drawing<'_> {
                 let length = self.axes.extents(size).0;
                 let centres = (0..12).map(|step| from + 3.0 + length / 2.0 + 12.0 * f64::from(step));
                 let inside = centres.take_while(|along| along + length / 2.0 <= *to);
-                self.paper.first_free(size, inside.map(|along| self.axes.point(along, *across)))
+                let inside = inside.map(|along| self.axes.point(along, *across));
+                // Between cramped lanes, most of an arrow lies on the bands.
+                if self.is_cramped() {
+                    self.paper.clearest(size, inside).map(|(_, place)| place)
+                } else {
+                    self.paper.first_free(size, inside)
+                }
             };
             if let Some((place, text)) = band.texts.iter().find_map(|text| Some((place(text)?, text))) {
                 let class = if band.class == "sd-down" {

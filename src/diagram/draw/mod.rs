@@ -97,6 +97,8 @@ pub struct Picture {
     pub arrows: usize,
     /// The lines of arrows, the middle lines of operations, and the points of events.
     pub targets: Vec<(Target, (Point, Point))>,
+    /// If the lanes have to be scrolled: the time axis as an `svg` element of its own, for the page to keep in view.
+    pub pinned_ruler: Option<String>,
     font: f64,
     elements: String,
 }
@@ -127,7 +129,9 @@ pub fn draw(recording: &Recording, view: &View, overlay: &Overlay, canvas: Canva
         Drawing { recording, view, overlay, axes, paper, now, tears, events, targets: Vec::new() };
     // Labels are placed in this order, so the more important ones come first.
     let grips = drawing.place_grips();
-    drawing.frame();
+    let ruler = drawing.frame();
+    let is_scrolled = !drawing.axes.is_vertical && drawing.paper.size.1 > canvas.height;
+    let pinned_ruler = is_scrolled.then(|| drawing.pinned_ruler(&ruler));
     drawing.cones();
     drawing.bands();
     drawing.tears();
@@ -152,11 +156,17 @@ pub fn draw(recording: &Recording, view: &View, overlay: &Overlay, canvas: Canva
         menus,
         arrows: arrows.len(),
         targets: drawing.targets,
+        pinned_ruler,
         ..Picture::of(drawing.paper, drawing.axes)
     }
 }
 
 impl Drawing<'_> {
+    /// Whether the lanes are too close together for a label between them.
+    fn is_cramped(&self) -> bool {
+        !self.axes.is_vertical && self.axes.gap - self.axes.band < self.paper.font
+    }
+
     /// The visible part of a time span, along the axis.
     fn visible(&self, from: Time, to: Time) -> Option<(f64, f64)> {
         let span = (self.axes.along(from).max(self.axes.start), self.axes.along(to).min(self.now));

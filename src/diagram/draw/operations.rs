@@ -1,5 +1,6 @@
 //! Draws each operation as a bar from its call to its result, and the elbow between the two operations of a witness.
 
+use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 
 use super::geometry::Rect;
@@ -30,6 +31,8 @@ impl Drawing<'_> {
     pub(super) fn operations(&mut self) {
         let operations: Vec<_> = self.view.operations(self.recording).take(MOST_BARS).collect();
         let culprit = self.culprit().map(|operation| operation.id);
+        let mut bars = Vec::new();
+        self.paper.begin_crowd(operations.len());
         for operation in &operations {
             let Some((span, across)) = self.bar(operation) else { continue };
             let is_selected =
@@ -48,37 +51,62 @@ impl Drawing<'_> {
             let rect = self.axes.strip(span, across, self.axes.band);
             self.paper.rect(&format!("sd-bar {colour}{}", class.collect::<String>()), rect, 4.0);
             self.paper.areas.push(rect);
+            bars.push((operation.id, rect));
             let corners = (self.axes.point(span.0, across - 6.0), self.axes.point(span.1, across + 6.0));
             self.targets.push((Target::Operation(operation.id), corners));
         }
+        self.paper.end_crowd();
         for operation in &operations {
             let is_crowded = operations.len() > MOST_LABELLED && !self.is_witness(operation);
-            self.operation_labels(operation, is_crowded, culprit == Some(operation.id));
+            self.operation_labels(operation, &bars, is_crowded, culprit == Some(operation.id));
         }
     }
 
     /// Writes the call at the start of the bar and the result at its end: inside if they fit, and otherwise next to it.
-    fn operation_labels(&mut self, operation: &Operation, is_crowded: bool, is_culprit: bool) {
+    fn operation_labels(
+        &mut self,
+        operation: &Operation,
+        bars: &[(OpId, Rect)],
+        is_crowded: bool,
+        is_culprit: bool,
+    ) {
         let Some(((from, to), across)) = self.bar(operation) else { return };
+        // The labels of a witness matter more than a tidy picture.
+        let is_witness = self.is_witness(operation);
+        let has_room_beside = !is_crowded && (is_witness || !self.is_cramped());
         let (axes, view) = (&self.axes, self.view);
         let result = self.result(operation);
         let texts =
             [view.say(&operation.text), view.say(result.map_or(texts::WAITING, |result| &result.text))];
         let [call, end] = [&texts[0], &texts[1]].map(|text| self.paper.measure(text));
         let end = (end.0 + 6.0, end.1 + 1.0);
-        let [(call_length, call_thickness), (end_length, end_thickness)] =
-            [call, end].map(|size| axes.extents(size));
-        let centres = |inside: Option<f64>, outside: f64, direction: f64, thickness: f64, beside: f64| {
+        let [call_length, end_length] = [call, end].map(|size| axes.extents(size).0);
+        let other_bars = |along: f64, length: f64| {
+            let label = axes.strip((along - length / 2.0, along + length / 2.0), across, 1.0);
+            let others = bars
+                .iter()
+                .filter(move |(id, bar)| !is_witness && *id != operation.id && bar.overlaps(label));
+            others.map(move |(_, bar)| (*bar, label))
+        };
+        let centres = |inside: Option<f64>, outside: f64, direction: f64, size: (f64, f64), beside: f64| {
+            let (length, thickness) = axes.extents(size);
+            // A result has a box of its own, but the end of another bar would strike through any other label.
+            let has_box = direction > 0.0 && result.is_some();
             // A handle may sit on the end of the bar, and the outer lanes may be close to the picture's edge.
             let shifts = [0.0, 12.0, 21.0, 34.0];
             let inside =
                 inside.into_iter().flat_map(move |along| shifts.map(|shift| along - direction * shift));
-            let outside = shifts.map(|shift| outside + direction * shift).into_iter().filter(|_| !is_crowded);
+            let inside = inside.filter(|along| {
+                has_box || other_bars(*along, length).all(|(bar, label)| bar.contains(label))
+            });
+            // On another bar, it would seem to be that bar's label.
+            let outside = (shifts.map(|shift| outside + direction * shift).into_iter())
+                .filter(|along| !is_crowded && other_bars(*along, length).next().is_none());
             let limit = axes.extents(self.paper.size).1 - thickness / 2.0;
             let on_lane = inside.chain(outside).map(move |along| axes.point(along, across.min(limit)));
             let off_lane = [-1.0, 1.0]
                 .map(|side| axes.point(beside, across + side * (axes.band + thickness + 3.0) / 2.0));
-            on_lane.chain(off_lane.into_iter().filter(|_| !is_crowded)).collect::<Vec<_>>()
+            on_lane.chain(off_lane.into_iter().filter(|_| has_room_beside)).collect::<Vec<_>>()
         };
         let room = to - from - 4.0;
         let end_is_inside = room >= end_length + if result.is_some() { 0.0 } else { call_length + 20.0 };
@@ -87,14 +115,14 @@ impl Drawing<'_> {
             end_is_inside.then_some(to - 2.0 - end_length / 2.0),
             to + 3.0 + end_length / 2.0,
             1.0,
-            end_thickness,
+            end,
             to,
         );
         let call_centres = centres(
             call_is_inside.then_some(from + 4.0 + call_length / 2.0),
             from - 3.0 - call_length / 2.0,
             -1.0,
-            call_thickness,
+            call,
             from,
         );
         if let Some(place) =

@@ -1,8 +1,13 @@
 //! Writes SVG elements, and places labels so that none overlaps another.
 
+use std::fmt::Write;
+
 use netsplit_scenario::describe::markup::escaped;
 
 use super::geometry::{Point, Rect};
+
+/// With more shapes of a kind than this, a browser is slow to lay them out as separate elements.
+const MOST_SEPARATE: usize = 90;
 
 /// Texts are a separate layer, so that no line is drawn over them.
 pub(super) struct Paper {
@@ -10,6 +15,7 @@ pub(super) struct Paper {
     pub(super) font: f64,
     shapes: String,
     texts: String,
+    crowd: Option<Crowd>,
     /// The labels so far.
     pub(super) labels: Vec<(String, Rect)>,
     /// Marks that no label may cover.
@@ -17,6 +23,14 @@ pub(super) struct Paper {
     /// Areas and lines that a label avoids if it can.
     pub(super) areas: Vec<Rect>,
     pub(super) lines: Vec<(Point, Point)>,
+}
+
+/// Shapes that are written as one path for each class.
+struct Crowd {
+    /// Their place in [`Paper::shapes`].
+    position: usize,
+    /// Each class with its path data.
+    paths: Vec<(String, String)>,
 }
 
 impl Paper {
@@ -27,6 +41,7 @@ impl Paper {
             font,
             shapes,
             texts,
+            crowd: None,
             labels: Vec::new(),
             reserved: Vec::new(),
             areas: Vec::new(),
@@ -35,30 +50,79 @@ impl Paper {
     }
 
     pub(super) fn elements(&self) -> String {
-        [&*self.shapes, &self.texts].concat()
+        self.elements_since((0, 0))
+    }
+
+    /// How much has been written, for [`Paper::elements_since`].
+    pub(super) fn position(&self) -> (usize, usize) {
+        (self.shapes.len(), self.texts.len())
+    }
+
+    pub(super) fn elements_since(&self, (shapes, texts): (usize, usize)) -> String {
+        [&self.shapes[shapes..], &self.texts[texts..]].concat()
+    }
+
+    /// If `count` is above [`MOST_SEPARATE`], the shapes up to [`Paper::end_crowd`] are merged, and lose their rounded corners.
+    pub(super) fn begin_crowd(&mut self, count: usize) {
+        self.crowd =
+            (count > MOST_SEPARATE).then(|| Crowd { position: self.shapes.len(), paths: Vec::new() });
+    }
+
+    pub(super) fn end_crowd(&mut self) {
+        let Some(Crowd { position, paths }) = self.crowd.take() else { return };
+        let elements: Vec<_> = paths.iter().map(|(class, data)| path_element(class, data)).collect();
+        self.shapes.insert_str(position, &elements.concat());
+    }
+
+    /// The path data to append a shape to, if it is part of a crowd. The selection stays separate, and lies on top.
+    fn crowd_path(&mut self, class: &str) -> Option<&mut String> {
+        let paths = &mut self.crowd.as_mut().filter(|_| !class.contains("sd-selected"))?.paths;
+        let index = paths.iter().position(|(own, _)| own == class).unwrap_or(paths.len());
+        if index == paths.len() {
+            paths.push((class.to_owned(), String::new()));
+        }
+        Some(&mut paths[index].1)
     }
 
     pub(super) fn rect(&mut self, class: &str, rect: Rect, radius: f64) {
-        let [x, y, width, height, radius] =
-            [rect.left, rect.top, rect.width, rect.height, radius].map(number);
-        self.shapes += &format!(
-            r#"<rect class="{class}" x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}"/>"#
-        );
+        if let Some(data) = self.crowd_path(class) {
+            let corners = [(0.0, 0.0), (rect.width, 0.0), (rect.width, rect.height), (0.0, rect.height)];
+            push_points(data, &corners.map(|(x, y)| Point { x: rect.left + x, y: rect.top + y }));
+            data.push('z');
+        } else {
+            self.shapes += &rect_element(class, rect, radius);
+        }
     }
 
     pub(super) fn circle(&mut self, class: &str, centre: Point, radius: f64) {
-        self.rect(class, Rect::around(centre, (2.0 * radius, 2.0 * radius)), radius);
+        if let Some(data) = self.crowd_path(class) {
+            push_points(data, &[centre.moved(-radius, 0.0)]);
+            // It turns the same way as an arrowhead, because opposite outlines would leave a hole where they overlap.
+            let [radius, width] = [radius, 2.0 * radius].map(number);
+            *data += &format!("a{radius} {radius} 0 0 0 {width} 0a{radius} {radius} 0 0 0 -{width} 0");
+        } else {
+            self.rect(class, Rect::around(centre, (2.0 * radius, 2.0 * radius)), radius);
+        }
     }
 
     pub(super) fn path(&mut self, class: &str, points: &[Point]) {
-        let points: Vec<_> =
-            points.iter().map(|point| format!("{} {}", number(point.x), number(point.y))).collect();
-        self.shapes += &format!(r#"<path class="{class}" d="M{}"/>"#, points.join("L"));
+        self.outline(class, points, "");
     }
 
     /// A fixed outline around a point.
     pub(super) fn icon(&mut self, class: &str, at: Point, outline: &str) {
-        self.shapes += &format!(r#"<path class="{class}" d="M{} {}{outline}"/>"#, number(at.x), number(at.y));
+        self.outline(class, &[at], outline);
+    }
+
+    /// A line through some points, followed by more path data.
+    fn outline(&mut self, class: &str, points: &[Point], rest: &str) {
+        let mut own = String::new();
+        let data = self.crowd_path(class).unwrap_or(&mut own);
+        push_points(data, points);
+        data.push_str(rest);
+        if !own.is_empty() {
+            self.shapes += &path_element(class, &own);
+        }
     }
 
     pub(super) fn arrowhead(&mut self, class: &str, (from, to): (Point, Point)) {
@@ -81,6 +145,12 @@ impl Paper {
         self.texts +=
             &format!(r#"<text class="{class}" x="{x}" y="{baseline}"{turn}>{}</text>"#, escaped(text));
         self.labels.push((text.to_owned(), place));
+    }
+
+    /// Writes a text on a box that hides the shapes under it.
+    pub(super) fn boxed_text(&mut self, class: &str, place: Rect, text: &str) {
+        self.texts += &rect_element("sd-card", place, 3.0);
+        self.text(class, place, text);
     }
 
     pub(super) fn is_free(&self, place: Rect) -> bool {
@@ -122,6 +192,24 @@ impl Paper {
     }
 }
 
+fn rect_element(class: &str, rect: Rect, radius: f64) -> String {
+    let [x, y, width, height, radius] = [rect.left, rect.top, rect.width, rect.height, radius].map(number);
+    format!(r#"<rect class="{class}" x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}"/>"#)
+}
+
+fn path_element(class: &str, data: &str) -> String {
+    format!(r#"<path class="{class}" d="{data}"/>"#)
+}
+
+fn push_points(data: &mut String, points: &[Point]) {
+    for (index, point) in points.iter().enumerate() {
+        data.push(if index == 0 { 'M' } else { 'L' });
+        push_number(data, point.x);
+        data.push(' ');
+        push_number(data, point.y);
+    }
+}
+
 /// Estimates the width of a text in Source Serif, erring on the wide side. Layout has no browser to ask.
 pub(super) fn text_width(text: &str, font: f64) -> f64 {
     let width = |letter: char| match letter {
@@ -139,9 +227,16 @@ pub(super) fn text_width(text: &str, font: f64) -> f64 {
     text.chars().map(width).sum::<f64>() * font
 }
 
-/// Tenths of a pixel are enough. Integers are much faster to format than floats.
 pub(super) fn number(value: f64) -> String {
+    let mut text = String::new();
+    push_number(&mut text, value);
+    text
+}
+
+/// Tenths of a pixel are enough. Integers are much faster to format than floats.
+fn push_number(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
-    format!("{sign}{}.{}", tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10)
+    // Writing to a string can't fail.
+    let _ = write!(text, "{sign}{}.{}", tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
 }

@@ -105,6 +105,7 @@ impl Drawing<'_> {
                     let ends = [link.ends[0] + inwards, link.ends[1] - inwards]
                         .map(|across| self.axes.point(along, across));
                     self.paper.path("sd-bad sd-link-cut", &ends);
+                    self.paper.lines.push((ends[0], ends[1]));
                     for end in ends {
                         self.paper.circle("sd-bad sd-link-cut", end, 3.5);
                     }
@@ -112,11 +113,13 @@ impl Drawing<'_> {
                 continue;
             }
             let teeth = ((to - from) / TOOTH).ceil().max(1.0) as u32;
+            // Its teeth stay off the bands, which have labels.
+            let thickness = THICKNESS.min(self.axes.gap - self.axes.band - 2.0);
             let edge = |tooth: u32, side: f64| {
                 let bend = if tooth.is_multiple_of(2) { 2.0 } else { -2.0 };
                 self.axes.point(
                     (from + TOOTH * f64::from(tooth)).min(to),
-                    tear.across + side * THICKNESS / 2.0 + bend,
+                    tear.across + side * thickness / 2.0 + bend,
                 )
             };
             let forth = (0..=teeth).map(|tooth| edge(tooth, -1.0));

@@ -18,13 +18,47 @@ use crate::texts;
 #[derive(Clone, Default)]
 pub(super) struct Messages {
     pub(super) all: Vec<Message>,
-    counts: BTreeMap<(Endpoint, Endpoint, u8), u32>,
+    /// How many of them were sent since the recording's origin.
+    pub(super) counted: usize,
+    /// The same by sender, receiver and kind.
+    counts: BTreeMap<(Endpoint, Endpoint, &'static str), u32>,
+    /// The messages before this index are as [`Messages::take_changed`] last returned them.
+    unchanged: usize,
 }
 
 impl Messages {
     fn find(&mut self, id: MessageId) -> Option<&mut Message> {
         let index = self.all.binary_search_by_key(&id, |message| message.id).ok()?;
+        self.unchanged = self.unchanged.min(index);
         self.all.get_mut(index)
+    }
+
+    /// The messages from the first one that is new or has changed since the last call.
+    pub(super) fn take_changed(&mut self) -> &[Message] {
+        &self.all[std::mem::replace(&mut self.unchanged, self.all.len())..]
+    }
+
+    /// Counts the messages from a new origin, and forgets those that had ended before `kept_from`.
+    pub(super) fn move_origin(&mut self, origin: Time, kept_from: Time) {
+        let old = std::mem::take(self).all;
+        let recent = old.len().saturating_sub(LOOK_BACK);
+        for (index, message) in old.into_iter().enumerate() {
+            let ended = message.deliveries.last().map(|(at, _)| *at).or(message.lost.map(|(at, _)| at));
+            if index >= recent || ended.is_none_or(|at| at >= kept_from) {
+                let is_counted = message.sent >= origin;
+                self.push(message, is_counted);
+            }
+        }
+    }
+
+    fn push(&mut self, mut message: Message, is_counted: bool) {
+        message.nth = is_counted.then(|| {
+            let count = self.counts.entry((message.from, message.to, message.kind)).or_default();
+            *count += 1;
+            *count
+        });
+        self.counted += usize::from(is_counted);
+        self.all.push(message);
     }
 
     /// `is_counted` tells whether an edit at the recording's origin could address a message that is sent now.
@@ -36,15 +70,10 @@ impl Messages {
         is_counted: bool,
     ) {
         match event.kind {
-            EventKind::Sent { from, to, label, .. } => {
+            EventKind::Sent { .. } => {
                 let Some(mut message) = sent(cluster, about, id, observed) else { return };
-                if is_counted {
-                    let count = self.counts.entry((from, to, label)).or_default();
-                    *count += 1;
-                    message.nth = Some(*count);
-                }
                 self.inherit(&mut message, cluster, event.cause);
-                self.all.push(message);
+                self.push(message, is_counted);
             }
             EventKind::Delivered { message, .. } | EventKind::Dropped { message, .. } => {
                 // The replay began while this message was in flight.

@@ -19,8 +19,10 @@ use super::messages::Messages;
 use super::{LogEntry, Operation, OperationResult, Recording, Role, Scope, State, Timer, clocks, cuts};
 use crate::texts;
 
-/// The recorder stops after this many messages, so that a very long window can't freeze the page.
+/// The recorder stops after this many messages in the window, so that a very long window can't freeze the page.
 const MOST_MESSAGES: usize = 20_000;
+/// The limit that includes the messages between the replay's checkpoint and the window.
+const MOST_REPLAYED: usize = 100_000;
 /// The most entries of a log that fit on a state card.
 const LOG_ENTRIES: usize = 4;
 
@@ -36,6 +38,8 @@ pub struct Recorder {
     running: Vec<(TimerId, usize)>,
     /// Whether the replay has passed the point at which edits are applied.
     is_counting: bool,
+    /// Whether the recording's messages and operations are behind the replay.
+    is_stale: bool,
 }
 
 impl Recorder {
@@ -59,8 +63,15 @@ impl Recorder {
             writers: Vec::new(),
         };
         let (messages, stamps) = (Messages::default(), vec![None; nodes]);
-        let mut recorder =
-            Self { replay, recording, messages, stamps, running: Vec::new(), is_counting: false };
+        let mut recorder = Self {
+            replay,
+            recording,
+            messages,
+            stamps,
+            running: Vec::new(),
+            is_counting: false,
+            is_stale: true,
+        };
         recorder.follow_states(None);
         recorder
     }
@@ -76,13 +87,67 @@ impl Recorder {
         recorder.recording
     }
 
+    /// Moves the start of the window to a later instant, without recording anything twice. `None` if it takes a new recorder.
+    pub fn moved_to(mut self, session: &Session, from: Time) -> Option<Self> {
+        let old = self.recording.scope.from;
+        // The replay doesn't thin out its trace as the session does, so it would run out of room.
+        let is_thinned = self.replay.cluster.trace().whole_from() != session.cluster().trace().whole_from();
+        if is_thinned || !(old..=session.now()).contains(&from) {
+            return None;
+        }
+        self.replay_to(session, from);
+        if self.recording.is_full {
+            return None;
+        }
+        self.recording.scope.from = from;
+        let origin = self.recording.origin();
+        (self.is_counting, self.is_stale) = (self.replay.cluster.now() >= origin, true);
+        self.recording.messages.clear();
+        self.messages.move_origin(origin, old);
+        self.move_timers(origin, old);
+        for states in &mut self.recording.states {
+            states.drain(..states.partition_point(|state| state.since <= from).saturating_sub(1));
+            states[0].since = from;
+        }
+        Some(self)
+    }
+
+    /// Counts the timers from a new origin, and forgets those that had ended before `kept_from`.
+    fn move_timers(&mut self, origin: Time, kept_from: Time) {
+        let old = std::mem::take(&mut self.recording.timers);
+        let timers = &mut self.recording.timers;
+        for (index, timer) in old.into_iter().enumerate() {
+            match self.running.iter_mut().find(|(_, own)| *own == index) {
+                Some((_, own)) => *own = timers.len(),
+                None if timer.cancelled.unwrap_or(timer.due) < kept_from => continue,
+                None => {}
+            }
+            let nth = (timer.set >= origin).then(|| next_ordinal(timers, timer.node, timer.name));
+            timers.push(Timer { nth, ..timer });
+        }
+    }
+
     /// Continues up to an instant, but not past the session's playhead.
     pub fn advance(&mut self, session: &Session, to: Time) {
+        self.replay_to(session, to);
+        if std::mem::take(&mut self.is_stale) {
+            self.copy_messages();
+            let (recording, history) = (&mut self.recording, self.replay.cluster.history());
+            recording.operations = operations(history, recording.scope.from, session.scenario().keys > 1);
+            recording.writers = writers(recording, history);
+        }
+        let (recording, played) = (&mut self.recording, session.played_scenario());
+        recording.partitions = cuts::partitions(&played, &recording.names.endpoints(), recording.scope.from);
+        recording.clocks = clocks::clocks(&played);
+        recording.local_events = local_events(recording, &played.script);
+    }
+
+    fn replay_to(&mut self, session: &Session, to: Time) {
         let to = to.min(session.now()).max(self.recording.to);
         self.recording.to = to;
         loop {
             let before = self.replay.cluster.trace().len();
-            if self.messages.all.len() >= MOST_MESSAGES {
+            if self.messages.counted >= MOST_MESSAGES || self.messages.all.len() >= MOST_REPLAYED {
                 (self.recording.is_full, self.recording.to) = (true, self.replay.cluster.now());
                 break;
             }
@@ -90,20 +155,23 @@ impl Recorder {
                 break;
             }
             self.follow(session, before);
+            self.is_stale = true;
         }
-        let (recording, history) = (&mut self.recording, self.replay.cluster.history());
-        let from = recording.scope.from;
+    }
+
+    /// Copies the window's new and changed messages to the recording.
+    fn copy_messages(&mut self) {
+        let (recording, changed) = (&mut self.recording, self.messages.take_changed());
+        let Some(first) = changed.first() else { return };
+        let (from, messages) = (recording.scope.from, &mut recording.messages);
+        messages.truncate(messages.partition_point(|message| message.id < first.id));
         let is_inside = |message: &&super::Message| message.lost.map_or(message.end(), |(at, _)| at) >= from;
-        recording.messages = self.messages.all.iter().filter(is_inside).cloned().collect();
-        for message in recording.messages.iter_mut().filter(|message| message.caption.text.contains(':')) {
-            name_nodes(&mut message.caption, &recording.names);
+        for mut message in changed.iter().filter(is_inside).cloned() {
+            if message.caption.text.contains(':') {
+                name_nodes(&mut message.caption, &recording.names);
+            }
+            messages.push(message);
         }
-        recording.operations = operations(history, from, session.scenario().keys > 1);
-        let played = session.played_scenario();
-        recording.partitions = cuts::partitions(&played, &recording.names.endpoints(), from);
-        recording.clocks = clocks::clocks(&played);
-        recording.local_events = local_events(recording, &played.script);
-        recording.writers = writers(recording, history);
     }
 
     /// Takes in one step of the replay, whose events begin at `first`.
@@ -129,8 +197,7 @@ impl Recorder {
             let Observed::Timer { node, id, label, due } = *one else { continue };
             let name = session.about().timers.get(usize::from(label)).map_or("", |kind| kind.name);
             if session.profile().drawn_timers.contains(&name) {
-                let earlier = timers.iter().rfind(|timer| (timer.node, timer.name) == (node, name));
-                let nth = self.is_counting.then(|| earlier.and_then(|timer| timer.nth).unwrap_or(0) + 1);
+                let nth = self.is_counting.then(|| next_ordinal(timers, node, name));
                 self.running.push((id, timers.len()));
                 timers.push(Timer { node, name, nth, set: now, due, cancelled: None });
             }
@@ -172,6 +239,11 @@ impl Recorder {
             states.push(state);
         }
     }
+}
+
+fn next_ordinal(timers: &[Timer], node: NodeId, name: &str) -> u32 {
+    let earlier = timers.iter().rfind(|timer| timer.node == node && timer.name == name);
+    earlier.and_then(|timer| timer.nth).unwrap_or(0) + 1
 }
 
 fn local_events(recording: &Recording, script: &[Step]) -> Vec<(NodeId, Time)> {

@@ -2,10 +2,13 @@
 
 use super::*;
 use crate::draw::Target;
+use crate::draw::geometry::Rect;
 use crate::timestamps::Timestamps;
 use crate::{Canvas, Overlay, Picture, draw};
 
 const PHONE: Canvas = Canvas { width: 352.0, height: 330.0 };
+/// The lab's panel in a small window.
+const PANEL: Canvas = Canvas { width: 795.0, height: 160.0 };
 const CUT: &str =
     r#"{ at_ms = 1005, action = "partition", groups = [["Ada", "London", "Cairo"], ["Rome"]] }"#;
 const CRASH: &str = r#"{ at_ms = 1300, action = "crash", node = "Cairo" }"#;
@@ -42,6 +45,63 @@ fn labels_never_overlap_or_leave_the_picture() {
             }
         }
     }
+}
+
+#[test]
+fn a_crowd_is_a_few_paths_in_which_each_arrow_can_be_selected() {
+    let shown = Shown::new(busy(400));
+    let crowd = picture(&shown, Canvas::SLIDE);
+    let svg = crowd.svg();
+    let paths = |class: &str| -> Vec<&str> {
+        let start = format!(r#"path class="{class}"#);
+        svg.split('<').filter(|element| element.starts_with(&start)).collect()
+    };
+    let shapes = |class: &str| paths(class).concat().matches('M').count();
+    assert!(crowd.arrows > 500 && paths("sd-arrow").len() <= 5, "{} arrows", crowd.arrows);
+    assert_eq!([shapes("sd-arrow"), shapes("sd-head")], [crowd.arrows, crowd.arrows + 1], "and the axis");
+    assert_eq!(shapes("sd-bar"), shown.recording.operations.len());
+    assert!(svg.matches('<').count() < 600, "{} tags", svg.matches('<').count());
+
+    let is_arrow = |target: &&(Target, _)| matches!(target.0, Target::Message(_));
+    let &(arrow, (from, to)) = crowd.targets.iter().filter(is_arrow).nth(300).expect("an arrow");
+    assert_eq!(crowd.target_at(from.towards(to, 0.5), 14.0), Some(arrow));
+    let overlay = Overlay { selected: Some(arrow), ..Overlay::default() };
+    let selected = draw(&shown.recording, &shown.view, &overlay, Canvas::SLIDE).svg();
+    let on_top = selected.rsplit(r#"<path class="sd-arrow"#).next().and_then(|rest| rest.split('>').next());
+    assert!(on_top.is_some_and(|path| path.contains("sd-selected") && path.matches('M').count() == 1));
+}
+
+#[test]
+fn between_cramped_lanes_no_label_lies_on_another_lane_or_on_the_end_of_another_bar() {
+    let mut shown = Shown::new(busy(10));
+    shown.view.has_cards = false;
+    let picture = picture(&shown, PANEL);
+    let axes = &picture.axes;
+    assert!((21..=90).contains(&picture.arrows), "{} arrows", picture.arrows);
+    let is_operation = |target: &&(Target, _)| matches!(target.0, Target::Operation(_));
+    let bars = picture.targets.iter().filter(is_operation);
+    let ends: Vec<_> = bars.flat_map(|(_, (from, to))| [from.moved(0.0, 6.0), to.moved(0.0, -6.0)]).collect();
+    let mut calls = 0;
+    for (text, place) in picture.labels.iter().filter(|(_, place)| place.centre().y < axes.ruler - 1.0) {
+        let lane = axes.lanes.iter().find(|(_, across)| (across - place.centre().y).abs() < 0.1);
+        let (lane, _) = lane.unwrap_or_else(|| panic!("{text} is between two lanes"));
+        if text.starts_with("read") || text.starts_with("write") {
+            calls += 1;
+            assert!(lane.client().is_some(), "{text} is on a node's lane");
+            assert!(!ends.iter().any(|end| place.overlaps(Rect::around(*end, (0.1, 0.1)))), "{text}");
+        }
+    }
+    assert!(calls > 0);
+}
+
+#[test]
+fn the_time_axis_fits_or_is_pinned() {
+    let shown = Shown::new(scenario("quorum", &[WRITE]));
+    let squeezed = picture(&shown, PANEL);
+    assert!(squeezed.size.1 <= PANEL.height && squeezed.pinned_ruler.is_none());
+    let scrolled = picture(&shown, Canvas { height: 120.0, ..PANEL });
+    let ruler = scrolled.pinned_ruler.expect("the lanes need more room");
+    assert!(ruler.contains(">time<") && ruler.contains(">200 ms<") && !ruler.contains("London"), "{ruler}");
 }
 
 #[test]

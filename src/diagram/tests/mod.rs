@@ -22,16 +22,29 @@ fn ms(ms: u64) -> Time {
     Time::ZERO + Span::from_ms(ms)
 }
 
-fn scenario(protocol: &str, script: &[&str]) -> Scenario {
-    let text = format!(
+fn source(protocol: &str, script: &[&str]) -> String {
+    format!(
         r#"keys = 3
         protocol = {{ name = "{protocol}" }}
         nodes = [{{ name = "London" }}, {{ name = "Cairo", y_km = 3000 }}, {{ name = "Rome", x_km = 1500 }}]
         clients = [{{ name = "Ada", x_km = -900, pace = {{ kind = "silent" }} }}, {{ name = "Bo", y_km = 4000, pace = {{ kind = "silent" }} }}]
         script = [{}]"#,
         script.join(", ")
-    );
-    toml_tree::read(&text).and_then(|tree| read::scenario(&tree)).expect("a valid scenario")
+    )
+}
+
+fn parse(text: &str) -> Scenario {
+    toml_tree::read(text).and_then(|tree| read::scenario(&tree)).expect("a valid scenario")
+}
+
+fn scenario(protocol: &str, script: &[&str]) -> Scenario {
+    parse(&source(protocol, script))
+}
+
+/// The same cluster, with clients that each send this many requests a second.
+fn busy(per_second: u32) -> Scenario {
+    let pace = format!(r#"{{ kind = "open", per_second = {per_second} }}"#);
+    parse(&source("quorum", &[]).replace(r#"{ kind = "silent" }"#, &pace))
 }
 
 /// A run with a diagram of its time from 1,000 to 1,400 ms, or of another window.
@@ -77,6 +90,28 @@ fn recording_in_pieces_gives_the_same_and_leaves_the_run_alone() {
         assert_eq!(recorder.recording(), &shown.recording, "{protocol}");
         assert!(shown.captions().contains(&"write v1"), "{protocol}");
         assert_eq!(shown.session.hash(), hash);
+    }
+}
+
+#[test]
+fn a_recorder_whose_window_moved_gives_the_same_as_a_new_one() {
+    let crash = r#"{ at_ms = 1100, action = "crash", node = "London" }"#;
+    for protocol in PROTOCOLS {
+        let whole = Shown::between(scenario(protocol, &[WRITE, crash, READ]), ms(900), ms(1600));
+        let (session, scope) = (&whole.session, whole.recording.scope);
+        let mut recorder = Recorder::new(session, scope);
+        for (from, to) in [(950, 1030), (1020, 1150), (1100, 1190), (1210, 1600)] {
+            recorder = recorder.moved_to(session, ms(from)).expect("the window moves forward");
+            recorder.advance(session, ms(to));
+            let new = Recorder::record(session, Scope { from: ms(from), ..scope }, ms(to));
+            // The two may remember different timers from before the window.
+            let [moved, new] = [recorder.recording().clone(), new].map(|mut recording| {
+                recording.timers.retain(|timer| timer.cancelled.unwrap_or(timer.due) >= ms(from));
+                recording
+            });
+            assert_eq!(moved, new, "{protocol} from {from} ms");
+        }
+        assert!(recorder.moved_to(session, ms(1000)).is_none(), "it can't go back");
     }
 }
 

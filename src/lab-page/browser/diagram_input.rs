@@ -80,7 +80,9 @@ pub(crate) fn scale() -> f64 {
 
 /// In the diagram's units, with `x` along the time axis.
 fn place_in_diagram(ground: &Element, event: &MouseEvent) -> Point {
-    let (at, scale) = (place(ground, event), scale());
+    // The picture may be scrolled within the ground.
+    let page = ground.query_selector(".sd-page").ok().flatten();
+    let (at, scale) = (place(page.as_ref().unwrap_or(ground), event), scale());
     let (x, y) = if is_vertical(ground) { (at.y, at.x) } else { (at.x, at.y) };
     Point::new(x / scale, y / scale)
 }

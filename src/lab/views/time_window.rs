@@ -63,6 +63,11 @@ impl Window {
         }
     }
 
+    /// Follows the playhead again, and forgets the length, which may not suit another run.
+    pub fn reset(&mut self) {
+        (self.follow, self.chosen) = (true, false);
+    }
+
     /// Moves the window for the current playhead. If the run was rewound, the window moves back to where there are events.
     pub fn place(&mut self, now: Time) {
         let now = now.0 as f64;

@@ -10,6 +10,7 @@ const ROUNDS = 3;
 const SECONDS = 4;
 const FRAMES_TO_FOLLOW = 6;
 const SHARDED_RATIO = 1.2;
+const DIAGRAM_RATIO = 1.2;
 
 function crowded(perSecond) {
   const lines = ['title = "A crowd"', 'keys = 4', '[protocol]\nname = "quorum"\nr = 5\nw = 5'];
@@ -87,6 +88,15 @@ async function measure(browser, url, { scenario, view = '', newcomer = false }) 
   return result;
 }
 
+/** The median main-thread time of a frame in each run. The runs take turns, so that all meet the same load on the machine. */
+async function busyTimes(browser, url, runs) {
+  const results = runs.map(() => []);
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const [index, run] of runs.entries()) results[index].push((await measure(browser, url, run)).busy);
+  }
+  return results.map((rounds) => rounds.toSorted((a, b) => a - b)[ROUNDS >> 1]);
+}
+
 /** The frames from a click on a client, while the run plays, until its request is drawn on the map and in the waterfall. */
 async function framesToFollow(browser, url) {
   const page = await openLab(browser, `${url}lab/`, crowded(240), { viewport: { width: 1280, height: 720 }, newcomer: true, pauses: 'natural' });
@@ -118,10 +128,13 @@ async function framesToFollow(browser, url) {
   return result;
 }
 
+/** It has about 600 messages in flight. */
+const DIAGRAM_RUN = { name: '9 busier nodes, the space-time diagram', scenario: crowded(620), view: 'spacetime' };
+
 const RUNS = [
   { name: '9 nodes, the first screen', scenario: crowded(240), newcomer: true },
   { name: '9 nodes, guarantees', scenario: crowded(240), view: 'clients' },
-  { name: '9 busier nodes, the space-time diagram', scenario: crowded(620), view: 'spacetime' },
+  DIAGRAM_RUN,
   { name: '32 nodes at 9 sites, the first screen', scenario: worldwide(3), newcomer: true },
 ];
 
@@ -156,18 +169,18 @@ try {
   }
   for (const { name, scenario, aim } of SHARDED_RUNS) {
     const scenarios = [scenario, scenario.slice(0, scenario.indexOf('[partitioning]'))];
-    const results = scenarios.map(() => []);
-    for (let round = 0; round < ROUNDS; round++) {
-      for (const [index, text] of scenarios.entries()) {
-        results[index].push((await measure(browser, servers[0].url, { scenario: text, newcomer: true })).busy);
-      }
-    }
-    const [sharded, unsharded] = results.map((rounds) => rounds.toSorted((a, b) => a - b)[ROUNDS >> 1]);
+    const runs = scenarios.map((text) => ({ scenario: text, newcomer: true }));
+    const [sharded, unsharded] = await busyTimes(browser, servers[0].url, runs);
     console.log(
       `${name}: main thread busy ${sharded.toFixed(1)} ms a frame, unsharded ${unsharded.toFixed(1)} ms, ` +
         `ratio ${(sharded / unsharded).toFixed(2)}${aim}`,
     );
   }
+  const [open, closed] = await busyTimes(browser, servers[0].url, [DIAGRAM_RUN, { ...DIAGRAM_RUN, view: '' }]);
+  console.log(
+    `${DIAGRAM_RUN.name}: main thread busy ${open.toFixed(1)} ms a frame, closed ${closed.toFixed(1)} ms, ` +
+      `ratio ${(open / closed).toFixed(2)}; the aim is at most ${DIAGRAM_RATIO}`,
+  );
   const openings = [];
   for (let round = 0; round < ROUNDS; round++) openings.push(await framesToFollow(browser, servers[0].url));
   const { count, ms } = openings.toSorted((a, b) => a.count - b.count)[ROUNDS >> 1];

@@ -39,7 +39,11 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
         }),
     });
     use_gestures(&ground, &ground, gesture);
+    let is_first_render = use_mut_ref(|| true).replace(false);
     let (violation, witness) = handle.look(|lab, side| {
+        if is_first_render {
+            lab.views[side].spacetime.open();
+        }
         lab.update_diagram(side);
         lab.violation(side).unzip()
     });

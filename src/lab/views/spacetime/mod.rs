@@ -32,11 +32,15 @@ pub const MARGIN: f64 = 8.0;
 const WINDOW_IN_DELAYS: f64 = 12.0;
 /// Where the playhead is after the window has turned a page, in tenths of the width.
 const KEPT_TENTHS: u64 = 3;
+/// How often a window that opens without messages may double its length.
+const MOST_DOUBLINGS: usize = 5;
 
 #[derive(Clone, Default)]
 pub struct SpaceTime {
     pub filter: Filter,
     window: Window,
+    /// Whether the first window since [`SpaceTime::open`] has been chosen.
+    has_opened: bool,
     followed: Option<Followed>,
     recorder: Option<Recorder>,
     /// The view of the recorder's recording.
@@ -58,21 +62,66 @@ impl SpaceTime {
         Some((self.recorder.as_ref()?.recording(), &self.view))
     }
 
+    /// The diagram appears on the screen.
+    pub fn open(&mut self) {
+        self.has_opened = false;
+    }
+
     /// Records the window up to the playhead. The lanes show the values of `watched`, unless an operation is followed.
     pub fn update(&mut self, run: &Run, watched: Key, is_playing: bool) {
         self.place_window(run);
+        self.record(run, watched, is_playing);
+        if !run.session.is_replaying() && !std::mem::replace(&mut self.has_opened, true) {
+            self.zoom_out_to_arrows(run, watched);
+        }
+        self.relations.follow(run);
+    }
+
+    fn record(&mut self, run: &Run, watched: Key, is_playing: bool) {
         let (from, to) = self.axis(run, is_playing);
         let follow = self.followed.and_then(|followed| followed.find(run));
         let scope = Scope { from, key: follow::key(run, follow).unwrap_or(watched), has_logs: false };
         let (session, now) = (&run.session, run.session.now());
-        let is_valid = |recorder: &Recorder| {
-            recorder.recording().scope == scope && recorder.recording().to <= now.min(to).max(from)
-        };
-        let recorder = self.recorder.take().filter(is_valid);
+        let recorder = self.recorder.take().and_then(|recorder| {
+            let old = recorder.recording();
+            if old.scope.key != scope.key || old.to > now.min(to).max(from) {
+                None
+            } else if old.scope == scope {
+                Some(recorder)
+            } else if is_playing && from <= self.view.to {
+                // The next page overlaps this one, and a new recorder would have to start from a checkpoint.
+                recorder.moved_to(session, from)
+            } else {
+                None
+            }
+        });
         let recorder = self.recorder.insert(recorder.unwrap_or_else(|| Recorder::new(session, scope)));
         recorder.advance(session, to);
         self.view = self.filter.view(run, recorder.recording(), follow.unwrap_or_default(), to);
-        self.relations.follow(run);
+    }
+
+    fn has_arrows(&self) -> bool {
+        self.shown().is_some_and(|(recording, view)| view.arrows(recording).next().is_some())
+    }
+
+    /// In a quiet moment, widens the window until it reaches back to the last messages, if they are near enough.
+    fn zoom_out_to_arrows(&mut self, run: &Run, watched: Key) {
+        if !self.window.follow || self.has_arrows() {
+            return;
+        }
+        let original = self.window;
+        for _ in 0..MOST_DOUBLINGS {
+            if self.window.from() == Time::ZERO {
+                break;
+            }
+            self.change_window(run, WindowIntent::Zoomed { factor: 2.0, at: None });
+            self.record(run, watched, false);
+            if self.has_arrows() {
+                return;
+            }
+        }
+        self.window = original;
+        self.record(run, watched, false);
     }
 
     /// A window that follows the playhead turns pages instead of sliding, because moving labels can't be read.
@@ -124,7 +173,8 @@ impl SpaceTime {
 
     /// There is a different run, with other lanes and operations.
     pub(crate) fn reset(&mut self) {
-        self.window.follow = true;
+        self.window.reset();
+        self.open();
         (self.followed, self.drag) = (None, None);
         self.filter.show_all();
     }

@@ -33,6 +33,7 @@ pub fn note(run: &Run, state: &SpaceTime) -> String {
         (_, Some((_, view))) if view.lanes.len() == MOST_LANES && lanes > MOST_LANES => {
             texts::first_lanes(MOST_LANES, lanes)
         }
+        (_, Some(_)) if !state.has_arrows() => texts::NO_ARROWS.to_owned(),
         _ => String::new(),
     }
 }

@@ -195,6 +195,43 @@ fn a_diagram_that_has_followed_the_run_equals_a_fresh_one() {
 }
 
 #[test]
+fn a_diagram_that_has_turned_pages_addresses_messages_as_a_fresh_one_does() {
+    let mut lab = opened(RAFT, 1_500);
+    let start = |lab: &Lab| state(lab).shown().expect("recorded").0.scope.from;
+    let first = start(&lab);
+    for _ in 0..30 {
+        play_on(&mut lab, 5);
+        lab.views[A].spacetime.update(&lab.workspace.runs[A], Key(0), true);
+    }
+    assert!(start(&lab) > first + Span::from_ms(100));
+    with(&mut lab, |state, _| state.hold_axis(true));
+    let addresses = |lab: &Lab| {
+        let (recording, _) = state(lab).shown().expect("recorded");
+        recording.messages.iter().map(|message| (message.id, message.nth, message.end())).collect::<Vec<_>>()
+    };
+    let turned = addresses(&lab);
+    lab.views[A].spacetime.invalidate();
+    lab.update_diagram(A);
+    assert!(!turned.is_empty());
+    assert_eq!(turned, addresses(&lab));
+}
+
+#[test]
+fn it_opens_on_the_last_messages_or_says_why_it_is_empty() {
+    let note = |lab: &Lab| narration::note(lab.run(A), state(lab));
+    let length = |lab: &Lab| state(lab).window.to().since(state(lab).window.from());
+    let mut lab = opened(RACE, 900);
+    assert!(!arrows(&lab).is_empty() && state(&lab).window.follow && note(&lab).is_empty());
+
+    // Another run gets a window of its own length.
+    assert!(lab.load(text::parse(RACE).expect("valid")));
+    play_on(&mut lab, 20_000);
+    lab.update_diagram(A);
+    assert!(arrows(&lab).is_empty() && length(&lab) < Span::from_ms(200));
+    assert_eq!(note(&lab), crate::views::texts::NO_ARROWS);
+}
+
+#[test]
 fn an_election_timer_is_dragged() {
     let mut lab = opened(RAFT, 1_000);
     with(&mut lab, |state, workspace| state.follow(&mut workspace.runs[A], Some(Followed::Election(0))));
