@@ -147,8 +147,13 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
             if !zooms && matches!(plot.ground.closest("[data-embed]"), Ok(Some(_))) {
                 return;
             }
-            event.prevent_default();
             let by = scrolled(event);
+            // If the lanes don't fit, the wheel scrolls them.
+            let is_scrollable = matches!(plot.ground.query_selector(".sd-pinned"), Ok(Some(_)));
+            if !zooms && is_scrollable && by.y.abs() > by.x.abs() {
+                return;
+            }
+            event.prevent_default();
             plot.on.emit(Gesture::Window(if zooms {
                 let at = Some(place_in_diagram(&plot.ground, event).x);
                 WindowIntent::Zoomed { factor: libm::exp(by.y * WHEEL), at }

@@ -154,6 +154,26 @@ test('the window is dragged, zoomed by wheel and keys, and follows the playhead 
   await closePage(page);
 });
 
+test('the wheel scrolls lanes that do not fit, the time axis stays in view, and a name selects its own lane', async () => {
+  const nodes = Array.from({ length: 12 }, (_, n) => `{ name = "n${n + 1}", x_km = ${n * 200} }`);
+  const scenario = `protocol = { name = "raft" }\nnodes = [${nodes.join(', ')}]`;
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(scenario, 500)}`, DESK);
+  await waitForApp(page);
+  await openTool(page, 'spacetime');
+  const [ruler, sheet] = [page.locator('.sd-ruler'), page.locator('.sd-sheet')];
+  const bottom = async (part) => part.evaluate((element) => element.getBoundingClientRect().bottom);
+  assert.ok(Math.abs((await bottom(ruler)) - (await bottom(sheet))) < 2);
+  await sheet.hover();
+  await page.mouse.wheel(0, 1000);
+  await page.waitForFunction((one) => one.scrollTop + one.clientHeight >= one.scrollHeight - 1, await sheet.elementHandle());
+  assert.equal(await page.locator('#spacetime').getAttribute('data-follows'), 'true');
+  const { x, y } = await centre(page.locator('.sd text.sd-node', { hasText: 'n12' }));
+  await page.mouse.click(x, y);
+  await page.locator('[data-node="n12"][aria-pressed="true"]').waitFor({ state: 'attached' });
+  assertClean(page);
+  await closePage(page);
+});
+
 test('following an operation leaves its few messages, and saves them as a slide', async () => {
   const page = await open('spacetime', DESK, 2_000);
   const entry = await control(page, 'spacetime-follow').locator('option[value^="operation-1-"]').first().getAttribute('value');
