@@ -81,15 +81,24 @@ fn the_menu_shows_the_sharding_examples_without_scrolling() {
 }
 
 #[test]
-fn every_sharding_example_fills_the_meters_within_five_seconds() {
-    for (number, example) in ALL.iter().enumerate().filter(|(_, example)| example.group == "Sharding") {
+fn every_example_fills_the_meters_within_five_seconds() {
+    // Siblings and held locks last for milliseconds, so these two need their slow motion.
+    let is_slow_motion = |id: &str| ["two-shoppers", "coordinator-lost"].contains(&id);
+    let mut slow = Vec::new();
+    for (number, example) in ALL.iter().enumerate().filter(|(_, example)| !is_slow_motion(example.id)) {
         let mut lab = lab();
         lab.open_example(number);
         settle(&mut lab);
-        play_on(&mut lab, 5 * example.ms_per_second);
-        let meters = lab.meters_view().meters;
-        assert!(meters.iter().all(|meter| !meter.headline.is_measuring), "{}", example.id);
+        // A scripted fault starts a new measurement, so the meters may be full in any of the seconds.
+        let is_filled = (0..5).any(|_| {
+            play_on(&mut lab, example.ms_per_second);
+            lab.meters_view().meters.iter().all(|meter| !meter.headline.is_measuring)
+        });
+        if !is_filled {
+            slow.push(example.id);
+        }
     }
+    assert!(slow.is_empty(), "raise ms_per_second of {slow:?}");
 }
 
 #[test]

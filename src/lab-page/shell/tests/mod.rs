@@ -59,6 +59,10 @@ pub(crate) fn page(hash: &str) -> Lab {
     let preferences =
         Preferences { reduced_motion: true, all_controls: true, cores: 3, ..Default::default() };
     let mut lab = Lab::new("https://netsplit.example/", hash, &preferences);
+    if hash == "#/lab" {
+        // The tests count frames, so they set their own speed: 20 ms a second.
+        lab.workspace.clock.choose_speed(10);
+    }
     lab.resize(Size { width: 608.0, height: 540.0 });
     lab
 }

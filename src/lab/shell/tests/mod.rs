@@ -69,6 +69,10 @@ pub(crate) fn lab() -> Lab {
 
 pub(crate) fn page(hash: &str) -> Lab {
     let mut lab = Lab::new(BASE, hash, &Preferences { reduced_motion: true, ..Default::default() });
+    if hash == "#/lab" {
+        // The tests count frames, so they set their own speed: 20 ms a second.
+        lab.workspace.clock.choose_speed(10);
+    }
     lab.resize(Size { width: 608.0, height: 540.0 });
     lab.workspace.out.take_effects();
     lab
