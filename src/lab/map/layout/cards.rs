@@ -12,6 +12,11 @@ const APART: f64 = 4.0;
 const EDGE: f64 = 4.0;
 /// The preferred gap between two cards: enough cable to tap with a finger.
 const CABLE: f64 = 44.0;
+/// A gap that is still better than moving a card far from its place. The cable is longer, because a card is narrower than
+/// the row of its clients.
+const SHORT_CABLE: f64 = 24.0;
+/// The lower right corner of the lab's map, which has “Change the load” and the button that zooms to fit.
+pub(crate) const CONTROLS: Size = Size { width: 165.0, height: 32.0 };
 /// The most iterations for pushing cards apart.
 const STEPS: usize = 80;
 
@@ -47,36 +52,54 @@ pub(crate) struct Layout {
     pub(crate) places: Vec<Position>,
 }
 
-/// Pushes rectangles apart, each time along the axis of least overlap, and keeps them on the map. If that doesn't converge,
-/// they are arranged in rows.
-pub(crate) fn separate(rects: &mut [Rect], size: Size) {
+/// Pushes rectangles apart, each time along the axis of least overlap, and keeps them on the map and out of its lower right
+/// `corner`. If that doesn't converge, they are arranged in rows.
+pub(crate) fn separate(rects: &mut [Rect], size: Size, corner: Size) {
     let wanted = rects.to_vec();
     let (top, bottom) = wanted.iter().fold((f64::MAX, f64::MIN), |(top, bottom), rect| {
         (top.min(rect.centre.y), bottom.max(rect.centre.y))
     });
-    for (apart, spreads) in [(CABLE, false), (CABLE, true), (APART, false), (APART, true)] {
-        // A phone has more room from north to south than the map uses.
-        for rect in rects.iter_mut().filter(|_| spreads) {
-            rect.centre.y = size.height * (rect.centre.y - top) / (bottom - top).max(1.0);
+    // A phone has more room from north to south than the map uses, so the cards may spread by a fraction of that room.
+    // Small fractions come first, or a card would jump to the edge while another is dragged.
+    for (apart, spread) in [
+        (CABLE, 0.0),
+        (CABLE, 0.25),
+        (SHORT_CABLE, 0.0),
+        (CABLE, 0.5),
+        (CABLE, 1.0),
+        (APART, 0.0),
+        (APART, 1.0),
+    ] {
+        for rect in &mut *rects {
+            let spread_y = size.height * (rect.centre.y - top) / (bottom - top).max(1.0);
+            rect.centre.y += spread * (spread_y - rect.centre.y);
         }
-        if push_apart(rects, size, apart, false) {
+        if push_apart(rects, size, corner, apart, false) {
             return;
         }
         rects.copy_from_slice(&wanted);
     }
     // A low map, such as one above an open panel, has no room for one card above another.
-    if [CABLE, APART].into_iter().any(|apart| push_apart(rects, size, apart, true)) {
+    if [CABLE, APART].into_iter().any(|apart| push_apart(rects, size, corner, apart, true)) {
         return;
     }
     rects.copy_from_slice(&wanted);
+    // Covering the corner is better than giving up the geography.
+    if corner.height > 0.0 {
+        return separate(rects, size, Size::default());
+    }
     arrange_in_rows(rects, size);
 }
 
-fn push_apart(rects: &mut [Rect], size: Size, apart: f64, only_sideways: bool) -> bool {
+fn push_apart(rects: &mut [Rect], size: Size, corner: Size, apart: f64, only_sideways: bool) -> bool {
     for _ in 0..STEPS {
         for rect in &mut *rects {
             rect.centre.x = within(rect.centre.x, rect.half_width, size.width);
-            rect.centre.y = within(rect.centre.y, rect.half_height, size.height);
+            let above_corner = size.height - corner.height;
+            let avoids_corner = rect.centre.x + rect.half_width > size.width - corner.width
+                && 2.0 * rect.half_height <= above_corner;
+            let height = if avoids_corner { above_corner } else { size.height };
+            rect.centre.y = within(rect.centre.y, rect.half_height, height);
         }
         let mut is_settled = true;
         for one in 1..rects.len() {

@@ -8,7 +8,7 @@ use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
 
 use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
-use crate::map::layout::cards::{Layout, SIGN, SiteCard, arrange_in_rows, separate};
+use crate::map::layout::cards::{CONTROLS, Layout, SIGN, SiteCard, arrange_in_rows, separate};
 use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
 use crate::map::sharding_code::SHARDING;
 use crate::run::large_cluster::{is_large_cluster, seed};
@@ -180,7 +180,8 @@ impl Map<'_> {
         };
         let site_areas: Vec<SiteArea> = sites.clone().map(site_area).collect();
         let mut rooms: Vec<Rect> = site_areas.iter().map(|site_area| site_area.room).collect();
-        separate(&mut rooms, self.state.size);
+        let corner = if self.workspace.page.has_tools() { CONTROLS } else { Size::default() };
+        separate(&mut rooms, self.state.size, corner);
         let card = |((site, site_area), room): ((SiteId, SiteArea), Rect)| {
             let by = |point: Point| Point::new(point.x + room.centre.x, point.y + room.centre.y);
             site_area.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));

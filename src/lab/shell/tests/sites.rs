@@ -240,6 +240,24 @@ fn a_link_has_its_own_speed() {
 }
 
 #[test]
+fn on_a_phone_a_drag_to_india_leaves_the_other_cards_and_the_corner_alone() {
+    let size = Size { width: 390.0, height: 325.0 };
+    let mut lab = crate::setup::headline::tests::begun(crate::examples::WELCOME, 8_000);
+    lab.resize(size);
+    lab.maps[Side::A].fit(&lab.workspace);
+    let ashburn = place(&lab, n(1));
+    let delhi = CITIES.iter().find(|city| city.name == "Delhi").expect("it is a city").site().place;
+    assert!(lab.act(Action::Site(SiteId(2), netsplit_sim::sites::SiteAction::Move(delhi))));
+    super::play_on(&mut lab, 2_000);
+    assert!(place(&lab, n(1)).distance(ashburn) < 45.0, "{ashburn:?} became {:?}", place(&lab, n(1)));
+    let corner = Rect::around(Point::new(size.width, size.height), 160.0, 30.0);
+    assert_eq!(lab.map(Side::A).footprint(c(3)).overlap(&corner), 0.0);
+    let links = lab.picture(Side::A).links;
+    let label = links.iter().find_map(|link| link.limit.as_ref()?.area).expect("a round trip limits writes");
+    assert!(links.iter().all(|link| link.limit.is_some() || !link.curve.meets(&label)), "{links:?}");
+}
+
+#[test]
 fn on_a_phone_every_cable_has_room_for_a_finger() {
     let mut lab = lab();
     lab.resize(Size { width: 390.0, height: 390.0 });
