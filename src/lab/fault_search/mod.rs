@@ -162,7 +162,7 @@ impl Search {
     pub fn score(&self) -> Option<String> {
         let (own, found) = (self.by_hand?, self.answer()?.found.as_ref().map(|found| found.steps.len()));
         Some(match found {
-            Some(found) if found < own => texts::you_needed(own),
+            Some(found) if found < own => texts::you_needed(units::count(own as u64, texts::STEP)),
             Some(found) if found == own => texts::A_DRAW.to_owned(),
             _ => texts::YOU_WIN.to_owned(),
         })

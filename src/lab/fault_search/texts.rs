@@ -28,7 +28,7 @@ texts! {
     runs_so_far(done, all) = "{done} of {all} runs…";
     SHRINKING = "Found a failure. Reducing it to the fewest steps…";
     smallest_failure(steps) = "Smallest failure found: {steps}";
-    you_needed(steps) = "You needed {steps}.";
+    you_needed(steps) = "You needed {steps} to violate this guarantee.";
     A_DRAW = "You needed the same number of steps.";
     YOU_WIN = "You did it in fewer steps than the automatic search.";
 }

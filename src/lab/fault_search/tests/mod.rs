@@ -102,7 +102,7 @@ fn the_user_tries_first_and_then_the_search_shows_its_result() {
     work(&mut lab, 1_000);
     let found = search(&lab).answer().and_then(|answer| answer.found.clone()).expect("it is found");
     assert!(found.steps.len() <= 2, "{found:?}");
-    assert_eq!(search(&lab).score(), Some(texts::you_needed(5)));
+    assert_eq!(search(&lab).score(), Some(texts::you_needed("5 steps")));
     lab.apply(|lab| lab.fault_search.open_failure(&mut lab.workspace));
     assert!(
         lab.fault_search.shows_failure(lab.run(Side::A)) && lab.workspace.out.notices().is_empty(),

@@ -287,8 +287,12 @@ fn compare(before: &Results, after: &Results, protocol: &str, note: Option<Strin
     let mut changes: Vec<(bool, String)> = Vec::new();
     for (name, (old, new)) in COUNTED.into_iter().zip(before.counts.into_iter().zip(after.counts)) {
         if old != new {
-            changes
-                .push((new < old, texts::change(units::count(old as u64, name), units::grouped(new as f64))));
+            let change = if old == 0 {
+                texts::now(units::count(new as u64, name))
+            } else {
+                texts::change(units::count(old as u64, name), units::grouped(new as f64))
+            };
+            changes.push((new < old, change));
         }
     }
     if let Some((old, new)) = before.write_latency_ms.zip(after.write_latency_ms)

@@ -80,7 +80,8 @@ fn with_reduced_motion_the_comparison_comes_immediately_and_names_the_price() {
     assert!(!lab.clock().playing);
     settle(&mut lab);
     let text = said(&mut lab);
-    assert!(text.contains("unserved requests → 0") && text.contains("0 overwritten writes → "), "{text}");
+    assert!(text.contains("unserved requests → 0") && text.contains("; now "), "{text}");
+    assert!(text.contains(" overwritten write") && !text.contains(" 0 overwritten"), "{text}");
 }
 
 #[test]

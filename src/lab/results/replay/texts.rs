@@ -10,6 +10,7 @@ texts! {
     compared(protocol, changes) = "⟦With {protocol}: ⟧{changes}.";
     unchanged(protocol) = "With {protocol}, the same run has about the same results.";
     change(before, after) = "«{before} → {after}»";
+    now(count) = "now «{count}»";
     optional(change) = "⟦; {change}⟧";
     other_leader(node) = "this time {node} was leading";
     latency(before) = "write latency {before}";
