@@ -1,8 +1,12 @@
-//! The menu of a node, client or link, shown next to it on the map.
+//! The menu of a node, client or link, shown where it leaves the cluster visible.
 
+use std::mem::take;
+
+use gloo::utils::document;
 use netsplit_lab::follow::Choice;
-use netsplit_lab::geometry::{Point, Size};
+use netsplit_lab::geometry::{Rect, Size};
 use netsplit_lab::map::menu::model::{Command, Item, Menu};
+use netsplit_lab::map::menu::placement;
 use netsplit_lab::setup::topology;
 use netsplit_lab::workspace::locks::{Lock, REASON};
 use netsplit_sim::action::Action;
@@ -12,7 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::browser::platform::{element_id, map_scale};
+use crate::browser::platform::{OF_B, element_id, map_scale};
 use crate::follow::texts as follow_texts;
 use crate::setup::controls::control_row;
 use crate::widgets::buttons::Press;
@@ -23,6 +27,7 @@ use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::tables::facts;
+use crate::widgets::texts::MORE_CHOICES;
 
 /// Takes the focus when it opens. Escape closes it.
 #[component]
@@ -35,47 +40,58 @@ pub(crate) fn MenuView(HandleProps { handle }: &HandleProps) -> Html {
         let first = card.query_selector("button.item").ok().flatten();
         let _ = first.and_then(|first| first.dyn_into::<HtmlElement>().ok()).map(|first| first.focus());
     });
-    use_drawn(&card, place, |card, place| {
-        if let Some(place) = place {
-            put(card, place);
+    // The cluster isn't a dependency, because a menu must not move under the pointer while the run plays.
+    let (place, cluster) = place.unzip();
+    use_drawn(&card, place, move |card: &HtmlElement, place| {
+        if let Some((place, cluster)) = place.zip(cluster) {
+            let _ = put(card, place, &cluster);
         }
     });
     html.unwrap_or_default()
 }
 
-/// The inputs that determine a menu's position: its subject's centre and radius, the map's size, and the number of lines.
-type Place = (Point, f64, Size, usize);
+/// The inputs that determine a menu's position: its subject's area, and the map's size.
+type Place = (Rect, Size);
+/// A menu's subject, its place, and the areas that it should leave visible.
+type Shown = (Target, (Place, Vec<Rect>));
 
-/// Positions the menu on the side with more room, within the bounds of the map.
-fn put(card: &HtmlElement, &(at, reach, size, _): &Place) {
-    let scale = card.parent_element().map_or(1.0, |map| map_scale(&map));
-    let (at, reach) = (Point::new(at.x * scale, at.y * scale), reach * scale);
-    let size = Size { width: size.width * scale, height: size.height * scale };
+/// Sets the menu's position in the window. It may be on the map, or to the right of it.
+fn put(card: &HtmlElement, (subject, size): Place, cluster: &[Rect]) -> Option<()> {
+    let map = card.parent_element()?;
+    let (scale, bounds) = (map_scale(&map), map.get_bounding_client_rect());
     let (width, height) = (f64::from(card.offset_width()), f64::from(card.offset_height()));
-    let right = at.x < size.width / 2.0;
-    let left = if right { at.x + reach + 12.0 } else { at.x - reach - 12.0 - width };
-    let left = left.clamp(4.0, (size.width - width - 4.0).max(4.0));
-    let top = (at.y - 40.0).clamp(4.0, (size.height - height - 4.0).max(4.0));
-    set_lengths(card, &[("--left", left), ("--top", top)]);
+    // In a comparison, the second map is in the way.
+    let right = document()
+        .get_element_by_id(&format!("{OF_B}stage"))
+        .unwrap_or(map)
+        .get_bounding_client_rect()
+        .right();
+    let has_room = right + width < f64::from(document().document_element()?.client_width());
+    let beside = (has_room && !cluster.is_empty()).then_some((right - bounds.left()) / scale);
+    let menu = Size { width: width / scale, height: height / scale };
+    let at = placement::place(menu, subject, cluster, size, beside);
+    set_lengths(card, &[("--left", bounds.left() + at.x * scale), ("--top", bounds.top() + at.y * scale)]);
+    Some(())
 }
 
-fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Target, Place), Html)> {
-    let target = lab.maps[side].menu()?;
-    let mut menu = lab.map(side).menu_of(target)?;
-    let middle = |endpoint| lab.map(side).point_of(endpoint);
-    let (at, reach) = match target {
-        Target::Endpoint(endpoint) => (middle(endpoint), lab.map(side).footprint(endpoint).half_width),
-        Target::Site(site) => lab.map(side).card(site).map(|card| (card.centre, card.half_width))?,
-        Target::Link(a, b) => (middle(a).towards(middle(b), 0.5), 6.0),
-        Target::Message(message) => (lab.map(side).place_of_message(message)?, 10.0),
+fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown, Html)> {
+    let (target, map) = (lab.maps[side].menu()?, lab.map(side));
+    let mut menu = map.menu_of(target)?;
+    let dot = |at| Rect::around(at, 10.0, 10.0);
+    let (subject, cluster) = match target {
+        Target::Endpoint(endpoint) => (map.footprint(endpoint), map.cluster_areas()),
+        Target::Site(site) => (map.card(site)?, map.cluster_areas()),
+        // Links and messages are hard to tell apart, so their menus stay next to them.
+        Target::Link(a, b) => (dot(map.point_of(a).towards(map.point_of(b), 0.5)), Vec::new()),
+        Target::Message(message) => (dot(map.place_of_message(message)?), Vec::new()),
     };
-    let lines = menu.facts.len() + menu.items.len() + menu.groups.len();
     let places = lab.map(side).places_for(target);
-    // With shards, following is the main reason to send a request, and the map is too low to show the whole menu.
+    // With shards, following is the main reason to send a request.
     let mut follow_last = follow_choices(lab, target, handle);
     let follow_first = follow_last.take_if(|_| lab.run(side).shows_shards());
     let leading = if follow_first.is_some() { 0 } else { menu.leading_facts };
     let leading: Vec<_> = menu.facts.drain(..leading).collect();
+    let rest = rest(lab, target, &mut menu, handle);
     let escape = handle.keys(|sign, _| {
         if sign == "Escape" { act(|lab, side| lab.maps[side].close_menu(&mut lab.workspace)) } else { None }
     });
@@ -93,19 +109,56 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
                 <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={handle.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
                 </select>
-                <div class="items">{ item(lab, lab.map(side).cable_lengths(), handle) }</div>
             }
-            { for menu.groups.into_iter().map(|one| group(lab, one, target, handle)) }
-            { facts(menu.facts) }
-            if let (Target::Endpoint(endpoint), false) = (target, lab.run(side).is_locked(Lock::Move) || lab.run(side).has_sites() || !lab.page().shows_all_controls() && lab.run(side).is_from_scene()) {
+            if let Target::Site(_) = target { <div class="items">{ item(lab, map.cable_lengths(), handle) }</div> }
+            { rest }
+        </div>
+    };
+    Some(((target, ((subject, lab.maps[side].size()), cluster)), html))
+}
+
+/// Takes the rare items, the groups and the facts out of a menu. A node or a client has so many that they go under “More”.
+fn rest(lab: &Lab, target: Target, menu: &mut Menu, handle: &Handle) -> Html {
+    let (run, in_effect) = (lab.run(handle.side(lab)), menu.in_effect());
+    let groups: Html =
+        take(&mut menu.groups).into_iter().map(|one| group(lab, one, target, handle)).collect();
+    let Target::Endpoint(endpoint) = target else {
+        return html! { <>{ groups }{ facts(take(&mut menu.facts)) }</> };
+    };
+    let mut rare = Vec::new();
+    for one in take(&mut menu.items) {
+        if one.is_under_more {
+            rare.push(item(lab, one, handle));
+        } else {
+            menu.items.push(one);
+        }
+    }
+    // A shop's customer has only two items.
+    if menu.facts.is_empty() {
+        return Html::default();
+    }
+    let is_fixed = run.is_locked(Lock::Move)
+        || run.has_sites()
+        || !lab.page().shows_all_controls() && run.is_from_scene();
+    html! {
+        <details class="own more" key={element_id(target)}>
+            <summary data-control="more-actions">{ MORE_CHOICES }
+                if !in_effect.is_empty() { <span class="now">{ in_effect }</span> }
+            </summary>
+            <div class="items">{ for rare }</div>
+            { groups }
+            <details class="own" data-group="facts">
+                <summary>{ texts::DATA_AND_STATE }</summary>
+                { facts(take(&mut menu.facts)) }
+            </details>
+            if !is_fixed {
                 <div class="place">
                     { coordinate(lab, endpoint, false, handle) }
                     { coordinate(lab, endpoint, true, handle) }
                 </div>
             }
-        </div>
-    };
-    Some(((target, (at, reach, lab.maps[side].size(), lines)), html))
+        </details>
+    }
 }
 
 /// Offers to follow a client's latest request, or to send a new one and follow that.
@@ -126,7 +179,7 @@ fn follow_choices(lab: &Lab, target: Target, handle: &Handle) -> Option<Html> {
 
 pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {
     let side = handle.side(lab);
-    let Item { name, text, hint, command } = item;
+    let Item { name, text, hint, command, .. } = item;
     let locked = command.lock().is_some_and(|lock| lab.run(side).is_locked(lock));
     let press = |command: Command| handle.press(move |lab, side| lab.run_command(side, &command));
     match command {

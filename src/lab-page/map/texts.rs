@@ -16,6 +16,7 @@ texts! {
     ZOOM_OUT = "Zoom out";
     SHOW_EVERYTHING = "Zoom to fit";
     menu_of(endpoint) = "Menu for {endpoint}";
+    DATA_AND_STATE = "Data and state";
     scale(distance) = "Scale: this line is {distance}";
     WATCHED_KEY = "Key to read and write ";
 

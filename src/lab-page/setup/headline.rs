@@ -3,8 +3,8 @@
 use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::setup::headline::{self, Choice, FOCUSED_CHOICE, Part, Phrase};
 
-use super::texts;
 use crate::widgets::prelude::*;
+use crate::widgets::texts::MORE_CHOICES;
 
 /// A sentence with more characters than this gets a smaller font, so that it stays on one line.
 const LONG: usize = 75;
@@ -55,7 +55,7 @@ fn entries(word: Phrase, choices: Vec<Choice>, handle: &Handle) -> Html {
     }
     if !more.is_empty() {
         common.push(html! {
-            <li><details open={is_open}><summary data-control="more-choices">{ texts::MORE_CHOICES }</summary>{ more }</details></li>
+            <li><details open={is_open}><summary data-control="more-choices">{ MORE_CHOICES }</summary>{ more }</details></li>
         });
     }
     common.into_iter().collect()

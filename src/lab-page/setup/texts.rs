@@ -11,7 +11,6 @@ texts! {
     CHANGES_NOW = "Changes take effect now. Settings with ↺ replay the run from the start.";
     HIDE_EXPLANATIONS = "Hide explanations";
     EXPLAIN_SETTINGS = "Explain the settings";
-    MORE_CHOICES = "More";
     SHARDING = "Sharding";
     NETWORK = "Network";
     least_delay(time) = "A message takes at least {time} to travel 1,000 km.";

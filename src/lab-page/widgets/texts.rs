@@ -3,6 +3,7 @@
 use netsplit_texts::texts;
 
 texts! {
+    MORE_CHOICES = "More";
     BROWSING_HINT = "Press Enter to choose, or Escape to cancel";
     PAGES = "Pages";
     VALIDATION = "Validation";

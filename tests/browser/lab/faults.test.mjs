@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, useSite } from '../support/harness.mjs';
 import {
-  clickMessage, control, menuOf, netsplit, openFirstExample, openLab, openSettings, openTool, play, playUntil, run,
+  clickMessage, control, fullMenuOf, menuOf, netsplit, openFirstExample, openLab, openSettings, openTool, play, playUntil, run,
 } from '../support/lab.mjs';
 import { journey, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
@@ -155,11 +155,11 @@ journey('a message is dropped from the list by keyboard, and undo brings it back
 test('a wiped node knows nothing, and a link carries all of it to the command line', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
   await playUntil(page, 300);
-  await menuOf(page, 'n3');
+  await fullMenuOf(page, 'n3');
   await page.locator('[data-group="lose"] summary').click();
   await page.locator('[data-action="wipe"]').click();
   await page.waitForFunction(() => /has no value/.test(document.querySelector('[data-node="n3"]').ariaLabel));
-  await menuOf(page, 'n2');
+  await fullMenuOf(page, 'n2');
   await page.locator('[data-group="clock"] summary').click();
   const skew = page.locator('[data-setting="skew_ms"] input[type="number"]');
   await skew.fill('-15');
@@ -214,7 +214,7 @@ test('what a protocol can be told is told from the menu', async () => {
     await playUntil(page, 1000);
     const leaders = page.locator('[data-leads="true"]');
     const leader = (await leaders.count()) ? await leaders.first().getAttribute('data-node') : 'n1';
-    await menuOf(page, leader);
+    await fullMenuOf(page, leader);
     await page.locator('[data-group="commands"] summary').click();
     await page.locator(`[data-group="commands"] [data-action="${commands[0].id}"]`).first().click();
     await openSettings(page);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import {
-  centre, control, linkOf, menuOf, openLab, openPresent, openSettings, openTool, play, playUntil, run, settled, touchDrag,
+  centre, control, fullMenuOf, linkOf, openLab, openPresent, openSettings, openTool, play, playUntil, run, settled, touchDrag,
 } from '../support/lab.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
@@ -153,7 +153,7 @@ const redrawn = (page) => page.evaluate(async () => {
 test('what is being typed stays while the run plays', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, { viewport: { width: 1280, height: 800 } });
   await page.keyboard.press('f');
-  await menuOf(page, 'n1');
+  await fullMenuOf(page, 'n1');
   await play(page, true);
   const fields = [[page.locator('.menu [data-place="x"]'), '-120'], [page.locator('[data-branch="1"] input'), 'another'], [control(page, 'base_ms'), '7']];
   for (const [field, text] of fields) {

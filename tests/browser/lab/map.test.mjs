@@ -58,7 +58,7 @@ test('a stale client leads to Why?, and its replica lists the keys that are behi
   const [, behind] = /^(\d+)writes behind/.exec(await words(page, 'n3'));
   for (const target of ['[data-node="n3"]', '[data-client="Chie"]']) {
     await page.locator(target).press('m');
-    assert.match(await page.locator('.replica-facts').textContent(), new RegExp(`k1v\\d+, ${behind} writes behind`));
+    assert.match(await page.locator('.menu [data-group="facts"]').textContent(), new RegExp(`k1v\\d+, ${behind} writes behind`));
     await page.keyboard.press('Escape');
   }
   await page.locator('.client.stale [data-why="Chie"]').click();

@@ -173,6 +173,12 @@ export async function menuOf(page, name) {
   await page.waitForSelector('.menu');
 }
 
+/** Opens the menu of a node or client, and its “More”. */
+export async function fullMenuOf(page, name) {
+  await menuOf(page, name);
+  await page.locator('.menu .more:not([open]) > summary').click();
+}
+
 /** Moves the pointer over the links until the page says that a message is under it; the run stands still. */
 async function findMessage(page) {
   for (let attempt = 0; attempt < 30; attempt++) {

@@ -12,11 +12,15 @@ use crate::widgets::buttons::{link, press, toggle};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::tables::head;
+use crate::widgets::texts::MORE_CHOICES;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<SweepPanel>(Panel::SWEEP, texts::SWEEP_TAB);
 
 /// Low enough to fit in the panel without scrolling.
 const CHART_HEIGHT: f64 = 170.0;
+
+/// An entry of a list: its value, its text, and whether it comes before “More”.
+type Choice = (String, String, bool);
 
 #[component]
 fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
@@ -36,11 +40,14 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
         .reform(|event: SubmitEvent| event.prevent_default());
     let knob = |knob: &SweepParameter| {
         let unit = if knob.unit.is_empty() { String::new() } else { format!(" ({})", knob.unit) };
-        (knob.id.clone(), format!("{}{unit}", knob.title))
+        (knob.id.clone(), format!("{}{unit}", knob.title), form.is_common_knob(&knob.id))
     };
-    let knobs: Vec<(String, String)> = form.knobs().iter().map(knob).collect();
-    let measures: Vec<(String, String)> =
-        form.measures().iter().map(|(name, title, _)| (name.clone(), title.clone())).collect();
+    let knobs: Vec<Choice> = form.knobs().iter().map(knob).collect();
+    let measures: Vec<Choice> = form
+        .measures()
+        .iter()
+        .map(|(name, title, _)| (name.clone(), title.clone(), ParameterSweep::is_common_measure(name)))
+        .collect();
     let help = form.find(form.knob()).map_or_else(String::new, |knob| match knob.bounds {
         (least, most) if knob.choices.is_empty() => texts::from_to(least, most),
         _ => texts::any_of(knob.choices.join(", ")),
@@ -189,15 +196,21 @@ fn select(
     handle: &Handle,
     name: &'static str,
     label: &'static str,
-    of: &[(String, String)],
+    of: &[Choice],
     chosen: &str,
     none: Option<&'static str>,
 ) -> Html {
-    let of = none.map(|none| (String::new(), none.to_owned())).into_iter().chain(of.iter().cloned());
+    let (mut common, mut more) = (Vec::new(), Vec::new());
+    common.extend(none.map(|none| (String::new(), none.to_owned())));
+    for (value, text, is_common) in of {
+        let list = if *is_common { &mut common } else { &mut more };
+        list.push((value.clone(), text.clone()));
+    }
     html! {
         <label class="field"><span>{ label }</span>
             <select data-control={name} onchange={handle.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text))}>
-                { options(of, chosen) }
+                { options(common, chosen) }
+                <optgroup label={MORE_CHOICES}>{ options(more, chosen) }</optgroup>
             </select>
         </label>
     }

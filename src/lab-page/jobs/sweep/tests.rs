@@ -28,6 +28,22 @@ fn done(lab: &Lab) -> usize {
 }
 
 #[test]
+fn the_lists_start_with_the_common_choices_and_have_all_others_under_more() {
+    let (lab, html) = picture(fresh(), "runs");
+    for (name, all, is_common, is_rare) in [
+        ("sweep-knob", lab.sweep.knobs().len(), "acks", "breaker_ms"),
+        ("sweep-measure", lab.sweep.measures().len(), "write.p50_ms", "write.p9999_ms"),
+    ] {
+        let (_, list) = html.split_once(&format!("data-control=\"{name}\"")).expect("it has the list");
+        let (list, _) = list.split_once("</select>").expect("the list ends");
+        let (common, more) = list.split_once("<optgroup label=\"More\"").expect("it has more");
+        assert_eq!(list.matches("<option").count(), all);
+        assert!(common.matches("<option").count() <= 14, "{common}");
+        assert!(common.contains(&format!("\"{is_common}\"")) && more.contains(&format!("\"{is_rare}\"")));
+    }
+}
+
+#[test]
 fn many_runs_fill_a_chart() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(fresh(), "runs");

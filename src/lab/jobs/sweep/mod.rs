@@ -41,6 +41,22 @@ const EXTRA_MEASURES: [&str; 11] = [
     "broken.linearizable",
 ];
 
+/// The other metrics that the list shows before “More”.
+const COMMON_MEASURES: [&str; 3] = ["availability", "balance.max_over_mean", "moved.keys"];
+/// How many parameters from the start of the list are common. They are the protocol's main settings.
+const MAIN_KNOBS: usize = 3;
+/// The other parameters that the list shows before “More”.
+const COMMON_KNOBS: [&str; 8] = [
+    "split.replicas",
+    "split.virtual_nodes",
+    "distances",
+    "nodes",
+    "clients",
+    "read_share",
+    "loss",
+    "per_second",
+];
+
 #[derive(Default)]
 pub struct ParameterSweep {
     /// The scenario that the form was last fitted to.
@@ -90,6 +106,16 @@ impl ParameterSweep {
 
     pub fn measures(&self) -> &[(String, String, &'static str)] {
         &self.measures
+    }
+
+    /// Whether the list shows this parameter before “More”.
+    pub fn is_common_knob(&self, id: &str) -> bool {
+        COMMON_KNOBS.contains(&id) || self.knobs.iter().take(MAIN_KNOBS).any(|knob| knob.id == id)
+    }
+
+    /// Whether the list shows this metric before “More”.
+    pub fn is_common_measure(name: &str) -> bool {
+        EXTRA_MEASURES.contains(&name) || COMMON_MEASURES.contains(&name)
     }
 
     pub fn knob(&self) -> &str {

@@ -30,6 +30,7 @@ impl Map<'_> {
             state => self.state_description(node, state),
         };
         menu.fact(&texts::replica(self.run.names.node(node.id)), state);
+        menu.leading_facts = menu.facts.len();
         if let Some(code) = SHARDING.get().filter(|_| self.run.shows_shards()) {
             return (code.add_shard_facts)(self, node.id, menu);
         }
@@ -54,7 +55,6 @@ impl Map<'_> {
         if keys.len() > LISTED {
             menu.fact(texts::OTHER_KEYS, (keys.len() - LISTED).to_string());
         }
-        menu.leading_facts = menu.facts.len();
     }
 
     fn value_at(&self, node: &NodeFrame, key: Key) -> String {
@@ -79,8 +79,9 @@ impl Map<'_> {
         }
         let Some(home) = self.run.frame.clients.get(client.index()).map(|client| client.home) else { return };
         menu.fact(texts::LAST_READ, self.last_read(client).unwrap_or_else(|| units::NO_SAMPLE.to_owned()));
-        menu.leading_facts = menu.facts.len();
+        let own = menu.facts.len();
         self.add_replica_facts(home, menu);
+        menu.leading_facts = own;
     }
 
     /// The stale read that the client shows, with the value that it missed; otherwise its latest read.

@@ -15,6 +15,8 @@ use crate::{describe, units};
 
 /// The most elements of a set that can be removed from the menu.
 const ELEMENTS: usize = 8;
+/// The items that are under “More”.
+const RARE_ITEMS: [&str; 6] = ["delete", "cas", "add", "insert", "remove", "silence"];
 
 impl Map<'_> {
     pub(super) fn client_menu(&self, id: ClientId) -> Option<Menu> {
@@ -36,7 +38,7 @@ impl Map<'_> {
             return Some(menu);
         }
         self.operations(id, &mut menu);
-        // The menu scrolls, so the queries of a sharded cluster come first.
+        // Queries are what a sharded cluster adds, so they come first.
         if let Some(code) = SHARDING.get() {
             let others = std::mem::replace(&mut menu.items, (code.queries)(self, id));
             menu.items.extend(others);
@@ -49,6 +51,7 @@ impl Map<'_> {
             menu.item("silence", texts::SILENCE, texts::SILENCE_HINT, silent);
         }
         self.isolation(id.into(), &mut menu);
+        menu.items.iter_mut().for_each(|item| item.is_under_more = RARE_ITEMS.contains(&item.name));
         self.add_client_facts(id, &mut menu);
         menu.fact(texts::TALKS_TO, self.run.names.node(client.home));
         menu.fact(texts::WAITS_FOR, units::count(client.pending as u64, texts::OPERATION));

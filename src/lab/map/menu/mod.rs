@@ -1,10 +1,11 @@
 //! The menus of nodes, clients, links, sites and messages: their state, and the actions that they offer. The inspector shows
-//! the same content. Rare actions are folded into groups, so that a menu can be read at a glance.
+//! the same content. Rare actions are folded into groups or marked for “More”, so that a menu can be read at a glance.
 
 mod client;
 mod link;
 pub mod model;
 mod node;
+pub mod placement;
 mod sharding;
 mod site;
 pub(crate) mod texts;

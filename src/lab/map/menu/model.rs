@@ -13,6 +13,8 @@ pub struct Item {
     pub text: String,
     pub hint: String,
     pub command: Command,
+    /// Whether the map's menu hides it until the user clicks “More”.
+    pub is_under_more: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +56,7 @@ impl Item {
         hint: impl Into<String>,
         command: impl Into<Command>,
     ) -> Self {
-        Self { name, text: text.into(), hint: hint.into(), command: command.into() }
+        Self { name, text: text.into(), hint: hint.into(), command: command.into(), is_under_more: false }
     }
 }
 
@@ -96,6 +98,12 @@ impl Menu {
         if !matches!(&item.command, Command::OneOf(none) if none.is_empty()) {
             self.items.push(item);
         }
+    }
+
+    /// The states of the groups, such as `Slowdown: 10 ×`. They are shown beside “More”, which hides the groups.
+    pub fn in_effect(&self) -> String {
+        let groups = self.groups.iter().filter(|group| !group.now.is_empty());
+        groups.map(|group| format!("{}: {}", group.title, group.now)).collect::<Vec<_>>().join("; ")
     }
 
     pub(crate) fn group(&mut self, name: &'static str, title: &str, fields: Vec<Control>) -> &mut Self {

@@ -97,6 +97,8 @@ impl Map<'_> {
             speed.item("slow", texts::SLOW, texts::SLOW_HINT, Action::Slow(id, 10));
         }
         if node.disk_delay > Span::ZERO {
+            let separator = if speed.now.is_empty() { "" } else { ", " };
+            speed.now = format!("{}{separator}{}", speed.now, texts::disk_plus(units::span(node.disk_delay)));
             let hint = texts::restore_disk_hint(units::span(node.disk_delay));
             speed.item("normal-disk", texts::RESTORE_DISK, hint, Action::SlowDisk(id, Span::ZERO));
         } else {
@@ -149,7 +151,10 @@ impl Map<'_> {
             Command::All(nodes.iter().map(|node| action(node.id)).collect())
         };
         if !up.is_empty() {
-            let hint = texts::crash_region_hint(count(&up));
+            let hint = match up[..] {
+                [node] => texts::crash_last_node_hint(self.run.names.node(node.id)),
+                _ => texts::crash_region_hint(count(&up)),
+            };
             menu.item("crash-region", texts::CRASH_REGION, hint, all(&up, Action::Crash));
         }
         if !down.is_empty() {

@@ -39,7 +39,11 @@ impl Map<'_> {
             here.partition(|node| self.run.frame.nodes[node.index()].status == Status::Down);
         let count = |nodes: &[NodeId]| units::count(nodes.len() as u64, texts::NODE);
         if !up.is_empty() {
-            let hint = texts::crash_region_hint(count(&up));
+            let hint = match up[..] {
+                [node] if down.is_empty() => texts::crash_only_node_hint(self.run.names.node(node)),
+                [node] => texts::crash_last_node_hint(self.run.names.node(node)),
+                _ => texts::crash_region_hint(count(&up)),
+            };
             menu.item("lose-site", texts::crash_site(name), hint, site_action(SiteAction::Lose));
         }
         if !down.is_empty() {
@@ -75,8 +79,8 @@ impl Map<'_> {
         others.map(|name| (name.clone(), name)).chain(all).collect()
     }
 
-    /// Switches between straight cables and realistic ones. It is offered beside the cloud regions, because people who
-    /// pick a region by name expect that region's real delays.
+    /// Switches between straight cables and realistic ones. A site's menu offers it beside the cloud regions, because
+    /// people who pick a region by name expect that region's real delays.
     pub fn cable_lengths(&self) -> Item {
         let network = self.run.scenario_now().network;
         let set = |stretch| Action::SetNetwork(LinkQuality { stretch, ..network });

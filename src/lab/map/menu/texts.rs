@@ -44,11 +44,11 @@ texts! {
     RESTART = "Restart";
     RESTART_HINT = "recover from its disk";
     CRASH = "Crash";
-    CRASH_HINT = "it loses its memory, but keeps its disk";
+    CRASH_HINT = "only its disk survives";
     PAUSE = "Pause";
-    PAUSE_HINT = "freeze it without losing any state";
+    PAUSE_HINT = "freeze it, but lose nothing";
     LOOK = "Show node state";
-    LOOK_HINT = "its role, log and data";
+    LOOK_HINT = "log and data";
     ROLE = "role";
     UTILISATION = "utilisation";
     WAITING = "queue";
@@ -84,6 +84,8 @@ texts! {
     SETTINGS = "Protocol settings";
     HARDWARE = "Hardware";
     CRASH_REGION = "Crash its region";
+    crash_only_node_hint(node) = "its only node, {node}";
+    crash_last_node_hint(node) = "its last running node, {node}";
     crash_region_hint(nodes) = "{nodes} at the same time, as in a power outage";
     RESTART_REGION = "Restart its region";
     restart_region_hint(nodes) = "{nodes}, recovering from disk";
@@ -161,6 +163,7 @@ texts! {
 texts! {
     SLOW_DISK = "Slow down the disk only";
     slow_disk_hint(delay) = "adds {delay} to each flush";
+    disk_plus(delay) = "disk +{delay}";
     RESTORE_DISK = "Restore disk speed";
     restore_disk_hint(delay) = "each flush now takes {delay} longer";
 }

@@ -209,7 +209,9 @@ fn limit_mark(map: Map<'_>, trip: RoundTrip, marks: &[LinkMark], place: usize, t
                 let centre = Point::new(on.x + shift * half_width, on.y + lift * half_height);
                 let area = Rect::around(centre, half_width, half_height);
                 let is_usable = area.inside(map.state.size) && !misleads(&area, on);
-                let cost = covered(&area, taken) + if is_usable { 0.0 } else { 1e6 };
+                // Hiding another link costs so little that it only decides between places that hide no node.
+                let hides_link = marks.iter().any(|mark| mark.curve != curve && mark.curve.meets(&area));
+                let cost = covered(&area, taken) + f64::from(hides_link) + if is_usable { 0.0 } else { 1e6 };
                 if cost < best.0 {
                     best = (cost, area, font_size, caption, on);
                 }
@@ -272,7 +274,7 @@ pub(super) fn obstacles(map: Map<'_>) -> Vec<Rect> {
 }
 
 /// The areas of the nodes, the clients and the site cards.
-pub(super) fn endpoint_areas(map: Map<'_>) -> Vec<Rect> {
+pub(crate) fn endpoint_areas(map: Map<'_>) -> Vec<Rect> {
     if let Some(tiles) = &map.layout().tiles {
         return tiles.obstacles.clone();
     }

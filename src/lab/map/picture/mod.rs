@@ -32,6 +32,7 @@ pub use crate::map::layout::detail::{CLIENT_RADIUS, NODE_RADIUS};
 pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
 pub use faults::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
 pub use lands::PartitionRegions;
+pub(crate) use links::endpoint_areas;
 pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
 pub use summary::{ChainArrow, Emphasis, SummaryLine};
 pub use tolerance::ToleranceNote;
@@ -181,7 +182,7 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         size: map.state.size,
         detail: map.detail(),
         chain: map.chain_arrows(&links),
-        tolerance: tolerance::note(map, || links::endpoint_areas(map)),
+        tolerance: tolerance::note(map, || endpoint_areas(map)),
         links,
         legend: Vec::new(),
         nodes,

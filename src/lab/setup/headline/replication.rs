@@ -4,6 +4,10 @@ use super::{Change, Choice};
 use crate::run::Run;
 use crate::run::replication_modes::{self, ReplicationMode};
 
+/// The menu shows the protocols up to this `menu_rank` before “More”, and this many modes of each.
+const COMMON_RANK: u8 = 30;
+const COMMON_MODES: usize = 4;
+
 /// Whether each key has one replica, which leaves a replication protocol nothing to do.
 fn is_unreplicated(run: &Run) -> bool {
     match run.shard_map() {
@@ -38,8 +42,14 @@ pub(super) fn current(run: &Run) -> Choice {
 
 pub(super) fn choices(run: &Run) -> Vec<Choice> {
     let chosen = current(run).id;
-    replication_modes::offered(run.session.scenario())
-        .into_iter()
-        .map(|mode| entry(mode, mode.id == chosen))
-        .collect()
+    let modes = replication_modes::offered(run.session.scenario());
+    let mut choices = Vec::new();
+    for (place, &mode) in modes.iter().enumerate() {
+        let is_common = netsplit_protocols::find(mode.protocol)
+            .is_some_and(|protocol| protocol.profile().menu_rank <= COMMON_RANK)
+            && modes[..place].iter().filter(|earlier| earlier.protocol == mode.protocol).count()
+                < COMMON_MODES;
+        choices.push(Choice { is_under_more: !is_common, ..entry(mode, mode.id == chosen) });
+    }
+    choices
 }

@@ -3,6 +3,7 @@
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Span;
 
 use super::*;
 use crate::charts::chart::Cell;
@@ -36,6 +37,28 @@ fn crashes_by_wear_go_into_the_script_and_out_again() {
         fault_summary.starts_with("Each node is up 72") && fault_summary.contains("its region"),
         "{fault_summary}"
     );
+}
+
+#[test]
+fn a_menu_names_the_faults_that_it_hides_under_more() {
+    let mut lab = lab();
+    lab.open_menu(Target::Endpoint(n(2)));
+    let healthy = menu(&lab).expect("it is open");
+    assert_eq!((healthy.in_effect().as_str(), healthy.leading_facts), ("", 1));
+    lab.act(Action::Slow(NodeId(1), 10));
+    lab.act(Action::SlowDisk(NodeId(1), Span::from_ms(50)));
+    super::play_on(&mut lab, 1);
+    lab.open_menu(Target::Endpoint(n(1)));
+    lab.open_menu(Target::Endpoint(n(2)));
+    let in_effect = menu(&lab).expect("it is open").in_effect();
+    assert!(in_effect.starts_with("Slowdown: 10") && in_effect.contains(", disk +50"), "{in_effect}");
+}
+
+#[test]
+fn a_clients_menu_starts_with_reads_and_writes() {
+    let menu = lab().map(Side::A).menu_of(Target::Endpoint(super::c(1))).expect("it has a menu");
+    let common: Vec<_> = menu.items.iter().filter(|item| !item.is_under_more).map(|item| item.name).collect();
+    assert_eq!(common, ["write", "read", "isolate"]);
 }
 
 #[test]
