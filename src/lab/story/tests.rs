@@ -107,7 +107,7 @@ fn a_link_says_what_its_sender_did_and_plays_it_up_to_the_shared_moment() {
         );
         assert!(texts.iter().all(|(_, ms)| (1_000..5_000).contains(ms)), "{texts:?}");
         assert_eq!((said(&lab).as_deref(), moment(&lab)), (Some(DRAG_AND_CUT), moment(&sender)));
-        assert!(!lab.workspace.runs.can_undo());
+        assert!(!lab.workspace.can_undo());
     }
 }
 

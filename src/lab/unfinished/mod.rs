@@ -119,6 +119,8 @@ impl Unfinished {
             Some(last) if last.is_submission => open.is_submission = true,
             Some(last) => {
                 open.is_submission = false;
+                // Undo may have brought stored work back.
+                self.offer.take_if(|_| stored.is_some() && open.work.id != last.work.id);
                 let is_attempt = open.work.kind == Kind::Attempt;
                 // Going back to the start, or to a whole new run, begins another attempt.
                 if is_attempt && (open.is_blank || open.run_id != last.run_id) {

@@ -122,6 +122,10 @@ fn a_slip_or_a_fresh_start_keeps_the_earlier_attempt() {
     later.continues();
     assert_eq!(later.scenario(), attempt);
     later.does(Lab::start_over);
+    assert!(later.lab.unfinished.offer().is_some());
+    later.does(|lab| lab.workspace.undo());
+    assert!(later.scenario() == attempt && later.lab.unfinished.offer().is_none());
+    later.does(Lab::start_over);
     later.does(|lab| lab.unfinished.decline_offer());
     let fresh = later.crash(2);
     assert_eq!(attempts(&link), [fresh, slip, attempt]);
