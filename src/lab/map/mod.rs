@@ -31,7 +31,7 @@ use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 use health::Health;
-use input::state::{Dropped, Gesture};
+use input::state::Gesture;
 use layout::cards::Layout;
 use layout::tiles::TileState;
 
@@ -48,7 +48,6 @@ pub struct MapState {
     /// The site that fills the map, instead of the world.
     inside: Option<SiteId>,
     hold: Gesture,
-    dropped: Option<Dropped>,
     /// The endpoint that is being moved, and where it is now.
     moving: Option<(Endpoint, Position)>,
     /// Whether its whole site moves with it.
@@ -94,7 +93,6 @@ impl MapState {
             fitted: true,
             inside: None,
             hold: Gesture::Nothing,
-            dropped: None,
             moving: None,
             carries_site: false,
             grabbed: false,
@@ -209,7 +207,7 @@ impl MapState {
 
     /// Drops state that is stale after the run's past has changed.
     pub(crate) fn invalidate(&mut self, run: &Run) {
-        (self.health, self.dropped, self.hovered) = (Health::default(), None, None);
+        (self.health, self.hovered) = (Health::default(), None);
         self.forget_layout();
         self.inside = self.inside.filter(|site| run.has(Target::Site(*site)));
         self.endpoint_stop = self.endpoint_stop.filter(|endpoint| run.has(Target::Endpoint(*endpoint)));

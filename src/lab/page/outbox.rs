@@ -27,6 +27,8 @@ pub enum Offer {
     ReturnToAssignment,
     /// Opens the run that the user changed on an earlier visit.
     ContinueRun,
+    /// Removes the changes that follow a gesture in the past.
+    DropLaterChanges,
 }
 
 impl Offer {
@@ -36,6 +38,7 @@ impl Offer {
             Self::Undo => ("undo-removal", texts::UNDO),
             Self::ReturnToAssignment => ("task-return", texts::RETURN_TO_ASSIGNMENT),
             Self::ContinueRun => ("continue-run", texts::CONTINUE_RUN),
+            Self::DropLaterChanges => ("drop-later-changes", texts::DROP_LATER_CHANGES),
         }
     }
 }

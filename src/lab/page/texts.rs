@@ -10,6 +10,7 @@ texts! {
     UNDO = "Undo";
     RETURN_TO_ASSIGNMENT = "Return to it";
     CONTINUE_RUN = "Continue that run";
+    DROP_LATER_CHANGES = "Drop later changes";
 
     TELL_OWN = "only my actions";
     TELL_REMARKABLE = "my actions and any problems";

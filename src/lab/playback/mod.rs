@@ -5,6 +5,7 @@
 pub mod bookmarks;
 pub mod branches;
 pub mod caption;
+pub(crate) mod later_changes;
 pub(crate) mod texts;
 
 use netsplit_scenario::model::Lock;

@@ -23,6 +23,11 @@ texts! {
     NO_LATER_BOOKMARK = "There is no later bookmark";
     NO_EARLIER_BOOKMARK = "There is no earlier bookmark";
 
+    later_changes_apply(changes) = "Later changes still apply: {changes}.";
+    change_at(change, time) = "“{change}” at {time}";
+    and_more(changes, count) = "{changes} and {count} more";
+    LATER_CHANGES_DROPPED = "The later changes were dropped.";
+
     BOTH_FORKED = "Both runs were forked here";
     LATER_ACTIONS_REMOVED = "Both runs were forked here, so their later actions were removed.";
     forked(number) = "Branch {number} starts here. The original run is kept.";

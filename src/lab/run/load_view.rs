@@ -1,8 +1,9 @@
 //! A run's state for the load's controls and the throughput meter, and the steps of its script that change the load.
 
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_shards::load::throughput::Throughput;
-use netsplit_shards::load::{self, HIGH, Level, capacity};
+use netsplit_shards::load::{self, Level, capacity};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::Pace;
@@ -19,11 +20,19 @@ const SHORTEST_WINDOW: Span = Span::from_ms(500);
 pub(crate) struct LoadView {
     /// Whether the user has opened or closed the controls.
     pub(crate) asked: Option<bool>,
-    /// It stays true, so that the controls don't vanish once they have solved the problem.
-    was_busy: bool,
+    /// When a node first became busy. The controls stay from then on, so that they don't vanish once they have solved the problem.
+    busy_since: Option<Time>,
+    /// How far the run has been searched for that.
+    searched_until: Time,
     pub(crate) earlier: Option<Earlier>,
     /// The number of keys before the choice of rising keys increased it.
     pub(crate) usual_keys: Option<u32>,
+}
+
+impl LoadView {
+    pub(super) fn forget_measurements(&mut self) {
+        (self.busy_since, self.searched_until) = (None, Time::ZERO);
+    }
 }
 
 /// The throughput before a change that replayed the run from its start, and so left no “before” in the run itself.
@@ -44,8 +53,12 @@ impl Run {
     pub(super) fn update_load(&mut self) {
         let length = self.scaled(load::WINDOW).max(SHORTEST_WINDOW);
         self.load.update(&self.session, &self.frame, length);
-        let is_measured = self.load.window.to.since(self.load.window.from) >= SHORTEST_WINDOW;
-        self.load_view.was_busy |= is_measured && self.load.busiest() >= HIGH;
+        let (view, now) = (&mut self.load_view, self.session.now());
+        if view.busy_since.is_none_or(|at| at > now) {
+            let unsearched = Window { from: view.searched_until, to: now };
+            view.busy_since = load::first_busy(&self.session, unsearched, length, SHORTEST_WINDOW);
+            view.searched_until = now;
+        }
         self.find_bottleneck();
     }
 
@@ -58,7 +71,7 @@ impl Run {
 
     /// Whether the load's controls and the throughput meter appear without being asked for.
     pub(crate) fn is_about_load(&self) -> bool {
-        self.load_view.was_busy || self.is_built_for_load()
+        self.load_view.busy_since.is_some() || self.is_built_for_load()
     }
 
     /// Whether a link has to say that the controls are open, because the run itself wouldn't open them.

@@ -5,6 +5,7 @@
 pub mod causes;
 pub mod changes;
 pub(crate) mod events;
+mod exact;
 pub mod large_cluster;
 pub(crate) mod load_view;
 pub mod markers;
@@ -26,6 +27,7 @@ pub mod time_scale;
 pub mod value_colours;
 
 use netsplit_protocols::partitioning;
+use netsplit_scenario::metrics::lost_writes::LostWrites;
 use netsplit_scenario::model::{Lock, Locks, StepAction};
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_shards::Shards;
@@ -65,6 +67,12 @@ pub struct Run {
     /// The events that are marked on the time bar.
     pub markers: Markers,
     traces: Traces,
+    /// The time and the length of the trace at the last update. `None` before the first.
+    updated: Option<(Time, usize)>,
+    /// Whether nothing that is shown is left over from an earlier frame: see [`Self::update_exactly`].
+    pub(crate) is_exact: bool,
+    /// See [`Self::lost_writes`].
+    recounted_losses: Option<LostWrites>,
     /// The node that has each key. Empty without sharding.
     pub moves: Moves,
     /// Whether the user has chosen the ring or the bar.
@@ -105,6 +113,9 @@ impl Run {
             sides: Partition::default(),
             markers: Markers::default(),
             traces: Traces::default(),
+            updated: None,
+            is_exact: false,
+            recounted_losses: None,
             moves: Moves::default(),
             prefers_ring: None,
             shard_health: Health::default(),
@@ -123,6 +134,7 @@ impl Run {
 
     /// Brings the frame and the derived data up to the session's playhead.
     pub(crate) fn update(&mut self, watched: Key) {
+        (self.updated, self.is_exact, self.recounted_losses) = (Some(self.playhead()), false, None);
         self.frame.all_links = draws_all_links(self.session.scenario());
         self.session.frame(&mut self.frame);
         self.project_sites();
@@ -140,6 +152,14 @@ impl Run {
         self.markers.follow(cluster.trace());
     }
 
+    /// Call it when the script has a new step at the playhead, which may start clients that were silent.
+    pub(crate) fn rescale(&mut self) {
+        let span = time_scale::axis_span(self.session.scenario());
+        if std::mem::replace(&mut self.axis_span, span) != span {
+            self.load_view.forget_measurements();
+        }
+    }
+
     /// Drops the derived data, because the run now has a different past.
     pub(crate) fn invalidate(&mut self) {
         self.versions = ValueColours::default();
@@ -147,6 +167,7 @@ impl Run {
         self.relocated = None;
         self.traces = Traces::default();
         self.load = Load::default();
+        self.load_view.forget_measurements();
         self.axis_span = time_scale::axis_span(self.session.scenario());
         self.names = Names::of(self.session.scenario());
         (self.moves, self.pointed_write, self.pointed) = (Moves::default(), None, self.pointed.selection());

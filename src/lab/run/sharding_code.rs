@@ -2,6 +2,7 @@
 
 use netsplit_shards::Shards;
 use netsplit_shards::health::Health;
+use netsplit_shards::moves::Moves;
 
 use super::Run;
 use crate::on_demand::OnDemand;
@@ -22,8 +23,9 @@ pub(crate) fn provide() {
 
 fn update_shards(run: &mut Run) {
     let shards = Shards::of(&run.frame, run.pointed);
-    if let Some(shards) = &shards {
-        run.moves.follow(&run.session, shards);
+    match &shards {
+        Some(shards) => run.moves.follow(&run.session, shards),
+        None => run.moves = Moves::default(),
     }
     run.shard_timeline.follow(&run.session);
     run.shard_health = shards

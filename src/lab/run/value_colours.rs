@@ -55,8 +55,9 @@ impl ValueColours {
         self.moved.get(&op).copied().unwrap_or_else(usual)
     }
 
-    /// Gives these writes different hues, if there are enough. Earlier entries have priority.
+    /// Gives these writes different hues, if there are enough. Earlier entries have priority. All other writes get their usual hue.
     pub fn make_distinct(&mut self, shown: &[OpId]) {
+        self.moved.clear();
         let usual: BTreeSet<u8> = shown.iter().map(|op| self.hue(*op)).collect();
         let mut taken = BTreeMap::new();
         for &op in shown {

@@ -47,7 +47,6 @@ impl Lab {
             self.tick_sharding(Side::B);
             let workspace = &mut self.workspace;
             workspace.synchronize(Side::A);
-            workspace.refresh(Side::B);
             workspace.verify_pair();
         }
         self.deliver_events();

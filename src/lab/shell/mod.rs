@@ -44,6 +44,7 @@ use crate::page::effect::{Effect, Theme};
 use crate::page::panels::PanelHeight;
 use crate::page::route::Route;
 use crate::page::{Mode, Page};
+use crate::playback::later_changes::LaterChanges;
 use crate::present::Present;
 use crate::results::checks::Checks;
 use crate::results::meters::Meters;
@@ -76,6 +77,7 @@ pub struct Lab {
     pub why: Why,
     pub follow: Follow,
     pub replay: Replay,
+    later_changes: LaterChanges,
     titles: Titles,
     pub share: Share,
     pub story: Story,
@@ -191,6 +193,7 @@ impl Lab {
             why: Why::default(),
             follow: Follow::default(),
             replay: Replay::default(),
+            later_changes: LaterChanges::default(),
             titles: Titles::default(),
             share: Share::default(),
             story: Story::default(),
@@ -242,6 +245,7 @@ impl Lab {
     /// Lets the features react to what has happened in the workspace. [`Self::dispatch`] and [`Self::tick`] call it.
     pub fn deliver_events(&mut self) {
         loop {
+            self.workspace.refresh_outdated();
             self.workspace.page.mode.hides_results = self.present.hides();
             self.workspace.page.mode.scene_allows_gestures = self.guided.allows_gestures(&self.workspace);
             if self.follow.route().is_none() {
@@ -250,6 +254,9 @@ impl Lab {
             let events = self.workspace.take_events();
             if events.is_empty() {
                 self.workspace.page.mode.view = self.open_view();
+                if !self.is_holding() {
+                    self.later_changes.show(&mut self.workspace);
+                }
                 return;
             }
             // The workspace is already in its final state, so stale data is dropped before anything reads the runs.
@@ -270,6 +277,7 @@ impl Lab {
             }
             for event in &events {
                 match event {
+                    Event::Acted(side) => self.later_changes.find(&self.workspace, *side),
                     Event::Blocked(gesture) => self.guided.on_blocked_gesture(&mut self.workspace, gesture),
                     Event::Reverted(edit) => {
                         if let Some(tools) = self.teaching_tools {
@@ -297,6 +305,9 @@ impl Lab {
         if matches!(event, Event::Replaced | Event::ComparisonStarted | Event::Navigated) {
             self.story.forget();
             self.linked_why = None;
+        }
+        if matches!(event, Event::Rewritten(_) | Event::ComparisonStarted | Event::Navigated) {
+            self.later_changes.withdraw(&mut self.workspace.out);
         }
         match *event {
             Event::Replaced => {
@@ -328,6 +339,7 @@ impl Lab {
                 self.share.dismiss();
             }
             Event::Updated(_)
+            | Event::Acted(_)
             | Event::Refit(_)
             | Event::Stepped(_)
             | Event::Reverted(_)

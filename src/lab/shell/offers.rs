@@ -12,6 +12,7 @@ impl Lab {
                 self.teaching_tools.map_or((), |tools| (tools.return_to_assignment)(self))
             }
             Offer::ContinueRun => self.teaching_tools.map_or((), |tools| (tools.continue_run)(self)),
+            Offer::DropLaterChanges => self.later_changes.drop_from_runs(&mut self.workspace),
             Offer::Undo => self.workspace.undo(),
         }
     }

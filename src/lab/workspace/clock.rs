@@ -73,6 +73,11 @@ impl Clock {
         }
     }
 
+    /// Whether the playhead stays where it is until the user does something.
+    pub(crate) fn is_at_rest(&self) -> bool {
+        !self.playing && !self.rebuilding
+    }
+
     pub fn toggle_play(&mut self) {
         (self.playing, self.stays_paused, self.paused_by) = (!self.playing, self.playing, None);
     }

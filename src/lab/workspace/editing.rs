@@ -91,6 +91,12 @@ impl Workspace {
         }
         let here = here(&mut self.runs[side].session);
         let there = there.map(|change| change(&mut self.runs[side.other()].session));
+        for (changed, result) in [(side, Some(&here)), (side.other(), there.as_ref())] {
+            if result.is_some_and(Result::is_ok) {
+                self.runs[changed].rescale();
+                self.events.push(Event::Acted(changed));
+            }
+        }
         if there.is_some() {
             self.refresh(side.other());
         }

@@ -2,6 +2,7 @@
 //! disabled. This is for teaching, not for security: the page also offers the run without locks.
 
 use netsplit_scenario::Scenario;
+use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::sites::SiteAction;
 
@@ -91,6 +92,17 @@ impl Workspace {
             self.out.notify(Tone::Plain, texts::is_locked(title(lock)));
         }
         !is_locked
+    }
+
+    /// Whether the locks allow an edit that removes this step from the script.
+    pub(crate) fn can_remove_step(&self, side: Side, step: &Step) -> bool {
+        let lock = match &step.action {
+            StepAction::Do(action) => lock_of(action),
+            StepAction::EditMessage { .. } | StepAction::SetTimeout { .. } => Lock::Faults,
+            _ => Lock::Protocol,
+        };
+        // Every edit of the script counts as a change to the faults.
+        !self.runs[side].is_locked(lock) && !self.runs[side].is_locked(Lock::Faults)
     }
 
     pub(super) fn allows_edit(&mut self, side: Side, new: &Scenario) -> bool {

@@ -59,6 +59,8 @@ pub(crate) enum Event {
     Rewritten(Side),
     /// The run's frame was updated.
     Updated(Side),
+    /// A gesture has added a step to the run's script, at the playhead.
+    Acted(Side),
     /// The map should show the whole cluster again.
     Refit(Side),
     /// The playhead moved by a single step, which should be announced.
@@ -151,7 +153,9 @@ impl Workspace {
 
     pub fn watch(&mut self, key: Key) {
         (self.watched, self.is_key_chosen) = (key, true);
-        self.refresh(Side::A);
+        for &side in self.runs.sides() {
+            self.refresh(side);
+        }
     }
 
     pub fn example(&self) -> Option<usize> {
@@ -222,9 +226,26 @@ impl Workspace {
 
     /// Call it after the session has advanced or received an action.
     pub(crate) fn refresh(&mut self, side: Side) {
-        self.runs[side].update(self.watched);
         self.clock.rebuilding &= self.runs.is_replaying();
+        if self.clock.is_at_rest() {
+            self.runs[side].update_exactly(self.watched);
+        } else {
+            self.runs[side].update(self.watched);
+        }
         self.events.push(Event::Updated(side));
+    }
+
+    /// Refreshes each run whose session has moved, or that has just come to rest. So no feature ever combines the frame of one
+    /// instant with the history of another.
+    pub(crate) fn refresh_outdated(&mut self) {
+        // A pause can interrupt a frame that ran out of time. The run's link leads to the end of that frame.
+        self.clock.rebuilding |= !self.clock.playing && self.runs.is_replaying();
+        for &side in self.runs.sides() {
+            let run = &self.runs[side];
+            if run.is_outdated() || self.clock.is_at_rest() && !run.is_exact {
+                self.refresh(side);
+            }
+        }
     }
 
     /// Call it after the session's past has changed. The following frames replay the run to the playhead.

@@ -21,15 +21,16 @@ impl Workspace {
     }
 
     pub(crate) fn rules_allow(&mut self, side: Side, new: &Scenario) -> bool {
-        let Some(((terms, start), check)) = self.page.rules().zip(self.page.mode.check_rules) else {
-            return true;
-        };
-        let refusal = |scenario: &Scenario| check(terms, start, scenario.clone()).err();
-        // A run from a link may break the rules already, and the student must be able to repair it.
-        let Some(why) = refusal(new).filter(|_| refusal(self.runs[side].session.scenario()).is_none()) else {
-            return true;
-        };
+        let Some(why) = self.rules_refusal(side, new) else { return true };
         self.out.notify(Tone::Plain, why);
         false
+    }
+
+    /// Why the assignment, if one is open, doesn't allow this scenario.
+    pub(crate) fn rules_refusal(&self, side: Side, new: &Scenario) -> Option<String> {
+        let ((terms, start), check) = self.page.rules().zip(self.page.mode.check_rules)?;
+        let refusal = |scenario: &Scenario| check(terms, start, scenario.clone()).err();
+        // A run from a link may break the rules already, and the student must be able to repair it.
+        refusal(new).filter(|_| refusal(self.runs[side].session.scenario()).is_none())
     }
 }

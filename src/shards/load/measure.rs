@@ -17,14 +17,13 @@ pub(super) fn nodes(session: &Session, frame: &Frame, window: Window) -> Vec<Nod
     let work = work(cluster, frame.nodes.len(), window);
     for ((node, setup), work) in frame.nodes.iter().zip(&session.setup().nodes).zip(work) {
         let busy = if work.has_steps {
-            (work.done_ns as f64 / length / f64::from(setup.workers)).min(1.0)
+            work.fraction(window, f64::from(setup.workers))
         } else {
             // One message can take longer than the whole window.
             f64::from(u8::from(node.status == Status::Up && node.queue > 1 && window.to > Time::ZERO))
         };
         nodes.push(NodeLoad {
-            busy: (setup.takes_time() || node.disk_delay > Span::ZERO)
-                .then(|| libm::round(100.0 * busy) / 100.0),
+            busy: (setup.takes_time() || node.disk_delay > Span::ZERO).then_some(busy),
             queue_limit: (setup.queue > 0).then_some(setup.queue as usize),
             ..NodeLoad::default()
         });
@@ -36,6 +35,16 @@ pub(super) fn nodes(session: &Session, frame: &Frame, window: Window) -> Vec<Nod
         }
     }
     nodes
+}
+
+/// The fraction of its capacity that the busiest node used. It needs no frame, so the window may be long past.
+pub(super) fn busiest(session: &Session, window: Window) -> f64 {
+    let nodes = &session.setup().nodes;
+    let all = work(session.cluster(), nodes.len(), window);
+    all.iter()
+        .zip(nodes)
+        .map(|(work, setup)| work.fraction(window, f64::from(setup.workers)))
+        .fold(0.0, f64::max)
 }
 
 pub(super) fn events(cluster: &Cluster, window: Window) -> impl Iterator<Item = &Event> {
@@ -94,6 +103,12 @@ struct Work {
 }
 
 impl Work {
+    /// Of the node's capacity, in whole percent.
+    fn fraction(&self, window: Window, workers: f64) -> f64 {
+        let length = window.to.since(window.from).0.max(1) as f64;
+        libm::round(100.0 * (self.done_ns as f64 / length / workers).min(1.0)) / 100.0
+    }
+
     fn advance(&mut self, to_ns: u64) {
         self.done_ns += self.in_progress * (to_ns - self.until_ns);
         self.until_ns = to_ns;

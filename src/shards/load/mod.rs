@@ -12,7 +12,7 @@ pub mod throughput;
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::units;
 use netsplit_scenario::metrics::meters::Window;
-use netsplit_scenario::model::StepAction;
+use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::OpId;
@@ -176,10 +176,32 @@ impl Load {
     }
 }
 
+/// The first measurement in a period, without its start, at which a node is busy. Unlike [`Load::update`], it skips none of the
+/// measurements between two frames. A window that is shorter than `shortest` doesn't count.
+pub fn first_busy(session: &Session, period: Window, length: Span, shortest: Span) -> Option<Time> {
+    let (interval, nodes) = (interval(length), &session.setup().nodes);
+    let slows_disk = |step: &Step| matches!(step.action, StepAction::Do(Action::SlowDisk(..)));
+    let (first, last) = (period.from.0 / interval + 1, period.to.0 / interval);
+    if first > last
+        || !nodes.iter().any(|node| node.takes_time()) && !session.scenario().script.iter().any(slows_disk)
+    {
+        return None;
+    }
+    (first..=last).map(|count| Time(count * interval)).find(|at| {
+        let window = window(session, *at, length);
+        window.to.since(window.from) >= shortest && measure::busiest(session, window) >= HIGH
+    })
+}
+
+/// The nanoseconds between two measurements.
+fn interval(length: Span) -> u64 {
+    (length.0 / UPDATES).max(1)
+}
+
 /// It starts after the script's last change, once enough time has passed since then, so that the rates follow a change quickly.
 /// It leaves out the first moments after the change, in which queues fill or drain and keys move.
 fn window(session: &Session, now: Time, length: Span) -> Window {
-    let interval = (length.0 / UPDATES).max(1);
+    let interval = interval(length);
     let to = Time(now.0 - now.0 % interval);
     let script = &session.scenario().script;
     let mut past = script[..script.partition_point(|step| step.at < to)].iter().rev();

@@ -95,7 +95,7 @@ impl Trouble {
 pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
     let [lingers, failure_lasts, loss_lasts, overwrite_lasts] =
         [LINGERS, FAILURE_LASTS, LOSS_LASTS, OVERWRITE_LASTS].map(|span| run.scaled(span));
-    let (now, losses) = (run.session.now(), run.session.lost_writes());
+    let (now, losses) = (run.session.now(), run.lost_writes());
     let is_within = |at: Time, span: Span| now.since(at) <= span;
     let lost = losses.discarded.iter().filter(|lost| is_within(lost.certain, loss_lasts));
     let lost: Vec<OpId> = lost.map(|lost| lost.op).collect();

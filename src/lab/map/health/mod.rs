@@ -35,15 +35,18 @@ pub(crate) struct Health {
     clients: Vec<Option<Trouble>>,
     /// The time and the length of the trace at the last update.
     updated: Option<(Time, usize)>,
+    /// Whether the run was exact then.
+    is_exact: bool,
 }
 
 impl Health {
     pub(super) fn update(&mut self, run: &mut Run, is_playing: bool) {
-        let (now, events) = (run.session.now(), run.session.cluster().trace().len());
-        let may_lag = is_playing && !run.has_only_manual_requests();
+        let (now, events) = run.playhead();
+        let may_lag = is_playing && !run.is_exact && !run.has_only_manual_requests();
         let [interval, log_interval] = [INTERVAL, LOG_INTERVAL].map(|span| run.scaled(span));
         let is_recent = |at: Time, interval| may_lag && at < now && now.since(at) < interval;
-        if self.updated.is_some_and(|(at, seen)| (at, seen) == (now, events) || is_recent(at, interval)) {
+        let is_current = self.updated == Some((now, events)) && (self.is_exact || !run.is_exact);
+        if is_current || self.updated.is_some_and(|(at, _)| is_recent(at, interval)) {
             return;
         }
         if self.updated.is_some_and(|(_, seen)| events < seen) {
@@ -59,7 +62,7 @@ impl Health {
         }
         self.replicas = replica::states(run, &self.writes, &self.divergence, &self.uncommitted.0);
         self.clients = client::troubles(run, &self.writes);
-        self.updated = Some((now, events));
+        (self.updated, self.is_exact) = (Some((now, events)), run.is_exact);
     }
 }
 

@@ -98,10 +98,11 @@ impl ReplicaState {
     }
 }
 
-/// The acknowledged writes that the current primary lacks. Finding them reads the whole history, so the result is cached.
+/// The acknowledged writes that the current primary lacks. Finding them reads the whole history, so the result is cached
+/// while the run plays.
 #[derive(Default)]
 pub(super) struct Divergence {
-    /// Everything that the result depends on.
+    /// The writes are looked for again when one of these changes.
     inputs: [u64; 5],
     /// Sorted.
     writes: Vec<OpId>,
@@ -129,12 +130,10 @@ impl Divergence {
             nodes.iter().filter(|node| node.replica.leads).count() as u64,
             writes.losses_seen as u64,
         ];
-        if std::mem::replace(&mut self.inputs, inputs) == inputs {
-            return;
+        if std::mem::replace(&mut self.inputs, inputs) != inputs || run.is_exact {
+            self.writes = run.session.cluster().lacks(leader);
+            self.writes.retain(|op| !writes.is_lost(*op));
         }
-        let cluster = run.session.cluster();
-        self.writes = cluster.lacks(leader);
-        self.writes.retain(|op| !writes.is_lost(*op));
         let held =
             |node: &NodeFrame| self.writes.iter().filter(|op| writes.was_applied(**op, node.id)).count();
         self.held = nodes.iter().map(held).collect();

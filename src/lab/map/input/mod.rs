@@ -123,9 +123,6 @@ impl MapState {
     fn finish_drag(&mut self, workspace: &mut Workspace) {
         self.commit_drag(workspace);
         if let Gesture::Endpoint(_) = self.hold {
-            let map = self.read(workspace);
-            let (now, steps) = (map.run.session.now(), map.run.session.scenario().script.len());
-            self.dropped = map.drag().map(|drag| (drag, now, steps));
             self.hold = Gesture::Nothing;
             // The user chose this view by dropping the endpoint there.
             self.fitted = false;

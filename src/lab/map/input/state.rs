@@ -3,13 +3,9 @@
 use netsplit_sim::ids::{Endpoint, Key, NodeId, SiteId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
-use netsplit_sim::time::Time;
 
 use crate::geometry::Point;
 use crate::run::selection::Target;
-
-/// The last drag, with the time of its drop and the length of the script then.
-pub(crate) type Dropped = (Drag, Time, usize);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Gesture {

@@ -4,6 +4,7 @@
 //! four replies, it then waits for the second nearest of those four nodes. Jitter is left out, so the page calls the result an
 //! estimate.
 
+mod last_drag;
 mod legs;
 mod samples;
 
@@ -19,12 +20,10 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::Map;
-use crate::map::input::state::{Drag, Dropped, Gesture};
+use crate::map::input::state::{Drag, Gesture};
 use crate::run::causes::Wait;
+use last_drag::last_drag;
 use legs::{Leg, legs};
-
-/// How long the map compares with the old position after a drop.
-const DROP_LASTS: Span = Span::from_s(8);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct RoundTrip {
@@ -204,9 +203,7 @@ impl Map<'_> {
 
     /// The drag in progress, or the last one if it is recent and nothing was changed since.
     pub(crate) fn recent_drag(&self) -> Option<Drag> {
-        let (now, steps) = (self.run.session.now(), self.run.session.scenario().script.len());
-        let is_recent = |(_, at, then): &Dropped| *then == steps && *at <= now && now.since(*at) < DROP_LASTS;
-        self.drag().or(self.state.dropped.filter(is_recent).map(|(drag, ..)| drag))
+        self.drag().or_else(|| last_drag(self.run))
     }
 }
 

@@ -351,7 +351,7 @@ fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, unserved_c
     let lead = Span(axis.to.since(axis.from).0 / 2);
     let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from);
     let requests = run.session.requests(Window { from, to: run.session.now() });
-    let losses = run.session.lost_writes();
+    let losses = run.lost_writes();
     let lost = losses.discarded.iter().map(|lost| Subject::LostWrite(lost.op));
     let overwritten = losses.overwritten.iter().map(|one| Subject::OverwrittenWrite(one.op));
     let gone: Vec<Subject> = lost.chain(overwritten).collect();

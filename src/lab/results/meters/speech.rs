@@ -39,9 +39,10 @@ impl Speech {
                 new.1 != old.1 && (meter.kind != Kind::Consistency || old.0.is_none() || new.0.is_none());
             is_news || new.0.zip(old.0).is_some_and(|(new, old)| (new - old).abs() > least)
         });
-        let is_ready = meters
-            .iter()
-            .all(|meter| !meter.headline.is_measuring && meter.headline.status != texts::ESTIMATE);
+        // A paused run never finishes measuring, and the earlier sentence may be about any other instant.
+        let is_ready = meters.iter().all(|Meter { headline, .. }| {
+            (playing_ms.is_none() || !headline.is_measuring) && headline.status != texts::ESTIMATE
+        });
         let is_due = playing_ms.is_none_or(|now_ms| {
             (has_changed || counts.len() != self.kinds_of_loss)
                 && (self.sentence.is_empty() || now_ms - self.at_ms >= EVERY_MS)

@@ -111,7 +111,7 @@ pub(super) fn stale_reads(run: &mut Run) -> Vec<OpId> {
 
 /// Writes that will be lost, or that were lost since the last change.
 fn losses(run: &mut Run) -> Option<Status> {
-    let lost = run.session.lost_writes().discarded.clone();
+    let lost = run.lost_writes().discarded.clone();
     let name = |node: NodeId| run.place_name(node.into());
     let role = run.leader_word().unwrap_or(texts::PRIMARY);
     if let Some((leader, writes)) = run.writes_to_discard() {
@@ -138,7 +138,7 @@ fn losses(run: &mut Run) -> Option<Status> {
 
 /// Writes that were overwritten since the last change, if the first of them is recent.
 pub(super) fn overwritten(run: &mut Run) -> Option<Status> {
-    let all = run.session.lost_writes().overwritten.clone();
+    let all = run.lost_writes().overwritten.clone();
     let changed = run.last_change();
     let mut since_change = all.iter().filter(|one| run.time_of(one.event) >= changed);
     let first = since_change.next().filter(|first| run.time_of(first.event) >= since(run))?;

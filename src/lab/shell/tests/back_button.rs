@@ -3,102 +3,16 @@
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 
+use super::tab::Tab;
 use super::*;
 use crate::compare;
 use crate::guided::player::open_in_lab;
 use crate::page::outbox::Tone;
 use crate::playback::branches;
-use crate::shell::To;
 use crate::shell::tests::driver::Driver;
-use crate::workspace::saved_runs::{OPEN, SceneProgress, StoredRuns};
-
-/// A browser with one tab. It remembers addresses with the ids of their runs, and what the page stores.
-struct Tab {
-    lab: Lab,
-    past: Vec<(String, Option<u64>)>,
-    number: Option<u64>,
-    runs: String,
-}
+use crate::workspace::saved_runs::SceneProgress;
 
 impl Tab {
-    fn new() -> Self {
-        let mut tab = Self { lab: lab(), past: Vec::new(), number: None, runs: String::new() };
-        tab.load("#/lab");
-        tab
-    }
-
-    /// Applies effects. `here` is the address before them.
-    fn take(&mut self, effects: Vec<Effect>, here: (String, Option<u64>)) {
-        for effect in effects {
-            match effect {
-                Effect::Store(OPEN, number) => self.number = number.parse().ok(),
-                Effect::Address(_) => self.past.push(here.clone()),
-                Effect::Fetch(_) => {
-                    let scenes = packed_scenes(Stage::Cluster);
-                    self.does(|lab| {
-                        lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
-                    });
-                }
-                _ => {}
-            }
-        }
-        self.settle();
-    }
-
-    /// Runs frames until the replay has finished.
-    fn settle(&mut self) {
-        self.lab.tick(16.0, &mut || true);
-        settle(&mut self.lab);
-    }
-
-    fn does(&mut self, what: impl Fn(&mut Lab)) {
-        let here = (self.address(), self.number);
-        let effects = self.lab.dispatch(To::A, &|lab, _| what(lab));
-        self.take(effects, here);
-    }
-
-    fn play(&mut self, wall_ms: u32) {
-        play(&mut self.lab, wall_ms);
-    }
-
-    fn address(&mut self) -> String {
-        let route = self.lab.workspace.own_route().expect("short");
-        if self.lab.workspace.page.route.is_lab() {
-            route.print()
-        } else {
-            self.lab.workspace.page.route.print()
-        }
-    }
-
-    fn follow(&mut self, link: &str) {
-        let here = (self.address(), self.number);
-        self.past.push(here);
-        self.does(|lab| lab.apply(|lab| lab.open_address(link, None)));
-    }
-
-    fn back(&mut self) {
-        let (address, number) = self.past.pop().expect("a past");
-        self.does(|lab| lab.apply(|lab| lab.open_address(&address, number)));
-    }
-
-    fn store(&mut self) {
-        self.runs = self.lab.workspace.runs_to_store().expect("something has changed");
-        assert!(self.lab.workspace.runs_to_store().is_none(), "nothing has changed since");
-    }
-
-    fn reload(&mut self) {
-        let address = self.address();
-        self.load(&address);
-    }
-
-    fn load(&mut self, address: &str) {
-        let stored_runs = StoredRuns { runs: self.runs.clone(), number: self.number, unused: 0 };
-        self.lab =
-            Lab::new(BASE, address, &Preferences { reduced_motion: true, stored_runs, ..Default::default() });
-        let effects = self.lab.workspace.out.take_effects();
-        self.take(effects, (address.to_owned(), self.number));
-    }
-
     fn scripts(&mut self) -> [usize; 2] {
         Side::BOTH.map(|side| self.lab.run(side).session.scenario().script.len())
     }

@@ -1,0 +1,69 @@
+//! Reads the latest drag from the script, so that a link or a replay shows the same comparison with the old position.
+
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::EndpointKind;
+use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::Span;
+
+use crate::geometry::Point;
+use crate::map::input::state::Drag;
+use crate::run::Run;
+use crate::run::projection::{project, sum};
+use crate::run::selection::Target;
+
+/// How long the map compares with the old position after a drop.
+const DROP_LASTS: Span = Span::from_s(8);
+
+/// `None` unless the last change before the playhead is a recent move.
+pub(super) fn last_drag(run: &Run) -> Option<Drag> {
+    let (scenario, now) = (run.session.scenario(), run.session.now());
+    let past = scenario.script[..scenario.script.partition_point(|step| step.at <= now)].iter().rev();
+    let mut changes =
+        past.filter(|step| !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..))));
+    let last = changes.next().filter(|step| now.since(step.at) < DROP_LASTS)?;
+    let (target, mut began) = (moved(last)?, last.at);
+    // The meters count steps that are this close together as one change, too.
+    let gap = run.axis_span.map_or(Span::from_s(1), |axis| Span(axis.0 / 10));
+    let mut earlier = changes.skip_while(|step| {
+        let is_same_drag = moved(step) == Some(target) && began.since(step.at) < gap;
+        began = if is_same_drag { step.at } else { began };
+        is_same_drag
+    });
+    let before = earlier.find(|step| moved(step) == Some(target)).map(|step| &step.action);
+    let (endpoint, origin, site) = match target {
+        Target::Site(site) => {
+            let old = match before {
+                Some(StepAction::Do(Action::Site(_, SiteAction::Move(place)))) => *place,
+                _ => scenario.sites.get(site.index())?.place,
+            };
+            let member = run.names.endpoints().into_iter().find(|one| run.site_of(*one) == Some(site))?;
+            (member, run.place_of(member), Some((site, old)))
+        }
+        Target::Endpoint(endpoint) if run.has(target) => {
+            let old = match (before, endpoint.kind()) {
+                (Some(StepAction::Do(Action::Move(_, place))), _) => *place,
+                (_, EndpointKind::Node(node)) => scenario.nodes[node.index()].position,
+                (_, EndpointKind::Client(client)) => scenario.clients[client.index()].position,
+            };
+            let site = run.site_of(endpoint).and_then(|site| run.frame.sites.get(site.index()));
+            (endpoint, site.map_or(old, |site| sum(old, project(*site))), None)
+        }
+        _ => return None,
+    };
+    // A drag that was cancelled ends where it began.
+    let has_moved = match site {
+        Some((site, old)) => run.frame.sites.get(site.index()) != Some(&old),
+        None => origin != run.place_of(endpoint),
+    };
+    let grip = Point::default();
+    has_moved.then_some(Drag { endpoint, grip, origin, site, committed: origin, committed_ms: 0.0 })
+}
+
+fn moved(step: &Step) -> Option<Target> {
+    match step.action {
+        StepAction::Do(Action::Move(endpoint, _)) => Some(Target::Endpoint(endpoint)),
+        StepAction::Do(Action::Site(site, SiteAction::Move(_))) => Some(Target::Site(site)),
+        _ => None,
+    }
+}

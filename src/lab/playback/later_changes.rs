@@ -1,0 +1,163 @@
+//! After a gesture in the past, says which later changes still apply, and drops them if the user asks.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::{self, Phrasing};
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_sim::action::Action;
+use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::{Span, Time};
+
+use super::texts;
+use crate::page::outbox::{Offer, Outbox, Tone};
+use crate::run::Run;
+use crate::run::side::{PerSide, Side};
+use crate::units;
+use crate::workspace::Workspace;
+
+/// The most changes that the notice names. It counts the others.
+const NAMED: usize = 2;
+/// Moves of one item, or of one slider, that are closer together than this are one change.
+const SAME_GESTURE: Span = Span::from_s(1);
+
+#[derive(Default)]
+pub(crate) struct LaterChanges {
+    /// The steps that followed the gesture. A gesture resumes the run, so the playhead may pass them before they are dropped.
+    steps: PerSide<Vec<Step>>,
+    /// Whether the notice has yet to be shown. It waits for the end of a drag.
+    is_pending: bool,
+    /// The notice that was shown last.
+    text: String,
+}
+
+impl LaterChanges {
+    /// Call it when a gesture has added a step to this side's script.
+    pub(crate) fn find(&mut self, workspace: &Workspace, side: Side) {
+        // In a scene or a presentation, the later steps are a surprise that the notice would give away.
+        if self.is_pending || !workspace.page.has_free_playback() || !workspace.runs.sides().contains(&side) {
+            return;
+        }
+        let run = &workspace.runs[side];
+        let now = run.session.now();
+        let Some(gesture) = run.session.scenario().script.iter().rfind(|step| step.at <= now) else { return };
+        // Clients that start later are part of the workload, unless they would overrule the user's new load.
+        let is_change = |step: &Step| match step.action {
+            StepAction::Do(Action::Operate(..) | Action::Ask(..)) => run.has_shops(),
+            StepAction::Do(Action::SetPace(..)) => {
+                matches!(gesture.action, StepAction::Do(Action::SetPace(..)))
+            }
+            _ => true,
+        };
+        let (mut steps, mut is_in_past) = (PerSide::<Vec<Step>>::default(), false);
+        for &side in workspace.runs.sides() {
+            let session = &workspace.runs[side].session;
+            for step in session.scenario().script.iter().filter(|step| step.at > now && is_change(step)) {
+                // Faults that are planned for a time that was never played don't make this the past.
+                is_in_past |= step.at <= session.horizon();
+                steps[side].push(step.clone());
+            }
+        }
+        if is_in_past && is_change(gesture) {
+            (self.steps, self.is_pending) = (steps, true);
+        }
+    }
+
+    /// Call it while the user holds nothing.
+    pub(crate) fn show(&mut self, workspace: &mut Workspace) {
+        if !std::mem::take(&mut self.is_pending) {
+            return;
+        }
+        let sides = workspace.runs.sides();
+        let mut removable = PerSide::<Vec<Step>>::default();
+        for &side in sides {
+            let unlocked = self.steps[side].iter().filter(|step| workspace.can_remove_step(side, step));
+            removable[side] = unlocked.cloned().collect();
+        }
+        let is_allowed = |side: &Side| {
+            workspace.rules_refusal(*side, &without(&workspace.runs[*side], &removable[*side])).is_none()
+        };
+        let can_drop = removable.0.iter().any(|steps| !steps.is_empty()) && sides.iter().all(is_allowed);
+        if can_drop {
+            self.steps = removable;
+        }
+        let text = self.describe(workspace);
+        // A slider repeats its gesture several times a second.
+        if workspace.out.notices().iter().any(|notice| notice.text == text) {
+            return;
+        }
+        self.withdraw(&mut workspace.out);
+        self.text.clone_from(&text);
+        if can_drop {
+            workspace.out.offer(Tone::Plain, text, Offer::DropLaterChanges);
+        } else {
+            workspace.out.notify(Tone::Plain, text);
+        }
+    }
+
+    /// Call it when the notice may no longer be true, such as after an undo.
+    pub(crate) fn withdraw(&mut self, out: &mut Outbox) {
+        self.is_pending = false;
+        out.dismiss(&|notice| notice.text == self.text);
+    }
+
+    /// One undo brings them back, in both runs of a comparison.
+    pub(crate) fn drop_from_runs(&mut self, workspace: &mut Workspace) {
+        let (steps, mut has_dropped) = (std::mem::take(&mut self.steps), false);
+        workspace.begin_undo_group();
+        for &side in workspace.runs.sides() {
+            if !steps[side].is_empty() {
+                has_dropped |= workspace.edit_script(side, without(&workspace.runs[side], &steps[side]));
+            }
+        }
+        if has_dropped {
+            workspace.report_removal(texts::LATER_CHANGES_DROPPED);
+        }
+    }
+
+    fn describe(&self, workspace: &Workspace) -> String {
+        let mut changes: Vec<String> = Vec::new();
+        for &side in workspace.runs.sides() {
+            let steps = &self.steps[side];
+            for (index, step) in steps.iter().enumerate() {
+                let is_in_a_too = side == Side::B && self.steps[Side::A].contains(step);
+                if !is_in_a_too && !steps.get(index + 1).is_some_and(|next| is_one_gesture(step, next)) {
+                    let time = units::span(step.at.since(Time::ZERO));
+                    changes.push(texts::change_at(label(&workspace.runs[side], &step.action), time));
+                }
+            }
+        }
+        let named = changes[..changes.len().min(NAMED)].join(", ");
+        let more = changes.len().saturating_sub(NAMED);
+        texts::later_changes_apply(if more == 0 { named } else { texts::and_more(named, more) })
+    }
+}
+
+/// The run's scenario without these steps, which are in the order of its script.
+fn without(run: &Run, steps: &[Step]) -> Scenario {
+    let (mut scenario, mut dropped) = (run.session.scenario().clone(), steps.iter().peekable());
+    scenario.script.retain(|step| dropped.next_if(|next| *next == step).is_none());
+    scenario
+}
+
+fn is_one_gesture(step: &Step, next: &Step) -> bool {
+    use StepAction::{Configure, Do, SetNetwork};
+    next.at.since(step.at) < SAME_GESTURE
+        && match (&step.action, &next.action) {
+            (Do(Action::Move(a, _)), Do(Action::Move(b, _))) => a == b,
+            (Do(Action::Site(a, SiteAction::Move(_))), Do(Action::Site(b, SiteAction::Move(_)))) => a == b,
+            // The cable between two sites has a link for each pair of their nodes and clients.
+            (Do(Action::Cut(..)), Do(Action::Cut(..))) | (Do(Action::Heal(..)), Do(Action::Heal(..))) => {
+                step.at == next.at
+            }
+            (Do(Action::SetPace(..)), Do(Action::SetPace(..)))
+            | (SetNetwork { .. }, SetNetwork { .. })
+            | (Configure { .. }, Configure { .. }) => true,
+            _ => false,
+        }
+}
+
+fn label(run: &Run, action: &StepAction) -> String {
+    match action {
+        StepAction::Do(Action::Site(site, SiteAction::Move(to))) => run.describe_move(*site, *to),
+        _ => describe::step(&run.names, run.session.about(), action, Phrasing::Label(run.session.scenario())),
+    }
+}

@@ -1,0 +1,41 @@
+//! Makes a paused run look the same however its playhead got there.
+//!
+//! While a run plays, some of its derived data is kept for several frames, because computing it in each would be too slow.
+//! That data depends on where the frames fell, so it is computed again when the playhead comes to rest.
+
+use netsplit_scenario::metrics::lost_writes::LostWrites;
+use netsplit_shards::load::Load;
+use netsplit_sim::ids::Key;
+use netsplit_sim::time::Time;
+
+use super::Run;
+use super::causes::traces::Traces;
+
+impl Run {
+    /// Like [`Self::update`], but keeps no measurement from an earlier frame. Too slow for a run that is playing.
+    pub(crate) fn update_exactly(&mut self, watched: Key) {
+        (self.load, self.traces) = (Load::default(), Traces::default());
+        self.update(watched);
+        self.is_exact = true;
+    }
+
+    /// Whether the session has moved since the last update.
+    pub(crate) fn is_outdated(&self) -> bool {
+        self.updated != Some(self.playhead())
+    }
+
+    /// The time and the number of events so far. Several events can share a time.
+    pub(crate) fn playhead(&self) -> (Time, usize) {
+        (self.session.now(), self.session.cluster().trace().len())
+    }
+
+    /// The session classifies an overwritten write in the first frame that can, so its order depends on the frames.
+    pub(crate) fn lost_writes(&mut self) -> &LostWrites {
+        if !self.is_exact {
+            return self.session.lost_writes();
+        }
+        let losses = self.recounted_losses.get_or_insert_default();
+        losses.update(self.session.cluster());
+        losses
+    }
+}
