@@ -1,23 +1,20 @@
 //! After a gesture in the past, says which later changes still apply, and drops them if the user asks.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::sites::SiteAction;
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::time::Time;
 
 use super::texts;
 use crate::page::outbox::{Offer, Outbox, Tone};
 use crate::run::Run;
+use crate::run::changes::Change;
 use crate::run::side::{PerSide, Side};
 use crate::units;
 use crate::workspace::Workspace;
 
 /// The most changes that the notice names. It counts the others.
 const NAMED: usize = 2;
-/// Moves of one item, or of one slider, that are closer together than this are one change.
-const SAME_GESTURE: Span = Span::from_s(1);
 
 #[derive(Default)]
 pub(crate) struct LaterChanges {
@@ -41,11 +38,10 @@ impl LaterChanges {
         let Some(gesture) = run.session.scenario().script.iter().rfind(|step| step.at <= now) else { return };
         // Clients that start later are part of the workload, unless they would overrule the user's new load.
         let is_change = |step: &Step| match step.action {
-            StepAction::Do(Action::Operate(..) | Action::Ask(..)) => run.has_shops(),
             StepAction::Do(Action::SetPace(..)) => {
                 matches!(gesture.action, StepAction::Do(Action::SetPace(..)))
             }
-            _ => true,
+            _ => run.is_gesture(step),
         };
         let (mut steps, mut is_in_past) = (PerSide::<Vec<Step>>::default(), false);
         for &side in workspace.runs.sides() {
@@ -114,18 +110,21 @@ impl LaterChanges {
     }
 
     fn describe(&self, workspace: &Workspace) -> String {
-        let mut changes: Vec<String> = Vec::new();
+        let mut changes = Vec::new();
         for &side in workspace.runs.sides() {
-            let steps = &self.steps[side];
-            for (index, step) in steps.iter().enumerate() {
-                let is_in_a_too = side == Side::B && self.steps[Side::A].contains(step);
-                if !is_in_a_too && !steps.get(index + 1).is_some_and(|next| is_one_gesture(step, next)) {
-                    let time = units::span(step.at.since(Time::ZERO));
-                    changes.push(texts::change_at(label(&workspace.runs[side], &step.action), time));
+            let run = &workspace.runs[side];
+            for change in run.changes() {
+                let step = &run.session.scenario().script[change.step];
+                let is_named_already = side == Side::B && self.steps[Side::A].contains(step);
+                if self.steps[side].contains(step) && !is_named_already {
+                    changes.push((run, change));
                 }
             }
         }
-        let named = changes[..changes.len().min(NAMED)].join(", ");
+        let describe = |(run, change): &(&Run, Change)| {
+            texts::change_at(run.describe_change(*change), units::span(change.from.since(Time::ZERO)))
+        };
+        let named = changes.iter().take(NAMED).map(describe).collect::<Vec<_>>().join(", ");
         let more = changes.len().saturating_sub(NAMED);
         texts::later_changes_apply(if more == 0 { named } else { texts::and_more(named, more) })
     }
@@ -136,28 +135,4 @@ fn without(run: &Run, steps: &[Step]) -> Scenario {
     let (mut scenario, mut dropped) = (run.session.scenario().clone(), steps.iter().peekable());
     scenario.script.retain(|step| dropped.next_if(|next| *next == step).is_none());
     scenario
-}
-
-fn is_one_gesture(step: &Step, next: &Step) -> bool {
-    use StepAction::{Configure, Do, SetNetwork};
-    next.at.since(step.at) < SAME_GESTURE
-        && match (&step.action, &next.action) {
-            (Do(Action::Move(a, _)), Do(Action::Move(b, _))) => a == b,
-            (Do(Action::Site(a, SiteAction::Move(_))), Do(Action::Site(b, SiteAction::Move(_)))) => a == b,
-            // The cable between two sites has a link for each pair of their nodes and clients.
-            (Do(Action::Cut(..)), Do(Action::Cut(..))) | (Do(Action::Heal(..)), Do(Action::Heal(..))) => {
-                step.at == next.at
-            }
-            (Do(Action::SetPace(..)), Do(Action::SetPace(..)))
-            | (SetNetwork { .. }, SetNetwork { .. })
-            | (Configure { .. }, Configure { .. }) => true,
-            _ => false,
-        }
-}
-
-fn label(run: &Run, action: &StepAction) -> String {
-    match action {
-        StepAction::Do(Action::Site(site, SiteAction::Move(to))) => run.describe_move(*site, *to),
-        _ => describe::step(&run.names, run.session.about(), action, Phrasing::Label(run.session.scenario())),
-    }
 }

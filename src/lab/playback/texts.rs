@@ -24,7 +24,7 @@ texts! {
     NO_EARLIER_BOOKMARK = "There is no earlier bookmark";
 
     later_changes_apply(changes) = "Later changes still apply: {changes}.";
-    change_at(change, time) = "“{change}” at {time}";
+    change_at(change, time) = "{change} at {time}";
     and_more(changes, count) = "{changes} and {count} more";
     LATER_CHANGES_DROPPED = "The later changes were dropped.";
 

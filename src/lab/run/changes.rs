@@ -46,7 +46,7 @@ impl Run {
     }
 
     /// Scripted requests are the workload. In the ticket shops, they are what the user did.
-    fn is_gesture(&self, step: &Step) -> bool {
+    pub(crate) fn is_gesture(&self, step: &Step) -> bool {
         match step.action {
             StepAction::Do(Action::Operate(client, _) | Action::Ask(client, _)) => {
                 self.has_shops() && self.is_client_shown(client)

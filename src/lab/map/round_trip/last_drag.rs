@@ -1,8 +1,10 @@
 //! Reads the latest drag from the script, so that a link or a replay shows the same comparison with the old position.
 
+use netsplit_scenario::describe::fault_spans::is_one_drag;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::EndpointKind;
+use netsplit_sim::setup::Position;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
@@ -22,15 +24,14 @@ pub(super) fn last_drag(run: &Run) -> Option<Drag> {
     let mut changes =
         past.filter(|step| !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..))));
     let last = changes.next().filter(|step| now.since(step.at) < DROP_LASTS)?;
-    let (target, mut began) = (moved(last)?, last.at);
-    // The meters count steps that are this close together as one change, too.
-    let gap = run.axis_span.map_or(Span::from_s(1), |axis| Span(axis.0 / 10));
+    let (target, mut first) = (moved(last)?, last);
     let mut earlier = changes.skip_while(|step| {
-        let is_same_drag = moved(step) == Some(target) && began.since(step.at) < gap;
-        began = if is_same_drag { step.at } else { began };
+        let is_same_drag = is_one_drag(step, first);
+        first = if is_same_drag { *step } else { first };
         is_same_drag
     });
-    let before = earlier.find(|step| moved(step) == Some(target)).map(|step| &step.action);
+    let before = earlier.find(|step| moved(step) == Some(target) || relocated(step) == Some(target));
+    let before = before.map(|step| &step.action);
     let (endpoint, origin, site) = match target {
         Target::Site(site) => {
             let old = match before {
@@ -43,6 +44,8 @@ pub(super) fn last_drag(run: &Run) -> Option<Drag> {
         Target::Endpoint(endpoint) if run.has(target) => {
             let old = match (before, endpoint.kind()) {
                 (Some(StepAction::Do(Action::Move(_, place))), _) => *place,
+                // It was relocated to the centre of its site.
+                (Some(_), _) => Position::default(),
                 (_, EndpointKind::Node(node)) => scenario.nodes[node.index()].position,
                 (_, EndpointKind::Client(client)) => scenario.clients[client.index()].position,
             };
@@ -66,4 +69,9 @@ fn moved(step: &Step) -> Option<Target> {
         StepAction::Do(Action::Site(site, SiteAction::Move(_))) => Some(Target::Site(site)),
         _ => None,
     }
+}
+
+fn relocated(step: &Step) -> Option<Target> {
+    let StepAction::Do(Action::Relocate(endpoint, _)) = step.action else { return None };
+    Some(Target::Endpoint(endpoint))
 }

@@ -60,7 +60,10 @@ fn an_old_drag_can_be_dropped_even_after_the_playhead_has_passed_it() {
     assert_eq!((script(&lab).len(), notice(&lab)), (2, None), "it waits for the end of the drag");
     release(&mut lab);
     let (text, has_button) = notice(&lab).expect("it is shown");
-    assert!(text.starts_with("Later changes still apply: “Move to Singapore” at 4") && has_button, "{text}");
+    assert!(
+        text.starts_with("Later changes still apply: moved Tokyo to Singapore at 4") && has_button,
+        "{text}"
+    );
 
     play_on(&mut lab, 3_000);
     assert_eq!(lab.run(Side::A).names.sites[2], "Singapore");
@@ -78,7 +81,7 @@ fn the_workload_stays_and_a_long_list_is_counted() {
     assert_eq!(notice(&lab), None, "a request changes nothing");
     act(&mut lab, &Action::Crash(NodeId(2)));
     let (text, _) = notice(&lab).expect("it is shown");
-    assert!(text.contains(": “Crash Ashburn” at 8") && text.ends_with(" and 1 more."), "{text}");
+    assert!(text.contains(": crashed Ashburn at 8") && text.ends_with(" and 1 more."), "{text}");
     drop_them(&mut lab);
     assert_eq!(script(&lab).len(), 4);
 
@@ -112,7 +115,7 @@ fn both_runs_of_a_comparison_drop_them_and_one_undo_restores_them() {
     let steps = |lab: &Lab| Side::BOTH.map(|side| lab.run(side).session.scenario().script.len());
     does(&mut lab, &Lab::start_comparison);
     act(&mut lab, &Action::Crash(NodeId(1)));
-    assert_eq!(notice(&lab).map(|(text, _)| text.matches("Crash").count()), Some(1));
+    assert_eq!(notice(&lab).map(|(text, _)| text.matches("crashed").count()), Some(1));
     drop_them(&mut lab);
     assert_eq!(steps(&lab), [1, 1]);
     does(&mut lab, &|lab| lab.accept(Offer::Undo));
