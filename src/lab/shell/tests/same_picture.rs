@@ -13,11 +13,11 @@ const SIZE: Size = Size { width: 800.0, height: 525.0 };
 
 /// Everything that the page draws of the open runs, part by part.
 ///
-/// It first resets what a link doesn't carry: the viewport, the selection, and the comparison with the settings that the user
+/// It first resets what a link doesn't carry: the viewport, the selection, an instructor's panel, and the comparison with the settings that the user
 /// has just replaced.
 fn look(lab: &mut Lab) -> Vec<(String, String)> {
     let mut parts = Vec::new();
-    lab.replay = Replay::default();
+    (lab.replay, lab.workspace.page.panel) = (Replay::default(), None);
     for &side in lab.workspace.runs.sides() {
         let run = lab.run_mut(side);
         (run.selected, run.previous_protocol, run.load_view.earlier) = (None, None, None);

@@ -1,5 +1,6 @@
 //! The things that the random user does. Each chooses its details, and returns them for the log.
 
+use netsplit_gradebook::assignment::{Goal, Trial};
 use netsplit_sim::random::Random;
 use netsplit_sim::time::Span;
 
@@ -33,6 +34,9 @@ const EXAMPLES: [&str; 16] = [
     "hot-shard",
 ];
 
+pub(super) const BACK: &str = "back";
+pub(super) const RELOAD: &str = "reload";
+
 pub(super) type Act = fn(&mut Tab, &mut Random) -> String;
 
 /// Each with its name, and how often it is chosen.
@@ -50,11 +54,11 @@ pub(super) const CHANGES: &[(&str, u64, Act)] = &[
     ("redo", 1, |tab, _| simply(tab, Lab::redo)),
     ("compare", 2, |tab, _| simply(tab, Lab::start_comparison)),
     ("fork", 1, |tab, _| simply(tab, |lab| branches::fork(&mut lab.workspace, Side::A))),
-    ("bookmark", 1, add_bookmark),
-    ("add a slide", 1, |tab, _| simply(tab, |lab| lab.present.add_open_run(&mut lab.workspace, &lab.guided))),
-    ("open its own link", 1, open_own_link),
-    ("back", 2, go_back),
-    ("reload", 2, reload),
+    ("bookmark", 2, add_bookmark),
+    ("add a slide", 2, |tab, _| simply(tab, |lab| lab.present.add_open_run(&mut lab.workspace, &lab.guided))),
+    ("add a goal", 1, |tab, _| simply(tab, add_goal)),
+    (BACK, 2, go_back),
+    (RELOAD, 1, reload),
 ];
 
 /// The same for the actions that may remove some of the user's work.
@@ -63,6 +67,11 @@ pub(super) const REMOVALS: &[(&str, u64, Act)] = &[
     ("reset", 2, reset_run),
     ("drop later changes", 3, drop_later_changes),
     ("end the comparison", 1, end_comparison),
+    ("open its own link", 1, open_own_link),
+    ("remove a slide", 2, |tab, _| simply(tab, |lab| lab.present.remove(&mut lab.workspace.out, 0))),
+    ("remove a goal", 2, |tab, _| simply(tab, remove_goal)),
+    ("remove a bookmark", 2, |tab, _| simply(tab, remove_bookmark)),
+    ("remove a branch", 2, |tab, _| simply(tab, remove_branch)),
 ];
 
 fn simply(tab: &mut Tab, action: fn(&mut Lab)) -> String {
@@ -168,6 +177,36 @@ fn add_bookmark(tab: &mut Tab, _: &mut Random) -> String {
     let now = tab.lab.run(Side::A).session.now();
     tab.does(|lab| bookmarks::set_caption(&mut lab.workspace, now, "Look here"));
     String::new()
+}
+
+fn remove_bookmark(lab: &mut Lab) {
+    if let Some(at) = lab.run(Side::A).session.scenario().bookmarks.first().map(|bookmark| bookmark.at) {
+        bookmarks::set_caption(&mut lab.workspace, at, "");
+    }
+}
+
+fn remove_branch(lab: &mut Lab) {
+    let all = lab.workspace.branches();
+    let other = all.tree().iter().map(|(branch, _)| branch.number).find(|number| *number != all.current);
+    if let Some(number) = other {
+        branches::remove(&mut lab.workspace, number);
+    }
+}
+
+/// Creates an assignment unless one is open.
+fn add_goal(lab: &mut Lab) {
+    lab.edit_assignment();
+    let goal =
+        Goal { says: "Be fast".to_owned(), trial: Trial::Calm, condition: "write.p50_ms < 9".to_owned() };
+    if lab.assignment().is_some() {
+        lab.assignments.add_goal(&mut lab.workspace, &goal);
+    }
+}
+
+fn remove_goal(lab: &mut Lab) {
+    if lab.assignment().is_some() {
+        lab.assignments.change_terms(&mut lab.workspace, &|terms| _ = terms.goals.pop());
+    }
 }
 
 fn open_own_link(tab: &mut Tab, _: &mut Random) -> String {
