@@ -9,7 +9,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, SiteId};
 
 use super::clock::SEEK;
-use super::{Workspace, texts};
+use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::Side;
@@ -30,11 +30,13 @@ impl Workspace {
             return false;
         }
         self.invalidate(side);
+        self.events.push(Event::Acted(side));
         let other = side.other();
         if self.runs.is_comparing() {
             let scenario = with_move(&self.runs[other], endpoint, site).0;
             if self.runs[other].has_sites() && self.runs[other].edit(self.undo_group, scenario).is_ok() {
                 self.invalidate(other);
+                self.events.push(Event::Acted(other));
             } else {
                 let why = texts::no_such_site(&site.name);
                 self.out.notify(Tone::Plain, texts::only_done_in(side.letter(), other.letter(), why));

@@ -97,6 +97,7 @@ impl MapState {
             grip,
             origin,
             site: site.map(|site| (site, run.frame.sites[site.index()])),
+            left: None,
             committed: origin,
             committed_ms: workspace.clock.clock_ms,
         });

@@ -223,7 +223,9 @@ pub(super) fn add_shards(map: Map<'_>, picture: &mut MapPicture) {
 }
 
 fn ghost(map: Map<'_>) -> Option<Ghost> {
-    let drag = map.recent_drag().filter(|drag| drag.site.is_some() == map.shows_world())?;
+    // After a move to another site, the ghost would be hidden by the card of the old site.
+    let drag =
+        map.recent_drag().filter(|drag| drag.left.is_none() && drag.site.is_some() == map.shows_world())?;
     let (place, label) = match drag.site {
         Some((site, old)) => (project(old), texts::was(map.run.site_title(site, old))),
         None => (drag.origin, texts::was_here(map.run.names.endpoint(drag.endpoint))),

@@ -24,6 +24,20 @@ pub(super) fn last_drag(run: &Run) -> Option<Drag> {
     let mut changes =
         past.filter(|step| !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..))));
     let last = changes.next().filter(|step| now.since(step.at) < DROP_LASTS)?;
+    if let Some(Target::Endpoint(endpoint)) = relocated(last) {
+        let left =
+            run.placed_before(last).site_of(endpoint).filter(|_| run.has(Target::Endpoint(endpoint)))?;
+        let (grip, origin) = (Point::default(), run.place_of(endpoint));
+        return Some(Drag {
+            endpoint,
+            grip,
+            origin,
+            site: None,
+            left: Some(left),
+            committed: origin,
+            committed_ms: 0.0,
+        });
+    }
     let (target, mut first) = (moved(last)?, last);
     let mut earlier = changes.skip_while(|step| {
         let is_same_drag = is_one_drag(step, first);
@@ -60,7 +74,15 @@ pub(super) fn last_drag(run: &Run) -> Option<Drag> {
         None => origin != run.place_of(endpoint),
     };
     let grip = Point::default();
-    has_moved.then_some(Drag { endpoint, grip, origin, site, committed: origin, committed_ms: 0.0 })
+    has_moved.then_some(Drag {
+        endpoint,
+        grip,
+        origin,
+        site,
+        left: None,
+        committed: origin,
+        committed_ms: 0.0,
+    })
 }
 
 fn moved(step: &Step) -> Option<Target> {

@@ -70,7 +70,17 @@ impl Distances<'_> {
                 let place = |site| if site == moved { old } else { map.site_shown_at(site) };
                 place(one).distance_km(place(other))
             }
-            (Some(drag @ Drag { site: None, .. }), sites)
+            // A client used other nodes before its move, so its new path had no earlier length.
+            (Some(Drag { endpoint, left: Some(left), .. }), Some((one, other)))
+                if endpoint.node().is_some() && [a, b].contains(&endpoint) =>
+            {
+                map.site_shown_at(left).distance_km(map.site_shown_at(if a == endpoint {
+                    other
+                } else {
+                    one
+                }))
+            }
+            (Some(drag @ Drag { site: None, left: None, .. }), sites)
                 if sites.is_none_or(|(one, other)| one == other) =>
             {
                 let place = |end| if end == drag.endpoint { drag.origin } else { map.shown_at(end) };

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::cities::City;
-use netsplit_scenario::model::{Lock, Locks, StepAction};
+use netsplit_scenario::model::{Lock, Locks, ParameterValue, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::SiteId;
@@ -177,4 +177,30 @@ fn a_tile_follows_its_node_to_another_site() {
     scrub(&mut lab, 100);
     assert!(!is_in_london(&lab));
     assert_eq!(cards(&lab).len(), 2);
+}
+
+#[test]
+fn the_map_compares_the_round_trip_with_the_one_before_a_node_moved() {
+    let mut scenario = three_cities("primary-backup");
+    scenario.protocol.parameters.insert("acks".to_owned(), ParameterValue::Count(2));
+    let mut lab = playing(scenario, 4_000);
+    move_to(&mut lab, Target::Endpoint(n(3)), "Singapore");
+    play_on(&mut lab, 2_000);
+    let map = lab.map(Side::A);
+    let [before, now] =
+        [map.recent_drag(), None].map(|drag| map.limiting_trip(drag).expect("writes wait").ms);
+    assert!((108.0..110.0).contains(&before) && now > 150.0, "{before} ms, then {now} ms");
+}
+
+#[test]
+fn a_move_in_the_past_says_that_later_changes_still_apply() {
+    for place in ["Tokyo", "Delhi"] {
+        let mut lab = playing(three_cities("raft"), 2_000);
+        lab.toggle_link(n(1), n(2));
+        scrub(&mut lab, 1_000);
+        move_to(&mut lab, Target::Endpoint(c(1)), place);
+        settle(&mut lab);
+        let notices = format!("{:?}", lab.workspace.out.notices());
+        assert!(notices.contains("DropLaterChanges"), "{place}: {notices}");
+    }
 }
