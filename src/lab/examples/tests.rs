@@ -89,10 +89,13 @@ fn every_example_fills_the_meters_within_five_seconds() {
         let mut lab = lab();
         lab.open_example(number);
         settle(&mut lab);
-        // A scripted fault starts a new measurement, so the meters may be full in any of the seconds.
+        // Each scripted fault starts a new measurement, so there a provisional number is enough.
+        let is_scripted = !example.scenario().script.is_empty();
         let is_filled = (0..5).any(|_| {
             play_on(&mut lab, example.ms_per_second);
-            lab.meters_view().meters.iter().all(|meter| !meter.headline.is_measuring)
+            lab.meters_view().meters.iter().all(|meter| {
+                !meter.headline.is_measuring || is_scripted && meter.headline.number.value().is_some()
+            })
         });
         if !is_filled {
             slow.push(example.id);
