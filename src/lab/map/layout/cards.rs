@@ -63,8 +63,8 @@ pub(crate) fn separate(rects: &mut [Rect], size: Size, corner: Size) {
     // Small fractions come first, or a card would jump to the edge while another is dragged.
     for (apart, spread) in [
         (CABLE, 0.0),
-        (CABLE, 0.25),
         (SHORT_CABLE, 0.0),
+        (CABLE, 0.25),
         (CABLE, 0.5),
         (CABLE, 1.0),
         (APART, 0.0),
