@@ -23,24 +23,50 @@ fn label<'a>(html: &'a str, control: &str) -> Option<&'a str> {
     rest.split_once('>')?.1.split('<').next()
 }
 
+fn as_student(tool: &str) -> Lab {
+    page(&page(tool).assignments.route(None).print())
+}
+
+fn with_viewpoint() -> Lab {
+    after(chapter("#/chapter/1/leader"), |lab| lab.run_mut(Side::A).viewpoint = Some(NodeId(0)))
+}
+
+fn with_slide_draft() -> Lab {
+    after(page("#/open/lessons"), |lab| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, None))
+}
+
+fn comparing() -> Lab {
+    after(fresh(), |lab| compare::start(&mut lab.workspace))
+}
+
+fn locked() -> Lab {
+    let mut scenario = fresh().run(Side::A).session.scenario().clone();
+    scenario.locked = Lock::ALL.into();
+    open_text(&netsplit_scenario::format::text::write(&scenario))
+}
+
+fn following() -> Lab {
+    after(lab_at(3_000), |lab| lab.follow_request(Choice::Latest(ClientId(0))))
+}
+
+/// Opens a mode. A table of whole labs would overflow a test's stack.
+type Open = fn() -> Lab;
+
 #[test]
 fn the_header_leaves_every_mode_that_takes_over_the_page() {
-    let as_student = |tool| page(&page(tool).assignments.route(None).print());
-    let viewpoint =
-        after(chapter("#/chapter/1/leader"), |lab| lab.run_mut(Side::A).viewpoint = Some(NodeId(0)));
-    let modes = [
-        (as_student("#/open/assignment"), "task-leave", "Leave assignment"),
-        (page("#/open/assignment"), "task-leave", "Leave assignment"),
-        (as_student("#/open/puzzle"), "task-leave", "Leave puzzle"),
-        (page("#/open/puzzle"), "task-leave", "Leave puzzle"),
-        (page("#/open/grading"), "task-leave", "Leave grading"),
-        (chapter("#/chapter/1/leader"), "scene-leave", "Leave scene"),
-        (viewpoint, "scene-leave", "Leave scene"),
-        (page("#/history"), "page-leave", "Back to the lab"),
-        (page("#/evidence"), "page-leave", "Back to the lab"),
+    let modes: [(Open, &str, &str); 9] = [
+        (|| as_student("#/open/assignment"), "task-leave", "Leave assignment"),
+        (|| page("#/open/assignment"), "task-leave", "Leave assignment"),
+        (|| as_student("#/open/puzzle"), "task-leave", "Leave puzzle"),
+        (|| page("#/open/puzzle"), "task-leave", "Leave puzzle"),
+        (|| page("#/open/grading"), "task-leave", "Leave grading"),
+        (|| chapter("#/chapter/1/leader"), "scene-leave", "Leave scene"),
+        (with_viewpoint, "scene-leave", "Leave scene"),
+        (|| page("#/history"), "page-leave", "Back to the lab"),
+        (|| page("#/evidence"), "page-leave", "Back to the lab"),
     ];
-    for (lab, control, words) in modes {
-        let (lab, header) = picture(lab, "top");
+    for (open, control, words) in modes {
+        let (lab, header) = picture(open(), "top");
         assert_eq!(label(&header, control), Some(words));
         let (lab, header) = picture(after(lab, Lab::leave), "top");
         assert!(lab.page().has_tools() && lab.workspace.shows_results(Side::A), "{words}");
@@ -51,25 +77,16 @@ fn the_header_leaves_every_mode_that_takes_over_the_page() {
 
 #[test]
 fn every_other_mode_has_a_labelled_way_out_in_its_own_bar() {
-    let mut locked = fresh().run(Side::A).session.scenario().clone();
-    locked.locked = Lock::ALL.into();
-    let draft = |lab: &mut Lab| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, None);
-    let followed = after(lab_at(3_000), |lab| lab.follow_request(Choice::Latest(ClientId(0))));
-    let modes = [
-        (page(&format!("#/present/{}~A~B", link())), "present", "present-leave", "Exit"),
-        (page(&format!("#/ask/{}~A~B", link())), "present", "present-leave", "Exit"),
-        (page("#/open/lessons"), "present", "present-close", "Done"),
-        (after(page("#/open/lessons"), draft), "present", "draft-cancel", "Cancel"),
-        (after(fresh(), |lab| compare::start(&mut lab.workspace)), "compare-bar", "keep-a", "End, keep A"),
-        (
-            open_text(&netsplit_scenario::format::text::write(&locked)),
-            "locked",
-            "unlock",
-            "Open an unlocked copy",
-        ),
-        (followed, "follow", "follow-done", "Done"),
+    let modes: [(Open, &str, &str, &str); 7] = [
+        (|| page(&format!("#/present/{}~A~B", link())), "present", "present-leave", "Exit"),
+        (|| page(&format!("#/ask/{}~A~B", link())), "present", "present-leave", "Exit"),
+        (|| page("#/open/lessons"), "present", "present-close", "Done"),
+        (with_slide_draft, "present", "draft-cancel", "Cancel"),
+        (comparing, "compare-bar", "keep-a", "End, keep A"),
+        (locked, "locked", "unlock", "Open an unlocked copy"),
+        (following, "follow", "follow-done", "Done"),
     ];
-    for (lab, part, control, words) in modes {
-        assert_eq!(label(&picture(lab, part).1, control), Some(words));
+    for (open, part, control, words) in modes {
+        assert_eq!(label(&picture(open(), part).1, control), Some(words));
     }
 }

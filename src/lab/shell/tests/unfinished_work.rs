@@ -128,7 +128,7 @@ fn a_slip_or_a_fresh_start_keeps_the_earlier_attempt() {
     later.does(Lab::start_over);
     later.does(|lab| lab.unfinished.decline_offer());
     let fresh = later.crash(2);
-    assert_eq!(attempts(&link), [fresh, slip, attempt]);
+    assert_eq!(attempts(&link), [fresh, attempt, slip]);
 }
 
 #[test]
