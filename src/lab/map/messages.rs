@@ -39,7 +39,10 @@ impl Map<'_> {
 
     /// Fills `into` with the messages in flight, reusing its allocation.
     pub fn flights(&self, into: &mut Vec<Flight>) {
-        let afterglow = units::SPEEDS[self.workspace.clock.speed].0 as f64 * AFTERGLOW_S;
+        // A paused run looks the same whatever the speed at which it got there.
+        let clock = &self.workspace.clock;
+        let speed = if clock.playing { clock.speed } else { self.workspace.default_speed() };
+        let afterglow = units::SPEEDS[speed].0 as f64 * AFTERGLOW_S;
         let context = Context {
             map: *self,
             afterglow: Span(afterglow as u64),

@@ -3,7 +3,6 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::time::Time;
 
 use super::texts;
 use crate::page::outbox::{Offer, Outbox, Tone};
@@ -122,7 +121,7 @@ impl LaterChanges {
             }
         }
         let describe = |(run, change): &(&Run, Change)| {
-            texts::change_at(run.describe_change(*change), units::span(change.from.since(Time::ZERO)))
+            texts::change_at(run.describe_change(*change), units::playhead(change.to))
         };
         let named = changes.iter().take(NAMED).map(describe).collect::<Vec<_>>().join(", ");
         let more = changes.len().saturating_sub(NAMED);

@@ -98,8 +98,13 @@ impl Clock {
 
     /// Sets the speed that is nearest to this one, in virtual seconds per second.
     pub(crate) fn play_at(&mut self, speed: f64) {
-        let wanted = speed * 1e9;
-        let error = |index: &usize| (libm::log(SPEEDS[*index].0 as f64 / wanted).abs() * 1e6) as u64;
-        self.speed = (0..SPEEDS.len()).min_by_key(error).unwrap_or(0);
+        self.speed = nearest_speed(speed);
     }
+}
+
+/// The index in [`SPEEDS`] for so many virtual seconds per second.
+pub(super) fn nearest_speed(speed: f64) -> usize {
+    let wanted = speed * 1e9;
+    let error = |index: &usize| (libm::log(SPEEDS[*index].0 as f64 / wanted).abs() * 1e6) as u64;
+    (0..SPEEDS.len()).min_by_key(error).unwrap_or(0)
 }

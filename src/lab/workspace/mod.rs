@@ -313,8 +313,12 @@ impl Workspace {
         self.use_default_speed();
     }
 
-    /// An example has its own speed. Any other run plays so that its longest link takes a quarter of a second or less.
     pub(crate) fn use_default_speed(&mut self) {
+        self.clock.speed = self.default_speed();
+    }
+
+    /// An example has its own speed. Any other run plays so that its longest link takes a quarter of a second or less.
+    pub(crate) fn default_speed(&self) -> usize {
         let run = &self.runs[Side::A];
         let example = examples::origin(run.session.scenario());
         // The world map plays twice as fast, because there the meters matter more than single messages.
@@ -322,7 +326,7 @@ impl Workspace {
         let slowest_ms = if capacity::is_bounded(run.session.scenario()) { 1_000.0 } else { SLOWEST_MS };
         let by_distance =
             (delays_per_second * longest_delay(&run.session, &run.frame).as_ms()).max(slowest_ms);
-        self.clock.play_at(example.map_or(by_distance, |example| example.ms_per_second as f64) / 1_000.0);
+        clock::nearest_speed(example.map_or(by_distance, |example| example.ms_per_second as f64) / 1_000.0)
     }
 
     /// Skips ahead until a new cluster on the world map has a leader and has served its first requests.

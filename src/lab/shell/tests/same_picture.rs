@@ -7,6 +7,7 @@ use super::*;
 use crate::map::round_trip::tests::drag_tokyo;
 use crate::results::meters::numbers::Headline;
 use crate::results::replay::Replay;
+use crate::run::selection::Pointed;
 use crate::{examples, setup, sharding};
 
 const SIZE: Size = Size { width: 800.0, height: 525.0 };
@@ -21,7 +22,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
     for &side in lab.workspace.runs.sides() {
         let run = lab.run_mut(side);
         (run.selected, run.previous_protocol, run.load_view.earlier) = (None, None, None);
-        run.pointed.select_key(None);
+        run.pointed = Pointed::default();
         lab.maps[side].resize(&lab.workspace, SIZE);
         lab.maps[side].fit(&lab.workspace);
         let (mut map, mut flights) = (lab.picture(side), Vec::new());

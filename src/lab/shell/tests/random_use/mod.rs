@@ -58,6 +58,10 @@ fn use_at_random(seed: u64, log: &mut Vec<String>) {
 fn compare_with_link(tab: &mut Tab, log: &mut Vec<String>) {
     log.push("pause, and compare with the link".to_owned());
     tab.does(Lab::pause);
+    // A new run hasn't handled the events at time zero yet, but a link always leads to the end of an instant.
+    if tab.lab.run(Side::A).is_at_start() {
+        tab.does(|lab| lab.scrub(Time::ZERO));
+    }
     assert_matches_its_link(&mut tab.lab);
 }
 
