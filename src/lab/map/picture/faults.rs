@@ -205,7 +205,10 @@ fn position(map: Map<'_>, place: Place, half_width: f64, taken: &[Rect]) -> (Rec
     let mut best = (f64::MAX, Rect::default());
     for gap in [3.0, 28.0, 53.0, 90.0] {
         let (x, y) = (around.half_width + half_width + gap, around.half_height + half_height + gap);
-        for (x, y) in [(0.0, -y), (x, 0.0), (-x, 0.0), (0.0, y), (x, -y), (-x, -y), (x, y), (-x, y)] {
+        let sides = [(0.0, -y), (x, 0.0), (-x, 0.0), (0.0, y), (x, -y), (-x, -y), (x, y), (-x, y)];
+        // A tag is wider than a card, so it may have to slide a little to clear the next card.
+        let slid = [(x / 6.0, -y), (-x / 6.0, -y), (x / 6.0, y), (-x / 6.0, y)];
+        for &(x, y) in sides.iter().chain(&slid) {
             let within = |at: f64, half: f64, whole: f64| at.min(whole - half - 2.0).max(half + 2.0);
             let centre = Point::new(
                 within(around.centre.x + x, half_width, size.width),
