@@ -79,7 +79,8 @@ fn removing_nodes_removes_the_steps_that_name_them() {
     lab.enter("nodes", &Entry::Number(2.0), true);
     assert_eq!(lab.run(Side::A).frame.nodes.len(), 2);
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Move(..))]), "{:?}", script(&lab));
-    assert!(lab.workspace.out.notices().is_empty(), "{:?}", &lab.workspace.out.notices());
+    assert!(lab.workspace.out.offers_undo());
+    assert_eq!(lab.workspace.out.notices().len(), 1, "{:?}", &lab.workspace.out.notices());
     lab.undo();
     assert_eq!(lab.run(Side::A).frame.nodes.len(), 5);
 }
