@@ -15,8 +15,6 @@ async function open(route, options = {}) {
   return page;
 }
 
-const browsing = (page, state) => page.locator('html[data-browsing]').waitFor({ state });
-
 journey('keys browse a list or a menu until Enter', async () => {
   const page = await open('lab');
   const assertUnchanged = async () => {
@@ -29,7 +27,7 @@ journey('keys browse a list or a menu until Enter', async () => {
   const places = control(page, 'move-to');
   await places.press('ArrowDown');
   await places.press('ArrowDown');
-  await browsing(page, 'attached');
+  await page.locator('html[data-browsing]').waitFor();
   await assertUnchanged();
   await places.press('Escape');
   assert.equal(await places.inputValue(), '', 'Escape cancels, and leaves the menu open');
@@ -40,11 +38,14 @@ journey('keys browse a list or a menu until Enter', async () => {
   const examples = control(page, 'example');
   const first = await examples.inputValue();
   await examples.click();
+  const closed = await page.evaluateHandle(() => {
+    const seen = { change: false };
+    addEventListener('change', () => { seen.change = true; }, true);
+    return seen;
+  });
   await page.keyboard.press('ArrowDown');
-  await browsing(page, 'attached');
   await page.keyboard.press('Escape');
-  await browsing(page, 'detached');
-  assert.equal(await examples.inputValue(), first);
+  await page.waitForFunction(([seen, first]) => seen.change && document.querySelector('select#example').value === first, [closed, first]);
   await assertUnchanged();
 
   await page.click('#word-rule');

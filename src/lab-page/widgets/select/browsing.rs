@@ -1,18 +1,18 @@
 //! Makes keys only browse a `<select>`: Enter chooses, and Escape or leaving it cancels. A mouse or a finger chooses
 //! immediately. The listeners are on the window, so they cover every `<select>`, except in a form, which has a submit button.
 //!
-//! Browsers fire `change` too early in two ways, and both are held back until Enter:
+//! Browsers fire `change` too early in two ways, and both are held back:
 //!
 //! - In a closed list, Chromium, Firefox and Safari fire it while they handle a typed letter or an arrow key. (On macOS, ↑
 //!   and ↓ open the list instead.)
-//! - In an open list, Chromium selects each entry that the keys reach, and fires it even if Escape closes the list. The page
-//!   gets no events until then, so it polls the selection. The `keyup` or `click` that follows says how the list was closed.
+//! - Chromium's open list fires it even if Escape closes the list. The page gets none of that list's keys, so only the
+//!   `keyup` or `click` that follows says how it was closed. The lists of macOS and of touch screens are reliable.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
-use gloo::timers::callback::{Interval, Timeout};
+use gloo::timers::callback::Timeout;
 use gloo::utils::window;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement};
@@ -21,8 +21,8 @@ use crate::browser::platform::set_root_attribute;
 use crate::widgets::prelude::*;
 use crate::widgets::texts;
 
-/// Shorter than the time between two key presses.
-const POLL_MS: u32 = 30;
+/// If no event says how a list was closed, its choice takes effect after this long. By then a held Escape key has repeated.
+const CLOSING_MS: u32 = 700;
 /// On the root element while a list is being browsed. The style sheet shows its value as a hint.
 const BROWSING: &str = "data-browsing";
 
@@ -40,7 +40,16 @@ struct List {
     is_browsed: bool,
     /// Whether the browser is handling a key, so that a `change` comes from that key.
     is_in_key: bool,
-    _poll: Interval,
+    /// Whether a `change` from the open list always means a choice.
+    is_reliable: bool,
+    /// Runs while a `change` from the open list is held back.
+    closing: Option<Timeout>,
+}
+
+impl List {
+    fn is_held(&self) -> bool {
+        self.is_browsed || self.closing.is_some()
+    }
 }
 
 pub(crate) fn listeners(handle: &Handle) -> Vec<EventListener> {
@@ -66,28 +75,34 @@ impl Lists {
             return;
         };
         let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key).unwrap_or_default();
-        let (is_browsed, is_in_key) =
-            self.used.borrow().as_ref().map_or((false, false), |list| (list.is_browsed, list.is_in_key));
+        let state = |list: &List| (list.is_held(), list.is_in_key, list.is_reliable);
+        let (is_held, is_in_key, is_reliable) =
+            self.used.borrow().as_ref().map_or((false, false, true), state);
         match (name, key.as_str()) {
-            ("keydown" | "keyup", "Enter" | "Escape") if is_browsed => {
+            ("keydown" | "keyup", "Enter" | "Escape") if is_held => {
                 event.prevent_default();
                 event.stop_propagation();
                 self.finish(key == "Enter");
             }
             ("keydown" | "keypress", _) => {
-                if !is_browsed {
-                    self.watch(select);
+                if !is_held {
+                    self.watch(select, false);
                 }
                 self.begin_key();
             }
             ("pointerdown", _) => {
                 self.finish(false);
-                self.watch(select);
+                let pointer = event.dyn_ref::<PointerEvent>();
+                self.watch(select, pointer.is_some_and(|pointer| pointer.pointer_type() == "touch"));
             }
-            ("click", _) if is_browsed => self.finish(true),
-            ("change", _) if event.is_trusted() && (is_browsed || is_in_key) => {
+            ("click", _) if is_held => self.finish(true),
+            ("change", _) if event.is_trusted() && is_in_key => {
                 event.stop_propagation();
                 self.begin_browsing();
+            }
+            ("change", _) if event.is_trusted() && !is_reliable => {
+                event.stop_propagation();
+                self.begin_closing();
             }
             ("change", _) => _ = self.take(),
             ("focusout", _) => self.finish(false),
@@ -95,17 +110,25 @@ impl Lists {
         }
     }
 
-    fn watch(&self, select: HtmlSelectElement) {
-        let (lists, polled, before) = (self.clone(), select.clone(), select.selected_index());
-        let poll = Interval::new(POLL_MS, move || {
-            // The lab's own choice, as after an undo, has the attribute.
-            let unconfirmed = polled.query_selector("option:checked:not([selected])").ok().flatten();
-            if unconfirmed.is_some() && polled.selected_index() != before {
-                lists.begin_browsing();
-            }
-        });
-        let list = List { select, before, is_browsed: false, is_in_key: false, _poll: poll };
-        self.used.replace(Some(list));
+    fn watch(&self, select: HtmlSelectElement, is_touched: bool) {
+        let is_reliable =
+            is_touched || window().navigator().user_agent().is_ok_and(|name| name.contains("Mac"));
+        let before = select.selected_index();
+        self.used.replace(Some(List {
+            select,
+            before,
+            is_browsed: false,
+            is_in_key: false,
+            is_reliable,
+            closing: None,
+        }));
+    }
+
+    fn begin_closing(&self) {
+        if let Some(list) = self.used.borrow_mut().as_mut() {
+            let lists = self.clone();
+            list.closing = Some(Timeout::new(CLOSING_MS, move || lists.finish(true)));
+        }
     }
 
     /// Browsers fire `change` in the same task as the key's event, so before any timer.
@@ -122,17 +145,19 @@ impl Lists {
     }
 
     fn begin_browsing(&self) {
-        let was_browsed =
-            self.used.borrow_mut().as_mut().is_none_or(|list| std::mem::replace(&mut list.is_browsed, true));
+        let was_browsed = self.used.borrow_mut().as_mut().is_none_or(|list| {
+            list.closing = None;
+            std::mem::replace(&mut list.is_browsed, true)
+        });
         if !was_browsed {
             set_root_attribute(BROWSING, Some(texts::BROWSING_HINT));
             self.handle.act(|lab, _| lab.workspace.out.announce(texts::BROWSING_HINT));
         }
     }
 
-    /// Stops watching, and returns the list if it was being browsed.
+    /// Stops watching, and returns the list if a `change` was held back.
     fn take(&self) -> Option<List> {
-        let list = self.used.take().filter(|list| list.is_browsed)?;
+        let list = self.used.take().filter(List::is_held)?;
         set_root_attribute(BROWSING, None);
         Some(list)
     }
