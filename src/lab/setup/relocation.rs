@@ -1,6 +1,7 @@
 //! Moves a node or a client to another site, or a site to another city, at the playhead.
 
 use netsplit_protocols::profile::Offered;
+use netsplit_scenario::model::Lock;
 use netsplit_scenario::model::cities::City;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, SiteId};
@@ -32,7 +33,7 @@ pub(crate) fn to_site(workspace: &mut Workspace, side: Side, endpoint: Endpoint,
     if run.site_of(endpoint) == Some(site) {
         return;
     }
-    if reconfigures(workspace, side, endpoint) {
+    if reconfigures(run, endpoint) {
         topology::change(workspace, side, &|scenario| scenario.relocate(endpoint, site));
         workspace.resume_after_gesture();
     } else if workspace.act(side, Action::Relocate(endpoint, site)) {
@@ -47,7 +48,7 @@ pub(crate) fn to_place(workspace: &mut Workspace, side: Side, endpoint: Endpoint
         return to_site(workspace, side, endpoint, site);
     }
     let site = run.new_site_at(place);
-    if reconfigures(workspace, side, endpoint) {
+    if reconfigures(run, endpoint) {
         topology::change(workspace, side, &|scenario| {
             scenario.sites.push(site.clone());
             scenario.relocate(endpoint, SiteId(scenario.sites.len() as u16 - 1));
@@ -68,13 +69,11 @@ fn counts_for_its_site(run: &Run, endpoint: Endpoint) -> bool {
                 .is_some_and(|mode| matches!(mode.offered, Offered::WithSites)))
 }
 
-/// Whether a move changes the cluster itself instead of adding a step. Before the run has begun, the user is setting it up, and
-/// a step would only lengthen its link. And a protocol learns the nodes' sites only at the start.
-fn reconfigures(workspace: &Workspace, side: Side, endpoint: Endpoint) -> bool {
-    let run = &workspace.runs[side];
-    let is_setting_up = run.session.horizon() == Time::ZERO && !workspace.runs.is_comparing();
-    run.locks().is_empty()
-        && (is_setting_up || run.session.seek_target() == Time::ZERO && counts_for_its_site(run, endpoint))
+/// A protocol learns the nodes' sites only when it starts. So a move at that moment changes the cluster instead of adding a step.
+fn reconfigures(run: &Run, endpoint: Endpoint) -> bool {
+    run.session.seek_target() == Time::ZERO
+        && !run.is_locked(Lock::Move)
+        && counts_for_its_site(run, endpoint)
 }
 
 /// Says that the protocol still counts a node for its first site. That isn't so in an assignment, which is graded with every

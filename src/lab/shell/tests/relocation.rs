@@ -149,7 +149,7 @@ fn a_node_counts_for_its_new_site_only_if_it_moves_at_the_start() {
     let mut scenario = three_cities("quorum");
     scenario.sites.iter_mut().for_each(|site| site.replicas = 1);
     for (ms, first_site, is_explained) in [(0, LONDON, false), (1_000, SiteId(0), true)] {
-        let mut lab = playing(scenario.clone(), 1_000);
+        let mut lab = playing(scenario.clone(), ms);
         scrub(&mut lab, ms);
         move_to(&mut lab, Target::Endpoint(n(1)), "London");
         let notices = format!("{:?}", lab.workspace.out.notices());
@@ -203,13 +203,4 @@ fn a_move_in_the_past_says_that_later_changes_still_apply() {
         let notices = format!("{:?}", lab.workspace.out.notices());
         assert!(notices.contains("DropLaterChanges"), "{place}: {notices}");
     }
-}
-
-#[test]
-fn before_the_run_has_begun_a_move_sets_up_the_cluster() {
-    let mut lab = playing(three_cities("raft"), 0);
-    move_to(&mut lab, Target::Endpoint(n(3)), "London");
-    move_to(&mut lab, Target::Endpoint(c(3)), "Delhi");
-    assert!(script(&lab).is_empty());
-    assert_eq!(lab.run(Side::A).names.sites, ["Ashburn", "London", "Delhi"]);
 }

@@ -172,7 +172,6 @@ fn realistic_delays_are_offered_with_the_regions_and_can_be_switched_off() {
 #[test]
 fn an_empty_site_is_hidden() {
     let mut lab = lab();
-    super::play_on(&mut lab, 1);
     for site in [0, 2] {
         lab.open_menu(Target::Site(SiteId(site)));
         press_item(&mut lab, "lose-site", 0);
