@@ -163,6 +163,20 @@ mod tests {
     }
 
     #[test]
+    fn a_hue_does_not_depend_on_what_was_shown_before() {
+        let (mut history, last) = (History::default(), u32::from(HUES));
+        for index in 0..=last {
+            history.operations.push(write(index, 0, index.into()));
+        }
+        let mut versions = ValueColours::default();
+        versions.follow(&history, &[]);
+        versions.make_distinct(&[OpId(0), OpId(last)]);
+        assert_ne!(versions.hue(OpId(last)), 0);
+        versions.make_distinct(&[OpId(last)]);
+        assert_eq!(versions.hue(OpId(last)), 0);
+    }
+
+    #[test]
     fn neighbouring_writes_of_a_key_differ_in_hue() {
         let mut history = History::default();
         history.operations.push(write(0, 0, 1));
