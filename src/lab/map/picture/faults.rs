@@ -203,7 +203,7 @@ fn position(map: Map<'_>, place: Place, half_width: f64, taken: &[Rect]) -> (Rec
         None => (dot(Point::new(size.width / 2.0, 0.0)), Rect::default()),
     };
     let mut best = (f64::MAX, Rect::default());
-    for gap in [3.0, 28.0, 53.0, 90.0] {
+    for gap in [3.0, 28.0, 55.0, 90.0] {
         let (x, y) = (around.half_width + half_width + gap, around.half_height + half_height + gap);
         let sides = [(0.0, -y), (x, 0.0), (-x, 0.0), (0.0, y), (x, -y), (-x, -y), (x, y), (-x, y)];
         // A tag is wider than a card, so it may have to slide a little to clear the next card.
