@@ -36,12 +36,12 @@ fn BookmarksPanel(HandleProps { handle }: &HandleProps) -> Html {
         )
     };
     html! {
-        <div class="story">
+        <div class="bookmarks-panel">
             <section aria-label={texts::BOOKMARKS}>
                 <h2>{ texts::BOOKMARKS }</h2>
                 <p class="small">{ texts::BOOKMARKS_SAY }</p>
                 if lab.shown_run().bookmark_here().is_none() {
-                    <form class="story-new" onsubmit={keep}>
+                    <form class="bookmark-new" onsubmit={keep}>
                         <label for="bookmark-caption">{ texts::at_moment(units::playhead(now)) }</label>
                         <input id="bookmark-caption" ref={field} type="text" maxlength="280" data-control="caption"
                             placeholder={texts::CAPTION} autocomplete="off" />
@@ -51,8 +51,8 @@ fn BookmarksPanel(HandleProps { handle }: &HandleProps) -> Html {
                 if bookmarks.is_empty() {
                     <p class="nothing">{ texts::NONE_YET }</p>
                 } else {
-                    <ol class="story-bookmarks">{ for bookmarks.iter().map(|one| bookmark(one, one.at == now, handle)) }</ol>
-                    <p class="story-leap">
+                    <ol class="bookmark-list">{ for bookmarks.iter().map(|one| bookmark(one, one.at == now, handle)) }</ol>
+                    <p class="bookmark-leap">
                         { press("bookmark-before", texts::PREVIOUS_BOOKMARK, handle.press(|lab, _| bookmarks::jump(&mut lab.workspace, false))) }
                         { press("bookmark-next", texts::NEXT_BOOKMARK, handle.press(|lab, _| bookmarks::jump(&mut lab.workspace, true))) }
                     </p>
@@ -64,7 +64,7 @@ fn BookmarksPanel(HandleProps { handle }: &HandleProps) -> Html {
                     <p class="nothing">{ texts::NO_BRANCHES }</p>
                 } else {
                     <p class="small">{ texts::BRANCHES_SAY }</p>
-                    <ol class="story-branches">{ for branches.iter().map(|(one, depth)| branch(lab, one, *depth, handle)) }</ol>
+                    <ol class="branch-list">{ for branches.iter().map(|(one, depth)| branch(lab, one, *depth, handle)) }</ol>
                 }
             </section>
         </div>
@@ -103,7 +103,7 @@ fn branch(lab: &Lab, branch: &Branch, depth: usize, handle: &Handle) -> Html {
     let to = (end(branch) / longest * 100.0).max(from + 1.0);
     let drop = handle.press(move |lab, _| branches::remove(&mut lab.workspace, number));
     html! {
-        <li key={number} class={classes!("story-branch", format!("depth-{}", depth.min(5)), here.then_some("here"))}
+        <li key={number} class={classes!("branch-row", format!("depth-{}", depth.min(5)), here.then_some("here"))}
             aria-current={here.then_some("true")} data-branch={number.to_string()}>
             <button type="button" data-control={format!("branch-{number}")} disabled={here}
                 onclick={handle.press(move |lab, _| branches::switch(&mut lab.workspace, number))}>{ if here { texts::CURRENT } else { texts::SHOW } }</button>
