@@ -26,13 +26,13 @@ journey('a double click removes one slide, and Undo brings back the slide and a 
   await openPresent(page);
   for (const count of [1, 2]) {
     await control(page, 'present-add').click();
-    await expect(control(page, 'entry-remove')).toHaveCount(count);
+    await expect(page.locator('[data-control="entry-remove"]')).toHaveCount(count);
   }
   await control(page, 'entry-remove').first().dblclick({ delay: 100 });
   await expect(page.locator('[data-notice]', { hasText: 'Slide removed.' })).toBeVisible();
-  await expect(control(page, 'entry-remove')).toHaveCount(1);
+  await expect(page.locator('[data-control="entry-remove"]')).toHaveCount(1);
   await control(page, 'undo-removal').click();
-  await expect(control(page, 'entry-remove')).toHaveCount(2);
+  await expect(page.locator('[data-control="entry-remove"]')).toHaveCount(2);
   await expect(control(page, 'undo-removal')).toHaveCount(0);
   assertClean(page);
   await closePage(page);
