@@ -83,7 +83,7 @@ test('a fork keeps both branches, with names, and undo finds the branch of the l
   await playUntil(page, 90);
   const cut = await still(page);
   await openTool(page, 'story');
-  const tree = page.locator('.story-branches');
+  const tree = page.locator('.branch-list');
   await tree.locator('li').nth(1).waitFor();
   assert.equal(await tree.locator('li').count(), 2);
   await control(page, 'branch-0').click();
