@@ -133,7 +133,7 @@ impl Action {
             Self::EditMessage(Messages { from, to, .. }, ..) => [from, to].into_iter().for_each(replace_end),
             Self::Partition(groups) => groups.iter_mut().flatten().for_each(replace_end),
             Self::Isolate(endpoint) | Self::Move(endpoint, _) | Self::Relocate(endpoint, _) => {
-                replace_end(endpoint)
+                replace_end(endpoint);
             }
             Self::Crash(node)
             | Self::CrashUnsynced(node)
