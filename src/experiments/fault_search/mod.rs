@@ -181,12 +181,18 @@ impl FaultSearcher {
 }
 
 /// Removes the script's faults, and applies its changes of settings from the start. Client requests, changes
-/// of pace and resharding steps keep their times.
+/// of pace, moves to another site and resharding steps keep their times.
 fn without_faults(mut scenario: Scenario) -> Scenario {
     let is_timed = |step: &Step| {
         matches!(
             step.action,
-            StepAction::Do(Action::Operate(..) | Action::Ask(..) | Action::SetPace(..) | Action::Reshape(_))
+            StepAction::Do(
+                Action::Operate(..)
+                    | Action::Ask(..)
+                    | Action::SetPace(..)
+                    | Action::Reshape(_)
+                    | Action::Relocate(..)
+            )
         )
     };
     let (timed, others): (Vec<Step>, _) = scenario.script.into_iter().partition(is_timed);

@@ -35,6 +35,20 @@ fn is_broken(scenario: Scenario, until: Time, promise: &str) -> bool {
 }
 
 #[test]
+fn a_move_to_another_site_keeps_its_time_and_the_site_that_it_leaves() {
+    let file = r#"
+        protocol = { name = "quorum" }
+        sites = [{ name = "a", latitude = 0, longitude = 0 }, { name = "b", latitude = 9, longitude = 9 }]
+        nodes = [{ name = "n1", site = "a" }, { name = "n2", site = "b" }]
+        clients = [{ name = "c1", site = "a" }]
+        script = [{ at = "2s", action = "relocate", name = "n2", site = "a" }]
+    "#;
+    let scenario = text::parse(file).expect("a scenario");
+    let searched = without_faults(scenario.clone());
+    assert_eq!((searched.sites, searched.script), (scenario.sites, scenario.script));
+}
+
+#[test]
 fn a_counterexample_replays_from_its_link_and_needs_every_step() {
     for (promise, seed) in
         [("no-lost-writes", 1), ("no-lost-writes", 2), ("no-lost-writes", 3), ("linearizable", 1)]

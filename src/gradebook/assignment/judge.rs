@@ -81,6 +81,8 @@ pub fn admitted(terms: &Terms, start: &Scenario, run: Scenario) -> Result<Scenar
         None if own.flaws().any(|flaw| start.flaws().all(|given| given != flaw)) => {
             Err(texts::NO_NEW_FLAW.to_owned())
         }
+        // Only the move of a role is left in the script. The trials wouldn't know which site the node ends up at.
+        None if own.has_relocation() && !start.has_relocation() => Err(texts::NO_MOVED_ROLE.to_owned()),
         None => Ok(own),
     }
 }

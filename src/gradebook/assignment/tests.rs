@@ -2,7 +2,7 @@
 
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::link::{SharedRun, encode};
-use netsplit_scenario::model::{ParameterValue, Revision, Step, StepAction};
+use netsplit_scenario::model::{ParameterValue, Revision, Role, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::setup::{Failover, Pace};
@@ -208,6 +208,20 @@ fn a_submission_may_not_switch_on_a_flaw() {
     let task = |start| Assignment::new(code(start));
     assert_eq!(mark(task(cluster("raft", &[])), flawed.clone()).judged, Err(texts::NO_NEW_FLAW.to_owned()));
     assert!(mark(task(flawed.clone()), flawed).judged.is_ok());
+}
+
+#[test]
+fn a_submission_has_to_name_the_node_that_it_moves() {
+    let start = cluster("primary-backup", &[]);
+    let judged = |moved| {
+        let action = StepAction::Do(Action::Relocate(moved, SiteId(1)));
+        let script = vec![Step { at: Time(1_000_000_000), action }];
+        let mut task = Assignment::new(code(start.clone()));
+        task.terms.free = Part::ALL.to_vec();
+        mark(task, Scenario { script, ..start.clone() }).judged
+    };
+    assert_eq!(judged(Role::Leader.id().into()), Err(texts::NO_MOVED_ROLE.to_owned()));
+    assert!(judged(NodeId(0).into()).is_ok());
 }
 
 #[test]

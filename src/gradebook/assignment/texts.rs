@@ -16,6 +16,7 @@ texts! {
     EDIT = "edit";
     NO_ASSIGNMENT = "expected an assignment link, which contains #/task/";
     DAMAGED_ASSIGNMENT = "the assignment link is incomplete or damaged";
+    NO_MOVED_ROLE = "Grading applies every move from the start, when there is no leader yet. Name the node that moves.";
     NO_NEW_FLAW = "The assignment doesn’t allow switching on a deliberate flaw.";
     not_allowed(part) = "The assignment doesn’t allow changing {part}.";
     cant_be_replayed(why) = "Can’t be replayed: {why}.";

@@ -9,7 +9,7 @@ impl Lab {
         self.workspace.out.dismiss(&|notice| notice.offer == Some(offer));
         match offer {
             Offer::ReturnToAssignment => {
-                self.teaching_tools.map_or((), |tools| (tools.return_to_assignment)(self))
+                self.teaching_tools.map_or((), |tools| (tools.return_to_assignment)(self));
             }
             Offer::ContinueRun => self.teaching_tools.map_or((), |tools| (tools.continue_run)(self)),
             Offer::DropLaterChanges => self.later_changes.drop_from_runs(&mut self.workspace),

@@ -37,7 +37,14 @@ impl Scenario {
 /// The steps of a plan, each with its index once those before it are in the script.
 pub(crate) fn steps(scenario: &Scenario, plan: &FaultPlan) -> Result<Vec<(usize, Step)>, Problem> {
     check(plan)?;
-    placed(scenario, |built| plan.actions(&built.setup))
+    placed(scenario, |built| {
+        let mut setup = built.setup.clone();
+        // The repair of a site would miss a node that has left the site since the fault, so only single nodes fail.
+        if scenario.has_relocation() {
+            setup.sites.clear();
+        }
+        plan.actions(&setup)
+    })
 }
 
 /// The crashes and repairs by wear, as in [`steps`].

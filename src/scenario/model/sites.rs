@@ -42,6 +42,11 @@ impl Scenario {
         }
     }
 
+    /// Whether a step of the script moves a node or a client to another site.
+    pub fn has_relocation(&self) -> bool {
+        self.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::Relocate(..))))
+    }
+
     /// Whether a step of the script moves a node or a client to this site.
     pub fn is_destination(&self, site: SiteId) -> bool {
         self.script

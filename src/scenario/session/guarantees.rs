@@ -82,7 +82,7 @@ impl Session {
             .any(|client| client.home == Home::RoundRobin || client.retries > 0 || client.hedge > Span::ZERO)
             || self.script()[..self.runner.applied]
                 .iter()
-                .any(|timed| matches!(timed.action, Action::Relocate(..)))
+                .any(|timed| matches!(timed.action, Action::Relocate(moved, to) if self.runner.scenario.site_of(moved) != Some(to)))
     }
 
     /// A lookup by checker name: whether this run guarantees the property, given its settings and its faults so far, and

@@ -245,6 +245,8 @@ impl<'a> Injector<'a> {
             .then(|| one_of(random, &in_flight));
         let takes_site = !isolates
             && !scenario.sites.is_empty()
+            // The repair of a site would miss a node that has left the site since the fault.
+            && !scenario.has_relocation()
             && self.most(FaultType::Fault(fault)) == usize::MAX
             && random.below(3) == 0;
         let site = SiteId(scenario.nodes[node.index()].region);

@@ -129,7 +129,7 @@ const REMOVALS: [(&str, &[Act]); 16] = [
     (
         "submissions",
         &[Lab::edit_assignment, add_submission, |lab| {
-            lab.assignments.clear_submissions(&mut lab.workspace.out)
+            lab.assignments.clear_submissions(&mut lab.workspace.out);
         }],
     ),
     (

@@ -8,9 +8,10 @@ use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Role, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
-use netsplit_sim::protocol::Promise;
+use netsplit_sim::protocol::{Fault, Promise};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
@@ -131,6 +132,20 @@ fn a_move_ends_the_guarantee_of_local_quorums() {
     let is_guaranteed =
         |seconds| played(scenario.clone(), seconds).guarantees().contains(&Promise::ReadLocalWrites);
     assert_eq!([1, 3].map(is_guaranteed), [true, false]);
+    let staying =
+        Scenario { script: cluster("quorum", &[(2, Action::Relocate(c(1), ASHBURN))]).script, ..scenario };
+    assert!(played(staying, 3).guarantees().contains(&Promise::ReadLocalWrites));
+}
+
+#[test]
+fn random_crashes_are_repaired_even_if_the_node_has_moved() {
+    let scenario = cluster("quorum", &[(3, Action::Relocate(n(5), LONDON))]);
+    for seed in 0..20 {
+        let faults = vec![FaultRate { fault: Fault::Crash, per_minute: 60.0, nodes: None }];
+        let plan = FaultPlan { seed, faults, lasting: Span::from_s(3), from: Time::ZERO, until: at(4) };
+        let nodes = frame(&played(scenario.with_faults(&plan).expect("valid"), 5)).nodes;
+        assert!(nodes.iter().all(|node| node.status != Status::Down), "seed {seed}");
+    }
 }
 
 #[test]
