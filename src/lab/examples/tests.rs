@@ -89,12 +89,12 @@ fn every_example_fills_the_meters_within_five_seconds() {
         let mut lab = lab();
         lab.open_example(number);
         settle(&mut lab);
-        // Each scripted fault starts a new measurement, so there a provisional number is enough.
-        let is_scripted = !example.scenario().script.is_empty();
+        // Each scripted fault starts a new measurement, so a provisional number is enough, except in a sharding example.
+        let may_be_provisional = example.group != "Sharding" && !example.scenario().script.is_empty();
         let is_filled = (0..5).any(|_| {
             play_on(&mut lab, example.ms_per_second);
             lab.meters_view().meters.iter().all(|meter| {
-                !meter.headline.is_measuring || is_scripted && meter.headline.number.value().is_some()
+                !meter.headline.is_measuring || may_be_provisional && meter.headline.number.value().is_some()
             })
         });
         if !is_filled {
