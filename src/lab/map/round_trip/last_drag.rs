@@ -3,7 +3,7 @@
 use netsplit_scenario::describe::fault_spans::is_one_drag;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::EndpointKind;
+use netsplit_sim::ids::{Endpoint, EndpointKind};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
@@ -27,16 +27,7 @@ pub(super) fn last_drag(run: &Run) -> Option<Drag> {
     if let Some(Target::Endpoint(endpoint)) = relocated(last) {
         let left =
             run.placed_before(last).site_of(endpoint).filter(|_| run.has(Target::Endpoint(endpoint)))?;
-        let (grip, origin) = (Point::default(), run.place_of(endpoint));
-        return Some(Drag {
-            endpoint,
-            grip,
-            origin,
-            site: None,
-            left: Some(left),
-            committed: origin,
-            committed_ms: 0.0,
-        });
+        return Some(Drag { left: Some(left), ..drag_from(endpoint, run.place_of(endpoint)) });
     }
     let (target, mut first) = (moved(last)?, last);
     let mut earlier = changes.skip_while(|step| {
@@ -73,16 +64,12 @@ pub(super) fn last_drag(run: &Run) -> Option<Drag> {
         Some((site, old)) => run.frame.sites.get(site.index()) != Some(&old),
         None => origin != run.place_of(endpoint),
     };
+    has_moved.then_some(Drag { site, ..drag_from(endpoint, origin) })
+}
+
+fn drag_from(endpoint: Endpoint, origin: Position) -> Drag {
     let grip = Point::default();
-    has_moved.then_some(Drag {
-        endpoint,
-        grip,
-        origin,
-        site,
-        left: None,
-        committed: origin,
-        committed_ms: 0.0,
-    })
+    Drag { endpoint, grip, origin, site: None, left: None, committed: origin, committed_ms: 0.0 }
 }
 
 fn moved(step: &Step) -> Option<Target> {
