@@ -15,9 +15,9 @@ use crate::view::{Bands, Routine};
 const MOST_ARROWS: usize = 600;
 /// With more arrows than this, a label can't be matched to its arrow.
 pub(super) const MOST_LABELLED: usize = 90;
-/// The same limit for lanes that leave no room for labels between them.
+/// The limit on labelled arrows if the lanes leave no room for labels between them.
 const MOST_LABELLED_IF_CRAMPED: usize = 20;
-/// What a label may then cover, as `Paper::clearest` counts it: a band and one line.
+/// Between such lanes, a label may cover a band and one line. `Paper::clearest` gives that this cost.
 const MOST_COVERED_IF_CRAMPED: usize = 3;
 const CROSS: &str = "m-5 -5l10 10m0 -10l-10 10";
 

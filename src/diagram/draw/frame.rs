@@ -15,7 +15,7 @@ use crate::view::View;
 const NARROW: f64 = 600.0;
 /// The least distance between lanes. With many lanes, the picture grows instead.
 const LEAST_GAP: f64 = 26.0;
-/// The lanes move this close together if the picture then needs no scrolling.
+/// The lanes may be this close together if that avoids scrolling.
 const SQUEEZED_GAP: f64 = 24.0;
 const LEAST_COLUMN: f64 = 44.0;
 const MOST_GAP: f64 = 150.0;
@@ -66,7 +66,7 @@ pub(super) fn lay_out(
 }
 
 impl Drawing<'_> {
-    /// Returns the elements of the time axis.
+    /// Draws the title, the lanes' names, the time axis and the marked moments. Returns the elements of the time axis.
     pub(super) fn frame(&mut self) -> String {
         if !self.overlay.title.is_empty() {
             let title = shortened(&self.overlay.title, (self.paper.size.0 - 20.0) / 1.25, self.paper.font);

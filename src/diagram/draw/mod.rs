@@ -97,7 +97,7 @@ pub struct Picture {
     pub arrows: usize,
     /// The lines of arrows, the middle lines of operations, and the points of events.
     pub targets: Vec<(Target, (Point, Point))>,
-    /// If the lanes have to be scrolled: the time axis as an `svg` element of its own, for the page to keep in view.
+    /// The time axis as a separate `svg` element, which the page keeps in view. `None` unless the lanes have to be scrolled.
     pub pinned_ruler: Option<String>,
     font: f64,
     elements: String,

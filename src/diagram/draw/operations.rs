@@ -99,7 +99,7 @@ impl Drawing<'_> {
             let inside = inside.filter(|along| {
                 has_box || other_bars(*along, length).all(|(bar, label)| bar.contains(label))
             });
-            // On another bar, it would seem to be that bar's label.
+            // A label on another bar would seem to belong to that bar.
             let outside = (shifts.map(|shift| outside + direction * shift).into_iter())
                 .filter(|along| !is_crowded && other_bars(*along, length).next().is_none());
             let limit = axes.extents(self.paper.size).1 - thickness / 2.0;

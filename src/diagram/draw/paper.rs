@@ -27,7 +27,7 @@ pub(super) struct Paper {
 
 /// Shapes that are written as one path for each class.
 struct Crowd {
-    /// Their place in [`Paper::shapes`].
+    /// The offset in [`Paper::shapes`] at which the paths are inserted.
     position: usize,
     /// Each class with its path data.
     paths: Vec<(String, String)>,
@@ -97,7 +97,7 @@ impl Paper {
     pub(super) fn circle(&mut self, class: &str, centre: Point, radius: f64) {
         if let Some(data) = self.crowd_path(class) {
             push_points(data, &[centre.moved(-radius, 0.0)]);
-            // It turns the same way as an arrowhead, because opposite outlines would leave a hole where they overlap.
+            // The circle winds the same way as an arrowhead, because opposite outlines would leave a hole where they overlap.
             let [radius, width] = [radius, 2.0 * radius].map(number);
             *data += &format!("a{radius} {radius} 0 0 0 {width} 0a{radius} {radius} 0 0 0 -{width} 0");
         } else {

@@ -113,7 +113,7 @@ impl Drawing<'_> {
                 continue;
             }
             let teeth = ((to - from) / TOOTH).ceil().max(1.0) as u32;
-            // Its teeth stay off the bands, which have labels.
+            // The tear's teeth must not reach the bands, which have labels.
             let thickness = THICKNESS.min(self.axes.gap - self.axes.band - 2.0);
             let edge = |tooth: u32, side: f64| {
                 let bend = if tooth.is_multiple_of(2) { 2.0 } else { -2.0 };

@@ -18,11 +18,11 @@ use crate::texts;
 #[derive(Clone, Default)]
 pub(super) struct Messages {
     pub(super) all: Vec<Message>,
-    /// How many of them were sent since the recording's origin.
+    /// How many messages were sent since the recording's origin.
     pub(super) counted: usize,
-    /// The same by sender, receiver and kind.
+    /// That count for each sender, receiver and kind.
     counts: BTreeMap<(Endpoint, Endpoint, &'static str), u32>,
-    /// The messages before this index are as [`Messages::take_changed`] last returned them.
+    /// The messages before this index haven't changed since the last call of [`Messages::take_changed`].
     unchanged: usize,
 }
 

@@ -87,7 +87,7 @@ impl Recorder {
         recorder.recording
     }
 
-    /// Moves the start of the window to a later instant, without recording anything twice. `None` if it takes a new recorder.
+    /// Moves the start of the window to a later instant, without recording anything twice. `None` if a new recorder is needed.
     pub fn moved_to(mut self, session: &Session, from: Time) -> Option<Self> {
         let old = self.recording.scope.from;
         // The replay doesn't thin out its trace as the session does, so it would run out of room.

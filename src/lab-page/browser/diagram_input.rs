@@ -80,7 +80,7 @@ pub(crate) fn scale() -> f64 {
 
 /// In the diagram's units, with `x` along the time axis.
 fn place_in_diagram(ground: &Element, event: &MouseEvent) -> Point {
-    // The picture may be scrolled within the ground.
+    // The picture may be scrolled within its container.
     let page = ground.query_selector(".sd-page").ok().flatten();
     let (at, scale) = (place(page.as_ref().unwrap_or(ground), event), scale());
     let (x, y) = if is_vertical(ground) { (at.y, at.x) } else { (at.x, at.y) };

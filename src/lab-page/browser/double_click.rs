@@ -5,14 +5,14 @@ use gloo::utils::window;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent};
 
-/// The first click may have moved another button under the pointer, or the next row's button that removes something.
+/// After the first click, another button may be under the pointer, such as the next row's delete button.
 pub(crate) fn listener() -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let mut aimed_at = None;
     EventListener::new_with_options(&window(), "click", options, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let button = target.and_then(|target| target.closest("button").ok().flatten());
-        // By name, because a render may replace a button with an equal one.
+        // Buttons are compared by name, because a render may replace a button with an equal one.
         let name = button.map(|button| button.get_attribute("data-control").unwrap_or_default());
         if event.unchecked_ref::<MouseEvent>().detail() < 2 {
             aimed_at = name;

@@ -133,7 +133,7 @@ fn rest(lab: &Lab, target: Target, menu: &mut Menu, handle: &Handle) -> Html {
             menu.items.push(one);
         }
     }
-    // A shop's customer has only two items.
+    // A shop's customer has no facts and only two items, so its menu needs no “More”.
     if menu.facts.is_empty() {
         return Html::default();
     }

@@ -70,7 +70,7 @@ impl Arrival {
         if preferences.stored_runs.number.is_none() {
             setup::examples::welcome(&mut lab.workspace, &self.hash);
         }
-        // The tools offer that run when they arrive, so the first screen doesn't wait for them.
+        // The tools offer the last changed run once they have been downloaded. The first screen doesn't wait for them.
         let has_new_run = platform::stored(unfinished::STORED_NEW_RUN).is_some_and(|value| !value.is_empty());
         if has_new_run && lab.page().route == Route::Lab {
             lazy::wanted();

@@ -26,7 +26,7 @@ const STORE_EVERY_MS: u32 = 3_000;
 /// The command for a key press. A presentation's keys take precedence.
 pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     let is_menu_open = menus::is_any_open(lab);
-    // A slide remote's keys work even then.
+    // An open menu takes only characters, so a presentation remote's keys still work.
     let is_typing = is_menu_open && event.key().chars().count() == 1;
     let tools = lazy::here().filter(|_| !is_typing);
     let presents = tools.and_then(|tools| (tools.present_key)(lab, &keystroke(event), event));

@@ -29,7 +29,7 @@ pub(crate) fn is_any_open(lab: &Lab) -> bool {
         || find(menu_selector(lab)).or_else(|| find(".why[role=dialog]")).is_some()
 }
 
-/// A menu stays in the document for a frame after the lab has closed it, and mustn't take the next key.
+/// A menu stays in the document for a frame after the lab has closed it, but it must not receive the next key.
 fn menu_selector(lab: &Lab) -> &'static str {
     let is_on_map = lab.workspace.runs.sides().iter().any(|side| lab.maps[*side].menu().is_some());
     if is_on_map || lab.headline.open_menu().is_some() { ALL_MENUS } else { OTHER_MENUS }
@@ -66,7 +66,7 @@ fn move_focus(keys: &mut MenuKeys, selector: &str, event: &KeyboardEvent) -> Opt
     for button in (0..found.length()).filter_map(|index| found.get(index)) {
         let button: HtmlElement = button.unchecked_into();
         let label = label(&button);
-        // A button without text closes the menu.
+        // The only button without text is the close button, which isn't an entry.
         if !label.is_empty() {
             entries.push(Entry { label, is_collapsed: collapsed_group(&button).is_some() });
             buttons.push(button);

@@ -212,7 +212,7 @@ impl Component for Shell {
                             <StatusLine handle={page.clone()} />
                             if lab.follow.is_open() { { follow::caption_frame(&page) } }
                             <Caption handle={handle.clone()} />
-                            // Otherwise it is in the header.
+                            // Outside an embed, the banner is in the header.
                             if lab.page().is_embedded() && !embeds_diagram { { story::banner(&lab, &page) } }
                             if !route.is_page() && !has_tools { { notices() } }
                         </div>

@@ -7,7 +7,7 @@ use netsplit_lab::story::Banner;
 use crate::widgets::icons::{Icon, button, icon};
 use crate::widgets::prelude::*;
 
-/// Once the banner is gone, an empty element keeps its room.
+/// Once the banner is gone, an empty element reserves its space.
 pub(crate) fn banner(lab: &Lab, handle: &Handle) -> Html {
     if !lab.story.has_room() {
         return Html::default();

@@ -31,7 +31,7 @@ impl Assignments {
         !self.documents.is_empty()
     }
 
-    /// Notes that the run that was just opened is a student's.
+    /// Records that the run that was just opened is a student's submission.
     pub(crate) fn mark_as_submission(&mut self) {
         self.origin = Origin::Submission;
     }

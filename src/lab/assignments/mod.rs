@@ -89,7 +89,7 @@ impl Assignments {
         run: Option<&str>,
         is_restored: bool,
     ) {
-        // Undo may lead to an earlier attempt, but not to a run from outside the assignment, or to a student's.
+        // Undo may lead to an earlier attempt, but not to a run from outside the assignment, or to a student's submission.
         let is_next_attempt = workspace.page.mode.assignment.take().is_some_and(|open| open == code)
             && !self.shows_submission();
         let assignment = match Assignment::read(code) {

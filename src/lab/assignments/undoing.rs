@@ -1,4 +1,4 @@
-//! Brings back an earlier state of the open assignment, its submissions or its puzzle.
+//! Restores an earlier state of the open assignment, its submissions or its puzzle.
 
 use netsplit_gradebook::assignment::Assignment;
 

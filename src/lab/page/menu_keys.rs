@@ -11,13 +11,13 @@ pub struct Entry {
 
 #[derive(Default)]
 pub struct MenuKeys {
-    /// In lower case.
+    /// The search text so far, in lower case.
     typed: String,
     typed_at_ms: f64,
 }
 
 impl MenuKeys {
-    /// The entry that has the focus after this key. `None` if the menu has no use for the key.
+    /// The entry that has the focus after this key. `None` if the menu doesn't handle the key.
     pub fn press(
         &mut self,
         key: &str,

@@ -1,5 +1,5 @@
 //! Reads and writes the end of a link, such as `?raft&tab=events&node=2`. It names the modules that the run needs, and the view
-//! that was open. A reader skips the parts that it doesn't know, so new ones don't break older builds.
+//! that was open. A reader skips the parts that it doesn't know, so new parts don't break older builds.
 
 use std::fmt::{Display, Write};
 
@@ -39,7 +39,7 @@ impl Suffix {
         Self(address.split_once('?').map_or("", |(_, parts)| parts).to_owned())
     }
 
-    /// Each part's name and value. A part without a value has an empty one.
+    /// Each part's name and value. The value of a flag is empty.
     fn parts(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.split('&').map(|part| part.split_once('=').unwrap_or((part, "")))
     }

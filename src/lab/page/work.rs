@@ -17,7 +17,7 @@ pub(crate) enum Work {
     Puzzle { assignment: String, run: Option<String> },
 }
 
-/// A text field or a slider: the index of its slide, if it has one, and its own number.
+/// Identifies a text field or a slider by the index of its slide (0 outside the slides) and its own number.
 pub(crate) type Field = (usize, usize);
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -12,7 +12,7 @@ use crate::run::side::{PerSide, Side};
 use crate::units;
 use crate::workspace::Workspace;
 
-/// The most changes that the notice names. It counts the others.
+/// The most changes that the notice names. The other changes are only counted.
 const NAMED: usize = 2;
 
 #[derive(Default)]
@@ -46,7 +46,7 @@ impl LaterChanges {
         for &side in workspace.runs.sides() {
             let session = &workspace.runs[side].session;
             for step in session.scenario().script.iter().filter(|step| step.at > now && is_change(step)) {
-                // Faults that are planned for a time that was never played don't make this the past.
+                // A gesture is in the past only if a later change has already been played. Planned faults don't count.
                 is_in_past |= step.at <= session.horizon();
                 steps[side].push(step.clone());
             }
@@ -56,7 +56,7 @@ impl LaterChanges {
         }
     }
 
-    /// Call it while the user holds nothing.
+    /// Shows the pending notice. Don't call it during a drag.
     pub(crate) fn show(&mut self, workspace: &mut Workspace) {
         if !std::mem::take(&mut self.is_pending) {
             return;
@@ -94,7 +94,7 @@ impl LaterChanges {
         out.dismiss(&|notice| notice.text == self.text);
     }
 
-    /// One undo brings them back, in both runs of a comparison.
+    /// Removes the later changes. One undo restores them, in both runs of a comparison.
     pub(crate) fn drop_from_runs(&mut self, workspace: &mut Workspace) {
         let (steps, mut has_dropped) = (std::mem::take(&mut self.steps), false);
         workspace.begin_undo_group();

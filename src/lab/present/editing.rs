@@ -30,7 +30,7 @@ impl Present {
         own
     }
 
-    /// `change` returns the field that it was made in, if any. Returns false if the list is too long to be changed.
+    /// `change` returns the field that the user edited, if any. Returns false if the list is too long to be changed.
     fn change_list(
         &mut self,
         out: &mut Outbox,

@@ -29,7 +29,7 @@ pub enum Change {
 }
 
 impl Change {
-    /// The number of the slider or text field that makes this change, again and again while it is used.
+    /// The number of the slider or text field that makes this change. Its consecutive changes are undone together.
     pub(super) fn field(&self) -> Option<usize> {
         match self {
             Self::Start(_) => Some(0),

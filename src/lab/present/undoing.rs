@@ -1,4 +1,4 @@
-//! Reverts an edit of the list of slides, and keeps what another tab has changed since.
+//! Reverts an edit of the list of slides, and keeps any changes that another tab has made since.
 
 use super::list;
 use super::{Present, STORED};

@@ -23,7 +23,7 @@ pub fn reset(workspace: &mut Workspace) {
     let (mut scenario, speed) = (workspace.runs[Side::A].session.scenario().clone(), workspace.clock.speed);
     scenario.script.retain(|step| !is_reset(&workspace.runs[Side::A], step));
     scenario.bookmarks.clear();
-    // A title such as “Look: the leader dies” is about the faults. Only an example without any is known not to be.
+    // A title such as “Look: the leader dies” may describe the faults, so only the title of an example without faults is kept.
     let is_true = |example: &Example| example.has_title(&scenario.title) && example.is_played_in(&scenario);
     if !examples::origin(&scenario).is_some_and(is_true) {
         scenario.title.clear();

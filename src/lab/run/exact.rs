@@ -29,7 +29,8 @@ impl Run {
         (self.session.now(), self.session.cluster().trace().len())
     }
 
-    /// The session classifies an overwritten write in the first frame that can, so its order depends on the frames.
+    /// The lost and overwritten writes. The order of the session's own list depends on where the frames fell, so a paused run
+    /// counts them again.
     pub(crate) fn lost_writes(&mut self) -> &LostWrites {
         if !self.is_exact {
             return self.session.lost_writes();

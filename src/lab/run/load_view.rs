@@ -22,7 +22,7 @@ pub(crate) struct LoadView {
     pub(crate) asked: Option<bool>,
     /// When a node first became busy. The controls stay from then on, so that they don't vanish once they have solved the problem.
     busy_since: Option<Time>,
-    /// How far the run has been searched for that.
+    /// The time up to which the run has been searched for a busy node.
     searched_until: Time,
     pub(crate) earlier: Option<Earlier>,
     /// The number of keys before the choice of rising keys increased it.

@@ -69,7 +69,7 @@ pub struct Run {
     traces: Traces,
     /// The time and the length of the trace at the last update. `None` before the first.
     updated: Option<(Time, usize)>,
-    /// Whether nothing that is shown is left over from an earlier frame: see [`Self::update_exactly`].
+    /// Whether all derived data was computed for this playhead, with none cached from an earlier frame: see [`Self::update_exactly`].
     pub(crate) is_exact: bool,
     /// See [`Self::lost_writes`].
     recounted_losses: Option<LostWrites>,

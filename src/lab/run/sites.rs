@@ -24,7 +24,7 @@ impl Run {
         self.placed().site_of(endpoint)
     }
 
-    /// The cluster with each node and client at its site at the playhead. Read the script from the session instead.
+    /// The scenario with each node and client at its site at the playhead. Its script may be empty, so read the session's script.
     pub(crate) fn placed(&self) -> &Scenario {
         self.relocated.as_ref().unwrap_or(self.session.scenario())
     }
@@ -51,7 +51,7 @@ impl Run {
         self.occupied_sites().into_iter().find(|site| self.names.site(*site) == name)
     }
 
-    /// An empty site in the same city as this place. Using it again keeps the scenario from collecting sites.
+    /// An empty site in the same city as this place. Reusing it keeps empty sites from accumulating in the scenario.
     pub(crate) fn vacant_site_at(&self, place: Coordinates) -> Option<SiteId> {
         self.session.scenario().site_ids().find(|site| {
             let at = self.frame.sites[site.index()];

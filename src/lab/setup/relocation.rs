@@ -76,8 +76,8 @@ fn reconfigures(run: &Run, endpoint: Endpoint) -> bool {
         && counts_for_its_site(run, endpoint)
 }
 
-/// Says that the protocol still counts a node for its first site. That isn't so in an assignment, which is graded with every
-/// move applied from the start.
+/// Says that the protocol still counts a node for its first site. An assignment gets no such notice, because it is graded
+/// with every move applied from the start.
 fn explain_replicas(workspace: &mut Workspace, side: Side, endpoint: Endpoint) {
     let run = &workspace.runs[side];
     let first =

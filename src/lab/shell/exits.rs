@@ -1,5 +1,5 @@
 //! The way out of each mode that takes over the lab's page. Presentations, the list of slides, comparisons, locks and a followed
-//! request have a bar of their own, which has their way out.
+//! request have their exit button in a bar of their own.
 
 use super::{Lab, texts};
 use crate::page::effect::Effect;
@@ -8,7 +8,7 @@ use crate::page::panels::{Panel, PanelHeight};
 use crate::page::route::Route;
 use crate::setup;
 
-/// What the button in the lab's header leaves.
+/// The mode that the button in the lab's header leaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
     Assignment,
@@ -20,7 +20,7 @@ pub enum Exit {
     Validation,
 }
 
-/// The assignment that the user left last, as it was then.
+/// The state of the assignment that the user left most recently.
 pub(super) struct LeftAssignment {
     route: Route,
     run_id: u64,
@@ -42,7 +42,7 @@ impl Lab {
         }
     }
 
-    /// Takes the [exit](Self::exit). The browser's Back button leads into the mode again.
+    /// Leaves the [current mode](Self::exit). The browser's Back button returns to it.
     pub fn leave(&mut self) {
         if self.exit().is_none() {
             return;
@@ -62,7 +62,7 @@ impl Lab {
         self.workspace.out.push(Effect::Show("stage"));
     }
 
-    /// For “Lab” in the site's header, which returns to the tab's run, but not to the assignment that the run was in.
+    /// Handles “Lab” in the site's header, which returns to the tab's run, but not to the assignment that the run was in.
     pub fn arrive_outside_assignment(&mut self) {
         if self.assignment().is_some() {
             self.close_assignment();

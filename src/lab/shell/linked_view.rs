@@ -1,5 +1,5 @@
 //! The view that a link carries in its suffix: the open tab, the selection, and the other choices that
-//! decide what its recipient sees. Only choices that differ from the default are written, and invalid ones are ignored.
+//! decide what its recipient sees. Only choices that differ from the default are written, and invalid values are ignored.
 
 use netsplit_sim::ids::{Key, NodeId};
 
@@ -105,8 +105,8 @@ impl Lab {
         }
     }
 
-    /// Opens the link's “Why?” once the run is at the link's moment, if the status line offers the same one there. So a link
-    /// can't ask about something that didn't happen.
+    /// Opens the link's “Why?” once the run is at the link's moment, if the status line offers the same subject there. So a
+    /// link can't ask about something that didn't happen.
     pub(super) fn open_linked_why(&mut self) {
         let is_replaying = self.clock().rebuilding;
         let Some(name) = self.linked_why.take_if(|_| !is_replaying) else { return };

@@ -1,10 +1,10 @@
-//! Performs what the button of a notice offers.
+//! Performs the action of a notice's button.
 
 use super::Lab;
 use crate::page::outbox::Offer;
 
 impl Lab {
-    /// Also dismisses the notice.
+    /// Performs the offered action, and dismisses its notice.
     pub fn accept(&mut self, offer: Offer) {
         self.workspace.out.dismiss(&|notice| notice.offer == Some(offer));
         match offer {

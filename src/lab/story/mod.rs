@@ -28,9 +28,9 @@ pub struct Story {
 struct Link {
     /// The moment that was shared.
     until: Time,
-    /// The changes up to that moment. There is at least one.
+    /// The changes up to that moment.
     changes: Vec<Told>,
-    /// Roles have no node until the run has reached the shared moment.
+    /// Whether the run is still replaying to the shared moment. Until then, roles such as `leader` have no node.
     is_opening: bool,
     /// The edit revision, and whether there were two runs. The story ends when either differs.
     opened_as: (u64, bool),
@@ -42,7 +42,7 @@ struct Watching {
     pace: Pace,
     /// How many changes the banner has shown.
     shown: usize,
-    /// How long it has shown the last of them, in milliseconds of real time.
+    /// How long the banner has shown the latest change, in milliseconds of real time.
     shown_ms: f64,
 }
 
@@ -89,7 +89,7 @@ impl Story {
         }
     }
 
-    /// Whether the run came with a banner, even if that is gone. The page keeps its room, so that nothing moves.
+    /// Whether the run came with a banner, even if the banner is gone. The page reserves its space, so that nothing moves.
     pub fn has_room(&self) -> bool {
         self.link.is_some()
     }
@@ -165,7 +165,7 @@ impl Link {
         watching.shown_ms += real_ms;
         let happened = self.changes.partition_point(|change| change.from <= now);
         let is_read = watching.shown == 0 || watching.shown_ms >= watching.pace.reading_ms();
-        // Changes of one instant take turns. After scrubbing, the banner goes straight to the latest one.
+        // Simultaneous changes are shown one after another. After scrubbing, the banner skips to the latest change.
         let next = self.changes.get(watching.shown);
         let shown = if workspace.clock.playing && next.is_some_and(|next| next.from == now) {
             watching.shown + usize::from(is_read)

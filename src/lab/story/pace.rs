@@ -9,7 +9,7 @@ use crate::units::SPEEDS;
 use crate::workspace::clock::Clock;
 
 // These are in seconds of real time.
-/// How long it takes to play the length of the meters' axis. A slower run wouldn't get to the effects of a change.
+/// How long it takes to play the length of the meters' axis. At a lower speed, a change's effects would appear too late.
 const AXIS_S: f64 = 10.0;
 /// How long the effects of one change are shown, and those of all changes together.
 const AFTER_CHANGE_S: f64 = 4.0;
@@ -24,7 +24,7 @@ pub(super) struct Pace {
     speed: f64,
     /// How long the effects of each change are shown, in seconds of real time.
     after_s: f64,
-    /// The clock's speed at the start. If the user chooses another, that one applies around the changes.
+    /// The clock's speed at the start. If the user chooses another speed, it applies around the changes.
     clock_speed: usize,
 }
 

@@ -18,7 +18,7 @@ pub(super) struct Told {
     pub(super) text: String,
 }
 
-/// The changes up to a moment, in order. Later ones are left out, because the link may be asking for a prediction.
+/// The changes up to a moment, in order. Later changes are left out, because the link may be asking for a prediction.
 pub(super) fn changes(runs: &Runs, until: Time) -> Vec<Told> {
     let of_side = |side: Side| -> Vec<Told> {
         let run = &runs[side];

@@ -112,7 +112,7 @@ fn a_link_says_what_its_sender_did_and_plays_it_up_to_the_shared_moment() {
 }
 
 #[test]
-fn a_change_has_the_names_of_its_time() {
+fn a_change_is_described_with_the_names_that_the_map_showed_then() {
     let mut lab = example("three-cities");
     move_tokyo(&mut lab, "delhi");
     play_on(&mut lab, 100);
@@ -124,7 +124,7 @@ fn a_change_has_the_names_of_its_time() {
 }
 
 #[test]
-fn a_gesture_on_many_links_or_clients_is_one_change_and_requests_are_none() {
+fn a_gesture_on_many_links_or_clients_is_one_change_and_requests_are_not_changes() {
     let mut lab = example("three-cities");
     lab.act(Action::Operate(ClientId(0), Call::Read { key: Key(0) }));
     assert_eq!(told(&lab), None);
@@ -202,7 +202,7 @@ fn a_comparison_tells_shared_changes_once_and_plays_both_runs() {
 }
 
 #[test]
-fn the_banner_goes_with_a_change_or_a_dismissal_and_leaves_its_room() {
+fn a_change_or_a_dismissal_hides_the_banner_but_keeps_its_space() {
     let hash = link(&drag_and_cut());
     let endings: [fn(&mut Lab); 3] = [
         |lab| _ = lab.act(Action::HealAll),
@@ -224,7 +224,7 @@ fn the_banner_goes_with_a_change_or_a_dismissal_and_leaves_its_room() {
 }
 
 #[test]
-fn a_reload_the_back_button_and_a_damaged_link_tell_nothing() {
+fn a_reload_the_back_button_and_a_damaged_link_show_no_banner() {
     let mut sender = drag_and_cut();
     let (hash, id) = (link(&sender), sender.workspace.run_id());
     let stored_runs = StoredRuns { runs: String::new(), number: Some(7), unused: 100 };
@@ -242,7 +242,7 @@ fn a_reload_the_back_button_and_a_damaged_link_tell_nothing() {
 }
 
 #[test]
-fn a_link_that_locks_the_time_is_told_but_not_rewound() {
+fn a_link_that_locks_the_time_has_a_banner_but_cannot_be_rewound() {
     let sender = drag_and_cut();
     let code = sender.run(Side::A).session.link_with(Locks::from_iter([Lock::Time])).expect("it is short");
     let mut lab = open(&Route::Run(code).print());

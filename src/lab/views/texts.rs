@@ -58,7 +58,7 @@ texts! {
     drawn(from, to, lanes, messages) = "{from} to {to}: {lanes} and {messages}.";
     first_lanes(shown, all) = "Only {shown} of the {all} lanes are shown. Hide some to see others, or follow an operation.";
     window_is_full(time) = "There are too many messages to draw the time after {time}. Zoom in to see it.";
-    NO_ARROWS = "There are no messages to draw in this time span. Zoom out, or see what is hidden under “Show”.";
+    NO_ARROWS = "There are no messages to draw in this time span. Zoom out, or check the filters under “Show”.";
     lost_at(time) = "The message was lost at {time}.";
     edited(choice, message) = "{choice}: {message}.";
     violation_of(guarantee) = "The violation: {guarantee}";

@@ -23,7 +23,7 @@ pub struct Branch {
     pub name: String,
     /// The branch that it was forked from, and when.
     pub from: Option<(usize, Time)>,
-    /// Its state when it was last open. The undo history's copies of the branches share it.
+    /// Its state when it was last open. It is shared with the undo history's copies of the branches.
     pub kept: Rc<SavedSession>,
 }
 

@@ -102,7 +102,7 @@ impl Clock {
     }
 }
 
-/// The index in [`SPEEDS`] for so many virtual seconds per second.
+/// The index of the entry of [`SPEEDS`] that is nearest to a speed in virtual seconds per second.
 pub(super) fn nearest_speed(speed: f64) -> usize {
     let wanted = speed * 1e9;
     let error = |index: &usize| (libm::log(SPEEDS[*index].0 as f64 / wanted).abs() * 1e6) as u64;

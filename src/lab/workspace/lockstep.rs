@@ -27,7 +27,7 @@ impl Workspace {
         self.synchronize(Side::A);
     }
 
-    /// Like [`Self::compare_with`], for a run that has a past.
+    /// Like [`Self::compare_with`], for a run that has already been played.
     pub(super) fn reopen_b(&mut self, b: Run) {
         self.compare_with(b);
         self.invalidate(Side::B);

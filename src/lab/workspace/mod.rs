@@ -275,7 +275,7 @@ impl Workspace {
         true
     }
 
-    /// `is_back`: the user is returning to this run, and so expects to leave the other one.
+    /// Replaces the open run. If the user is returning to this run (`is_back`), no notice reports the replacement.
     fn open_run(&mut self, run: Run, is_back: bool) {
         let is_removal = !is_back && self.page.has_tools() && self.has_work();
         self.archive_run();

@@ -1,7 +1,7 @@
 //! Moves a node or a client to a site that the scenario doesn't have yet.
 //!
-//! A run has a fixed set of sites, so the new one has been there, empty and hidden, since the start. The replay that this takes
-//! gives the same past.
+//! A run has a fixed set of sites, so the new site is added at the start, empty and hidden. That requires a replay, which
+//! produces the same events up to the playhead.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Lock, Site, Step, StepAction};
@@ -15,7 +15,7 @@ use crate::run::Run;
 use crate::run::side::Side;
 
 impl Workspace {
-    /// Like a gesture, it goes to both runs of a comparison. Returns false if it was refused.
+    /// Like a gesture, the move applies to both runs of a comparison. Returns false if it was refused.
     pub(crate) fn relocate_to_new_site(&mut self, side: Side, endpoint: Endpoint, site: &Site) -> bool {
         let (scenario, step) = with_move(&self.runs[side], endpoint, site);
         if self.page.route.is_chapter()

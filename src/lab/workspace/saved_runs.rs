@@ -89,7 +89,7 @@ pub struct SavedRun {
     pub kept: SavedSession,
     pub branches: Branches,
     pub compared: Option<SavedPair>,
-    /// It isn't stored, so after a reload only the sessions' changes can be undone.
+    /// The undo history isn't stored, so after a reload only the sessions' changes can be undone.
     pub history: RunHistory,
     /// The guided scene that it belongs to, and the user's progress in it.
     pub progress: SceneProgress,

@@ -16,11 +16,11 @@ use crate::widgets::prelude::*;
 /// How long a button keeps its place after a click, so that a second click can't hit its neighbour.
 const HOLD_MS: u32 = 1_000;
 
-/// In a comparison there is one sentence for each run. The buttons that stay longest are last, so that the others don't move
-/// them.
+/// In a comparison there is one sentence for each run. The buttons that stay longest come last, so that they don't move
+/// when another button appears or disappears.
 #[component]
 pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
-    // Whether Heal was there at the last click, and the button that restarts replicas.
+    // The buttons at the time of the last click: whether Heal was shown, and the button that restarts replicas.
     let held = use_state(|| (false, None::<Html>));
     let lab = &mut *handle.write();
     let side = lab.shown_side();

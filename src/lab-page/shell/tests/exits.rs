@@ -17,7 +17,7 @@ fn link() -> String {
     fresh().run(Side::A).session.link().expect("it is short")
 }
 
-/// The text of a control. A mere icon has none.
+/// The text of a control. An icon button has no text.
 fn label<'a>(html: &'a str, control: &str) -> Option<&'a str> {
     let (_, rest) = html.split_once(&format!(r#"data-control="{control}""#))?;
     rest.split_once('>')?.1.split('<').next()

@@ -1,5 +1,5 @@
-//! Makes keys only browse a `<select>`: Enter chooses, and Escape or leaving it cancels. A mouse or a finger chooses
-//! immediately. The listeners are on the window, so they cover every `<select>`, except in a form, which has a submit button.
+//! Lets the keyboard browse a `<select>` without choosing: Enter chooses, and Escape or a loss of focus cancels. A click or a tap
+//! chooses immediately. The listeners are on the window, so they cover every `<select>`, except in a form, which has a submit button.
 //!
 //! Browsers fire `change` too early in two ways, and both are held back:
 //!
@@ -23,7 +23,7 @@ use crate::widgets::texts;
 
 /// If no event says how a list was closed, its choice takes effect after this long. By then a held Escape key has repeated.
 const CLOSING_MS: u32 = 700;
-/// On the root element while a list is being browsed. The style sheet shows its value as a hint.
+/// The root element has this attribute while a list is being browsed. The style sheet shows its value as a hint.
 const BROWSING: &str = "data-browsing";
 
 #[derive(Clone)]

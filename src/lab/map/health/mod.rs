@@ -35,7 +35,7 @@ pub(crate) struct Health {
     clients: Vec<Option<Trouble>>,
     /// The time and the length of the trace at the last update.
     updated: Option<(Time, usize)>,
-    /// Whether the run was exact then.
+    /// The value of `Run::is_exact` at the last update.
     is_exact: bool,
 }
 

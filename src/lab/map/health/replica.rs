@@ -102,7 +102,7 @@ impl ReplicaState {
 /// while the run plays.
 #[derive(Default)]
 pub(super) struct Divergence {
-    /// The writes are looked for again when one of these changes.
+    /// The search is repeated when one of these numbers changes.
     inputs: [u64; 5],
     /// Sorted.
     writes: Vec<OpId>,

@@ -32,7 +32,7 @@ pub(crate) struct Drag {
     pub(crate) origin: Position,
     /// Its site and that site's original position, if the site moves too.
     pub(crate) site: Option<(SiteId, Coordinates)>,
-    /// The site that it has left, once it was dropped at another one.
+    /// The endpoint's previous site, if it was dropped at another site.
     pub(crate) left: Option<SiteId>,
     /// The position that was last applied to the run.
     pub(crate) committed: Position,

@@ -12,8 +12,8 @@ const APART: f64 = 4.0;
 const EDGE: f64 = 4.0;
 /// The preferred gap between two cards: enough cable to tap with a finger.
 const CABLE: f64 = 44.0;
-/// A gap that is still better than moving a card far from its place. The cable is longer, because a card is narrower than
-/// the row of its clients.
+/// A smaller gap, which is used before a card is moved far from its place. The visible cable is longer than the gap, because
+/// a card is narrower than the row of its clients.
 const SHORT_CABLE: f64 = 24.0;
 /// The lower right corner of the lab's map, which has “Change the load” and the button that zooms to fit.
 pub(crate) const CONTROLS: Size = Size { width: 165.0, height: 32.0 };

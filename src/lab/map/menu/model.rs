@@ -13,7 +13,7 @@ pub struct Item {
     pub text: String,
     pub hint: String,
     pub command: Command,
-    /// Whether the map's menu hides it until the user clicks “More”.
+    /// Whether the map's menu hides this item until the user clicks “More”.
     pub is_under_more: bool,
 }
 

@@ -21,7 +21,7 @@ impl Map<'_> {
 }
 
 /// The upper left corner of a menu: the free place on the map that is nearest to its subject. If there is none, the menu
-/// goes to `beside`, the x coordinate of some room outside the map. Without such room, it covers as little as it can.
+/// goes to `beside`, the x coordinate of free space outside the map. Without that space, the menu covers as little as it can.
 pub fn place(menu: Size, subject: Rect, cluster: &[Rect], map: Size, beside: Option<f64>) -> Point {
     let (right, bottom) =
         ((map.width - menu.width - EDGE).max(EDGE), (map.height - menu.height - EDGE).max(EDGE));

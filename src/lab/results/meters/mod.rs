@@ -201,12 +201,12 @@ impl Meters {
         self.is_by_client = Some(is_by_client);
     }
 
-    /// Whether the rows are by client, if the user has chosen.
+    /// Whether the meters have a row for each client. `None` until the user chooses.
     pub(crate) fn chosen_rows(&self) -> Option<bool> {
         self.is_by_client
     }
 
-    /// Whether the latency meter shows writes, if the user has switched it.
+    /// Whether the latency meter shows writes. `None` unless the user has switched it.
     pub(crate) fn chosen_latency(&self) -> Option<bool> {
         let meters = &self.runs[Side::A];
         meters.is_swapped.then_some(meters.shows_writes)

@@ -151,7 +151,7 @@ impl Run {
 
     /// The script's own words, such as `made London primary by force`, with the names that the map shows.
     fn as_in_script(&self, step: &Step) -> Fault {
-        // A node that changes its site can't go by that site's name.
+        // A node that changes its site can't be called by that site's name.
         let is_relocation = matches!(step.action, StepAction::Do(Action::Relocate(..)));
         let names = if is_relocation { self.names.clone() } else { self.map_names() };
         let text = describe::step(&names, self.session.about(), &step.action, Phrasing::Past);

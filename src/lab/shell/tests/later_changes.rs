@@ -27,7 +27,7 @@ fn rewind(lab: &mut Lab) {
     does(lab, &|lab| lab.scrub(Time::ZERO + Span::from_s(2)));
 }
 
-/// At 2 s, with these actions at 4 s, 6 s and so on.
+/// A lab whose playhead is at 2 s, with these actions at 4 s, 6 s and so on.
 fn in_the_past(later: &[Action]) -> Lab {
     let mut lab = running(world("raft", &[]));
     for action in later {
@@ -91,7 +91,7 @@ fn the_workload_stays_and_a_long_list_is_counted() {
 }
 
 #[test]
-fn planned_faults_dont_make_the_present_the_past() {
+fn faults_that_were_never_played_cause_no_notice() {
     let mut scenario = world("raft", &[]);
     let action = StepAction::Do(Action::Crash(NodeId(0)));
     scenario.script.push(Step { at: Time::ZERO + Span::from_s(9), action });

@@ -78,7 +78,7 @@ fn example(id: &str) -> Tab {
     tab
 }
 
-/// Plays for so many seconds, and then pauses after each of a few short stretches.
+/// Plays for this many seconds, and then pauses after each of a few short stretches.
 fn play_and_compare(lab: &mut Lab, seconds: u32) {
     lab.workspace.clock.play_at(1.0);
     play(lab, seconds * 1_000);

@@ -150,7 +150,7 @@ fn a_node_moves_to_another_site_and_shares_its_fate() {
     let city = crate::run::projection::project(
         netsplit_scenario::model::cities::City::find("Delhi").expect("known").place,
     );
-    // Like a site that is dragged, it takes its cuts along to a place where there is no site yet.
+    // A node that moves to an empty site keeps its cut links, as a dragged site does.
     assert_eq!(carry(n(2), &|lab| lab.maps[Side::A].view().point(city)), (Some(SiteId(3)), true));
     assert_eq!(lab.run(Side::A).names.sites[3], "Delhi");
 }

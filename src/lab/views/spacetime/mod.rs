@@ -32,7 +32,7 @@ pub const MARGIN: f64 = 8.0;
 const WINDOW_IN_DELAYS: f64 = 12.0;
 /// Where the playhead is after the window has turned a page, in tenths of the width.
 const KEPT_TENTHS: u64 = 3;
-/// How often a window that opens without messages may double its length.
+/// How many times a window that opens without messages may double its length.
 const MOST_DOUBLINGS: usize = 5;
 
 #[derive(Clone, Default)]
@@ -62,7 +62,7 @@ impl SpaceTime {
         Some((self.recorder.as_ref()?.recording(), &self.view))
     }
 
-    /// The diagram appears on the screen.
+    /// Call it when the diagram appears on the screen.
     pub fn open(&mut self) {
         self.has_opened = false;
     }

@@ -27,7 +27,7 @@ impl Direction {
 #[derive(Default)]
 pub(in crate::workspace) struct History {
     pub(in crate::workspace) runs: RunHistory,
-    /// By [`Direction`], each with the number of its action, the latest last.
+    /// A stack of edits for each [`Direction`]. Each edit has the number of its action.
     pub(super) edits: [Vec<(u64, Edit)>; 2],
     /// The number of the action in progress. It is 0 while the page opens its first address.
     pub(super) action: u64,
@@ -39,7 +39,7 @@ pub(in crate::workspace) struct History {
     pub(super) counted: [u64; 2],
 }
 
-/// By [`Direction`], the latest last.
+/// A stack of steps for each [`Direction`].
 #[derive(Clone, Default)]
 pub struct RunHistory(pub(super) [Vec<RunStep>; 2]);
 
@@ -112,7 +112,7 @@ impl RunHistory {
         self.0.iter().all(Vec::is_empty)
     }
 
-    /// How many changes of each session the steps revert, since the runs were last replaced. Only these outlast a reload.
+    /// How many changes of each session the steps revert, since the runs were last replaced. Only these steps survive a reload.
     pub(in crate::workspace) fn session_counts(&self, direction: Direction) -> Vec<[u64; 2]> {
         let mut all = Vec::new();
         for step in &self.0[direction as usize] {

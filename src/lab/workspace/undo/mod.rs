@@ -77,7 +77,7 @@ impl Workspace {
         self.history.runs = RunHistory::default();
     }
 
-    /// Makes a step of the sessions' changes since the last count.
+    /// Records the sessions' changes since the last count as one step.
     pub(super) fn count_changes(&mut self) {
         let before = self.history.counted;
         self.restart_count();
@@ -87,7 +87,7 @@ impl Workspace {
         }
     }
 
-    /// Call it after a side has got a different session.
+    /// Call it after a side's session has been replaced.
     pub(super) fn restart_count(&mut self) {
         let b = self.runs.both().map_or(0, |[_, b]| b.session.change_count());
         self.history.counted = [self.runs[Side::A].session.change_count(), b];
@@ -102,7 +102,7 @@ impl Workspace {
 
     fn next_in_runs(&self, direction: Direction) -> Option<u64> {
         let Some(step) = self.history.runs.0[direction as usize].last() else {
-            // A session has older changes than the history does after a reload, for example.
+            // A session may have changes that the history doesn't list, for example after a reload.
             let session = &self.runs[Side::A].session;
             let has_more = if direction == Direction::Undo { session.can_undo() } else { session.can_redo() };
             return (has_more && !self.runs.is_comparing()).then_some(0);
@@ -176,7 +176,7 @@ impl Workspace {
         self.synchronize(Side::A);
     }
 
-    /// Returns how many changes it found, because a session forgets its oldest ones if they are large.
+    /// Returns how many changes it applied. That may be fewer than `counts`, because a session forgets old changes if they are large.
     fn step_sessions(&mut self, direction: Direction, counts: [u64; 2]) -> [u64; 2] {
         let step: fn(&mut Session) -> bool =
             if direction == Direction::Undo { Session::undo } else { Session::redo };

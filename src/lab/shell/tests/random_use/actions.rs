@@ -39,7 +39,7 @@ pub(super) const RELOAD: &str = "reload";
 
 pub(super) type Act = fn(&mut Tab, &mut Random) -> String;
 
-/// Each with its name, and how often it is chosen.
+/// The ordinary actions, each with its name and its relative frequency.
 pub(super) const CHANGES: &[(&str, u64, Act)] = &[
     ("play", 12, play_some_frames),
     ("scrub", 5, scrub),
@@ -61,7 +61,7 @@ pub(super) const CHANGES: &[(&str, u64, Act)] = &[
     (RELOAD, 1, reload),
 ];
 
-/// The same for the actions that may remove some of the user's work.
+/// The actions that may remove some of the user's work, in the same form.
 pub(super) const REMOVALS: &[(&str, u64, Act)] = &[
     ("example", 1, open_example),
     ("reset", 2, reset_run),
@@ -83,7 +83,7 @@ fn pick<T: Clone>(random: &mut Random, all: &[T]) -> T {
     all[random.below(all.len() as u64) as usize].clone()
 }
 
-/// At any speed and frame rate, and now and then on a computer that can't keep up.
+/// Plays at a random speed and frame rate, sometimes on a computer that can't keep up.
 fn play_some_frames(tab: &mut Tab, random: &mut Random) -> String {
     let (count, frame_ms) = (1 + random.below(12), pick(random, &[7.0, 16.7, 100.0]));
     let (played_ms, keeps_up) = (pick(random, &[20.0, 300.0, 1_000.0, 2_500.0]), random.chance(0.8));
