@@ -1,0 +1,12 @@
+//! Tests of returning to earlier work: the Back button, reloads, links, undo, and going back in time.
+
+use super::*;
+
+mod back_button;
+mod later_changes;
+mod linked_view;
+mod random_use;
+mod same_picture;
+mod tab;
+mod undo;
+mod unfinished_work;
