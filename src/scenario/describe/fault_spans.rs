@@ -109,7 +109,7 @@ pub(crate) fn step_markers(
     marks
 }
 
-/// A drag in a playing run takes effect several times. A script doesn't say where it ends, so a pause this long ends it.
+/// A drag in a playing run records several steps. A script doesn't mark the end of a drag, so a pause this long ends it.
 const DRAG_PAUSE: Span = Span::from_s(3);
 
 /// Whether two consecutive steps are moves of one drag.
@@ -198,7 +198,7 @@ impl<'a> CutTracker<'a> {
 }
 
 /// Brings the cuts among these endpoints up to date with an action: see [`Scenario::expand_sites`].
-pub fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
+fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
     let StepAction::Do(action) = action else { return };
     let pair = |a: &Endpoint, b: &Endpoint| (*a.min(b), *a.max(b));
     match action {

@@ -43,7 +43,7 @@ impl Scenario {
     /// Like [`Scenario::resize_nodes`], but each new node goes to the site with the fewest.
     pub fn spread_nodes(&mut self, count: usize) {
         for _ in self.nodes.len()..count {
-            // A site that a step starts must stay empty until then.
+            // An empty site that a later step moves something to must stay empty until that step.
             let exists = |site: &SiteId| !self.members(*site).is_empty() || !self.is_destination(*site);
             if let Some(site) = self.site_ids().filter(exists).min_by_key(|site| self.nodes_at(*site).count())
             {

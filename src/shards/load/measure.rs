@@ -103,7 +103,7 @@ struct Work {
 }
 
 impl Work {
-    /// Of the node's capacity, in whole percent.
+    /// The fraction of the node's capacity that this work used, rounded to a whole percent.
     fn fraction(&self, window: Window, workers: f64) -> f64 {
         let length = window.to.since(window.from).0.max(1) as f64;
         libm::round(100.0 * (self.done_ns as f64 / length / workers).min(1.0)) / 100.0

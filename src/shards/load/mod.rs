@@ -176,8 +176,8 @@ impl Load {
     }
 }
 
-/// The first measurement in a period, without its start, at which a node is busy. Unlike [`Load::update`], it skips none of the
-/// measurements between two frames. A window that is shorter than `shortest` doesn't count.
+/// The time of the first measurement after a period's start at which a node is busy. Unlike [`Load::update`], it skips no
+/// measurement between two frames. A window that is shorter than `shortest` doesn't count.
 pub fn first_busy(session: &Session, period: Window, length: Span, shortest: Span) -> Option<Time> {
     let (interval, nodes) = (interval(length), &session.setup().nodes);
     let slows_disk = |step: &Step| matches!(step.action, StepAction::Do(Action::SlowDisk(..)));
