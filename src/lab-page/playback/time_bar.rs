@@ -97,7 +97,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     { for lab.shown_run().bands().iter().map(band) }
                     { for lab.shown_run().note_markers().iter().map(|note| stroke("note", note.at, "11", Some(&note.text))) }
                     { for lab.shown_run().session.scenario().bookmarks.iter().map(|mark| stroke("bookmark", mark.at, "0", Some(&mark.caption))) }
-                    { for marks.iter().map(|mark| stroke(mark_class, mark.at, "0", None)) }
+                    { for marks.iter().map(|mark| stroke(mark_class, mark.to, "0", None)) }
                 </svg>
                 <input type="range" data-control="time" ref={props.moving.scrub.clone()} min="0" step="any" disabled={locked} title={reason.unwrap_or(texts::TIME_HINT)}
                     aria-label={texts::TIME_OF_THE_RUN} oninput={scrubbed} />

@@ -35,7 +35,7 @@ pub fn past(run: &Run, from: Time, to: Time) -> Plot {
             Band { from: band.from.as_ms(), to: band.to.min(now).as_ms(), ink, name, text: band.text }
         })
         .collect();
-    let marks = run.marks().into_iter().map(|mark| mark.at);
+    let marks = run.marks().into_iter().map(|mark| mark.to);
     let past: Vec<f64> = marks.filter(|at| *at > from && *at <= now).map(Time::as_ms).collect();
     plot.changes = if past.len() > CHANGES { Vec::new() } else { past };
     plot

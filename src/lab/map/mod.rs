@@ -52,6 +52,8 @@ pub struct MapState {
     moving: Option<(Endpoint, Position)>,
     /// Whether its whole site moves with it.
     carries_site: bool,
+    /// Whether this drag has added a step to the script yet.
+    has_recorded_move: bool,
     /// Whether the keyboard moves it.
     grabbed: bool,
     /// Where Tab enters the group of endpoints, and the group of links.
@@ -95,6 +97,7 @@ impl MapState {
             hold: Gesture::Nothing,
             moving: None,
             carries_site: false,
+            has_recorded_move: false,
             grabbed: false,
             endpoint_stop: None,
             link_stop: None,

@@ -185,7 +185,7 @@ pub enum Trend {
 /// The metrics of the whole run, beside those since its last change.
 pub fn changed(run: &Run) -> Vec<MetricRow> {
     let (now, metrics) = (run.session.now(), run.session.cached_metrics());
-    let changed = run.marks().iter().map(|mark| mark.at).rfind(|at| *at <= now).unwrap_or(Time::ZERO);
+    let changed = run.marks().iter().map(|mark| mark.to).rfind(|at| *at <= now).unwrap_or(Time::ZERO);
     // A window excludes its end, but what happens now counts.
     metric_rows(metrics.list(), &metrics.window(changed, Time(now.0.saturating_add(1))))
 }

@@ -1,7 +1,6 @@
 //! Groups the steps of a script into the changes that a person made, and describes them. One gesture can record many steps.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::describe::fault_spans::is_one_drag;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, SiteId};
@@ -15,6 +14,8 @@ use crate::units;
 
 /// Changes of the load that are closer together than this count as one, such as those of the arrow keys.
 const LOAD_PAUSE: Span = Span::from_s(1);
+/// Moves of the same thing that are at least this far apart are separate changes.
+const DRAG_PAUSE: Span = Span::from_s(3);
 
 /// One gesture, or one scripted fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,24 +26,49 @@ pub struct Change {
     pub to: Time,
     /// The index of its last step in the script.
     pub step: usize,
-    /// How many steps it recorded.
-    pub steps: usize,
+    /// The index of its first step.
+    pub first_step: usize,
 }
 
 impl Run {
     /// The changes of the whole script, in order, including those after the playhead.
     pub fn changes(&self) -> Vec<Change> {
+        self.changes_until(Time::MAX)
+    }
+
+    /// The changes up to a moment. A drag that is in progress then ends with the move that it has reached.
+    pub(crate) fn changes_until(&self, until: Time) -> Vec<Change> {
+        let (played, mut changes) = (self.session.played_scenario(), self.grouped_steps(until));
+        changes.retain(|change| self.is_gesture(&played.script[change.step]));
+        changes
+    }
+
+    /// Like [`Self::changes_until`], with an entry of its own for each request and each skipped step.
+    pub(crate) fn grouped_steps(&self, until: Time) -> Vec<Change> {
         let played = self.session.played_scenario();
-        let mut changes: Vec<Change> = Vec::new();
-        for (index, step) in played.script.iter().enumerate().filter(|(_, step)| self.is_gesture(step)) {
-            match changes.last_mut() {
+        let (mut groups, mut last_gesture) = (Vec::<Change>::new(), None::<usize>);
+        for (index, step) in played.script.iter().enumerate().take_while(|(_, step)| step.at <= until) {
+            match last_gesture.map(|last| &mut groups[last]) {
                 Some(last) if is_one_gesture(&played, last.step, step) => {
-                    *last = Change { to: step.at, step: index, steps: last.steps + 1, ..*last };
+                    (last.to, last.step) = (step.at, index)
                 }
-                _ => changes.push(Change { from: step.at, to: step.at, step: index, steps: 1 }),
+                _ => {
+                    if self.is_gesture(step) {
+                        last_gesture = Some(groups.len());
+                    }
+                    groups.push(Change { from: step.at, to: step.at, step: index, first_step: index });
+                }
             }
         }
-        changes
+        groups
+    }
+
+    /// The last move of the drag that this move would become part of, if it were made at the playhead.
+    pub(crate) fn move_continued_by(&self, action: &Action) -> Option<Action> {
+        let now = self.session.now();
+        let last = &self.session.scenario().script[self.changes_until(now).last()?.step];
+        let StepAction::Do(before) = &last.action else { return None };
+        is_close_move(before, action, now.since(last.at)).then(|| before.clone())
     }
 
     /// Scripted requests are the workload. In the ticket shops, they are what the user did.
@@ -69,18 +95,15 @@ impl Run {
                 names.nodes[node.id.index()] = names.place(&placed, node.id.into()).to_owned();
             }
         }
-        self.describe_gesture(&placed, &names, step, change.steps > 1)
+        self.describe_gesture(&placed, &names, step, change.first_step != change.step)
             .unwrap_or_else(|| describe::step(&names, self.session.about(), &step.action, Phrasing::Past))
     }
 
     /// The map renames a site that is moved to another city.
     fn names_before(&self, change: Change) -> Names {
         let mut names = self.session.names().clone();
-        let mut gestures = self.session.scenario().script[..=change.step].iter().rev();
-        // Skips the change's own steps, so that a drag is named after where it began.
-        gestures.by_ref().filter(|step| self.is_gesture(step)).take(change.steps).for_each(drop);
         let mut renamed = Vec::new();
-        for step in gestures {
+        for step in self.session.scenario().script[..change.first_step].iter().rev() {
             if let StepAction::Do(Action::Site(site, SiteAction::Move(to))) = step.action
                 && !renamed.contains(&site)
             {
@@ -157,8 +180,22 @@ fn is_one_gesture(scenario: &Scenario, earlier: usize, step: &Step) -> bool {
         | (&StepAction::SetLink { between: [a, b], .. }, &StepAction::SetLink { between: [c, d], .. }) => {
             is_one_cable([a, b], [c, d])
         }
-        _ => is_one_drag(before, step),
+        // A repeated move marks the start of another drag: see `Workspace::record_move`.
+        (StepAction::Do(first), StepAction::Do(second)) => {
+            first != second && is_close_move(first, second, step.at.since(before.at))
+        }
+        _ => false,
     }
+}
+
+/// Whether two actions move the same thing, with a pause between them that fits in one drag.
+fn is_close_move(first: &Action, second: &Action, pause: Span) -> bool {
+    pause < DRAG_PAUSE
+        && match (first, second) {
+            (Action::Move(a, _), Action::Move(b, _)) => a == b,
+            (Action::Site(a, SiteAction::Move(_)), Action::Site(b, SiteAction::Move(_))) => a == b,
+            _ => false,
+        }
 }
 
 /// The sites of two endpoints, in order. `None` unless they differ.

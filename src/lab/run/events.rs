@@ -2,14 +2,21 @@
 
 use netsplit_scenario::Session;
 use netsplit_scenario::claims::measure::is_visible_to;
-use netsplit_scenario::describe::fault_spans::{FaultSpan, StepMarker, fault_spans};
+use netsplit_scenario::describe::fault_spans::{FaultSpan, fault_spans};
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::ids::EventId;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
+use super::changes::Change;
 use super::{Run, markers, texts};
 use crate::describe;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NoteMarker {
+    pub at: Time,
+    pub text: String,
+}
 
 impl Run {
     pub fn describe_event(&self, id: EventId) -> String {
@@ -21,23 +28,32 @@ impl Run {
         self.viewpoint.is_none_or(|viewpoint| is_visible_to(event, viewpoint))
     }
 
-    pub fn marks(&self) -> Vec<StepMarker> {
-        self.of_script(Session::marks)
+    /// The time bar's marks. Empty from the viewpoint of a node.
+    pub fn marks(&self) -> Vec<Change> {
+        if self.viewpoint.is_some() { Vec::new() } else { self.grouped_steps(Time::MAX) }
     }
 
-    pub fn bands(&self) -> Vec<FaultSpan> {
-        self.of_script(|session| fault_spans(&session.played_scenario()))
+    pub fn describe_mark(&self, mark: Change) -> String {
+        let is_gesture = self.is_gesture(&self.session.scenario().script[mark.step]);
+        // Only a step's own description says that it changed nothing.
+        let is_no_op =
+            mark.first_step == mark.step && self.session.no_op_steps().any(|step| step == mark.step);
+        if is_gesture && !is_no_op {
+            self.describe_change(mark)
+        } else {
+            self.session.describe_step(mark.step)
+        }
     }
 
     /// Empty from the viewpoint of a node.
-    fn of_script<T>(&self, read: fn(&Session) -> Vec<T>) -> Vec<T> {
-        if self.viewpoint.is_some() { Vec::new() } else { read(&self.session) }
+    pub fn bands(&self) -> Vec<FaultSpan> {
+        if self.viewpoint.is_some() { Vec::new() } else { fault_spans(&self.session.played_scenario()) }
     }
 
-    pub fn note_markers(&self) -> Vec<StepMarker> {
+    pub fn note_markers(&self) -> Vec<NoteMarker> {
         let cluster = self.session.cluster();
         let latest = self.markers.latest(cluster.trace()).filter(|(_, event)| self.is_visible(event));
-        let mark = |(id, event): (EventId, &Event)| StepMarker {
+        let mark = |(id, event): (EventId, &Event)| NoteMarker {
             at: event.at,
             text: match event.kind {
                 // The message isn't described, because finding its send event for every marker would be too slow.

@@ -9,6 +9,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 
+use super::changes::Change;
 use super::sharding_code::SHARDING;
 use super::{Run, texts};
 use crate::units;
@@ -105,22 +106,13 @@ impl Run {
         paces
     }
 
-    /// Such as `Load 400 to 800`. Steps in quick succession, such as those of the arrow keys, share one flag.
-    pub(crate) fn load_flag(&self, step: &Step) -> Option<String> {
-        if !sets_rate(step) {
+    /// Such as `Load 400 to 800`.
+    pub(crate) fn load_flag(&self, change: Change) -> Option<String> {
+        if !sets_rate(&self.session.scenario().script[change.step]) {
             return None;
         }
-        let (gap, now) = (Span(self.axis_span.unwrap_or_default().0 / 10), self.session.now());
-        let steps = self.session.scenario().script.iter().filter(|other| sets_rate(other) && other.at <= now);
-        let (mut first, mut last) = (step.at, step.at);
-        for Step { at, .. } in steps.clone().rev() {
-            first = if *at < first && first.since(*at) < gap { *at } else { first };
-        }
-        for Step { at, .. } in steps {
-            last = if *at > last && at.since(last) < gap { *at } else { last };
-        }
-        let to = units::grouped(total_rate(&self.paces_before(last + Span(1)))?);
-        Some(match total_rate(&self.paces_before(first)) {
+        let to = units::grouped(total_rate(&self.paces_before(change.to + Span(1)))?);
+        Some(match total_rate(&self.paces_before(change.from)) {
             Some(from) => texts::load_from_to(units::grouped(from), to),
             None => texts::load_to(to),
         })

@@ -21,7 +21,8 @@ pub fn move_to(workspace: &mut Workspace, side: Side, target: Target, place: &st
         (Target::Endpoint(endpoint), Some(site), _) => to_site(workspace, side, endpoint, site),
         (Target::Endpoint(endpoint), None, Some(city)) => to_place(workspace, side, endpoint, city.place),
         (Target::Site(site), _, Some(city)) => {
-            workspace.act(side, Action::Site(site, SiteAction::Move(city.place)));
+            workspace.begin_undo_group();
+            workspace.record_move(side, Action::Site(site, SiteAction::Move(city.place)), true);
         }
         _ => {}
     }

@@ -24,7 +24,7 @@ pub(super) fn changes(runs: &Runs, until: Time) -> Vec<Told> {
         let run = &runs[side];
         let tell =
             |change: Change| Told { from: change.from, to: change.to, text: run.describe_change(change) };
-        run.changes().into_iter().take_while(|change| change.from <= until).map(tell).collect()
+        run.changes_until(until).into_iter().map(tell).collect()
     };
     let mut all = of_side(Side::A);
     if !runs.is_comparing() {

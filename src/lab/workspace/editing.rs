@@ -67,6 +67,19 @@ impl Workspace {
         is_done
     }
 
+    /// Records a move as part of the current undo group. `is_first` is true for the first move of a gesture.
+    ///
+    /// A drag in a playing run records many moves, and a link doesn't say where the drag ends. So a gesture that closely
+    /// follows a move of the same thing first repeats that move, which has no effect and which no drag does otherwise.
+    pub(crate) fn record_move(&mut self, side: Side, action: Action, is_first: bool) -> bool {
+        let is_allowed = match self.runs[side].move_continued_by(&action) {
+            Some(last) if is_first && last != action => self.act_in_group(side, Reach::BothRuns, last),
+            Some(last) if !is_first && last == action => return true,
+            _ => true,
+        };
+        is_allowed && self.act_in_group(side, Reach::BothRuns, action)
+    }
+
     /// A gesture shows its effect only as time passes, so it resumes a run that the user didn't pause on purpose.
     pub(crate) fn resume_after_gesture(&mut self) {
         self.clock.playing |= self.page.has_free_playback() && !self.clock.stays_paused;

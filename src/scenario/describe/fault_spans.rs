@@ -1,4 +1,4 @@
-//! Derives the time bar's content from a script: a marker for every step, and the time spans in which a fault was active.
+//! Derives from a script the time spans in which a fault was active.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Endpoint;
-use netsplit_sim::sites::{SiteAction, links_after_move};
+use netsplit_sim::sites::links_after_move;
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::texts;
@@ -79,59 +79,6 @@ pub struct FaultSpan {
     /// `None` for a fault of the whole network.
     pub endpoint: Option<Endpoint>,
     pub text: String,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StepMarker {
-    pub at: Time,
-    pub text: String,
-}
-
-/// `describe` gets each step with its index. The steps of one gesture share a marker.
-pub(crate) fn step_markers(
-    script: &[Step],
-    describe: &dyn Fn(usize, &StepAction) -> String,
-) -> Vec<StepMarker> {
-    let mut marks: Vec<StepMarker> = Vec::new();
-    let mut before: Option<&Step> = None;
-    for (index, step) in script.iter().enumerate() {
-        let mark = StepMarker { at: step.at, text: describe(index, &step.action) };
-        let goes_on = |before: &Step| {
-            is_one_drag(before, step)
-                || step.at.since(before.at).0 < 1_000_000_000 && is_repeated(&before.action, &step.action)
-        };
-        match marks.last_mut() {
-            Some(last) if before.is_some_and(goes_on) => *last = mark,
-            _ => marks.push(mark),
-        }
-        before = Some(step);
-    }
-    marks
-}
-
-/// A drag in a playing run records several steps. A script doesn't mark the end of a drag, so a pause this long ends it.
-const DRAG_PAUSE: Span = Span::from_s(3);
-
-/// Whether two consecutive steps are moves of one drag.
-pub fn is_one_drag(before: &Step, after: &Step) -> bool {
-    let (StepAction::Do(first), StepAction::Do(second)) = (&before.action, &after.action) else {
-        return false;
-    };
-    after.at.since(before.at) < DRAG_PAUSE
-        && match (first, second) {
-            (Action::Move(a, _), Action::Move(b, _)) => a == b,
-            (Action::Site(a, SiteAction::Move(_)), Action::Site(b, SiteAction::Move(_))) => a == b,
-            _ => false,
-        }
-}
-
-/// Whether a step does the same as the one before it, or changes the same client's pace again.
-fn is_repeated(before: &StepAction, after: &StepAction) -> bool {
-    match (before, after) {
-        (StepAction::Do(Action::SetPace(a, _)), StepAction::Do(Action::SetPace(b, _))) => a == b,
-        // A role may stand for another node each time.
-        _ => before == after && after.roles().is_empty(),
-    }
 }
 
 /// Pass [`crate::Session::played_scenario`], so that the spans name real nodes wherever those are known.
@@ -294,7 +241,6 @@ fn open_or_close(
 mod tests {
     use crate::model::Step;
     use netsplit_sim::ids::NodeId;
-    use netsplit_sim::setup::Position;
 
     use super::*;
 
@@ -361,17 +307,6 @@ mod tests {
                 ("n2 Byzantine", 3, for_ever),
                 ("messages lost", 4, 6)
             ]
-        );
-    }
-
-    #[test]
-    fn the_moves_of_a_drag_are_one_mark() {
-        let at = |x_km| Position { x_km, y_km: 0 };
-        let moved = |x| StepAction::Do(Action::Move(NodeId(2).into(), at(x)));
-        let scenario = scripted(vec![(0, moved(1)), (250_000_000, moved(2)), (500_000_000, moved(3))]);
-        assert_eq!(
-            crate::Session::new(scenario).expect("valid").marks(),
-            [StepMarker { at: Time(500_000_000), text: "moved n3".to_owned() }]
         );
     }
 }

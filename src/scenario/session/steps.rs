@@ -5,7 +5,6 @@ use netsplit_sim::trace::EventKind;
 use super::Session;
 use crate::Problem;
 use crate::build::TimedAction;
-use crate::describe::fault_spans::{self, StepMarker};
 use crate::describe::{self, Phrasing};
 use crate::model::StepAction;
 
@@ -54,12 +53,5 @@ impl Session {
                 describe::step(&names, &self.about, &resolved.played(action), phrasing)
             }
         }
-    }
-
-    pub fn marks(&self) -> Vec<StepMarker> {
-        let no_ops: Vec<usize> = self.no_op_steps().collect();
-        let describe =
-            |step, action: &StepAction| self.describe_played(step, action, !no_ops.contains(&step));
-        fault_spans::step_markers(&self.runner.scenario.script, &describe)
     }
 }

@@ -158,7 +158,7 @@ fn script(lab: &Lab, handle: &Handle) -> Html {
             <summary>{ texts::changes_made(marks.len()) }</summary>
             <ol>
                 { for marks.into_iter().map(|mark| html! {
-                    <li>{ moment(mark.at, mark.text, &handle.to(To::A)) }</li>
+                    <li>{ moment(mark.to, lab.shown_run().describe_mark(mark), &handle.to(To::A)) }</li>
                 }) }
             </ol>
         </details>

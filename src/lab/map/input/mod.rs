@@ -17,7 +17,6 @@ use crate::page::effect::Effect;
 use crate::run::selection::{Selected, Target};
 use crate::workspace::Workspace;
 use crate::workspace::clock::Clock;
-use crate::workspace::editing::Reach;
 use state::{Drag, Gesture};
 
 impl MapState {
@@ -90,6 +89,7 @@ impl MapState {
         let run = &workspace.runs[self.side];
         let origin = run.place_of(endpoint);
         self.carries_site = site.is_some();
+        self.has_recorded_move = false;
         self.moving = Some((endpoint, origin));
         self.endpoint_stop = Some(endpoint);
         self.hold = Gesture::Endpoint(Drag {
@@ -115,7 +115,8 @@ impl MapState {
             }
             _ => self.read(workspace).move_action(endpoint, place),
         };
-        if action.is_some_and(|action| workspace.act_in_group(self.side, Reach::BothRuns, action)) {
+        if action.is_some_and(|action| workspace.record_move(self.side, action, !self.has_recorded_move)) {
+            self.has_recorded_move = true;
             self.hold =
                 Gesture::Endpoint(Drag { committed: place, committed_ms: workspace.clock.clock_ms, ..drag });
         }

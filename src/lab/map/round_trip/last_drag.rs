@@ -1,6 +1,5 @@
 //! Reads the latest drag from the script, so that a link or a replay shows the same comparison with the old position.
 
-use netsplit_scenario::describe::fault_spans::is_one_drag;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, EndpointKind};
@@ -20,21 +19,17 @@ const DROP_LASTS: Span = Span::from_s(8);
 /// `None` unless the last change before the playhead is a recent move.
 pub(super) fn last_drag(run: &Run) -> Option<Drag> {
     let (scenario, now) = (run.session.scenario(), run.session.now());
-    let past = scenario.script[..scenario.script.partition_point(|step| step.at <= now)].iter().rev();
-    let mut changes =
-        past.filter(|step| !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..))));
-    let last = changes.next().filter(|step| now.since(step.at) < DROP_LASTS)?;
+    let is_request =
+        |step: &Step| matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..)));
+    let change =
+        run.changes_until(now).into_iter().rfind(|change| !is_request(&scenario.script[change.step]))?;
+    let last = Some(&scenario.script[change.step]).filter(|step| now.since(step.at) < DROP_LASTS)?;
     if let Some(Target::Endpoint(endpoint)) = relocated(last) {
         let left =
             run.placed_before(last).site_of(endpoint).filter(|_| run.has(Target::Endpoint(endpoint)))?;
         return Some(Drag { left: Some(left), ..drag_from(endpoint, run.place_of(endpoint)) });
     }
-    let (target, mut first) = (moved(last)?, last);
-    let mut earlier = changes.skip_while(|step| {
-        let is_same_drag = is_one_drag(step, first);
-        first = if is_same_drag { *step } else { first };
-        is_same_drag
-    });
+    let (target, mut earlier) = (moved(last)?, scenario.script[..change.first_step].iter().rev());
     let before = earlier.find(|step| moved(step) == Some(target) || relocated(step) == Some(target));
     let before = before.map(|step| &step.action);
     let (endpoint, origin, site) = match target {

@@ -146,7 +146,7 @@ impl RunMeters {
     fn update(&mut self, run: &Run) {
         let session = &run.session;
 
-        let (windows, clients) = (Windows::of(session, run.axis_span), session.scenario().clients.len());
+        let (windows, clients) = (Windows::of(run, run.axis_span), session.scenario().clients.len());
         let History { operations, queries, .. } = session.cluster().history();
         let first = operations.partition_point(|operation| operation.invoked < windows.trailing.from);
         let single = operations[first..].iter().filter(|operation| operation.query.is_none());
@@ -239,7 +239,7 @@ impl Meters {
         let (a, of_writes, is_comparing) =
             (&runs[Side::A], self.runs[Side::A].shows_writes, runs.is_comparing());
         let (span, now) = (a.axis_span, a.session.now());
-        let (windows, axis) = (Windows::of(&a.session, span), timeline::axis(&a.session, span));
+        let (windows, axis) = (Windows::of(a, span), timeline::axis(&a.session, span));
         let mut flags = timeline::gesture_flags(a, axis);
         let (mut sources, mut headlines) = (Vec::new(), Vec::new());
         for &side in runs.sides() {
@@ -272,7 +272,7 @@ impl Meters {
         let before = match (&run.previous_protocol, windows.before) {
             _ if is_comparing => None,
             (Some(previous), _) => {
-                let window = Windows::until(&run.session, span, now.min(previous.until)).recent;
+                let window = Windows::until(run, span, now.min(previous.until)).recent;
                 Some(Reading::of(&previous.requests, clients, window))
             }
             (None, before) => {

@@ -29,13 +29,13 @@ const LABEL_HEIGHT: f64 = 22.0;
 
 /// The meter's window since the last change, and the one before that change. `None` while the meter is still measuring.
 pub(crate) fn settled_windows(run: &Run) -> Option<(Window, Option<Window>)> {
-    let windows = Windows::of(&run.session, run.axis_span);
+    let windows = Windows::of(run, run.axis_span);
     windows.is_settled.then(|| (shown(run, &windows), windows.before.map(steady)))
 }
 
 /// The rates that the meter shows now.
 pub(crate) fn current(run: &mut Run) -> Throughput {
-    let window = shown(run, &Windows::of(&run.session, run.axis_span));
+    let window = shown(run, &Windows::of(run, run.axis_span));
     Throughput::of(&run.session.requests(window), window, run.session.now())
 }
 

@@ -1,7 +1,6 @@
 //! The meters' time axis: its length, the windows that the numbers cover, and the flags for gestures, faults and elections.
 
 use netsplit_protocols::profile::Coordinator;
-use netsplit_scenario::describe::fault_spans::is_one_drag;
 use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::metrics::meters::Window;
@@ -16,6 +15,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::texts;
 use crate::run::Run;
+use crate::run::changes::Change;
 use crate::run::side::Side;
 use crate::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms};
 use crate::units;
@@ -71,31 +71,25 @@ pub(super) struct Windows {
 }
 
 impl Windows {
-    pub(super) fn of(session: &Session, span: Option<Span>) -> Self {
-        Self::until(session, span, session.now())
+    pub(super) fn of(run: &Run, span: Option<Span>) -> Self {
+        Self::until(run, span, run.session.now())
     }
 
-    pub(super) fn until(session: &Session, span: Option<Span>, now: Time) -> Self {
+    pub(super) fn until(run: &Run, span: Option<Span>, now: Time) -> Self {
         let Some(Span(span)) = span else {
             let whole = Window { from: Time::ZERO, to: now };
             return Self { recent: whole, trailing: whole, before: None, is_settled: true };
         };
         let up_to =
             |to: Time, since: Time| Window { from: since.max(Time(to.0.saturating_sub(span / 2))), to };
-        let script = &session.scenario().script;
-        let past = script[..script.partition_point(|step| step.at <= now)].iter().rev();
-        let mut changes = past.filter(|step| is_change(&step.action));
-        let mut later = changes.next();
-        let last = later.map_or(Time::ZERO, |step| step.at);
-        // Steps in quick succession, such as those of a drag, are one change.
-        let (mut first, mut earlier) = (last, Time::ZERO);
-        for step in changes {
-            if first.since(step.at).0 >= span / 10 && !later.is_some_and(|later| is_one_drag(step, later)) {
-                earlier = step.at;
-                break;
-            }
-            (first, later) = (step.at, Some(step));
+        let mut changes = cluster_changes(run, now);
+        let (mut first, last) =
+            changes.pop().map_or((Time::ZERO, Time::ZERO), |change| (change.from, change.to));
+        // The time between two changes in quick succession is too short to measure, so the earlier number is from before both.
+        while let Some(change) = changes.pop_if(|change| first.since(change.to).0 < span / 10) {
+            first = change.from;
         }
+        let earlier = changes.last().map_or(Time::ZERO, |change| change.to);
         Self {
             recent: up_to(now, last),
             trailing: up_to(now, earlier),
@@ -109,6 +103,13 @@ impl Windows {
 pub(crate) fn first_change(session: &Session) -> Option<Time> {
     let first = session.scenario().script.iter().find(|step| is_change(&step.action))?;
     (first.at <= session.now()).then_some(first.at)
+}
+
+/// The changes up to a moment that affect more than a single request or message.
+fn cluster_changes(run: &Run, until: Time) -> Vec<Change> {
+    let mut changes = run.grouped_steps(until);
+    changes.retain(|change| is_change(&run.session.scenario().script[change.step].action));
+    changes
 }
 
 /// False for a step that affects a single request or message.
@@ -146,22 +147,14 @@ fn flag(axis: Window, at: Time, title: String, is_election: bool) -> Flag {
 
 pub(super) fn gesture_flags(run: &Run, axis: Window) -> Vec<Flag> {
     let played = run.session.played_scenario();
-    let (script, now) = (&played.script, run.session.now());
-    let past = script[..script.partition_point(|step| step.at <= now)].iter().enumerate().rev();
     let mut flags: Vec<Flag> = Vec::new();
-    for (index, step) in past.take_while(|(_, step)| step.at >= axis.from) {
-        // A drag is many steps, and its flag is where it began.
-        if index > 0 && is_one_drag(&script[index - 1], step) {
-            continue;
-        }
-        let Some(title) =
-            run.fault_flag(step).or_else(|| is_change(&step.action).then(|| title(run, &played, index)))
-        else {
-            continue;
-        };
-        let new = flag(axis, step.at, title, false);
-        // Other gestures can be several steps too, such as a cut of all links between two sites.
-        flags.pop_if(|later| later.title == new.title && later.x - new.x < 10.0);
+    for change in
+        run.grouped_steps(run.session.now()).into_iter().rev().take_while(|change| change.from >= axis.from)
+    {
+        let Some(title) = title(run, &played, change) else { continue };
+        let new = flag(axis, change.from, title, false);
+        // Two equal flags in the same place would only repeat the label.
+        flags.pop_if(|later| *later == new);
         if flags.len() == FLAGS {
             break;
         }
@@ -248,33 +241,34 @@ fn first_word(title: &str) -> &str {
 /// word, and gets its time if an earlier flag starts with the same word.
 pub(super) fn before_label(run: &Run, window: Window) -> String {
     let played = run.session.played_scenario();
-    let (script, first) = (&played.script, played.script.partition_point(|step| step.at < window.to));
-    let title_of = |index: usize| {
-        let step = &script[index];
-        is_change(&step.action).then(|| run.fault_flag(step).unwrap_or_else(|| title(run, &played, index)))
-    };
-    let Some((at, title)) =
-        (first..script.len()).find_map(|index| Some((script[index].at, title_of(index)?)))
-    else {
+    let changes = cluster_changes(run, run.session.now());
+    let (earlier, later) = changes.split_at(changes.partition_point(|change| change.from < window.to));
+    let title_of = |change: &Change| title(run, &played, *change);
+    let Some((at, title)) = later.iter().find_map(|change| Some((change.from, title_of(change)?))) else {
         return String::new();
     };
     let word = first_word(&title);
     if title.matches(' ').count() == 1 && title.chars().count() <= SHORT_TITLE {
         texts::before(&title)
-    } else if (0..first).rev().filter_map(title_of).take(FLAGS).any(|other| first_word(&other) == word) {
+    } else if earlier.iter().rev().filter_map(title_of).take(FLAGS).any(|other| first_word(&other) == word) {
         texts::before(texts::change_at(word, units::span(at.since(Time::ZERO))))
     } else {
         texts::before(word)
     }
 }
 
-/// The title of a step of the played scenario. A drag is named after where it ends.
-fn title(run: &Run, played: &Scenario, index: usize) -> String {
-    let rest = played.script[index..].windows(2).take_while(|pair| is_one_drag(&pair[0], &pair[1])).count();
-    let action = &played.script[index + rest].action;
-    // The map renames a site that is moved to another city.
-    if let StepAction::Do(Action::Site(site, SiteAction::Move(to))) = action {
-        return run.describe_move(*site, *to);
-    }
-    describe::step(&run.names, run.session.about(), action, Phrasing::Label(&played.placed_after(index)))
+/// The title of a change's flag, if it has one. A drag is named after where it ends.
+fn title(run: &Run, played: &Scenario, change: Change) -> Option<String> {
+    let step = &played.script[change.step];
+    let label = || match &step.action {
+        // The map renames a site that is moved to another city.
+        StepAction::Do(Action::Site(site, SiteAction::Move(to))) => run.describe_move(*site, *to),
+        action => describe::step(
+            &run.names,
+            run.session.about(),
+            action,
+            Phrasing::Label(&played.placed_after(change.step)),
+        ),
+    };
+    run.load_flag(change).or_else(|| run.fault_flag(step)).or_else(|| is_change(&step.action).then(label))
 }

@@ -91,7 +91,6 @@ impl Run {
         let (name, message) =
             (|node: NodeId| self.place_name(node.into()), || Some(self.message_of(step)?.0));
         Some(match step.action {
-            StepAction::Do(Action::SetPace(..)) => self.load_flag(step)?,
             StepAction::Do(Action::SetClock(_, 0, 0)) => return None,
             StepAction::Do(Action::SetClock(node, ahead_ns, 0)) => {
                 texts::skew_flag(name(node), clock_offset(ahead_ns))

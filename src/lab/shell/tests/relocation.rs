@@ -5,13 +5,14 @@ use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, Locks, ParameterValue, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::SiteId;
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{ClientId, Key, SiteId};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
-use super::{c, drag, n, page, place, play_on, script, settle};
+use super::{c, drag, frames, n, page, place, play_on, press, script, settle};
 use crate::Lab;
-use crate::geometry::Size;
+use crate::geometry::{Point, Size};
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::share::Card;
@@ -120,6 +121,69 @@ fn a_drag_is_one_change_and_has_one_flag_with_its_destination() {
     lab.toggle_link(n(1), n(2));
     let card = Card::new(&lab.workspace.page, lab.workspace.own_route(), lab.run(Side::A), Locks::new());
     assert!(card.opens.contains("with its 2 changes"), "{}", card.opens);
+}
+
+fn marks(lab: &Lab) -> Vec<String> {
+    let run = lab.run(Side::A);
+    run.marks().into_iter().map(|mark| run.describe_mark(mark)).collect()
+}
+
+#[test]
+fn two_drags_in_quick_succession_are_two_changes_also_in_a_link() {
+    let mut lab = playing(three_cities("primary-backup"), 8_000);
+    lab.toggle_play();
+    for _ in 0..2 {
+        let from = place(&lab, n(3));
+        let to = Point::new(from.x - 90.0, from.y + 10.0);
+        press(&mut lab, Some(Target::Endpoint(n(3))), from);
+        for part in [0.5, 1.0] {
+            lab.move_pointer(from.towards(to, part));
+            frames(&mut lab, 300);
+        }
+        lab.release(to);
+    }
+    assert!(script(&lab).len() >= 4 && lab.run(Side::A).session.now().as_ms() < 11_000.0);
+    assert_eq!((lab.run(Side::A).changes().len(), flags(&mut lab).len(), marks(&lab).len()), (2, 2, 2));
+    let mut opened = page(&lab.workspace.own_route().expect("it is short").print());
+    settle(&mut opened);
+    assert_eq!(marks(&opened), marks(&lab));
+}
+
+#[test]
+fn two_moves_of_a_site_each_name_their_own_destination_and_are_undone_singly() {
+    let mut lab = playing(three_cities("primary-backup"), 8_000);
+    for city in ["Delhi", "Paris"] {
+        move_to(&mut lab, Target::Site(TOKYO), city);
+        play_on(&mut lab, 500);
+    }
+    assert_eq!(marks(&lab), ["moved Tokyo to Delhi", "moved Delhi to Paris"]);
+    assert_eq!(flags(&mut lab), ["Move to Paris", "Move to Delhi"]);
+    lab.undo();
+    settle(&mut lab);
+    assert_eq!(script(&lab).len(), 1);
+}
+
+#[test]
+fn a_request_does_not_split_a_drag_and_its_flag_names_the_place_at_the_playhead() {
+    let mut lab = playing(three_cities("primary-backup"), 8_000);
+    for city in ["Seoul", "Delhi"] {
+        assert!(lab.act(Action::Site(TOKYO, SiteAction::Move(City::find(city).expect("a city").place))));
+        assert!(lab.act(Action::Operate(ClientId(0), Call::Read { key: Key(0) })));
+        play_on(&mut lab, 1_000);
+    }
+    assert_eq!(flags(&mut lab), ["Move to Delhi"]);
+    scrub(&mut lab, 8_500);
+    assert_eq!(flags(&mut lab), ["Move to Seoul"]);
+}
+
+#[test]
+fn a_gesture_on_many_links_has_one_mark_and_one_flag() {
+    let mut lab = playing(three_cities("primary-backup"), 8_000);
+    for (a, b) in [(n(1), n(2)), (n(1), c(2)), (c(1), n(2))] {
+        assert!(lab.act(Action::Cut(a, b)));
+    }
+    assert_eq!(marks(&lab), ["cut Ashburn–London"]);
+    assert_eq!(flags(&mut lab), ["Cut Ashburn–London"]);
 }
 
 #[test]

@@ -53,8 +53,7 @@ fn excluded_keys(run: &Run, latency: &Meter, place: &str) -> Vec<bool> {
     let Some((_, named)) = latency.subtitle.split_once("excluding ") else { return Vec::new() };
     let (shards, now) = (run.shards().expect("it is sharded"), run.session.now());
     let of_writes = latency.kind == Kind::Latency { of_writes: true };
-    let before =
-        Windows::of(&run.session, run.axis_span).before.map(|window| Time(window.to.0.saturating_sub(1)));
+    let before = Windows::of(run, run.axis_span).before.map(|window| Time(window.to.0.saturating_sub(1)));
     let outage = |key: Key| {
         let periods = run.shard_timeline.periods(key, now);
         [Some(now), before].into_iter().flatten().find_map(|at| {

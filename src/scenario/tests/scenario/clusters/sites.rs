@@ -157,7 +157,7 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
         let before = look(&session);
         session.act(Action::Site(tokyo, what)).expect("possible");
         assert_eq!((look(&session), session.scenario().script.len()), (seen, n + 1), "{said}");
-        assert_eq!((session.describe_step(n), session.marks().len()), (said.to_owned(), n + 1));
+        assert_eq!(session.describe_step(n), said);
         assert!(session.undo());
         session.resume(u64::MAX);
         assert_eq!((look(&session), session.scenario().script.len()), (before, n), "{said}");

@@ -71,7 +71,6 @@ fn the_leader_is_the_node_that_leads_in_this_run() {
             descriptions(&session)[..2],
             [format!("crashed leader {name}"), format!("restarted {name}")]
         );
-        assert_eq!(session.marks()[0].text, session.describe_step(0));
         crashed.insert(leader);
     }
     assert!(crashed.len() > 1, "the seed decides who leads");

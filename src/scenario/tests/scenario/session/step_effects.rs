@@ -71,7 +71,7 @@ fn what_a_protocol_ignores_is_said_and_forgotten_with_its_moment() {
         session.act(Action::Command(NodeId(node), 0, None)).expect("valid");
         assert_eq!(session.no_op_steps().count() == 1, idle, "n1 leads already, and n2 does not");
         assert_eq!(
-            session.marks()[0].text,
+            session.describe_step(0),
             if idle {
                 "asked n1 to take over as primary, which changed nothing"
             } else {
