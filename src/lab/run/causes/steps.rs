@@ -76,7 +76,16 @@ impl Run {
                     ))
                 };
                 let ((a, one), (b, other)) = (side(one)?, side(other)?);
-                if groups.len() == 2 && nodes().any(|node| groups.iter().all(|group| !group.contains(&node)))
+                let site =
+                    |group: &[Endpoint]| scenario.whole_sites(group).filter(|sites| sites.len() == 1)?.pop();
+                if let [first, second] = &groups[..]
+                    && let Some((first, second)) = site(first).zip(site(second))
+                {
+                    let [first, second] =
+                        [first.min(second), first.max(second)].map(|site| self.names.site(site));
+                    cut(texts::link_is_cut(first, second), [a, b])
+                } else if groups.len() == 2
+                    && nodes().any(|node| groups.iter().all(|group| !group.contains(&node)))
                 {
                     cut(texts::link_is_cut(one, other), [a, b])
                 } else {

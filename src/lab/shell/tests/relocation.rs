@@ -268,3 +268,15 @@ fn a_move_in_the_past_says_that_later_changes_still_apply() {
         assert!(notices.contains("DropLaterChanges"), "{place}: {notices}");
     }
 }
+
+#[test]
+fn the_only_link_between_two_sites_is_cut_and_not_partitioned() {
+    let mut lab = playing(templates::with_sites("primary-backup", &[("paris", 2), ("tokyo", 1)]), 2_000);
+    lab.toggle_link(n(1), n(3));
+    play_on(&mut lab, 500);
+    assert_eq!(flags(&mut lab), ["Cut Paris–Tokyo"]);
+    assert_eq!(marks(&lab), ["cut Paris–Tokyo"]);
+    let run = lab.run(Side::A);
+    let fault = run.fault_of_step(&run.session.scenario().script[0]).expect("it is a fault");
+    assert!(fault.text.contains("Paris–Tokyo") && !fault.text.contains("partition"), "{}", fault.text);
+}

@@ -205,13 +205,25 @@ impl Describer<'_> {
             && groups.iter().flatten().filter_map(|end| end.node()).count() < self.names.nodes.len()
         {
             let past = texts::cut_between(members(one), members(other));
-            return phrase!(self, past, self.group_cut_label(one, other));
+            return phrase!(
+                self,
+                past,
+                self.link_label(one, other).unwrap_or_else(|| label::CUT_LINKS.to_owned())
+            );
         }
         let past = match &groups.iter().map(members).collect::<Vec<_>>()[..] {
             [one] => texts::healed_among(one),
             several => texts::partitioned(several.join(" | ")),
         };
-        phrase!(self, past, if groups.len() > 1 { label::PARTITION } else { label::HEAL })
+        phrase!(
+            self,
+            past,
+            match groups {
+                [] | [_] => label::HEAL.to_owned(),
+                [one, other] => self.link_label(one, other).unwrap_or_else(|| label::PARTITION.to_owned()),
+                _ => label::PARTITION.to_owned(),
+            }
+        )
     }
 
     fn site(&self, site: SiteId, what: SiteAction) -> String {
@@ -259,17 +271,17 @@ impl Describer<'_> {
     }
 
     /// Names the link if the groups are two sites or two endpoints.
-    fn group_cut_label(&self, one: &[Endpoint], other: &[Endpoint]) -> String {
+    fn link_label(&self, one: &[Endpoint], other: &[Endpoint]) -> Option<String> {
         let site = |group: &[Endpoint]| {
             let first = self.site_in_label(*group.first()?)?;
             group.iter().all(|end| self.site_in_label(*end) == Some(first)).then_some(first)
         };
         match (one, other) {
-            ([a], [b]) => self.cut_label(*a, *b),
+            ([a], [b]) => Some(self.cut_label(*a, *b)),
             ([a, ..], [b, ..]) if site(one).zip(site(other)).is_some_and(|(a, b)| a != b) => {
-                self.cut_label(*a, *b)
+                Some(self.cut_label(*a, *b))
             }
-            _ => label::CUT_LINKS.to_owned(),
+            _ => None,
         }
     }
 
