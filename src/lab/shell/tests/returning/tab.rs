@@ -1,7 +1,20 @@
 //! A browser tab for tests that reload the page or use the Back button.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use super::*;
+use crate::unfinished::{STORED, STORED_NEW_RUN};
 use crate::workspace::saved_runs::{OPEN, StoredRuns};
+
+thread_local! {
+    /// The storage that all tabs of a test share.
+    pub(super) static STORAGE: RefCell<BTreeMap<&'static str, String>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+pub(super) fn stored(key: &str) -> Option<String> {
+    STORAGE.with_borrow(|storage| storage.get(key).cloned())
+}
 
 /// A browser with one tab. It remembers addresses with the ids of their runs, and what the page stores.
 pub(super) struct Tab {
@@ -9,17 +22,40 @@ pub(super) struct Tab {
     pub(super) past: Vec<(String, Option<u64>)>,
     pub(super) number: Option<u64>,
     pub(super) runs: String,
+    /// Whether it reads and writes [`STORAGE`].
+    has_storage: bool,
 }
 
 impl Tab {
     pub(super) fn new() -> Self {
-        let mut tab = Self { lab: lab(), past: Vec::new(), number: None, runs: String::new() };
+        let mut tab = Self::without_storage("#/lab");
         tab.load("#/lab");
         tab
     }
 
+    pub(super) fn without_storage(hash: &str) -> Self {
+        Self { lab: page(hash), past: Vec::new(), number: None, runs: String::new(), has_storage: false }
+    }
+
+    /// A tab that shares unfinished work with the other tabs.
+    pub(super) fn open(hash: &str) -> Self {
+        let mut tab = Self { has_storage: true, ..Self::without_storage(hash) };
+        tab.does(|_| {});
+        tab
+    }
+
+    fn share(&self, effects: &[Effect]) {
+        for effect in effects.iter().filter(|_| self.has_storage) {
+            // The other keys belong to a single tab.
+            if let Effect::Store(key @ (STORED | STORED_NEW_RUN), value) = effect {
+                STORAGE.with_borrow_mut(|storage| storage.insert(*key, value.clone()));
+            }
+        }
+    }
+
     /// Applies effects. `here` is the address before them.
     pub(super) fn take(&mut self, effects: Vec<Effect>, here: (String, Option<u64>)) {
+        self.share(&effects);
         for effect in effects {
             match effect {
                 Effect::Store(OPEN, number) => self.number = number.parse().ok(),
@@ -38,13 +74,20 @@ impl Tab {
 
     /// Runs frames until the replay has finished.
     pub(super) fn settle(&mut self) {
-        self.lab.tick(16.0, &mut || true);
+        let effects = self.lab.tick(16.0, &mut || true);
+        self.share(&effects);
         settle(&mut self.lab);
     }
 
     pub(super) fn does(&mut self, what: impl Fn(&mut Lab)) {
         let here = (self.address(), self.number);
-        let effects = self.lab.dispatch(To::A, &|lab, _| what(lab));
+        let has_storage = self.has_storage;
+        let effects = self.lab.dispatch(To::A, &|lab, _| {
+            if has_storage {
+                lab.load_storage(stored);
+            }
+            what(lab);
+        });
         self.take(effects, here);
     }
 

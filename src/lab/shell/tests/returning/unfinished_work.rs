@@ -1,58 +1,20 @@
 //! Unfinished work is offered again, and leaving a mode loses none of it. Each [`Tab`] shares the browser's storage.
 
-use std::cell::RefCell;
-use std::collections::BTreeMap;
-
 use netsplit_gradebook::assignment::token::Token;
 use netsplit_scenario::Scenario;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 
-use super::{page, settle};
+use super::page;
+use super::tab::{STORAGE, Tab, stored};
 use crate::compare;
-use crate::page::effect::Effect;
 use crate::page::outbox::Offer;
 use crate::page::panels::Panel;
 use crate::run::side::Side;
-use crate::shell::{Exit, Lab, To};
-use crate::unfinished::{STORED, STORED_NEW_RUN};
-
-thread_local! {
-    static STORAGE: RefCell<BTreeMap<&'static str, String>> = const { RefCell::new(BTreeMap::new()) };
-}
-
-fn stored(key: &str) -> Option<String> {
-    STORAGE.with_borrow(|storage| storage.get(key).cloned())
-}
-
-struct Tab {
-    lab: Lab,
-    can_store: bool,
-}
+use crate::shell::{Exit, Lab};
+use crate::unfinished::STORED;
 
 impl Tab {
-    fn open(hash: &str) -> Self {
-        let mut tab = Self { lab: page(hash), can_store: true };
-        tab.does(|_| {});
-        tab
-    }
-
-    /// Performs an action after the news from other tabs, and then a frame.
-    fn does(&mut self, action: impl Fn(&mut Lab)) {
-        let mut effects = self.lab.dispatch(To::A, &|lab, _| {
-            lab.load_storage(stored);
-            action(lab);
-        });
-        effects.extend(self.lab.tick(20.0, &mut || true));
-        settle(&mut self.lab);
-        for effect in effects.into_iter().filter(|_| self.can_store) {
-            // The other keys belong to a single tab.
-            if let Effect::Store(key @ (STORED | STORED_NEW_RUN), value) = effect {
-                STORAGE.with_borrow_mut(|storage| storage.insert(key, value));
-            }
-        }
-    }
-
     fn crash(&mut self, node: u16) -> Scenario {
         self.does(|lab| assert!(lab.workspace.act(Side::A, Action::Crash(NodeId(node)))));
         self.scenario()
@@ -144,8 +106,7 @@ fn two_tabs_that_continue_one_attempt_keep_both_results() {
 #[test]
 fn a_submission_never_becomes_the_teachers_attempt() {
     let link = assignment("Grading");
-    let mut student = Tab::open(&link);
-    student.can_store = false;
+    let mut student = Tab::without_storage(&link);
     student.crash(1);
     let mut teacher = Tab::open(&link);
     let own = teacher.crash(0);
@@ -167,7 +128,7 @@ fn a_submission_never_becomes_the_teachers_attempt() {
 fn a_puzzle_is_offered_again_and_starting_over_keeps_it() {
     let link = page("#/open/puzzle").assignments.route(None).print();
     // The diagram reports any run as a link.
-    let mut runs = Tab { lab: page("#/lab"), can_store: false };
+    let mut runs = Tab::without_storage("#/lab");
     let start = runs.link();
     runs.crash(0);
     let edited = runs.link();
@@ -240,7 +201,7 @@ fn damaged_storage_is_harmless() {
 #[test]
 fn leaving_an_assignment_keeps_the_run_and_offers_to_return_even_without_storage() {
     for leave in [Lab::leave, Lab::arrive_outside_assignment] {
-        let mut tab = Tab { lab: page(&assignment("Exits")), can_store: false };
+        let mut tab = Tab::without_storage(&assignment("Exits"));
         let attempt = tab.crash(0);
         assert_eq!(tab.lab.exit(), Some(Exit::Assignment));
         tab.does(leave);
