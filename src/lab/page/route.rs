@@ -9,8 +9,8 @@ pub enum Route {
     Lab,
     /// The lab with the run of a link, still encoded.
     Run(String),
-    /// The lab with two runs side by side, both still encoded.
-    Compare(String, String),
+    /// The lab with two runs side by side, and the assignment that they are in, all still encoded.
+    Compare(String, String, Option<String>),
     /// The run of a link, embedded in another page.
     Embed(String, Embedded),
     /// A list of slides, still encoded, and the index of the slide to show.
@@ -78,7 +78,9 @@ impl Route {
         let mut parts = path.split('/').filter(|part| !part.is_empty());
         match (parts.next(), parts.next(), parts.next()) {
             (Some("lab"), Some(code), _) => Self::Run(code.to_owned()),
-            (Some("compare"), Some(a), Some(b)) => Self::Compare(a.to_owned(), b.to_owned()),
+            (Some("compare"), Some(a), Some(b)) => {
+                Self::Compare(a.to_owned(), b.to_owned(), parts.next().map(str::to_owned))
+            }
             (Some("embed"), Some("clients"), Some(code)) => Self::Embed(code.to_owned(), Embedded::Meters),
             (Some("embed"), Some("diagram"), Some(code)) => Self::Embed(code.to_owned(), Embedded::Diagram),
             (Some("embed"), Some(code), _) => Self::Embed(code.to_owned(), Embedded::Map),
@@ -112,7 +114,8 @@ impl Route {
         match self {
             Self::Lab => "#/lab".to_owned(),
             Self::Run(code) => format!("#/lab/{code}"),
-            Self::Compare(a, b) => format!("#/compare/{a}/{b}"),
+            Self::Compare(a, b, None) => format!("#/compare/{a}/{b}"),
+            Self::Compare(a, b, Some(assignment)) => format!("#/compare/{a}/{b}/{assignment}"),
             Self::Embed(code, Embedded::Map) => format!("#/embed/{code}"),
             Self::Embed(code, Embedded::Meters) => format!("#/embed/clients/{code}"),
             Self::Embed(code, Embedded::Diagram) => format!("#/embed/diagram/{code}"),
@@ -182,7 +185,8 @@ mod tests {
         let routes = [
             Route::Lab,
             Route::Run("1.abc-_".to_owned()),
-            Route::Compare("1.abc-_".to_owned(), "1.def".to_owned()),
+            Route::Compare("1.abc-_".to_owned(), "1.def".to_owned(), None),
+            Route::Compare("1.abc".to_owned(), "1.def".to_owned(), Some("2.terms!1.abc".to_owned())),
             Route::Embed("1.abc-_".to_owned(), Embedded::Map),
             Route::Embed("3.abc-_".to_owned(), Embedded::Meters),
             Route::Embed("3.abc-_".to_owned(), Embedded::Diagram),

@@ -19,7 +19,7 @@ pub fn route(slide: &Slide) -> Route {
         (Kind::Scene(_), _) => Route::Lab,
         (Kind::Guided(name), _) => Route::Chapter { number: 1, slug: Some(name.to_owned()) },
         (Kind::Three, Some((first, _))) => Route::Run(first.to_owned()),
-        (_, Some((a, b))) => Route::Compare(a.to_owned(), b.to_owned()),
+        (_, Some((a, b))) => Route::Compare(a.to_owned(), b.to_owned(), None),
         (_, None) => Route::Run(slide.code.clone()),
     }
 }
@@ -82,7 +82,7 @@ pub fn entry(address: &str, title: String, question: String) -> Result<Slide, St
         return Ok(Slide { question, ..scene });
     }
     let runs: Vec<&str> = match address.split_once("#/compare/") {
-        Some((_, pair)) => pair.splitn(2, '/').collect(),
+        Some((_, pair)) => pair.split('/').take(2).collect(),
         None => address.splitn(3, '!').collect(),
     };
     let (mut codes, mut own_title) = (Vec::new(), String::new());

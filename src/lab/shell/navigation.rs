@@ -71,11 +71,22 @@ impl Lab {
 
     fn open_route(&mut self, route: Route, run_id: Option<u64>) {
         let is_restored = run_id.is_some_and(|id| self.workspace.restore(id, &route));
-        if let (Route::Assignment(code, run), Some(tools)) = (&route, self.teaching_tools) {
-            (tools.open_assignment)(self, code, run.as_deref(), is_restored);
+        match (&route, self.teaching_tools) {
+            (Route::Assignment(code, run), Some(tools)) => {
+                (tools.open_assignment)(self, code, run.as_deref(), is_restored)
+            }
+            // The workspace opens the two runs below.
+            (Route::Compare(a, _, Some(code)), Some(tools)) => {
+                (tools.open_assignment)(self, code, Some(a), true)
+            }
+            _ => {}
         }
+        let enters_assignment = !is_restored && matches!(route, Route::Compare(_, _, Some(_)));
         let workspace = &mut self.workspace;
         workspace.open_route(route, run_id, is_restored);
+        if enters_assignment {
+            workspace.forget_earlier_runs();
+        }
         self.present.follow_route(workspace);
         self.guided.follow_route(workspace);
     }

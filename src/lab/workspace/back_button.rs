@@ -117,7 +117,7 @@ impl Workspace {
                 let target = self.catch_up(Side::A, code, &saved.kept);
                 self.opening = target.map(|(until, hash)| Opening { until, hash, is_back: true });
             }
-            (Route::Compare(a, b), Some(compared)) if saved.stored && self.runs.is_comparing() => {
+            (Route::Compare(a, b, _), Some(compared)) if saved.stored && self.runs.is_comparing() => {
                 let a = self.catch_up(Side::A, a, &saved.kept);
                 let b = self.catch_up(Side::B, b, &compared.kept);
                 self.synchronize(Side::A);

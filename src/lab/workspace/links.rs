@@ -39,7 +39,7 @@ impl Workspace {
             Route::Run(_) if is_restored => {}
             Route::Compare(..) if is_restored && self.runs.is_comparing() => {}
             Route::Run(code) | Route::Embed(code, _) => self.open_link(code, run_id.is_some()),
-            Route::Compare(a, b) => self.open_pair([a, b], is_restored),
+            Route::Compare(a, b, _) => self.open_pair([a, b], is_restored),
             // The map is hidden, or a guided scene takes it over.
             Route::Evidence | Route::History | Route::Chapter { .. } => self.clock.playing = false,
             Route::Assignment(..) if route.is_puzzle() => self.clock.playing = false,
@@ -47,7 +47,7 @@ impl Workspace {
         }
         // The lab's own run has nothing to do with a puzzle.
         let leaves_puzzle = self.page.mode.rules.is_none() && !route.is_puzzle();
-        if leaves_puzzle || matches!(route, Route::Run(_) | Route::Compare(..) | Route::Present(..)) {
+        if leaves_puzzle || matches!(route, Route::Run(_) | Route::Compare(_, _, None) | Route::Present(..)) {
             self.page.mode.assignment = None;
         }
         self.page.route = route;
@@ -182,7 +182,11 @@ impl Workspace {
         let link = |side: Side| self.runs[side].session.link();
         if self.runs.is_comparing() {
             let code = |side: Side| link(side).map_err(|problem| format!("{}: {problem}", side.letter()));
-            return Ok(Route::Compare(code(Side::A)?, code(Side::B)?));
+            return Ok(Route::Compare(
+                code(Side::A)?,
+                code(Side::B)?,
+                self.page.assignment().map(str::to_owned),
+            ));
         }
         let run = link(Side::A).map_err(|problem| problem.to_string())?;
         Ok(match self.page.assignment() {

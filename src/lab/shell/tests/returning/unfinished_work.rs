@@ -226,3 +226,21 @@ fn leaving_grading_shows_the_map_and_keeps_the_submissions() {
     tab.does(|lab| lab.accept(Offer::ReturnToAssignment));
     assert!(tab.lab.page().is_open(Panel::GRADING) && tab.lab.assignments.has_submissions());
 }
+
+#[test]
+fn reloading_a_comparison_stays_in_the_assignment() {
+    for has_stored_runs in [false, true] {
+        let mut tab = Tab::open(&assignment("Compare"));
+        tab.does(|lab| compare::start(&mut lab.workspace));
+        let (attempt, opened) = (tab.crash(0), tab.lab.assignment().cloned());
+        if has_stored_runs {
+            tab.store();
+        }
+        tab.reload();
+        assert!(opened.is_some() && tab.lab.assignment() == opened.as_ref());
+        assert!(tab.lab.is_comparing() && tab.scenario() == attempt && tab.lab.page().rules().is_some());
+        tab.does(Lab::leave);
+        tab.reload();
+        assert!(tab.lab.is_comparing() && tab.lab.assignment().is_none());
+    }
+}
