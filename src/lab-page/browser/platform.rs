@@ -89,13 +89,13 @@ pub(crate) fn stored(key: &str) -> Option<String> {
     storage(key)?.get_item(key).ok().flatten()
 }
 
-pub(crate) fn store(key: &str, value: &str) {
+/// Returns false if the storage is full or blocked.
+pub(crate) fn store(key: &str, value: &str) -> bool {
     if key == saved_runs::OPEN {
         ADDRESS.with_borrow_mut(|shown| shown.open = value.parse().unwrap_or_default());
-    } else if let Some(storage) = storage(key) {
-        // If storage is full or blocked, only a preference is lost.
-        let _ = storage.set_item(key, value);
+        return true;
     }
+    storage(key).is_some_and(|storage| storage.set_item(key, value).is_ok())
 }
 
 pub(crate) fn preferences() -> Preferences {

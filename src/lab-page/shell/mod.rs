@@ -393,7 +393,11 @@ impl Shell {
                     platform::apply(theme);
                     self.read_colours();
                 }
-                Effect::Store(key, value) => platform::store(key, &value),
+                Effect::Store(key, value) => {
+                    if !platform::store(key, &value) && key == netsplit_lab::unfinished::STORED {
+                        self.handle.act(|lab, _| lab.unfinished.report_not_stored(&mut lab.workspace.out));
+                    }
+                }
                 Effect::Work(..) | Effect::Stop(_) | Effect::Fetch(_) => match &mut self.services {
                     Some(services) => services.perform(effect),
                     None => {

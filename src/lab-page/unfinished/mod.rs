@@ -4,7 +4,8 @@ pub(crate) mod texts;
 
 use netsplit_lab::unfinished::{Kind, Work};
 
-use crate::widgets::buttons::{link, press};
+use crate::widgets::buttons::press;
+use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
 
 pub(crate) fn offer_bar(handle: &Handle) -> Html {
@@ -35,7 +36,7 @@ pub(crate) fn alternatives(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <details class="unfinished-list" data-control="other-work">
             <summary>{ title }</summary>
-            { for works.into_iter().map(|work| link("continue-work", summary(lab, work), resume(handle, work))) }
+            { for works.into_iter().map(|work| entry(lab, handle, work, None)) }
         </details>
     }
 }
@@ -44,19 +45,31 @@ pub(crate) fn alternatives(lab: &Lab, handle: &Handle) -> Html {
 pub(crate) fn changed_runs(handle: &Handle) -> Html {
     let lab = &*handle.read();
     let runs = lab.unfinished.runs();
-    let entry = |work: &&Work| {
-        html! {
-            <button type="button" class="text" data-control="continue-work" popovertarget="more" popovertargetaction="hide"
-                onclick={resume(handle, work)}>{ work.summary.clone() }</button>
-        }
-    };
     html! {
         if !runs.is_empty() {
             <div class="unfinished-list" role="group" aria-label={texts::CHANGED_RUNS}>
                 <b aria-hidden="true">{ texts::CHANGED_RUNS }</b>
-                { for runs.iter().map(entry) }
+                { for runs.iter().map(|work| entry(lab, handle, work, Some("more"))) }
             </div>
         }
+    }
+}
+
+/// `menu` is the id of the popover that the entry is in. Both buttons close it, so that it doesn't cover the result.
+fn entry(lab: &Lab, handle: &Handle, work: &Work, menu: Option<&'static str>) -> Html {
+    let (summary, deleted) = (summary(lab, work), work.clone());
+    let delete = handle.press(move |lab, _| {
+        lab.unfinished.delete(&mut lab.workspace.out, &deleted);
+        focus_work(lab);
+    });
+    let (label, action) = (texts::delete_work(&summary), menu.map(|_| "hide"));
+    html! {
+        <div class="unfinished-entry">
+            <button type="button" class="text" data-control="continue-work" popovertarget={menu} popovertargetaction={action}
+                onclick={resume(handle, work)}>{ summary }</button>
+            <button type="button" class="quiet" data-control="delete-work" popovertarget={menu} popovertargetaction={action}
+                aria-label={label} title={texts::DELETE} onclick={delete}>{ icon(Icon::DELETE) }</button>
+        </div>
     }
 }
 
@@ -64,10 +77,14 @@ fn resume(handle: &Handle, work: &Work) -> Callback<MouseEvent> {
     let work = work.clone();
     handle.press(move |lab, _| {
         lab.continue_work(&work);
-        // The pressed button is gone, so the work takes the focus.
-        let place = if lab.page().route.is_puzzle() { "puzzle" } else { "stage" };
-        lab.workspace.out.push(netsplit_lab::Effect::Show(place));
+        focus_work(lab);
     })
+}
+
+/// The pressed button is gone, so the open work takes the focus.
+fn focus_work(lab: &mut Lab) {
+    let place = if lab.page().route.is_puzzle() { "puzzle" } else { "stage" };
+    lab.workspace.out.push(netsplit_lab::Effect::Show(place));
 }
 
 fn summary(lab: &Lab, work: &Work) -> String {

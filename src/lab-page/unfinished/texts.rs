@@ -12,6 +12,8 @@ texts! {
     other_attempts(count) = "Your other attempts ({count})";
     other_drafts(count) = "Your other drafts ({count})";
     CHANGED_RUNS = "Runs that you changed";
+    DELETE = "Delete";
+    delete_work(summary) = "Delete “{summary}”";
     goals_met(met, all) = "Goals met: {met} of {all}";
     NOT_CHECKED = "Goals not checked yet";
 }

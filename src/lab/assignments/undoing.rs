@@ -26,7 +26,7 @@ impl Assignments {
                 self.recall_submissions(workspace);
             }
             Work::Puzzle { run, .. } => self.open_puzzle_run(workspace, run.as_deref()),
-            Work::Slides { .. } => {}
+            Work::Slides { .. } | Work::Unfinished { .. } => {}
         }
     }
 }

@@ -15,6 +15,9 @@ pub(crate) enum Work {
     Submissions { assignment: String, stored: String },
     /// The link of a student's run of a puzzle. `None` is the puzzle's start.
     Puzzle { assignment: String, run: Option<String> },
+    /// An entry of the list of unfinished work: its stored line, its index unless it is deleted, and the assignment if it is
+    /// an attempt.
+    Unfinished { line: String, index: Option<usize>, assignment: Option<String> },
 }
 
 /// Identifies a text field or a slider by the index of its slide (0 outside the slides) and its own number.
@@ -33,7 +36,9 @@ impl Work {
     pub(crate) fn is_on(&self, page: &Page) -> bool {
         match self {
             Self::Slides { .. } => page.has_tools(),
+            Self::Unfinished { assignment: None, .. } => !page.mode.is_presenting && !page.is_embedded(),
             Self::Assignment(assignment)
+            | Self::Unfinished { assignment: Some(assignment), .. }
             | Self::Submissions { assignment, .. }
             | Self::Puzzle { assignment, .. } => {
                 !page.mode.is_presenting && page.assignment() == Some(assignment.as_str())

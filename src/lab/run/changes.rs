@@ -50,7 +50,7 @@ impl Run {
         for (index, step) in played.script.iter().enumerate().take_while(|(_, step)| step.at <= until) {
             match last_gesture.map(|last| &mut groups[last]) {
                 Some(last) if is_one_gesture(&played, last.step, step) => {
-                    (last.to, last.step) = (step.at, index)
+                    (last.to, last.step) = (step.at, index);
                 }
                 _ => {
                     if self.is_gesture(step) {

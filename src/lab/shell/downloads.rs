@@ -33,6 +33,9 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         (Work::Slides { own: from, .. }, Work::Slides { own, linked }) => {
             lab.present.revert(&mut lab.workspace.out, from, own, linked.as_deref());
         }
+        (_, Work::Unfinished { line, index, .. }) => {
+            lab.unfinished.revert(&mut lab.workspace.out, line, *index)
+        }
         (_, to) => lab.assignments.revert(&mut lab.workspace, to),
     },
     tick: |lab| {

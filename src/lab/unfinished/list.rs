@@ -53,11 +53,11 @@ impl Work {
         self.kind == other.kind && (self.kind != Kind::Attempt || self.assignment() == other.assignment())
     }
 
-    fn assignment(&self) -> Option<&str> {
+    pub(super) fn assignment(&self) -> Option<&str> {
         self.address.split('/').nth(2)
     }
 
-    fn write(&self) -> String {
+    pub(super) fn write(&self) -> String {
         let Self { kind, id, address, .. } = self;
         let goals = self.goals_met.map(|count| count.to_string()).unwrap_or_default();
         let [summary, name, explanation] =
@@ -65,7 +65,7 @@ impl Work {
         format!("{} {id} {goals} {address} {summary} {name} {explanation}\n", kind.name())
     }
 
-    fn read(line: &str) -> Option<Self> {
+    pub(super) fn read(line: &str) -> Option<Self> {
         let mut words = line.strip_suffix('\n')?.split(' ');
         let kind = words.next().and_then(|name| Kind::ALL.into_iter().find(|kind| kind.name() == name))?;
         let (id, goals_met) = (words.next()?.parse().ok()?, words.next()?.parse().ok());
@@ -85,6 +85,10 @@ pub(super) fn read(text: &str) -> Vec<Work> {
     text.split_inclusive('\n').filter_map(Work::read).collect()
 }
 
+pub(super) fn write(list: &[Work]) -> String {
+    list.iter().map(Work::write).collect()
+}
+
 /// Puts the work first, drops whatever exceeds the bounds, and returns the text to store.
 pub(super) fn add(list: &mut Vec<Work>, work: Work) -> String {
     list.retain(|other| !other.is(work.kind, work.id));
@@ -97,7 +101,7 @@ pub(super) fn add(list: &mut Vec<Work>, work: Work) -> String {
     }
     list.insert(0, work);
     loop {
-        let text: String = list.iter().map(Work::write).collect();
+        let text = write(list);
         if text.len() <= MOST_BYTES {
             return text;
         }

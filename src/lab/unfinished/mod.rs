@@ -10,6 +10,7 @@ pub use list::{Kind, Work};
 
 use crate::page::effect::Effect;
 use crate::page::outbox::{Offer, Outbox, Tone};
+use crate::page::work::{self, Edit};
 
 /// The key of the list in the browser's storage.
 pub const STORED: &str = "netsplit.unfinished";
@@ -26,6 +27,8 @@ pub struct Unfinished {
     /// The id of the entry that the next change replaces.
     entry: Option<u64>,
     offer: Option<Work>,
+    /// Whether the user has been told that the browser refused the open work.
+    has_warned: bool,
 }
 
 /// The work that is on the screen.
@@ -56,6 +59,45 @@ impl Unfinished {
     /// The work stays in the list.
     pub fn decline_offer(&mut self) {
         self.offer = None;
+    }
+
+    /// Deletes an entry of the list, with a notice that offers Undo.
+    pub fn delete(&mut self, out: &mut Outbox, work: &Work) {
+        let Some(index) = self.list.iter().position(|other| other.is(work.kind, work.id)) else { return };
+        let line = self.list[index].write();
+        let assignment = work.assignment().filter(|_| work.kind == Kind::Attempt).map(str::to_owned);
+        let state =
+            |index| work::Work::Unfinished { line: line.clone(), index, assignment: assignment.clone() };
+        out.report_edit(Edit { from: state(Some(index)), to: state(None), field: None });
+        out.report_removal(match work.kind {
+            Kind::Attempt => texts::ATTEMPT_DELETED,
+            Kind::Draft => texts::DRAFT_DELETED,
+            Kind::Run => texts::RUN_DELETED,
+        });
+        self.revert(out, &line, None);
+        if self.runs().is_empty() {
+            out.dismiss(&|notice| notice.offer == Some(Offer::ContinueRun));
+        }
+    }
+
+    /// Puts an entry at this index, or deletes it. The rest of the list stays, because other tabs may have added to it.
+    pub(crate) fn revert(&mut self, out: &mut Outbox, line: &str, index: Option<usize>) {
+        let Some(work) = Work::read(line) else { return };
+        self.list.retain(|other| !other.is(work.kind, work.id));
+        match index {
+            Some(index) => self.list.insert(index.min(self.list.len()), work),
+            None => _ = self.offer.take_if(|offer| offer.is(work.kind, work.id)),
+        }
+        out.push(Effect::Store(STORED, list::write(&self.list)));
+    }
+
+    /// Call it when the browser has refused to store the list. It warns once for each attempt or draft. Playing with a run
+    /// gets no warning, because every visitor with storage turned off would see it at their first gesture.
+    pub fn report_not_stored(&mut self, out: &mut Outbox) {
+        let is_homework = self.tracked.as_ref().is_some_and(|open| open.work.kind != Kind::Run);
+        if is_homework && !std::mem::replace(&mut self.has_warned, true) {
+            out.notify(Tone::Bad, texts::NOT_STORED);
+        }
     }
 
     /// The other attempts at the open assignment, or the other drafts while the teacher edits one.
@@ -111,6 +153,7 @@ impl Unfinished {
         let is_new = self.is_newly_opened(&open);
         match self.tracked.take().filter(|_| !is_new) {
             None => {
+                self.has_warned = false;
                 self.entry = stored.map(|(id, _)| id);
                 let is_other = |work: &&Work| work.is_alternative_to(&open.work) && work.id != open.work.id;
                 let latest = self.list.iter().find(is_other);

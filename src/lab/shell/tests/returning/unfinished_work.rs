@@ -13,6 +13,7 @@ use crate::page::panels::Panel;
 use crate::run::side::Side;
 use crate::shell::{Exit, Lab};
 use crate::unfinished::STORED;
+use crate::unfinished::texts::NOT_STORED;
 
 impl Tab {
     fn crash(&mut self, node: u16) -> Scenario {
@@ -243,4 +244,47 @@ fn reloading_a_comparison_stays_in_the_assignment() {
         tab.reload();
         assert!(tab.lab.is_comparing() && tab.lab.assignment().is_none());
     }
+}
+
+#[test]
+fn a_deleted_attempt_is_gone_for_all_tabs_until_undo_brings_it_back() {
+    let link = assignment("Deleting");
+    let [first, second] = [0, 1].map(|node| Tab::open(&link).crash(node));
+    let mut tab = Tab::open(&link);
+    let latest = tab.lab.unfinished.offer().expect("there is an offer").clone();
+    tab.does(|lab| lab.unfinished.delete(&mut lab.workspace.out, &latest));
+    assert!(tab.lab.unfinished.offer().is_none() && tab.offers(Offer::Undo));
+    assert_eq!(attempts(&link), std::slice::from_ref(&first));
+
+    let third = Tab::open(&link).crash(2);
+    tab.does(|lab| lab.accept(Offer::Undo));
+    assert_eq!(attempts(&link), [second, third.clone(), first.clone()]);
+    tab.does(|lab| lab.workspace.redo());
+    assert_eq!(attempts(&link), [third, first]);
+}
+
+#[test]
+fn a_deleted_run_comes_back_with_undo() {
+    Tab::open("#/lab").crash(0);
+    let mut tab = Tab::open("#/lab");
+    let run = tab.lab.unfinished.runs()[0].clone();
+    tab.does(|lab| lab.unfinished.delete(&mut lab.workspace.out, &run));
+    assert!(tab.lab.unfinished.runs().is_empty() && !tab.offers(Offer::ContinueRun));
+    tab.does(|lab| lab.workspace.undo());
+    assert_eq!(tab.lab.unfinished.runs(), [&run]);
+}
+
+#[test]
+fn full_storage_is_reported_once_for_an_attempt_and_not_for_a_run() {
+    let warns = |tab: &mut Tab, node| {
+        tab.crash(node);
+        tab.does(|lab| {
+            lab.workspace.out.dismiss_all();
+            lab.unfinished.report_not_stored(&mut lab.workspace.out);
+        });
+        tab.lab.workspace.out.notices().iter().any(|notice| notice.text == NOT_STORED)
+    };
+    let mut student = Tab::without_storage(&assignment("Full"));
+    assert_eq!([0, 1].map(|node| warns(&mut student, node)), [true, false]);
+    assert!(!warns(&mut Tab::without_storage("#/lab"), 0));
 }
