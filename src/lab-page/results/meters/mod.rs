@@ -60,7 +60,7 @@ pub(crate) fn draw(
         }
     };
     // The lines of raised flags pass behind the labels below them.
-    let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
+    let (raised, low): (Vec<&Flag>, Vec<&Flag>) = flags.iter().rev().partition(|flag| flag.is_raised);
     let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="100%">{ label }</text> };
     html! {
         <section class={classes!("meters", has_throughput.then_some("with-throughput"))} aria-label={texts::METERS}>
@@ -68,7 +68,7 @@ pub(crate) fn draw(
                 <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
                     if raised.is_empty() && low.is_empty() { <text class="hint" y="1.9em">{ texts::FLAGS_APPEAR_HERE }</text> }
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
-                    { for raised.into_iter().chain(low).map(flag) }
+                    { for raised.into_iter().chain(low).map(|one| flag(one.clone(), one.crowding(&flags))) }
                 </svg>
                 { for meters.map(draw_meter) }
                 if offers_play { { play_offer(handle) } }
@@ -96,12 +96,12 @@ fn percent(value: f64) -> String {
     format!("{value:.1}%")
 }
 
-fn flag(Flag { x, title, label, is_election, is_raised }: Flag) -> Html {
+fn flag(Flag { x, title, label, is_election, is_raised }: Flag, crowding: Option<&'static str>) -> Html {
     let em = |value: f64| format!("{value:.2}em");
     let (width, top) = (0.53 * label.chars().count() as f64 + 0.8, if is_raised { 0.0 } else { 1.45 });
     let left = -width * x / 100.0;
     html! {
-        <svg class={if is_election { "election" } else { "gesture" }} x={percent(x)} role="img" data-flag={title.clone()}>
+        <svg class={classes!(if is_election { "election" } else { "gesture" }, crowding)} x={percent(x)} role="img" data-flag={title.clone()}>
             <title>{ title }</title>
             <line y1={em(top)} y2="3.1em" />
             if !label.is_empty() {

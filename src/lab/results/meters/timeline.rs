@@ -26,6 +26,8 @@ const FLAGS: usize = 30;
 const SHORT_TITLE: usize = 15;
 /// The width of a letter of a flag, in percent of the axis.
 const LETTER: f64 = 2.5;
+/// The same on an upright phone and on a phone on its side, each with the class of a label that doesn't fit there.
+const LETTERS_OF_SHORT_AXES: [(f64, &str); 2] = [(4.4, "crowded-if-short"), (6.8, "crowded-if-tiny")];
 
 pub(super) fn is_read_only(scenario: &Scenario) -> bool {
     let only_reads = |client: &Client| client.mix == Mix { read: client.mix.read, ..Mix::default() };
@@ -141,6 +143,22 @@ pub struct Flag {
     pub is_raised: bool,
 }
 
+impl Flag {
+    /// The class that hides its label on an axis so short that a later label of `flags` would cover it.
+    pub fn crowding(&self, flags: &[Flag]) -> Option<&'static str> {
+        let is_covered = |letter: f64| {
+            let own = extent_with(letter, self.x, &self.label);
+            flags.iter().any(|other| {
+                other.x > self.x
+                    && other.is_raised == self.is_raised
+                    && !other.label.is_empty()
+                    && overlap(own, extent_with(letter, other.x, &other.label))
+            })
+        };
+        LETTERS_OF_SHORT_AXES.iter().find(|(letter, _)| is_covered(*letter)).map(|(_, class)| *class)
+    }
+}
+
 fn flag(axis: Window, at: Time, title: String, is_election: bool) -> Flag {
     Flag { x: position(axis, at), label: title.clone(), title, is_election, is_raised: is_election }
 }
@@ -208,7 +226,11 @@ pub(super) fn fit_labels(flags: &mut Vec<Flag>) {
 
 /// The left and right edge of a label. A label at x% is shifted left by x% of its width, so that it stays within the axis.
 fn extent(x: f64, label: &str) -> (f64, f64) {
-    let width = LETTER * (label.chars().count() + 2) as f64;
+    extent_with(LETTER, x, label)
+}
+
+fn extent_with(letter: f64, x: f64, label: &str) -> (f64, f64) {
+    let width = letter * (label.chars().count() + 2) as f64;
     (x - width * x / 100.0, x + width * (1.0 - x / 100.0))
 }
 

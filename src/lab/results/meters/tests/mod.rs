@@ -434,6 +434,26 @@ fn labels_of_flags_give_way_to_later_ones() {
 }
 
 #[test]
+fn a_short_axis_hides_the_earlier_of_two_labels_that_would_overlap() {
+    let flag = |x: f64, label: &str, is_raised| Flag {
+        x,
+        title: "Crash n1".to_owned(),
+        label: label.to_owned(),
+        is_election: false,
+        is_raised,
+    };
+    for (x, later, expected) in [
+        (50.0, flag(90.0, "Crash n2", false), Some("crowded-if-short")),
+        (5.0, flag(90.0, "Crash n2", false), Some("crowded-if-tiny")),
+        (50.0, flag(90.0, "Crash n2", true), None),
+        (85.0, flag(90.0, "", false), None),
+    ] {
+        let flags = [later, flag(x, "Crash n1", false)];
+        assert_eq!([flags[0].crowding(&flags), flags[1].crowding(&flags)], [None, expected], "{x}");
+    }
+}
+
+#[test]
 fn labels_of_elections_give_way_to_a_gesture() {
     let flag = |x: f64, title: &str, is_election| Flag {
         x,
