@@ -20,6 +20,8 @@ const DISPENSABLE = {
   ':has(main.guided)': 'fallbacks.css gives the scene its height',
   ':has(> main.guided)': 'fallbacks.css gives the scene its height',
   ':has(> section.task)': 'fallbacks.css lets the column scroll',
+  ':has(.top [data-story])': 'the site’s header stays behind a link’s banner',
+  ':has(.exit)': 'the way out of a mode scrolls away with the header',
   ':has(.findings)': 'the meters keep the size that they have above a chart',
   ':has(.findings.final)': 'the chart covers the map, instead of replacing it',
   ':has(.meter-axis > .gesture:nth-of-type(8))': 'every crash has a flag',
