@@ -22,6 +22,7 @@ const HOLD_MS: u32 = 1_000;
 pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     // The buttons at the time of the last click: whether Heal was shown, and the button that restarts replicas.
     let held = use_state(|| (false, None::<Html>));
+    let release = use_mut_ref(|| None::<Timeout>);
     let lab = &mut *handle.write();
     let side = lab.shown_side();
     if lab.why.subject().is_some() || !lab.workspace.shows_results(side) {
@@ -38,7 +39,8 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
         move |_: MouseEvent| {
             let held = held.clone();
             held.set(buttons.clone());
-            Timeout::new(HOLD_MS, move || held.set((false, None))).forget();
+            // Replacing the timer cancels that of an earlier click.
+            *release.borrow_mut() = Some(Timeout::new(HOLD_MS, move || held.set((false, None))));
         }
     };
     let (shows_heal, restart) = (can_heal || held.0, restart.or_else(|| held.1.clone()));
