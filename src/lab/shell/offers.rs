@@ -9,7 +9,9 @@ impl Lab {
         self.workspace.out.dismiss(&|notice| notice.offer == Some(offer));
         match offer {
             Offer::ReturnToAssignment => {
-                self.teaching_tools.map_or((), |tools| (tools.return_to_assignment)(self));
+                if let Some(tools) = self.teaching_tools {
+                    (tools.return_to_assignment)(self);
+                }
             }
             Offer::ContinueRun => self.teaching_tools.map_or((), |tools| (tools.continue_run)(self)),
             Offer::DropLaterChanges => self.later_changes.drop_from_runs(&mut self.workspace),
