@@ -34,7 +34,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
             lab.present.revert(&mut lab.workspace.out, from, own, linked.as_deref());
         }
         (_, Work::Unfinished { line, index, .. }) => {
-            lab.unfinished.revert(&mut lab.workspace.out, line, *index)
+            lab.unfinished.revert(&mut lab.workspace.out, line, *index);
         }
         (_, to) => lab.assignments.revert(&mut lab.workspace, to),
     },

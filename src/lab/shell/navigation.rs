@@ -73,11 +73,11 @@ impl Lab {
         let is_restored = run_id.is_some_and(|id| self.workspace.restore(id, &route));
         match (&route, self.teaching_tools) {
             (Route::Assignment(code, run), Some(tools)) => {
-                (tools.open_assignment)(self, code, run.as_deref(), is_restored)
+                (tools.open_assignment)(self, code, run.as_deref(), is_restored);
             }
             // The workspace opens the two runs below.
             (Route::Compare(a, _, Some(code)), Some(tools)) => {
-                (tools.open_assignment)(self, code, Some(a), true)
+                (tools.open_assignment)(self, code, Some(a), true);
             }
             _ => {}
         }

@@ -145,7 +145,7 @@ pub struct Flag {
 
 impl Flag {
     /// The class that hides its label on an axis so short that a later label of `flags` would cover it.
-    pub fn crowding(&self, flags: &[Flag]) -> Option<&'static str> {
+    pub fn crowding(&self, flags: &[Self]) -> Option<&'static str> {
         let is_covered = |letter: f64| {
             let own = extent_with(letter, self.x, &self.label);
             flags.iter().any(|other| {
