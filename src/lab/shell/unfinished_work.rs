@@ -1,4 +1,4 @@
-//! Tells [`unfinished`](crate::unfinished) which work is on the screen, and opens the work that the user continues.
+//! Tells [`unfinished`] which work is on the screen, and opens the work that the user continues.
 
 use std::hash::{DefaultHasher, Hasher};
 

@@ -40,13 +40,15 @@ impl Scenario {
         }
     }
 
-    /// Like [`Scenario::resize_nodes`], but each new node goes to the site with the fewest.
+    /// Like [`Scenario::resize_nodes`], but each new node goes to the site that has the fewest after the script's moves.
     pub fn spread_nodes(&mut self, count: usize) {
         for _ in self.nodes.len()..count {
             // An empty site that a later step moves something to must stay empty until that step.
             let exists = |site: &SiteId| !self.members(*site).is_empty() || !self.is_destination(*site);
-            if let Some(site) = self.site_ids().filter(exists).min_by_key(|site| self.nodes_at(*site).count())
-            {
+            let placed = self.placed_after(self.script.len());
+            let is_vacated = |site| placed.members(site).is_empty() && !self.members(site).is_empty();
+            let rank = |site: &SiteId| (is_vacated(*site), placed.nodes_at(*site).count());
+            if let Some(site) = self.site_ids().filter(exists).min_by_key(rank) {
                 self.add_node_at(site);
             }
         }

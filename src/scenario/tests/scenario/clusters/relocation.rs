@@ -171,6 +171,20 @@ fn settling_applies_moves_from_the_start() {
 }
 
 #[test]
+fn a_new_node_goes_to_the_site_that_has_the_fewest_after_the_moves() {
+    let site_of_new_node = |moves: &[(Endpoint, SiteId)]| {
+        let script: Vec<_> = moves.iter().map(|(moved, site)| (1, Action::Relocate(*moved, *site))).collect();
+        let mut scenario = cluster("raft", &script);
+        scenario.sites.pop();
+        scenario.spread_nodes(6);
+        scenario.site_of(n(6))
+    };
+    assert_eq!(site_of_new_node(&[]), Some(TOKYO));
+    assert_eq!(site_of_new_node(&[(n(3), TOKYO)]), Some(LONDON));
+    assert_eq!(site_of_new_node(&[(n(5), ASHBURN), (c(3), ASHBURN)]), Some(LONDON), "Tokyo is gone");
+}
+
+#[test]
 fn a_role_can_be_moved() {
     let scenario = cluster("primary-backup", &[(1, Action::Relocate(Role::Leader.id().into(), DELHI))]);
     assert_eq!(frame(&played(scenario.clone(), 2)).membership[0], DELHI);
