@@ -51,6 +51,7 @@ texts! {
     TITLE = "the scene's question in a few words";
     RUN = "the run, as [run]";
     A_NAME = "a name";
+    AN_ID = "letters, digits and hyphens, such as \"tail-latency\"";
     a_seat(seats) = "a seat, 1 to {seats}";
     A_SEAT = "a seat (1 or more)";
     MILLISECONDS_OR_NONE = "milliseconds (0 or more)";

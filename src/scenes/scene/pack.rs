@@ -116,7 +116,7 @@ fn only(tree: &Tree, fields: &[&str]) -> Tree {
 
 /// The fields that a menu shows.
 fn named_only(tree: &Tree) -> Tree {
-    let mut named = only(tree, &["title", "card", "run"]);
+    let mut named = only(tree, &["id", "title", "card", "run"]);
     if let Value::Table(fields) = &mut named.value {
         fields.iter_mut().filter(|(name, _)| name == "run").for_each(|(_, run)| *run = only(run, &[]));
     }
@@ -125,7 +125,8 @@ fn named_only(tree: &Tree) -> Tree {
 
 /// The fields that the list of scenes shows: no beats, and only the positions from the run.
 fn cover(tree: &Tree) -> Tree {
-    let mut cover = only(tree, &["stage", "title", "card", "terms", "section", "link", "run", "cluster"]);
+    let mut cover =
+        only(tree, &["id", "stage", "title", "card", "terms", "section", "link", "run", "cluster"]);
     let Value::Table(fields) = &mut cover.value else { return cover };
     for (_, run) in fields.iter_mut().filter(|(name, _)| name == "run") {
         *run = only(run, &["nodes", "clients"]);

@@ -33,7 +33,7 @@ pub(crate) const MOST: usize = 50;
 /// Reads a scene from its file's name and content. `below` can name one of `drawings`.
 pub fn scene(file: &str, tree: &Tree, drawings: &[&'static Drawing]) -> Result<Scene, Vec<Problem>> {
     let reader = Reader::default();
-    let scene = read_scene(id(file).to_owned(), &reader, tree, drawings);
+    let scene = read_scene(file, &reader, tree, drawings);
     let problems = reader.problems();
     if problems.is_empty() { Ok(scene) } else { Err(problems) }
 }
@@ -44,6 +44,16 @@ pub(crate) fn id(file: &str) -> &str {
     stem.split_once('-').filter(|(number, _)| number.parse::<u32>().is_ok()).map_or(stem, |(_, id)| id)
 }
 
+/// The field `id`, which lets a file be renamed without breaking links and stored progress.
+fn own_id(fields: &mut Fields<'_>) -> Option<String> {
+    let tree = fields.get("id")?;
+    let id = fields.reader().text("id", tree)?;
+    if id.is_empty() || !id.bytes().all(|letter| letter.is_ascii_alphanumeric() || b"-_".contains(&letter)) {
+        fields.reader().add(tree.line, "id", texts::expected(texts::AN_ID, format_args!("{id:?}")));
+    }
+    Some(id)
+}
+
 /// The names that a scene's file can use, and every measure so far.
 struct SceneReader {
     stage: Stage,
@@ -52,8 +62,9 @@ struct SceneReader {
     measures: RefCell<Vec<Measure>>,
 }
 
-fn read_scene(slug: String, reader: &Reader, tree: &Tree, drawings: &[&'static Drawing]) -> Scene {
+fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Drawing]) -> Scene {
     let mut fields = reader.table("", tree);
+    let slug = own_id(&mut fields).unwrap_or_else(|| id(file).to_owned());
     let title = fields.require_text("title", texts::TITLE);
     let run = fields.require("run", texts::RUN).cloned().unwrap_or_else(|| Value::Table(Table::new()).into());
     let stage = choice(
