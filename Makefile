@@ -29,7 +29,7 @@ DEV_PROBE := target/netsplit-probe.wasm
 RELEASE_PROBE := target/netsplit-probe-release.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
 LAB_MODULES := netsplit-lab-page netsplit-worker
-MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-leaderless netsplit-search $(LAB_MODULES)
+MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-leaderless netsplit-slider netsplit-search $(LAB_MODULES)
 # The results of the generator's slow steps: the packed glossary, and a stamp for the validated scenes. Both sites use them.
 PACKED := target/packs
 TERMS := $(PACKED)/terms.txt
@@ -47,7 +47,7 @@ CODE += static/examples.toml $(RUNS)
 # So are the puzzles, for grading.
 PUZZLES := $(wildcard static/chapters/*/break-*.toml)
 CODE += $(PUZZLES)
-GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim texts watch-macro protocols checkers scenario svg diagram diagram-page scenes scenes-page site))
+GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim texts watch-macro protocols checkers scenario svg diagram diagram-page shards shards-page scenes scenes-page site))
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
@@ -292,7 +292,7 @@ unvalidated-assets: $(GENERATOR) $(TERMS) $(if $(INTO),$(INTO)/index.html)
 	@$(GENERATOR) --assets static src/protocols $(TERMS) $(OUT)
 
 # index.html stands for all the generated pages. The covers among them have these style sheets built in.
-COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
+COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/servers.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
 $(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(call content,static/course) static/examples.toml $(RUNS) $(COVER_STYLES)
 	@$(STAGE) 'write the pages' $(GENERATOR) --no-validate static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 

@@ -15,7 +15,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, SvgElement};
 use yew::prelude::*;
 
-use size::SizeWatch;
+pub use crate::size::SizeWatch;
 
 /// How far from an arrow a tap may land, in the picture's units.
 const REACH: f64 = 14.0;

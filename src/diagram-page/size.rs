@@ -9,13 +9,13 @@ use web_sys::{Element, ResizeObserver};
 const LARGEST: Canvas = Canvas { width: 1150.0, height: 380.0 };
 
 /// Dropping it ends the reports.
-pub(crate) struct SizeWatch {
+pub struct SizeWatch {
     observer: ResizeObserver,
     _callback: Closure<dyn Fn()>,
 }
 
 impl SizeWatch {
-    pub(crate) fn new(element: Element, report: impl Fn(Canvas) + 'static) -> Option<Self> {
+    pub fn new(element: Element, report: impl Fn(Canvas) + 'static) -> Option<Self> {
         let watched = element.clone();
         let callback = Closure::<dyn Fn()>::new(move || canvas(&watched).into_iter().for_each(&report));
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;

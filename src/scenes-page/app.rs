@@ -5,7 +5,7 @@ use std::rc::Rc;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use netsplit_scenes::theatre::playthrough::Playthrough;
+use netsplit_scenes::player::playthrough::Playthrough;
 use netsplit_scenes::{Bundle, Performer, Press, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
@@ -39,6 +39,11 @@ pub trait Staged: Performer {
 
     /// `hand` keeps the pointer's position from one input to the next.
     fn react(&mut self, input: Self::Input, hand: &mut Option<(f64, f64)>) -> Reaction;
+
+    /// The press of a key that this stage takes before the clicker does.
+    fn key_press(&self, _key: &str) -> Option<Press> {
+        None
+    }
 
     /// A press that the reader made on the first picture, before the program had loaded.
     fn early_press(&self) -> Option<Press> {
@@ -215,6 +220,11 @@ impl<P: Staged> App<P> {
         if matches!(name.as_str(), "." | "b" | "B") || self.is_black {
             self.is_black = !self.is_black;
             return true;
+        }
+        if let Some(press) = self.playthrough.player().key_press(&name) {
+            key.prevent_default();
+            ctx.link().send_message(Msg::Press(press));
+            return false;
         }
         if matches!(name.as_str(), "PageUp" | "ArrowLeft") {
             ctx.link().send_message(Msg::Back);

@@ -2,6 +2,7 @@
 
 use js_sys::futures::JsFuture;
 use netsplit_scenes::Press;
+use netsplit_scenes::player::playthrough::Prediction;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, KeyboardEvent, Response, Storage, Window};
 
@@ -58,6 +59,7 @@ pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
     if element(":root[data-part]").is_some() {
         return;
     }
+    let opens = is_shown && element(":root[data-end]").is_none();
     // These fail only for invalid names, or in documents that can't have the focus.
     if let Some(page) = element(":root") {
         let _ = page.toggle_attribute_with_force("data-end", is_shown);
@@ -66,7 +68,7 @@ pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
         let _ = link.set_attribute("href", lab);
     }
     if let Some(card) =
-        element(END_CARD).and_then(|card| card.dyn_into::<HtmlElement>().ok()).filter(|_| is_shown)
+        element(END_CARD).and_then(|card| card.dyn_into::<HtmlElement>().ok()).filter(|_| opens)
     {
         let _ = card.focus();
         // The focus scrolls a long card into view, but its first lines are what matters.
@@ -74,12 +76,12 @@ pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
     }
 }
 
-/// Tells `static/scripts/site/predictions.js` the reader's answer, after `right ` or `wrong `.
-pub(crate) fn report_prediction(prediction: Option<&(String, bool)>) {
-    let value =
-        prediction.map(|(answer, is_right)| [if *is_right { "right " } else { "wrong " }, answer].concat());
+/// Tells `static/scripts/site/predictions.js` the reader's answer, after `right ` or `wrong `, and the right answer.
+pub(crate) fn report_prediction(prediction: Option<&Prediction>) {
+    let value = prediction.map(|one| [if one.is_right { "right " } else { "wrong " }, &one.answer].concat());
     if let Some(page) = element(":root") {
         // Fails only for invalid names.
+        let _ = page.set_attribute("data-right-answer", prediction.map_or("", |one| &one.right_answer));
         let _ = page.set_attribute("data-prediction", &value.unwrap_or_default());
     }
 }

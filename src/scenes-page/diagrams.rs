@@ -2,6 +2,6 @@
 
 fn main() {
     netsplit_scenes_page::start::<netsplit_scenes::diagram::DiagramPlayer>(
-        &netsplit_scenes::theatre::bundle::DIAGRAMS,
+        &netsplit_scenes::player::bundle::DIAGRAMS,
     );
 }

@@ -1,4 +1,4 @@
-//! Plays a drawn scene or a diagram scene in the browser.
+//! Plays a drawn scene, a diagram scene or a slider scene in the browser.
 //!
 //! [`netsplit_scenes`] decides what is shown, and these components draw it and pass on presses. The page around them is
 //! written by the `site` crate, which also renders [`FirstPicture`], so that it is visible before the program has loaded.
@@ -6,6 +6,7 @@
 mod app;
 mod browser;
 mod diagram;
+mod slider;
 mod stage;
 mod steps;
 mod strip;
@@ -23,6 +24,7 @@ use yew::prelude::*;
 
 pub use app::{Reaction, Staged};
 pub use diagram::FirstDiagram;
+pub use slider::FirstSlider;
 pub use stage::{Stage, shapes};
 
 /// Fetches the scene that the page names, and plays it.

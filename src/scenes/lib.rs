@@ -12,10 +12,12 @@
 //! |---|---|
 //! | [`scene`] | a scene as plain data; reading, validating and packing scene files |
 //! | [`chapters`] | the chapters, their sections, and each scene's card and address |
+//! | [`player`] | the rules that move from beat to beat, going back, and the bundles of protocols |
 //! | [`dialogue`] | the current sentence and buttons, for all kinds of scenes |
 //! | [`theatre`] | plays a drawn scene, records it, and lays out its picture |
 //! | `drawings` | turn a snapshot into shapes, one file each |
 //! | [`diagram`] | plays a scene on the editable space-time diagram |
+//! | [`slider`] | plays a scene with one slider, whose stops are runs |
 //! | [`cluster`] | plays a guided run on the lab's cluster |
 //! | [`catalogue`] | thumbnails, a presenter's slides and embedding snippets |
 //! | [`runs`] | the scenario files in `static/runs` that terms and lessons refer to |
@@ -30,19 +32,21 @@ pub mod course;
 pub mod diagram;
 pub mod dialogue;
 mod drawings;
+pub mod player;
 pub mod runs;
 pub mod scene;
 pub mod search;
+pub mod slider;
 pub mod terms;
 mod texts;
 pub mod theatre;
 
 pub use dialogue::{Button, Press};
 pub use netsplit_scenario::describe::markup;
+pub use player::bundle::Bundle;
+pub use player::playthrough::Performer;
 pub use scene::Scene;
-pub use theatre::bundle::Bundle;
 pub use theatre::player::Player;
-pub use theatre::playthrough::Performer;
 
 #[cfg(test)]
 mod tests;

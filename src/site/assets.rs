@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Each joined style sheet, and its parts in `styles/`. A later rule overrides an earlier one, so the order matters.
-const STYLE_SHEETS: [(&str, &[&str]); 4] = [
+const STYLE_SHEETS: [(&str, &[&str]); 6] = [
     ("style.css", LAB_STYLES),
     (
         "site.css",
@@ -20,6 +20,11 @@ const STYLE_SHEETS: [(&str, &[&str]); 4] = [
         ],
     ),
     ("scene.css", &["scene/frame", "scene/stage", "scene/embed"]),
+    (
+        "shards-scene.css",
+        &["shards/base", "shards/ring", "shards/load", "shards/bar", "shards/tiles", "scene/shards"],
+    ),
+    ("slider-scene.css", &["scene/slider", "scene/servers"]),
     ("diagram-scene.css", &["diagram", "scene/diagram"]),
 ];
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use netsplit_scenes::Scene;
-use netsplit_scenes::catalogue::cover::{cover, diagram_cover};
+use netsplit_scenes::catalogue::cover::{cover, diagram_cover, slider_cover};
 use netsplit_scenes::scene::Stage;
 use netsplit_scenes::terms::slug;
 
@@ -28,11 +28,13 @@ fn styled_svg(content: &Content, scene: &Scene) -> Result<String, String> {
         let styles = styles_of(&mut ["site/tokens", "diagram"].map(str::to_owned).into_iter())?;
         return Ok(diagram_cover(Rc::new(scene.clone())).file(&scene.title, &styles));
     }
-    let picture = cover(&Rc::new(scene.clone()));
+    let scene = Rc::new(scene.clone());
+    let (picture, class) = slider_cover(Rc::clone(&scene))
+        .map_or_else(|| (cover(&scene), "stage"), |picture| (picture, "servers"));
     let shapes = to_text(netsplit_scenes_page::shapes(&picture));
     // An image can't use its page's style sheets.
     let drawings = scene.below.styles.iter().map(|name| format!("drawings/{name}"));
-    let mut sheets = ["site/tokens", "scene/stage"]
+    let mut sheets = ["site/tokens", &format!("scene/{class}")]
         .map(str::to_owned)
         .into_iter()
         .chain(drawings)
@@ -40,6 +42,6 @@ fn styled_svg(content: &Content, scene: &Scene) -> Result<String, String> {
     let styles = styles_of(&mut sheets)?;
     let (width, height) = picture.size;
     Ok(format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {width} {height}\"><style><![CDATA[{styles}]]></style>{shapes}</svg>\n"
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"{class}\" viewBox=\"0 0 {width} {height}\"><style><![CDATA[{styles}]]></style>{shapes}</svg>\n"
     ))
 }

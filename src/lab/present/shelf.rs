@@ -32,7 +32,7 @@ pub struct Offer {
 pub fn offers(scenes: &str, terms: &str) -> Vec<Offer> {
     let scenes = pack::unpack(scenes, &[]).unwrap_or_default().into_iter().map(|scene| {
         let (shelf, path) = match scene.stage {
-            Stage::Theatre | Stage::Diagram => (Shelf::Scenes, "#/scene/"),
+            Stage::Theatre | Stage::Diagram | Stage::Slider => (Shelf::Scenes, "#/scene/"),
             Stage::Cluster => (Shelf::GuidedRuns, "#/chapter/1/"),
         };
         let address = format!("{path}{}", scene.slug);

@@ -6,8 +6,9 @@ use netsplit_scenario::format::tree::{Value, field};
 
 use crate::diagram::DiagramPlayer;
 use crate::diagram::setup::Outcome;
+use crate::player::bundle;
 use crate::scene::{Cue, Scene, Stage};
-use crate::theatre::bundle;
+use crate::slider::SliderPlayer;
 use crate::theatre::picture::{Picture, picture};
 use crate::theatre::player::Player;
 use crate::theatre::shape::{Shape, circle, path};
@@ -56,6 +57,15 @@ pub fn cover(scene: &Rc<Scene>) -> Picture {
             .map(|(x, y)| path("map-client", format!("M{x:.0} {:.0}l28 28l-28 28l-28 -28z", y - 28.0))),
     );
     Picture { size: SIZE, shapes }
+}
+
+/// The servers of a slider scene, at the stop that answers its first question.
+pub fn slider_cover(scene: Rc<Scene>) -> Option<Picture> {
+    let mut player = SliderPlayer::start(scene, &bundle::SLIDER).ok()?;
+    player.press(Press::Go);
+    player.skip();
+    let pane = player.panes().iter().flatten().next_back()?;
+    Some(pane.servers(player.round(), (SIZE.0 * 0.3, SIZE.1 * 0.3)))
 }
 
 /// The whole run of a diagram scene's first beat.

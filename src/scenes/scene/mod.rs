@@ -86,6 +86,8 @@ pub struct Scene {
     pub task: String,
     /// On the diagram stage: the `[diagram]` table. Only that stage's program reads it ([`crate::diagram::setup`]).
     pub diagram: Option<Tree>,
+    /// On the slider stage: the `[slider]` table, which [`crate::slider::setup`] reads.
+    pub slider: Option<Tree>,
     /// Every measure that it names, with its beat.
     pub measures: Vec<Measure>,
 }
@@ -104,6 +106,8 @@ pub enum Stage {
     Cluster,
     /// An editable space-time diagram.
     Diagram,
+    /// Servers, and plots with a slider.
+    Slider,
 }
 
 /// The goods in the shops' windows.
@@ -185,6 +189,8 @@ pub struct Beat {
     pub place: Place,
     /// Conditions that must hold at its end; the tests check them.
     pub claims: Vec<Condition>,
+    /// On the slider stage: where the slider goes, and how its table differs from the previous beat's.
+    pub slider: Option<Tree>,
     /// On the diagram stage: how it differs from the scene's `[diagram]` table.
     pub diagram: Option<Tree>,
 }
@@ -217,8 +223,20 @@ impl Beat {
         self.cue.compares_attempts() || !self.option.is_empty()
     }
 
+    /// Whether it changes the run before anything plays.
+    pub(crate) fn has_setup(&self) -> bool {
+        self.again || self.change.is_some() || !self.option.is_empty() || !self.given.is_empty()
+    }
+
+    /// Whether it has nothing to show after its question, so that the answer leads to the next beat.
+    pub(crate) fn is_only_a_question(&self) -> bool {
+        let asks =
+            matches!(self.cue, Cue::Bet(_)) || matches!(self.cue, Cue::Press(_)) && !self.ask.is_empty();
+        asks && self.say.is_empty() && self.act == Act::default()
+    }
+
     pub fn reveals_bet(&self) -> bool {
-        self.say.iter().any(|caption| caption.text.contains(BET))
+        self.ask.contains(BET) || self.say.iter().any(|caption| caption.text.contains(BET))
     }
 }
 
@@ -300,8 +318,8 @@ impl Cue {
 impl Scene {
     /// Whether a beat between the last bet and this one has revealed its result.
     pub(crate) fn has_revealed_bet(&self, beat: usize) -> bool {
-        let since = self.beats[..beat].iter().rev().take_while(|beat| !matches!(beat.cue, Cue::Bet(_)));
-        since.into_iter().any(Beat::reveals_bet)
+        let asked = self.beats[..=beat].iter().rposition(|beat| matches!(beat.cue, Cue::Bet(_)));
+        self.beats[asked.unwrap_or_default()..beat].iter().any(Beat::reveals_bet)
     }
 
     /// The knob that has an option of this name, and the option's index.

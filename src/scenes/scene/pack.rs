@@ -9,8 +9,8 @@ use netsplit_scenario::format::tree::{Tree, Value, text_field};
 use netsplit_scenario::format::{plain, toml_tree};
 use netsplit_sim::collections::sorting::InOrder;
 
+use crate::player::bundle::{self, START_PAGE};
 use crate::scene::{Scene, Stage, read, validate};
-use crate::theatre::bundle::{self, START_PAGE};
 use crate::theatre::drawing::Drawing;
 
 /// The file that makes a folder a chapter. It isn't a scene.
@@ -83,11 +83,12 @@ pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
 
 /// Scenes of the other stage keep only what a list shows.
 pub fn for_stage<'a>(files: impl IntoIterator<Item = &'a SceneFile>, stage: Stage) -> String {
-    write(
-        files
-            .into_iter()
-            .map(|one| (one, if one.scene.stage == stage { one.tree.clone() } else { cover(&one.tree) })),
-    )
+    let tree = |one: &SceneFile| match one.scene.stage {
+        other if other != stage => cover(&one.tree),
+        Stage::Slider => crate::slider::readings::pack(&one.scene, one.tree.clone()),
+        _ => one.tree.clone(),
+    };
+    write(files.into_iter().map(|one| (one, tree(one))))
 }
 
 /// Packs the drawn scenes that the start page's module can play, and the titles of the others.

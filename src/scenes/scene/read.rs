@@ -70,7 +70,12 @@ fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Dra
     let stage = choice(
         &mut fields,
         "stage",
-        &[("theatre", Stage::Theatre), ("cluster", Stage::Cluster), ("diagram", Stage::Diagram)],
+        &[
+            ("theatre", Stage::Theatre),
+            ("cluster", Stage::Cluster),
+            ("diagram", Stage::Diagram),
+            ("slider", Stage::Slider),
+        ],
     );
     let clients = if stage == Stage::Theatre { Vec::new() } else { named_in(&run, "clients") };
     let names = Names { nodes: named_in(&run, "nodes"), clients, sites: named_in(&run, "sites") };
@@ -134,7 +139,8 @@ fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Dra
         table: fields.get("table").map(|tree| table::read(reader, tree, &|measure| names.note(measure))),
         meters: meters(&mut fields),
         task: fields.text("task"),
-        diagram: names.diagram(&mut fields),
+        diagram: names.only_on(Stage::Diagram, &mut fields, "diagram"),
+        slider: names.only_on(Stage::Slider, &mut fields, "slider"),
         stage,
         measures: Vec::new(),
         next: fields.text("next"),
@@ -226,7 +232,8 @@ impl SceneReader {
             change: fields.get("change").cloned(),
             given: self.actions(fields, "given"),
             fog: fields.boolean("fog").unwrap_or_default(),
-            diagram: self.diagram(fields),
+            diagram: self.only_on(Stage::Diagram, fields, "diagram"),
+            slider: self.only_on(Stage::Slider, fields, "slider"),
             act: self.act(fields),
             meanwhile: items(fields, "meanwhile", |fields| self.act(fields)),
             say: items_of(fields, "say", |reader, path, tree| self.caption(reader, path, tree)),
@@ -243,8 +250,8 @@ impl SceneReader {
     }
 
     /// On other stages, the field is unknown.
-    fn diagram(&self, fields: &mut Fields<'_>) -> Option<Tree> {
-        (self.stage == Stage::Diagram).then(|| fields.get("diagram").cloned()).flatten()
+    fn only_on(&self, stage: Stage, fields: &mut Fields<'_>, name: &'static str) -> Option<Tree> {
+        (self.stage == stage).then(|| fields.get(name).cloned()).flatten()
     }
 
     fn cue(&self, fields: &mut Fields<'_>) -> Cue {

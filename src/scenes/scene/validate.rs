@@ -7,17 +7,21 @@ use netsplit_scenario::model::limits;
 use netsplit_scenario::problem::Problem;
 
 use crate::cluster::Guide;
+use crate::player::bundle;
 use crate::scene::{Cue, Scene, Stage};
 use crate::texts;
-use crate::theatre::bundle;
 
 /// Starts every run of a scene, and reports all problems.
 pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
-    known_beats(scene)?;
+    // In a slider scene, a measure names a stop instead of a beat.
+    if scene.stage != Stage::Slider {
+        known_beats(scene)?;
+    }
     known_options(scene, tree)?;
     let began = match scene.stage {
         Stage::Theatre => bundle::for_scene(scene).map(|_| ()),
         Stage::Cluster => cluster(scene),
+        Stage::Slider => return crate::slider::validate::scene(scene, tree),
         Stage::Diagram => return crate::diagram::validate::scene(scene, tree),
     };
     began.map_err(|mut problems| {
@@ -66,8 +70,11 @@ fn cluster(scene: &Scene) -> Result<(), Vec<Problem>> {
             }
             for run in &mut runs {
                 // After everything that the run itself scripts.
-                let steps =
-                    beat.act.actions.iter().map(|action| Step { at: limits::TIME, action: action.clone() });
+                let steps = beat
+                    .given
+                    .iter()
+                    .chain(&beat.act.actions)
+                    .map(|action| Step { at: limits::TIME, action: action.clone() });
                 run.script.extend(steps);
                 build(run).map_err(|problems| {
                     let field = format!("beats[{}]", place + 1);

@@ -11,8 +11,9 @@ fn book() -> Book {
 
 /// Leaves out people's own scenes, which are in `static/scenes`.
 fn is_ours(scene: &Scene) -> bool {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
-    (1..=5).any(|chapter| folder.join(format!("{chapter}/{}.toml", scene.slug)).exists())
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
+    scene.slug != "start"
+        && expect_valid(pack::read_scenes(&folder)).iter().all(|own| own.scene.slug != scene.slug)
 }
 
 #[test]
@@ -33,7 +34,7 @@ fn both_parts_of_a_card_share_their_takeaway_and_their_cast_but_not_their_predic
     let book = book();
     let pairs = book.cards().filter_map(|one| Some((&one.card.main.scene, &one.card.deeper.as_ref()?.scene)));
     let pairs: Vec<_> = pairs.filter(|(main, _)| is_ours(main)).collect();
-    assert_eq!(pairs.len(), 16);
+    assert_eq!(pairs.len(), 11);
     for (main, deeper) in pairs {
         assert_eq!((&main.card, &main.example), (&deeper.card, &deeper.example));
         assert_ne!(main.prediction(), deeper.prediction());
@@ -45,10 +46,7 @@ fn both_parts_of_a_card_share_their_takeaway_and_their_cast_but_not_their_predic
 #[test]
 fn a_prediction_is_a_question_with_exactly_one_right_answer() {
     for scene in scenes().iter().filter(|scene| is_ours(scene) && !scene.is_play) {
-        let Some(question) = scene.prediction() else {
-            assert!(["evening"].contains(&scene.slug.as_str()), "{} has no prediction", scene.slug);
-            continue;
-        };
+        let question = scene.prediction().unwrap_or_else(|| panic!("{} has no prediction", scene.slug));
         let asking = scene.beats.iter().find(|beat| beat.ask == question).expect("the beat that asks");
         let Cue::Bet(answers) = &asking.cue else { unreachable!("a prediction has answers") };
         let mut right = Vec::new();
@@ -64,8 +62,10 @@ fn a_prediction_is_a_question_with_exactly_one_right_answer() {
 
 #[test]
 fn a_reader_can_continue_after_trying_one_option_and_a_clicker_tries_them_all() {
-    let evening = scenes().into_iter().find(|scene| scene.slug == "evening").expect("it is there");
-    let mut player = Player::new(evening, &CHAPTER_1);
+    let text = "title = 't'\nrun = { protocol.name = 'quorum', nodes = [{ name = 'oslo' }] }\n\
+        knobs.options = [{ say = 'A' }, { say = 'B' }]\nbeats = [{ try = true, say = 'Tried.' }, { say = 'Done.' }]";
+    let scene = toml_tree::read(text).and_then(|tree| scene("t.toml", &tree)).expect("a scene");
+    let mut player = Player::new(Rc::new(scene), &CHAPTER_1);
     player.press(Press::Try(1));
     player.settle();
     assert!(player.buttons().iter().any(|button| button.press == Press::Go));

@@ -2,6 +2,7 @@
 //! claim that demonstrates it. Other tests check the claims themselves.
 
 use super::*;
+use crate::slider::setup::Setup;
 
 enum Seen {
     /// A scene or a guided run claims this.
@@ -16,20 +17,45 @@ type Idea = (u32, &'static str, &'static [Seen]);
 
 const IDEAS: &[Idea] = &[
     // Distributed systems at a high level.
-    (1, "a problem that no longer fits on one computer", &[Claim("seats", "ada.refused")]),
-    (2, "big or small machines for the same money", &[Claim("town", "price = 8")]),
+    (
+        1,
+        "a problem that no longer fits on one computer",
+        &[Claim(
+            "town",
+            "b.throughput_per_s / b.throughput_per_s@c64 = 2 +- 0.2 and b.read.mean_ms < 1.1 * b.read.mean_ms@c64",
+        )],
+    ),
+    (
+        2,
+        "big or small machines for the same money",
+        &[
+            Claim("town", "price_per_hour = b.price_per_hour"),
+            Claim("town", "price_per_hour = 3 * b.price_per_hour"),
+        ],
+    ),
     (
         3,
         "the edge of big machines melts as the cluster grows",
         &[Claim(
             "big-or-many",
-            "job.Chie.mean_ms@eight / job.Chie.mean_ms@one > job.Chie.mean_ms@all / job.Chie.mean_ms@four",
+            "b.job.Chie.mean_ms / job.Chie.mean_ms < b.job.Chie.mean_ms@c64 / job.Chie.mean_ms@c64 < b.job.Chie.mean_ms@c32 / job.Chie.mean_ms@c32",
         )],
     ),
-    (4, "more machines bring overhead", &[Claim("table", "crowd.served < 60")]),
+    (4, "more machines bring overhead", &[Claim("table", "throughput_per_s = 800 * 10 / 24 +- 20")]),
     // Scalability.
-    (5, "scalable: more load is met by more machines", &[Claim("seats", "ada.served.at_ms < 10")]),
-    (6, "growing in size", &[Claim("seats", "crowd.took_ms > 1000"), Claim("seats", "crowd.took_ms < 130")]),
+    (
+        5,
+        "scalable: more load is met by more machines",
+        &[Claim("seats", "b.query_all.max_ms < 1.02 * query_all.max_ms@r100")],
+    ),
+    (
+        6,
+        "growing in size",
+        &[
+            Claim("seats", "query_all.max_ms > 9.9 * query_all.max_ms@r100"),
+            Claim("seats", "read.max_ms = read.max_ms@r100 and b.read.max_ms = read.max_ms"),
+        ],
+    ),
     (7, "growing across the world", &[Claim("copy", "chie.look_ms < 1"), Claim("copy", "chie.buy_ms > 95")]),
     (
         8,
@@ -40,21 +66,25 @@ const IDEAS: &[Idea] = &[
     (
         9,
         "performance is work for time and resources",
-        &[Claim(
-            "batching",
-            "0.75 < utilisation.London@b50 < 0.85 and 0.55 < utilisation.London@b100 < 0.65",
-        )],
+        &[Claim("bus", "utilisation.server < 0.1 and write.mean_ms > 3 * write.mean_ms@b8")],
     ),
     (
         10,
         "batches: throughput against latency",
         &[
-            Claim("bus", "crowd.waiting > 40"),
-            Claim("bus", "crowd.waiting < 14"),
-            Claim("bus", "crowd.longest_ms > 500"),
+            Claim("bus", "throughput_per_s = 400 +- 2 and queue.server.max = 8"),
+            Claim("bus", "availability@b4 < 1 and batch.wait_ms@b16 > batch.wait_ms"),
         ],
     ),
-    (11, "low utilisation", &[Claim("till", "crowd.line > 10"), Claim("till", "crowd.line < 2")]),
+    (
+        11,
+        "low utilisation",
+        &[
+            Claim("till", "utilisation.server = 0.5 +- 0.02 and read.mean_ms * (1 - 0.5) = 10 +- 2"),
+            Claim("till", "utilisation.server = 0.8 +- 0.02 and read.mean_ms * (1 - 0.8) = 10 +- 2"),
+            Claim("till", "utilisation.server = 0.9 +- 0.02 and read.mean_ms * (1 - 0.9) = 10 +- 2"),
+        ],
+    ),
     (
         12,
         "latency is the time until something is visible",
@@ -89,7 +119,11 @@ const IDEAS: &[Idea] = &[
         "what distance costs depends on the question",
         &[Claim("copy", "chie.look_ms < 1"), Claim("copy", "ada.buy_ms > 95")],
     ),
-    (17, "a query of everything waits for the slowest", &[Claim("band", "crowd.late >= 20")]),
+    (
+        17,
+        "a query of everything waits for the slowest",
+        &[Claim("band", "slow.share = 1 - 0.99 ^ 30 +- 0.03")],
+    ),
     // Availability.
     (
         18,
@@ -146,7 +180,10 @@ const IDEAS: &[Idea] = &[
     (
         25,
         "more machines talk more",
-        &[Claim("table", "crowd.served < 60"), Claim("table", "crowd.served > 120")],
+        &[
+            Claim("table", "(messages - 2 * operations) / write.count = 6 +- 0.4"),
+            Claim("table", "(messages - 2 * operations) / write.count = 14 +- 0.6"),
+        ],
     ),
     (
         26,
@@ -157,18 +194,18 @@ const IDEAS: &[Idea] = &[
         27,
         "an agreement in numbers",
         &[
-            Claim("promises", "seat.1.twice and seat.4.twice and cut"),
-            Claim("the-card", "1 - availability@sync > 0.3 and 1 - availability@three <= 0.02"),
+            Claim(
+                "promises",
+                "thrown_away_writes = 0 and visible_after_ack.Tokyo.p50_ms <= 20 and write.p50_ms <= 70 and availability >= 0.95",
+            ),
+            Claim("promises", "availability < 0.8"),
         ],
     ),
     // Abstractions and models.
     (
         28,
         "an old answer need not be a mistake",
-        &[Claim(
-            "strong-against-eventual",
-            "b.read.stale_count@whole > 3 and b.broken.linearizable@whole = 1",
-        )],
+        &[Claim("evening", "read.stale_share@r2 > 0.15 and read.stale_share@r3 > 0.15")],
     ),
     (
         29,
@@ -197,6 +234,7 @@ const IDEAS: &[Idea] = &[
         "machines that lie, and how many outvote them",
         &[
             Term("Byzantine fault", "told.bo = 1 and not told.ada = 1 and told.ada.count = 1"),
+            Claim("byzantine-failure", "meters.forged_reads@s3 > 0 and meters.forged_reads = 0"),
             Term("masking quorum", "told.bo = 1 and told.bo.count = 1"),
         ],
     ),
@@ -232,7 +270,10 @@ const IDEAS: &[Idea] = &[
     (
         36,
         "it helps to know what lies together",
-        &[Claim("range-or-hash", "scan.shards_mean@row = 2 and b.scan.shards_mean@row = 4")],
+        &[Claim(
+            "leaky-abstractions",
+            "scan.shards_mean@one = 5 and scan.shards_mean@eight = 1 and scan.p50_ms@eight < scan.p50_ms@one / 2",
+        )],
     ),
     // Design techniques.
     (
@@ -246,7 +287,11 @@ const IDEAS: &[Idea] = &[
             ),
         ],
     ),
-    (38, "split, each machine looks at less", &[Claim("seats", "crowd.took_ms < 130")]),
+    (
+        38,
+        "split, each machine looks at less",
+        &[Claim("seats", "b.query_all.max_ms < 1.02 * query_all.max_ms@r100")],
+    ),
     (
         39,
         "parts fail by themselves",
@@ -259,22 +304,23 @@ const IDEAS: &[Idea] = &[
         40,
         "by range or by hash",
         &[
-            Claim(
-                "range-or-hash",
-                "balance.max_over_mean@rush = 3.26 +- 0.2 and 4 * 6.101 / 7.485 = 3.26 +- 0.01",
-            ),
-            Claim("moving", "moved = 16 and rome.keeps = 4"),
+            Claim("rows", "balance.max_over_mean@range = 2.36 +- 0.15 and 4 * 1.833 / 3.103 = 2.36 +- 0.01"),
+            Claim("moving", "moved.keys@four = 15 and moved.least_keys@four = 6"),
+            Claim("moving", "moved.keys@four = 6 and keys.n4@four = 6 and keys.n1@three - keys.n1@four = 6"),
         ],
     ),
     (
         41,
         "the access pattern decides where to split",
-        &[Claim("rows", "p12.served.at_ms > 300"), Claim("rows", "p12.served.at_ms < 200")],
+        &[
+            Claim("rows", "scan.shards_mean@range = 1 and scan.shards_mean@hash = 3"),
+            Claim("rows", "1.05 < balance.max_over_mean@hash < 1.6"),
+        ],
     ),
     (
         42,
         "parts grow at different rates",
-        &[Claim("moving", "moved = 4 and rome.keeps = 4 and cairo.keeps = 4")],
+        &[Claim("hot-shards", "load.n3@early > 0 and load.n2@early / load.n2@none = 1 +- 0.02")],
     ),
     (
         43,
@@ -310,7 +356,14 @@ const IDEAS: &[Idea] = &[
         "a weaker promise is not harder, but different",
         &[Claim("count", "london.counts = 20 and tokyo.counts = 20")],
     ),
-    (49, "the trade decides which promise it needs", &[Claim("promises", "chie.refused and ada.refused")]),
+    (
+        49,
+        "the trade decides which promise it needs",
+        &[
+            Claim("evening", "read.stale_share > 0.15 and read.success_share = 1"),
+            Claim("evening", "read.stale_share = 0 and read.success_share < 0.85"),
+        ],
+    ),
 ];
 
 /// What a term says in its file.
@@ -329,12 +382,12 @@ fn entry(name: &str) -> String {
 fn every_idea_of_the_chapter_is_shown_and_measured() {
     let numbers: Vec<u32> = IDEAS.iter().map(|(number, ..)| *number).collect();
     assert_eq!(numbers, (1..=49).collect::<Vec<_>>());
-    let guided = unpack(&pack::for_stage(&files(), Stage::Cluster)).expect("what was packed");
-    let drawn = scenes();
-    let find = |slug: &&str| {
-        let mut all = drawn.iter().map(|scene| &**scene).filter(|scene| !scene.is_play).chain(&guided);
-        all.find(|scene| scene.slug == *slug && !scene.beats.is_empty())
-            .unwrap_or_else(|| panic!("there is no {slug}"))
+    let files = files();
+    let claims = |slug: &str| -> Vec<Condition> {
+        let scene = &files.iter().find(|one| one.scene.slug == slug).expect(slug).scene;
+        let rounds = Setup::read(scene).into_iter().flat_map(|slider| slider.rounds);
+        let of_stops = rounds.flat_map(|round| round.stops).flat_map(|stop| stop.claims);
+        scene.beats.iter().flat_map(|beat| beat.claims.clone()).chain(of_stops).collect()
     };
     for (number, idea, seen) in IDEAS {
         assert!(!seen.is_empty(), "{number}: {idea}");
@@ -342,11 +395,7 @@ fn every_idea_of_the_chapter_is_shown_and_measured() {
             match seen {
                 Claim(slug, claim) => {
                     let wanted = Condition::parse(claim).expect(claim);
-                    let mut claims = find(slug).beats.iter().flat_map(|beat| &beat.claims);
-                    assert!(
-                        claims.any(|claim| *claim == wanted),
-                        "{number}, {idea}: {slug} doesn’t claim {claim}"
-                    );
+                    assert!(claims(slug).contains(&wanted), "{number}, {idea}: {slug} doesn’t claim {claim}");
                 }
                 Term(name, claim) => {
                     assert!(entry(name).contains(claim), "{number}, {idea}: {name} doesn’t claim {claim}");
@@ -354,4 +403,22 @@ fn every_idea_of_the_chapter_is_shown_and_measured() {
             }
         }
     }
+}
+
+/// The storage half of the first idea, which “Size scalability” states under “Why?”.
+#[test]
+fn a_thousand_records_need_ten_servers_that_hold_a_hundred() {
+    let refused = |servers: u32| {
+        let nodes: Vec<_> = (1..=servers).map(|n| format!("{{ name = 'n{n}', holds = 100 }}")).collect();
+        let run = format!(
+            "keys = 1000\nprotocol.name = 'single'\npartitioning = {{ scheme = 'range', replicas = 1 }}\nnodes = [{}]\n\
+             [[clients]]\nname = 'c'\noperations = 1000\nkeys.kind = 'sequential'\nmix.write = 1\npace = {{ kind = 'closed', think_ms = 0 }}",
+            nodes.join(", ")
+        );
+        let mut session =
+            Session::new(netsplit_scenario::format::text::parse(&run).expect("a scenario")).expect("valid");
+        session.advance(netsplit_sim::time::Time::ZERO + Span::from_s(2), u64::MAX);
+        session.metrics().value("refused")
+    };
+    assert_eq!([1, 9, 10].map(refused), [900.0, 100.0, 0.0].map(Some));
 }

@@ -8,10 +8,11 @@ use std::rc::Rc;
 use netsplit_scenes::Scene;
 use netsplit_scenes::catalogue::embed::{EMBED_QUERY, Host};
 use netsplit_scenes::chapters::Placed;
+use netsplit_scenes::player::bundle;
 use netsplit_scenes::scene::{LAB, Stage};
+use netsplit_scenes::slider::setup::Setup;
 use netsplit_scenes::terms::{plain, slug};
-use netsplit_scenes::theatre::bundle;
-use netsplit_scenes_page::{FirstDiagram, FirstPicture};
+use netsplit_scenes_page::{FirstDiagram, FirstPicture, FirstSlider};
 use yew::prelude::*;
 
 use super::chapter::{cards_of, on_short_path};
@@ -34,6 +35,11 @@ pub(super) fn with_player(mut page: Page, scene: &Scene) -> Page {
     if scene.stage == Stage::Diagram {
         page.styles.push("diagram-scene.css".to_owned());
     }
+    if let Ok(slider) = Setup::read(scene) {
+        page.styles.push("slider-scene.css".to_owned());
+        let has_shards = slider.rounds.iter().any(|round| round.shards.is_some());
+        page.styles.extend(has_shards.then(|| "shards-scene.css".to_owned()));
+    }
     if scene.stage != Stage::Cluster {
         page.styles.extend(scene.below.styles.iter().map(|name| format!("drawings/{name}.css")));
         page.module = bundle::for_scene(scene).ok().map(|bundle| bundle.module);
@@ -55,7 +61,9 @@ pub(super) fn player(scene: &Scene) -> Html {
     let (file, scene) = (file(scene), Rc::new(scene.clone()));
     html! {
         <div id="front" data-scene={file}>
-            if scene.stage == Stage::Diagram { <FirstDiagram {scene} {bundle} /> } else { <FirstPicture {scene} {bundle} /> }
+            if scene.stage == Stage::Diagram { <FirstDiagram {scene} {bundle} /> }
+            else if scene.stage == Stage::Slider { <FirstSlider {scene} {bundle} /> }
+            else { <FirstPicture {scene} {bundle} /> }
         </div>
     }
 }

@@ -5,9 +5,9 @@ mod search;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
+use netsplit_scenes::player::bundle::all_drawings;
 use netsplit_scenes::scene::pack::{SceneFile, unpack, validate};
 use netsplit_scenes::terms;
-use netsplit_scenes::theatre::bundle::all_drawings;
 
 use super::{Content, Files, files, run, sitemap};
 
@@ -71,8 +71,9 @@ fn between<'a>(text: &'a str, start: &str, end: &str) -> Vec<&'a str> {
 #[test]
 fn a_new_chapter_adds_only_its_menu_entry_to_the_start_page() {
     let mut added = vec![("chapters/99/chapter.toml".to_owned(), "title = \"Dummy\"".to_owned())];
-    added
-        .extend((0..20).map(|number| (format!("chapters/99/dummy{number}.toml"), real_scene("1/redundancy.toml"))));
+    added.extend(
+        (0..20).map(|number| (format!("chapters/99/dummy{number}.toml"), real_scene("1/redundancy.toml"))),
+    );
     let grown = site_with("chapter", &added).unwrap();
     assert!(grown["book/99/dummy19/index.html"].contains("scenes/dummy19.txt"));
     assert!(grown["book/index.html"].contains("../book/99/dummy19/"));
@@ -162,7 +163,9 @@ fn a_public_address_is_checked_and_ends_with_a_slash() {
 #[test]
 fn an_authors_text_stays_text() {
     let title = "title = \"<script>\\\"&</script>\"\nafter = \"[x](javascript:alert)\"\nold = ";
-    let scene = real_scene("1/eventual-consistency.toml").replacen("title = ", title, 1).replacen("\nold = ", "\n# ", 1);
+    let scene = real_scene("1/eventual-consistency.toml")
+        .replacen("title = ", title, 1)
+        .replacen("\nold = ", "\n# ", 1);
     let site = site_with("markup", &[("scenes/1-odd.toml".to_owned(), scene)]).unwrap();
     for file in ["book/1/odd/index.html", "book/1/index.html", "book/index.html"] {
         assert!(site[file].contains("&lt;script&gt;") && !site[file].contains("<script>"), "{file}");
@@ -172,8 +175,8 @@ fn an_authors_text_stays_text() {
 
 #[test]
 fn a_scene_that_cannot_be_played_fails_the_build() {
-    let scene =
-        real_scene("1/eventual-consistency.toml") + "\n[[beats]]\npress = \"Next\"\nsay = \"Done.\"\noption = \"nope\"\n";
+    let scene = real_scene("1/eventual-consistency.toml")
+        + "\n[[beats]]\npress = \"Next\"\nsay = \"Done.\"\noption = \"nope\"\n";
     let added = [("scenes/1-wrong.toml".to_owned(), scene), ("terms.txt".to_owned(), TERMS.clone())];
     with_added("invalid", &added, |folder| {
         let [content, terms, out] =

@@ -1,0 +1,17 @@
+//! The words on the slider stage.
+
+use netsplit_texts::texts;
+
+texts! {
+    PICTURE = "Clients, servers and their messages";
+    REQUEST = "request";
+    BETWEEN_SERVERS = "server to server";
+    DROPPED = "lost";
+    PAUSE = "Pause";
+    PLAY = "Play";
+    LAB = "Lab";
+    YOUR_PREDICTION = "your prediction";
+    MET = "target met";
+    MISSED = "target missed";
+    PREDICT_FIRST = " (predict first)";
+}

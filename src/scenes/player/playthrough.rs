@@ -1,0 +1,208 @@
+//! A reader's way through a scene on its own page. It keeps the presses, so that it can go a step back, or resume after a
+//! reload, by replaying them.
+
+use std::rc::Rc;
+
+use crate::dialogue::{Button, Dialogue, Press};
+use crate::player::bundle::Bundle;
+use crate::scene::Scene;
+use crate::theatre::player::Player;
+
+/// Whether it is the scene's game, the beat, whether that waits for its cue, and whether the end card is shown.
+type Position = (bool, usize, bool, bool);
+
+/// More presses than any scene needs to reach its end.
+const MOST_PRESSES: usize = 200;
+
+/// Plays a scene on one of the stages that a scene's own page has.
+pub trait Performer: 'static {
+    fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self
+    where
+        Self: Sized;
+
+    fn dialogue(&self) -> Dialogue<'_>;
+
+    fn sentence(&self) -> String;
+
+    fn buttons(&self) -> Vec<Button>;
+
+    /// Returns false, and does nothing, if the press isn't possible now.
+    fn press(&mut self, press: Press) -> bool;
+
+    /// Lets time pass. Returns in how many seconds something changes by itself: 0 while something moves.
+    fn tick(&mut self, seconds: f64) -> Option<f64>;
+
+    /// Shows the end of the beat immediately, for people who prefer no motion.
+    fn skip(&mut self);
+
+    /// Jumps to the next moment at which the scene waits for the reader.
+    fn settle(&mut self);
+
+    /// The payload that opens the shown run in the lab.
+    fn link(&self) -> Option<String>;
+}
+
+/// A reader's answer to a scene's question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prediction {
+    pub answer: String,
+    pub is_right: bool,
+    /// Empty if the run supports none of the answers.
+    pub right_answer: String,
+}
+
+impl Prediction {
+    /// `None` unless the scene is showing the verdict.
+    fn revealed_in(dialogue: &Dialogue<'_>) -> Option<Self> {
+        Some(Self {
+            is_right: dialogue.bet_won()?,
+            answer: dialogue.answer()?.say.clone(),
+            right_answer: dialogue.right_answer().map(|answer| answer.say.clone()).unwrap_or_default(),
+        })
+    }
+}
+
+pub struct Playthrough<P = Player> {
+    scene: Rc<Scene>,
+    bundle: &'static Bundle,
+    player: P,
+    /// The presses that changed something, each with the position before it.
+    presses: Vec<(Position, Press)>,
+    is_at_end_card: bool,
+    prediction: Option<Prediction>,
+}
+
+impl<P: Performer> Playthrough<P> {
+    pub fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self {
+        Self {
+            player: P::new(Rc::clone(&scene), bundle),
+            scene,
+            bundle,
+            presses: Vec::new(),
+            is_at_end_card: false,
+            prediction: None,
+        }
+    }
+
+    /// Continues from what [`Self::save`] wrote. The scene may have changed since, so presses that don't fit are ignored.
+    pub fn resume(scene: Rc<Scene>, bundle: &'static Bundle, saved: &str) -> Self {
+        let mut new = Self::new(scene, bundle);
+        new.replay(saved.split(' ').filter_map(Press::from_word).collect());
+        new
+    }
+
+    pub fn save(&self) -> String {
+        self.presses.iter().map(|(_, press)| press.word()).collect::<Vec<_>>().join(" ")
+    }
+
+    pub fn player(&self) -> &P {
+        &self.player
+    }
+
+    /// For input that isn't a press yet, such as a drag in progress.
+    pub fn player_mut(&mut self) -> &mut P {
+        &mut self.player
+    }
+
+    /// See [`Performer::tick`]. With `is_still`, the result is shown without any motion.
+    pub fn tick(&mut self, seconds: f64, is_still: bool) -> Option<f64> {
+        let changes = self.player.tick(seconds);
+        if !is_still {
+            return changes;
+        }
+        self.player.skip();
+        self.player.tick(0.0)
+    }
+
+    pub fn is_at_end_card(&self) -> bool {
+        self.is_at_end_card
+    }
+
+    /// The reader's first prediction, once the reader has moved past its result.
+    pub fn prediction(&self) -> Option<&Prediction> {
+        self.prediction.as_ref()
+    }
+
+    /// The current step, from 1, and the number of steps. The scene's game counts as its last step.
+    pub fn step(&self) -> (usize, usize) {
+        let steps = self.scene.beats.len();
+        let dialogue = self.player.dialogue();
+        (if dialogue.scene.is_play { steps } else { dialogue.beat + 1 }, steps)
+    }
+
+    pub fn press(&mut self, press: Press) {
+        let before = self.position();
+        let dialogue = self.player.dialogue();
+        if self.prediction.is_none() {
+            self.prediction = Prediction::revealed_in(&dialogue);
+        }
+        let (is_over, game) = (dialogue.is_over(), dialogue.scene.play.clone());
+        drop(dialogue);
+        let has_effect = match (press, game) {
+            // A slider still moves beside the takeaway.
+            (Press::Try(_) | Press::Again, _) if self.scene.slider.is_some() => self.player.press(press),
+            _ if self.is_at_end_card => false,
+            (Press::Next, _) => {
+                self.is_at_end_card = is_over;
+                is_over
+            }
+            (Press::Play, Some(game)) if is_over => {
+                self.player = P::new(game, self.bundle);
+                true
+            }
+            _ => self.player.press(press),
+        };
+        if has_effect && !matches!(press, Press::Again | Press::Skip) {
+            self.presses.push((before, press));
+        }
+    }
+
+    pub fn can_go_back(&self) -> bool {
+        self.previous_step().is_some()
+    }
+
+    /// Returns to the last caption or question.
+    pub fn back(&mut self) {
+        let Some(kept) = self.previous_step() else { return };
+        let presses = self.presses[..kept].iter().map(|(_, press)| *press).collect();
+        self.restart();
+        self.replay(presses);
+    }
+
+    /// Advances as a clicker would, until the scene has nothing more to show.
+    pub fn skip_to_end(&mut self) {
+        for _ in 0..MOST_PRESSES {
+            self.player.settle();
+            let (dialogue, buttons) = (self.player.dialogue(), self.player.buttons());
+            let press = dialogue.next_press(&buttons).filter(|_| !dialogue.is_finished(&buttons));
+            drop(dialogue);
+            let Some(press) = press else { return };
+            self.press(press);
+        }
+    }
+
+    pub fn restart(&mut self) {
+        *self = Self::new(Rc::clone(&self.scene), self.bundle);
+    }
+
+    /// How many presses lead to the previous step.
+    fn previous_step(&self) -> Option<usize> {
+        self.presses.iter().rposition(|(before, _)| *before != self.position())
+    }
+
+    fn position(&self) -> Position {
+        let dialogue = self.player.dialogue();
+        (dialogue.scene.is_play, dialogue.beat, dialogue.waits, self.is_at_end_card)
+    }
+
+    fn replay(&mut self, presses: Vec<Press>) {
+        if presses.is_empty() {
+            return;
+        }
+        self.player.settle();
+        for press in presses {
+            self.press(press);
+            self.player.settle();
+        }
+    }
+}

@@ -1,0 +1,264 @@
+//! Plays a slider scene. The picture, the readings and the caption all come from the stop that the handle is at.
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+use netsplit_scenario::Problem;
+use netsplit_scenario::claims::condition::Measure;
+use netsplit_scenario::claims::template::Value;
+use netsplit_sim::time::Time;
+
+use super::pane::Pane;
+use super::plot::Series;
+use super::readings::Readings;
+use super::setup::{BeatSetup, Guess, Round, Setup};
+use crate::dialogue::{Button, Dialogue, Press};
+use crate::player::progress::{Progress, Transition};
+use crate::scene::{Beat, Cue, Scene};
+use crate::{Bundle, Performer};
+
+/// How long the last picture stays before the loop starts again.
+const REST_S: f64 = 1.5;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Seen {
+    Nothing,
+    Point,
+    Caption,
+}
+
+pub struct SliderPlayer {
+    scene: Rc<Scene>,
+    bundle: &'static Bundle,
+    setup: Setup,
+    readings: Readings,
+    progress: Progress,
+    stop: usize,
+    /// By stop.
+    seen: Vec<Seen>,
+    guess: Option<Guess>,
+    /// Whether the caption is the stop's instead of the beat's.
+    has_moved: bool,
+    /// Started on first use, so that replaying a reader's presses plays only the last stop.
+    panes: OnceCell<Vec<Option<Pane>>>,
+    /// The position in the loop. `None` shows its still moment.
+    seconds: Option<f64>,
+    is_paused: bool,
+    /// The plot that is shown if there is room for only one.
+    pub plot: usize,
+    /// The room for one run's picture, in pixels.
+    pub size: (f64, f64),
+}
+
+impl SliderPlayer {
+    pub fn start(scene: Rc<Scene>, bundle: &'static Bundle) -> Result<Self, Vec<Problem>> {
+        let mut player = Self {
+            setup: Setup::read(&scene)?,
+            readings: Readings::unpack(&scene),
+            progress: Progress::new(&scene),
+            stop: 0,
+            seen: Vec::new(),
+            guess: None,
+            has_moved: false,
+            panes: OnceCell::new(),
+            seconds: None,
+            is_paused: false,
+            plot: 0,
+            size: (if scene.beside.is_some() { 172.0 } else { 344.0 }, 180.0),
+            scene,
+            bundle,
+        };
+        player.enter();
+        Ok(player)
+    }
+
+    pub fn round(&self) -> &Round {
+        &self.setup.rounds[self.beat_setup().round]
+    }
+
+    pub fn stop(&self) -> usize {
+        self.stop
+    }
+
+    /// The slider doesn't move during a prediction, because that would give the answer away.
+    pub fn is_locked(&self) -> bool {
+        self.progress.waits()
+    }
+
+    pub fn is_paused(&self) -> bool {
+        self.is_paused
+    }
+
+    pub fn is_plotted(&self, stop: usize) -> bool {
+        self.seen.get(stop) > Some(&Seen::Nothing)
+    }
+
+    /// The reader's prediction, which stays until the plots are cleared.
+    pub fn guess(&self) -> Option<Guess> {
+        self.guess
+    }
+
+    pub fn value(&self, series: &Series, stop: usize) -> Option<f64> {
+        series.y.value(&|measure| self.reading(measure, stop))
+    }
+
+    /// The top of a plot's scale. It has room for every stop and every answer, so it never changes. `None` without readings.
+    pub fn top(&self, plot: usize) -> Option<f64> {
+        let (own, stops) = (&self.round().plots[plot], self.round().stops.len());
+        let values =
+            own.curves.iter().flat_map(|series| (0..stops).filter_map(|stop| self.value(series, stop)));
+        let beats = self.setup.beats.iter().filter(|beat| beat.round == self.beat_setup().round);
+        let guesses =
+            beats.flat_map(|beat| &beat.guesses).filter_map(|guess| guess.y.filter(|_| guess.plot == plot));
+        Some(own.top(guesses.fold(values.reduce(f64::max)?, f64::max)))
+    }
+
+    /// One for each side of the current stop; `None` if that side has no run.
+    pub fn panes(&self) -> &[Option<Pane>] {
+        self.panes.get_or_init(|| {
+            let (round, sides) = (self.round(), &self.round().stops[self.stop].sides);
+            let pane = |side| {
+                Pane::new(round.scenario(&self.scene, self.stop, side).ok()?, round, self.bundle, self.now())
+            };
+            (0..sides.len())
+                .map(|side| sides[side].missing.is_empty().then(|| pane(side)).flatten())
+                .collect()
+        })
+    }
+
+    fn beat_setup(&self) -> &BeatSetup {
+        &self.setup.beats[self.progress.beat()]
+    }
+
+    fn reading(&self, measure: &Measure, stop: usize) -> Option<f64> {
+        self.readings.get(&self.setup, self.beat_setup().round, stop, measure)
+    }
+
+    fn now(&self) -> Time {
+        let shown = self.round().shown;
+        self.seconds.map_or(shown.still, |seconds| (shown.from + shown.span(seconds)).min(shown.to))
+    }
+
+    /// Sets up the current beat.
+    fn enter(&mut self) {
+        let index = self.progress.beat();
+        let (beat, own) = (&self.scene.beats[index], &self.setup.beats[index]);
+        if index == 0 || self.setup.beats[index - 1].round != own.round {
+            (self.seen, self.guess, self.plot) = (vec![Seen::Nothing; self.round().stops.len()], None, 0);
+        }
+        self.progress.set_waiting(matches!(beat.cue, Cue::Bet(_)));
+        self.show(own.at.unwrap_or(0), beat.say.is_empty());
+    }
+
+    fn show(&mut self, stop: usize, with_caption: bool) {
+        (self.stop, self.has_moved) = (stop, with_caption);
+        // The beat's caption stands in for the stop's if the main button would otherwise offer this very stop.
+        let is_explained = with_caption || self.next_stop() == Some(stop);
+        self.seen[stop] = self.seen[stop].max(if is_explained { Seen::Caption } else { Seen::Point });
+        self.plot = self.round().stops[stop].plot.unwrap_or(self.plot);
+        self.restart_loop();
+    }
+
+    fn restart_loop(&mut self) {
+        (self.panes, self.seconds) = (OnceCell::new(), (!self.is_paused).then_some(0.0));
+    }
+
+    fn reveal(&mut self) {
+        self.show(self.beat_setup().to.unwrap_or(self.stop), false);
+        self.guess = self.progress.bet().and_then(|answer| self.beat_setup().guesses.get(answer).copied());
+        if let Some(guess) = self.guess {
+            (self.seen[guess.stop], self.plot) = (self.seen[guess.stop].max(Seen::Point), guess.plot);
+        }
+    }
+
+    /// Whether moving the slider starts the next beat.
+    fn leads_to_trying(&self) -> bool {
+        let next = self.progress.beat() + 1;
+        let only_tries = |beat: &Beat| beat.cue == Cue::Try && beat.say.is_empty();
+        self.scene.beats.get(next).is_some_and(only_tries)
+            && self.setup.beats[next].round == self.beat_setup().round
+    }
+
+    /// The stop that the main button moves to.
+    fn next_stop(&self) -> Option<usize> {
+        let is_trying = self.scene.beats[self.progress.beat()].cue == Cue::Try || self.leads_to_trying();
+        self.seen.iter().position(|seen| *seen != Seen::Caption).filter(|_| is_trying && !self.is_locked())
+    }
+}
+
+impl Performer for SliderPlayer {
+    /// Panics if the scene can't begin; packing has checked that.
+    fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self {
+        Self::start(scene, bundle).unwrap_or_else(|problems| panic!("{problems:?}"))
+    }
+
+    fn dialogue(&self) -> Dialogue<'_> {
+        let is_unfinished = self.has_moved && self.next_stop().is_some();
+        let measured = |measure: &Measure| self.reading(measure, self.stop).map(Value::Number);
+        self.progress.dialogue(&self.scene, !is_unfinished, Box::new(measured))
+    }
+
+    fn sentence(&self) -> String {
+        let dialogue = self.dialogue();
+        if self.has_moved { dialogue.render(&self.round().stops[self.stop].say) } else { dialogue.sentence() }
+    }
+
+    fn buttons(&self) -> Vec<Button> {
+        let Some(stop) = self.next_stop() else { return self.dialogue().buttons(Vec::new()) };
+        let template = if stop < self.stop { super::texts::BACK_TO_STOP } else { &self.round().button };
+        vec![Button::new(
+            &template.replace("{stop}", &self.round().stops[stop].label),
+            Press::Try(stop),
+            true,
+        )]
+    }
+
+    fn press(&mut self, press: Press) -> bool {
+        match press {
+            Press::Again => self.is_paused = !self.is_paused,
+            Press::Try(stop) if self.has_moved && stop == self.stop => return false,
+            Press::Try(stop) if !self.is_locked() && stop < self.seen.len() => {
+                if self.leads_to_trying() {
+                    self.progress.advance(&self.scene);
+                    self.progress.set_waiting(false);
+                }
+                self.show(stop, true);
+            }
+            _ => match self.progress.press(&self.scene, press, true) {
+                Some(Transition::Play) => self.reveal(),
+                Some(Transition::Enter) => self.enter(),
+                Some(Transition::Skip) | None => return false,
+            },
+        }
+        true
+    }
+
+    fn tick(&mut self, seconds: f64) -> Option<f64> {
+        if self.is_paused {
+            return None;
+        }
+        let length = self.round().shown.seconds + REST_S;
+        self.seconds = self.seconds.map(|before| before + seconds).filter(|seconds| *seconds < length);
+        if self.seconds.is_none() {
+            self.restart_loop();
+        }
+        let now = self.now();
+        self.panes.get_mut().into_iter().flatten().flatten().for_each(|pane| pane.advance(now));
+        Some(0.0)
+    }
+
+    fn skip(&mut self) {
+        self.is_paused = true;
+        if self.seconds.is_some() {
+            self.restart_loop();
+        }
+    }
+
+    /// Nothing waits for the loop.
+    fn settle(&mut self) {}
+
+    /// Of two runs, it opens the second.
+    fn link(&self) -> Option<String> {
+        self.panes().iter().flatten().next_back()?.link.clone()
+    }
+}

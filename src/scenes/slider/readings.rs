@@ -1,0 +1,130 @@
+//! Measures every stop of a scene. That takes too long for a phone, so the packed scene carries the results.
+
+use netsplit_scenario::claims::condition::Measure;
+use netsplit_scenario::claims::measure::Window;
+use netsplit_scenario::claims::template;
+use netsplit_scenario::format::tree::{Tree, Value, text_field};
+use netsplit_scenario::metrics::meters;
+use netsplit_scenario::{Problem, Session};
+
+use super::setup::{Round, Setup};
+use super::texts;
+use crate::player::bundle::SLIDER;
+use crate::scene::Scene;
+
+/// The field of a packed scene's `[slider]` table that holds them.
+pub(super) const FIELD: &str = "readings";
+/// Marks a measure of the second run.
+const SECOND: &str = "b.";
+
+#[derive(Debug, Default, PartialEq)]
+pub struct Readings(Vec<Reading>);
+
+#[derive(Debug, PartialEq)]
+struct Reading {
+    round: usize,
+    stop: usize,
+    name: String,
+    value: f64,
+}
+
+impl Readings {
+    pub(super) fn measure(scene: &Scene, setup: &Setup) -> Result<Self, Vec<Problem>> {
+        let mut readings = Vec::new();
+        for (index, round) in setup.rounds.iter().enumerate() {
+            let names = measure_names(scene, round);
+            for stop in 0..round.stops.len() {
+                let sides = round.stops[stop].sides.iter().enumerate();
+                for (side, _) in sides.filter(|(_, side)| side.missing.is_empty()) {
+                    let mut session = play(scene, round, stop, side)?;
+                    let own = names.iter().filter(|name| name.starts_with(SECOND) == (side > 0));
+                    let values = values(&mut session, round, &own.collect::<Vec<_>>());
+                    readings.extend(values.into_iter().map(|(name, value)| Reading {
+                        round: index,
+                        stop,
+                        name,
+                        value,
+                    }));
+                }
+            }
+        }
+        Ok(Self(readings))
+    }
+
+    /// Empty if the scene wasn't packed.
+    pub(super) fn unpack(scene: &Scene) -> Self {
+        let reading = |text: &str| {
+            let [round, stop, name, value] = text.split(' ').collect::<Vec<_>>()[..] else { return None };
+            Some(Reading {
+                round: round.parse().ok()?,
+                stop: stop.parse().ok()?,
+                name: name.to_owned(),
+                value: value.parse().ok()?,
+            })
+        };
+        let text = scene.slider.as_ref().and_then(|table| text_field(table, FIELD));
+        Self(text.unwrap_or_default().split(';').filter_map(reading).collect())
+    }
+
+    /// A measure at the stop that it names, or else at `stop`.
+    pub(super) fn get(&self, setup: &Setup, round: usize, stop: usize, measure: &Measure) -> Option<f64> {
+        let stop = if measure.beat.is_empty() { stop } else { setup.rounds[round].stop(&measure.beat)? };
+        let is_it = |one: &&Reading| (one.round, one.stop) == (round, stop) && one.name == measure.name;
+        self.0.iter().find(is_it).map(|one| one.value)
+    }
+}
+
+/// Adds the readings to a scene's file. A scene that can't be played gets none; validating it says why.
+pub(crate) fn pack(scene: &Scene, mut tree: Tree) -> Tree {
+    let readings = Setup::read(scene).and_then(|setup| Readings::measure(scene, &setup)).unwrap_or_default();
+    let text = |Reading { round, stop, name, value }: &Reading| format!("{round} {stop} {name} {value};");
+    let table = |name: &str, value: Value| Value::Table(vec![(name.to_owned(), value.into())]);
+    tree.merge(table("slider", table(FIELD, Value::Text(readings.0.iter().map(text).collect()))).into());
+    tree
+}
+
+fn play(scene: &Scene, round: &Round, stop: usize, side: usize) -> Result<Session, Vec<Problem>> {
+    let locate = |problem: Problem| Problem {
+        line: problem.line.or_else(|| round.run(scene, stop, side).line_of(&problem.field)),
+        field: format!("run.{}", problem.field).trim_end_matches('.').to_owned(),
+        message: texts::at_stop(&round.stops[stop].name, problem.message),
+    };
+    let session =
+        round.scenario(scene, stop, side).and_then(|run| Session::with_protocols(SLIDER.protocols, run));
+    let mut session = session.map_err(|problems| problems.into_iter().map(locate).collect::<Vec<_>>())?;
+    session.advance(round.window.1, u64::MAX);
+    if session.is_full() { Err(vec![locate(Problem::at("clients", texts::TOO_LONG))]) } else { Ok(session) }
+}
+
+fn values(session: &mut Session, round: &Round, names: &[&String]) -> Vec<(String, f64)> {
+    let (from, to) = round.window;
+    let needs_meters = names.iter().any(|name| name.contains("meters."));
+    let meters = if needs_meters { session.window_metrics(meters::Window { from, to }) } else { Vec::new() };
+    let mut window = Window::since(session, from);
+    let value = |name: &&String| {
+        let own = name.strip_prefix(SECOND).unwrap_or(name);
+        let metered = || meters.iter().find(|metric| metric.name == own)?.value;
+        Some(((*name).clone(), window.value(own).and_then(|value| value.number()).or_else(metered)?))
+    };
+    names.iter().filter_map(value).collect()
+}
+
+fn measure_names(scene: &Scene, round: &Round) -> Vec<String> {
+    let mut names: Vec<String> = Vec::new();
+    let mut add = |measure: &Measure| {
+        if !names.contains(&measure.name) {
+            names.push(measure.name.clone());
+        }
+    };
+    scene.measures.iter().for_each(&mut add);
+    let curves = round.plots.iter().flat_map(|plot| &plot.curves);
+    curves.chain(round.bar.iter().flat_map(|bar| &bar.parts)).for_each(|series| series.y.measures(&mut add));
+    for stop in &round.stops {
+        stop.claims.iter().for_each(|claim| claim.measures(&mut add));
+        for text in stop.sides.iter().map(|side| &side.note).chain([&stop.say]) {
+            // Validation reports a malformed text.
+            let _ = template::measures(text, &mut add);
+        }
+    }
+    names
+}

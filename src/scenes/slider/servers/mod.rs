@@ -1,0 +1,72 @@
+//! Draws a run as clients, servers, queues and disks, with a dot for each message. It knows no protocol and no scene.
+
+mod cluster;
+mod figures;
+mod messages;
+mod single;
+mod values;
+mod work;
+
+use netsplit_scenario::Session;
+use netsplit_sim::frame::Frame;
+
+use super::setup::Round;
+use crate::theatre::shape::{At, Shape, group};
+
+pub(super) use work::Work;
+
+type Point = (f64, f64);
+
+/// A detail that a scene asks for in `shows`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Part {
+    Names,
+    Queue,
+    Cores,
+    Disk,
+    Batch,
+    Records,
+    Value,
+    Work,
+}
+
+impl Part {
+    pub(super) const ALL: [(&str, Self); 8] = [
+        ("names", Self::Names),
+        ("queue", Self::Queue),
+        ("cores", Self::Cores),
+        ("disk", Self::Disk),
+        ("batch", Self::Batch),
+        ("records", Self::Records),
+        ("value", Self::Value),
+        ("work", Self::Work),
+    ];
+}
+
+pub(super) struct Moment<'a> {
+    pub(super) session: &'a Session,
+    pub(super) frame: &'a Frame,
+    pub(super) work: &'a Work,
+    pub(super) round: &'a Round,
+}
+
+impl Moment<'_> {
+    fn shows(&self, part: Part) -> bool {
+        self.round.parts.contains(&part)
+    }
+}
+
+/// The points at which messages leave and arrive.
+struct Ports {
+    nodes: Vec<Point>,
+    clients: Vec<Point>,
+}
+
+pub(super) fn draw(moment: &Moment<'_>, size: Point) -> Vec<Shape> {
+    let is_close_up =
+        moment.frame.nodes.len() == 1 && moment.shows(Part::Queue) && size.0 >= single::LEAST_WIDTH;
+    let (machines, ports) =
+        if is_close_up { single::draw(moment, size) } else { cluster::draw(moment, size) };
+    let (routes, dots) = messages::draw(moment, &ports);
+    [routes, machines, dots].map(|shapes| group("", At::default(), shapes)).into()
+}

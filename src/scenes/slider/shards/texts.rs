@@ -1,0 +1,28 @@
+//! The texts of the picture of shards.
+
+use netsplit_texts::texts;
+
+texts! {
+    A_PICTURE = "\"keys\", \"ranges\" or \"ring\"";
+    KEY = "key";
+    HASH = "hash";
+    modulo(nodes) = "mod {nodes}";
+    PER_KEY = "requests per key";
+    scan(keys) = "scan {keys}";
+    busy(percent) = "{percent} busy";
+    CRASHED = "crashed";
+    PAUSED = "paused";
+    spoken_node(name, keys) = "{name}: {keys}.";
+
+    // Beside the ring
+    modulo_rule(nodes) = "server = hash(key) mod {nodes}";
+    hashes_to(key, percent) = "hash({key}) is at {percent:.0}%,";
+    belongs_to(node) = "so it belongs to {node}";
+    moved(count, all) = "{count} of {all} keys moved";
+
+    // The phases of a move
+    BEFORE_MOVE = "Before the move";
+    copying(old, copied, all) = "1. Copy while {old} serves: {copied} of {all} keys";
+    HANDOVER = "2. Handover: requests for these keys wait";
+    now_serves(new) = "3. Done: {new} serves these keys";
+}

@@ -1,0 +1,91 @@
+//! The nodes' tiles, which every picture of shards has.
+
+use netsplit_scenario::describe::units;
+use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::{Content, Form, Shape, Tile};
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::NodeId;
+
+use super::{ShardsPicture, texts};
+
+pub(super) const GAP: f64 = 4.0;
+
+pub struct PlacedTile {
+    pub node: NodeId,
+    pub x: f64,
+    pub y: f64,
+    pub tile: Tile,
+}
+
+impl ShardsPicture {
+    /// Without the node's keys or replicas.
+    pub(super) fn content(&self, node: NodeId) -> Content {
+        let status = self.frame.nodes[node.index()].status;
+        let state = match status {
+            Status::Up => "",
+            Status::Paused => texts::PAUSED,
+            Status::Down => texts::CRASHED,
+        };
+        Content {
+            name: self.names.node(node).to_owned(),
+            status,
+            state: state.to_owned(),
+            is_standby: !self.moves.members.contains(&node),
+            load: self.load.nodes[node.index()].clone(),
+            ..Content::default()
+        }
+    }
+
+    pub(super) fn content_with_keys(&self, node: NodeId) -> Content {
+        let (content, mut keys) = (self.content(node), self.moves.node(node));
+        if !keys.has_changed() && !content.is_standby {
+            // The lab's “no change” doesn't fit on a phone.
+            keys.label = units::count(keys.now as u64, texts::KEY);
+        }
+        Content { keys: Some(keys), ..content }
+    }
+
+    /// The widest that each tile can be in a row.
+    pub(super) fn tile_width(&self, row_width: f64) -> f64 {
+        (row_width + GAP) / self.nodes.len() as f64 - GAP
+    }
+
+    /// Spreads the tiles evenly over the width.
+    pub(super) fn tile_row(
+        &self,
+        shape: Shape,
+        y: f64,
+        width: f64,
+        content: &dyn Fn(NodeId) -> Content,
+    ) -> Vec<PlacedTile> {
+        let room = self.tile_width(width);
+        let place = |(index, node): (usize, &NodeId)| {
+            let content = content(*node);
+            let mut tile = Tile::new(shape, &content);
+            label_count(&mut tile, &content);
+            label_load(&mut tile);
+            PlacedTile { node: *node, x: index as f64 * (room + GAP) + (room - shape.width) / 2.0, y, tile }
+        };
+        self.nodes.iter().enumerate().map(place).collect()
+    }
+}
+
+/// A square tile has only a number for its keys, which a newcomer wouldn't understand.
+fn label_count(tile: &mut Tile, content: &Content) {
+    let keys = content.keys.as_ref().filter(|_| tile.shape.form == Form::Square);
+    if let Some((keys, label)) = keys.zip(tile.labels.iter_mut().find(|label| label.class == "count")) {
+        let room = Area { x: 2.0, width: tile.shape.width - 4.0, ..label.area };
+        *label = Label::new("count", &units::count(keys.now as u64, texts::KEY), 13.0, Align::Centre, room);
+    }
+}
+
+/// A scene has no legend, so the load bar is labelled while the line above it is free.
+fn label_load(tile: &mut Tile) {
+    let Some(bar) = tile.load_bar.filter(|_| matches!(tile.shape.form, Form::Short | Form::Full)) else {
+        return;
+    };
+    let room = Area::new(3.0, bar.y - 17.5, tile.shape.width - 6.0, 15.5);
+    if tile.flag.is_none() && tile.labels.iter().all(|label| label.area.bottom() <= room.y) {
+        tile.labels.push(Label::new("quiet", &texts::busy(tile.load.percent()), 14.0, Align::Centre, room));
+    }
+}
