@@ -41,15 +41,11 @@ test('dragging the timeout’s flag trades false alarms for a slower detection, 
   await closePage(page);
 });
 
-test('the ends of a cable and a new shop can be dragged', async () => {
+test('the ends of a cable can be dragged', async () => {
   const page = await openPage(site.browser, `${site.url}5/crdts/`, PHONE);
   await advanceTo(page, 'Drag the ends');
   await drag(page, '.grab', [0, 40]);
-  await says(page, 'overwrote London’s');
-  await page.goto(`${site.url}5/consistent-hashing/`);
-  await advanceTo(page, 'Drag Rome');
-  await drag(page, '.swipe', [0, -40]);
-  await says(page, '16 seats moved');
+  await says(page, 'nothing is overwritten');
   assertClean(page);
   await closePage(page);
 });

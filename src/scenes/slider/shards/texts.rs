@@ -10,6 +10,7 @@ texts! {
     PER_KEY = "requests per key";
     scan(keys) = "scan {keys}";
     busy(percent) = "{percent} busy";
+    before_and_after(before, keys) = "{before} → {keys}";
     CRASHED = "crashed";
     PAUSED = "paused";
     spoken_node(name, keys) = "{name}: {keys}.";

@@ -38,8 +38,11 @@ impl ShardsPicture {
 
     pub(super) fn content_with_keys(&self, node: NodeId) -> Content {
         let (content, mut keys) = (self.content(node), self.moves.node(node));
-        if !keys.has_changed() && !content.is_standby {
-            // The lab's “no change” doesn't fit on a phone.
+        // The lab's labels with “joining” and “no change” don't fit on a phone.
+        if keys.is_in_transit {
+            keys.label =
+                texts::before_and_after(keys.leaving, units::count(keys.arriving as u64, texts::KEY));
+        } else if !keys.has_changed() && !content.is_standby {
             keys.label = units::count(keys.now as u64, texts::KEY);
         }
         Content { keys: Some(keys), ..content }
