@@ -30,8 +30,11 @@ pub(crate) struct Props {
 pub(crate) fn Strip(props: &Props) -> Html {
     let button = |button: &Button| {
         let (press, what) = (props.press.clone(), button.press);
+        // The main button keeps the focus when its label changes.
+        let key = if button.is_primary && !matches!(what, Press::Try(_)) { "main" } else { &button.label };
         html! {
-            <button key={button.label.clone()} class={classes!(button.is_primary.then_some("main"))} onclick={move |_| press.emit(what)}>
+            <button {key} data-control={(what == Press::Skip).then_some("skip")}
+                class={classes!(button.is_primary.then_some("main"))} onclick={move |_| press.emit(what)}>
                 { button.label.clone() }
                 // A dot for each setting.
                 if let Some((set, count)) = button.knob {

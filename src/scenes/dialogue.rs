@@ -6,7 +6,7 @@ use netsplit_scenario::claims::template::{Measured, Phrase, Value, render};
 
 use netsplit_sim::time::{Span, Time};
 
-use crate::scene::{Answer, BET, Beat, Caption, Cue, Scene, Setting, Stage};
+use crate::scene::{Answer, BET, Beat, Caption, Cue, Scene, Stage};
 use crate::texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +22,8 @@ pub enum Press {
     Other,
     /// Spends a coin where the fewest were spent.
     Spend,
+    /// Jumps to the end of the animation.
+    Skip,
     /// Shows the beat again.
     Again,
     /// Starts the game on this stage.
@@ -45,7 +47,7 @@ const SIMPLE: [(&str, Press); 6] = [
 ];
 
 impl Press {
-    /// A short form for browser storage and attributes. It is empty for [`Press::Again`], which changes nothing.
+    /// A short form for browser storage and attributes. It is empty for presses that only affect the animation.
     pub fn word(self) -> String {
         match self {
             Self::Answer(number) => format!("a{number}"),
@@ -91,6 +93,11 @@ impl Button {
     pub fn new(say: &str, press: Press, main: bool) -> Self {
         Self { label: say.to_owned(), press, is_primary: main, knob: None }
     }
+
+    /// The main button during an animation.
+    pub(crate) fn skip() -> Self {
+        Self::new(texts::SKIP, Press::Skip, true)
+    }
 }
 
 /// The user's position in a scene, and the values measured so far.
@@ -102,6 +109,8 @@ pub struct Dialogue<'a> {
     /// Whether all of it has been shown.
     pub ended: bool,
     pub bet: Option<usize>,
+    /// The index of the right answer, if the stage knows it before the run shows it.
+    pub right: Option<usize>,
     /// Settings of the only knob that were tried.
     pub tried: Vec<usize>,
     pub measured: Box<Measured<'a>>,
@@ -131,6 +140,33 @@ impl<'a> Dialogue<'a> {
         self.answers().get(self.bet?)
     }
 
+    fn is_right(&self, index: usize) -> bool {
+        self.right.map_or_else(|| self.holds(&self.answers()[index].right), |right| right == index)
+    }
+
+    /// The index of the answer that the run supports. If there are several, the reader's own comes first.
+    pub fn right_index(&self) -> Option<usize> {
+        self.answer()
+            .and(self.bet)
+            .into_iter()
+            .chain(0..self.answers().len())
+            .find(|index| self.is_right(*index))
+    }
+
+    pub fn right_answer(&self) -> Option<&'a Answer> {
+        self.answers().get(self.right_index()?)
+    }
+
+    /// The text of `{bet}`, which is empty if the reader skipped the prediction.
+    fn verdict(&self) -> String {
+        match (self.answer(), self.right_answer()) {
+            (None, _) => String::new(),
+            (Some(answer), _) if self.right_index() == self.bet => answer.praise.clone(),
+            (_, Some(right)) => texts::right_answer_is(&right.say),
+            (Some(answer), None) => texts::was_wrong(&answer.say),
+        }
+    }
+
     /// Whether the scene has said how the bet went.
     pub fn is_bet_revealed(&self) -> bool {
         self.bet_won().is_some() || self.scene.has_revealed_bet(self.beat)
@@ -144,8 +180,9 @@ impl<'a> Dialogue<'a> {
 
     /// `None` until the result is revealed.
     pub fn bet_won(&self) -> Option<bool> {
-        let tells = self.ended && self.current_beat().reveals_bet();
-        self.answer().filter(|_| tells).map(|answer| self.holds(&answer.right))
+        let beat = self.current_beat();
+        let tells = beat.ask.contains(BET) || self.ended && beat.reveals_bet();
+        self.answer().filter(|_| tells).map(|_| self.right_index() == self.bet)
     }
 
     /// The caption for the end of the beat.
@@ -184,10 +221,8 @@ impl<'a> Dialogue<'a> {
 
     /// In pieces, each with its measures.
     pub fn render_phrases(&self, text: &str) -> Vec<Phrase> {
-        let value = |measure: &Measure| match (&*measure.name, self.answer()) {
-            ("bet", Some(answer)) if self.holds(&answer.right) => Some(Value::Text(answer.praise.clone())),
-            ("bet", Some(answer)) => Some(Value::Text(texts::was_wrong(&answer.say))),
-            ("bet", None) => Some(Value::Text(String::new())),
+        let value = |measure: &Measure| match &*measure.name {
+            "bet" => Some(Value::Text(self.verdict())),
             _ => (self.measured)(measure),
         };
         render(text, &value)
@@ -227,11 +262,13 @@ impl<'a> Dialogue<'a> {
                 }
                 Cue::Try => self.settings(),
                 Cue::Goal(_) => own,
-                Cue::Last | Cue::Cut(..) | Cue::Slide(_) | Cue::Spend(_) => Vec::new(),
+                // Progress that was stored for an older version of the scene can wait here.
+                Cue::Last => vec![Button::new(texts::NEXT_STEP, Press::Go, true)],
+                Cue::Cut(..) | Cue::Slide(_) | Cue::Spend(_) => Vec::new(),
             };
         }
         if !self.ended {
-            return Vec::new();
+            return vec![Button::skip()];
         }
         let mut buttons = if beat.cue == Cue::Try { self.settings() } else { own };
         if self.is_over() && self.scene.play.is_some() && buttons.len() < 2 {
@@ -270,7 +307,8 @@ impl<'a> Dialogue<'a> {
         let main = buttons.iter().rev().find(|button| button.is_primary);
         let tries = self.current_beat().cue == Cue::Try;
         // It tries every setting before it continues.
-        let button = buttons.iter().find(|button| tries && matches!(button.press, Press::Try(_))).or(main);
+        let is_new = |press| matches!(press, Press::Try(option) if !self.tried.contains(&option));
+        let button = buttons.iter().find(|button| tries && is_new(button.press)).or(main);
         let cue = match &self.current_beat().cue {
             Cue::Spend(_) => Press::Spend,
             // Nothing happens unless a seat is picked.
@@ -291,13 +329,9 @@ impl<'a> Dialogue<'a> {
         begun.iter().any(|beat| matches!(beat.cue, Cue::Bet(_)))
     }
 
-    /// A button for each setting that was not tried.
+    /// A button for each setting. Those that were tried stay, so that the reader can return to one.
     fn settings(&self) -> Vec<Button> {
         let options = self.scene.knobs.iter().flat_map(|knob| &knob.options).enumerate();
-        let is_new = |(index, _): &(usize, &Setting)| !self.tried.contains(index);
-        options
-            .filter(is_new)
-            .map(|(index, setting)| Button::new(&setting.say, Press::Try(index), false))
-            .collect()
+        options.map(|(index, setting)| Button::new(&setting.say, Press::Try(index), false)).collect()
     }
 }

@@ -92,12 +92,15 @@ fn button(Button { label: say, press, is_primary: main, .. }: Button, handle: &H
     let (control, answer) = match press {
         Press::Answer(place) => ("predict", Some(place.to_string())),
         Press::Try(_) => ("try", None),
+        Press::Skip => ("skip", None),
         Press::Again => ("again", None),
         Press::Next => ("next-scene", None),
         _ => ("do-for-me", None),
     };
+    // The main button keeps the focus when its label changes.
+    let key = if main { "main" } else { &say }.to_owned();
     html! {
-        <button type="button" key={say.clone()} class={classes!(main.then_some("primary"))} data-control={control} data-predict={answer}
+        <button type="button" {key} class={classes!(main.then_some("primary"))} data-control={control} data-predict={answer}
             onclick={handle.press(move |lab, _| lab.press_scene_button(press))}>{ say }</button>
     }
 }

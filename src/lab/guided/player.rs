@@ -4,7 +4,8 @@
 use std::rc::Rc;
 
 use netsplit_scenario::Scenario;
-use netsplit_scenes::cluster::{Guide, RunUpdate};
+use netsplit_scenario::model::StepAction;
+use netsplit_scenes::cluster::{Guide, RunSetup, RunUpdate};
 use netsplit_scenes::scene::pack;
 use netsplit_scenes::{Press, Scene};
 use netsplit_sim::action::Action;
@@ -66,8 +67,8 @@ impl Guided {
         {
             workspace.archive_run();
             workspace.scene = SceneProgress { slug: Some(scene.slug.clone()), guide: Guide::default() };
-            match workspace.scene.guide.runs(&scene) {
-                Ok(runs) => _ = start_runs(workspace, runs),
+            match workspace.scene.guide.setup(&scene) {
+                Ok(setup) => _ = set_up(workspace, setup),
                 Err(problems) => workspace.out.report(&problems),
             }
             workspace.clock.playing = false;
@@ -107,6 +108,8 @@ impl Guided {
             let slug = if scene.next_scene.is_empty() { &following?.slug } else { &scene.next_scene };
             return Some(Route::Chapter { number: 1, slug: Some(slug.clone()) });
         }
+        // A hint about one step would take room from the map in the next.
+        workspace.out.dismiss(&|notice| notice.tone == Tone::Plain);
         let before = EarlierStep::of(workspace);
         match workspace.scene.guide.press(&scene, press) {
             Ok(Some(update)) => apply(workspace, &scene, update),
@@ -150,7 +153,7 @@ impl Guided {
     fn measure_fetched(&mut self, workspace: &mut Workspace) {
         let Some((scene, guide)) = self.shown(workspace) else { return };
         let session = &workspace.runs[Side::A].session;
-        if guide.runs_until().is_none() || session.is_replaying() {
+        if guide.runs_until().is_none() || workspace.runs.is_replaying() {
             return;
         }
         let (scene, now) = (Rc::clone(scene), session.now());
@@ -236,29 +239,58 @@ pub(super) fn start_runs(workspace: &mut Workspace, runs: Vec<Scenario>) -> bool
     true
 }
 
-/// Makes the changes that a beat asks for, and plays.
-fn apply(workspace: &mut Workspace, scene: &Scene, update: RunUpdate) {
-    if update.rewinds {
-        let from = workspace.scene.guide.starts_at();
+/// Returns false if the first run is invalid.
+fn set_up(workspace: &mut Workspace, mut setup: RunSetup) -> bool {
+    if !setup.runs.is_empty() && !start_runs(workspace, std::mem::take(&mut setup.runs)) {
+        return false;
+    }
+    act(workspace, &setup.missing_actions(&workspace.runs[Side::A].session));
+    true
+}
+
+fn act(workspace: &mut Workspace, actions: &[StepAction]) {
+    for action in actions {
         for &side in workspace.runs.sides() {
-            workspace.runs[side].session.seek(from, u64::MAX);
-            workspace.invalidate(side);
+            if let Err(problem) = workspace.runs[side].session.do_step(action.clone()) {
+                workspace.out.report(&[problem]);
+            }
+            workspace.refresh(side);
         }
-    } else {
-        if !update.runs.is_empty() && !start_runs(workspace, update.runs) {
-            return;
+    }
+}
+
+/// Makes the changes that a press asks for.
+fn apply(workspace: &mut Workspace, scene: &Scene, update: RunUpdate) {
+    match update {
+        RunUpdate::Show(setup) => {
+            set_up(workspace, setup);
+            workspace.clock.playing = false;
         }
-        for action in &update.actions {
-            for &side in workspace.runs.sides() {
-                if let Err(problem) = workspace.runs[side].session.do_step(action.clone()) {
-                    workspace.out.report(&[problem]);
-                }
-                workspace.refresh(side);
+        RunUpdate::Play { setup, actions, speed } => {
+            if set_up(workspace, setup) {
+                act(workspace, &actions);
+                workspace.scene.guide.begin(scene, workspace.runs[Side::A].session.now());
+                play(workspace, speed);
             }
         }
-        workspace.scene.guide.begin(scene, workspace.runs[Side::A].session.now());
+        RunUpdate::Replay { speed } => {
+            let from = workspace.scene.guide.starts_at();
+            for &side in workspace.runs.sides() {
+                workspace.runs[side].session.seek(from, u64::MAX);
+                workspace.invalidate(side);
+            }
+            play(workspace, speed);
+        }
+        RunUpdate::SkipTo(end) => {
+            for &side in workspace.runs.sides() {
+                workspace.seek(side, end);
+            }
+        }
     }
-    workspace.clock.play_at(update.speed);
+}
+
+fn play(workspace: &mut Workspace, speed: f64) {
+    workspace.clock.play_at(speed);
     workspace.clock.playing = true;
 }
 
@@ -285,10 +317,13 @@ fn satisfies(gesture: &Action, wanted: &Action) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenes::scene::{BET, Cue, Stage};
+    use netsplit_scenario::format::toml_tree;
+    use netsplit_scenes::scene::{BET, Cue, Stage, read};
+    use netsplit_sim::ids::OpId;
 
     use super::*;
     use crate::Preferences;
+    use crate::run::causes::Subject;
     use crate::shell::tests::packed_scenes;
     use crate::shell::{Lab, To};
 
@@ -296,13 +331,39 @@ mod tests {
     const WORDS: usize = 25;
     const CONTROLS: usize = 6;
 
+    const WITH_CHART: &str = r#"
+        stage = "cluster"
+        title = "Does distance matter?"
+        [run]
+        protocol = { name = "single" }
+        nodes = [{ name = "Oslo", x_km = 1000 }]
+        clients = [{ name = "Ada", pace = { kind = "open", per_second = 50 } }]
+        [curves]
+        title = "Latency"
+        x = "km"
+        y = "ms"
+        series = [{ name = "reads", points = [{ x = 1000, y = "read.p50_ms@near" }, { x = 2000, y = "read.p50_ms@far" }] }]
+        [[beats]]
+        name = "near"
+        press = "Start"
+        lasts_ms = 1000
+        [[beats]]
+        name = "far"
+        change = { nodes = [{ name = "Oslo", x_km = 2000 }] }
+        bet = [{ say = "Yes", right = "read.p50_ms@far > read.p50_ms@near" }]
+        lasts_ms = 1000
+    "#;
+
     fn open(slug: &str) -> Lab {
+        open_from(slug, &packed_scenes(Stage::Cluster))
+    }
+
+    fn open_from(slug: &str, text: &str) -> Lab {
         let mut lab =
             Lab::new("https://example.org/", &format!("#/chapter/1/{slug}"), &Preferences::default());
         let effects = lab.tick(0.0, &mut || true);
         assert!(effects.contains(&Effect::Fetch(SCENES.to_owned())));
-        let text = packed_scenes(Stage::Cluster);
-        lab.dispatch(To::A, &|lab, _| lab.guided.receive_scenes(&mut lab.workspace, Some(&text)));
+        lab.dispatch(To::A, &|lab, _| lab.guided.receive_scenes(&mut lab.workspace, Some(text)));
         lab
     }
 
@@ -338,14 +399,20 @@ mod tests {
                     let presses: Vec<Press> =
                         presses.into_iter().filter(|press| *press != Press::Again).collect();
                     // Tries every setting before the scene continues.
-                    let tries = presses.iter().filter(|press| matches!(press, Press::Try(_))).count();
                     let press = match presses.first() {
                         Some(Press::Answer(_)) => presses[choice % presses.len()],
-                        Some(_) if tries > 0 => presses[choice % tries],
+                        Some(Press::Try(_)) => {
+                            let dialogue = lab.workspace.scene.guide.dialogue(scene);
+                            dialogue.next_press(&dialogue.buttons(Vec::new())).expect("a way on")
+                        }
                         Some(press) => *press,
                         None => panic!("{}: nothing to press at {sentence:?}", scene.slug),
                     };
                     lab.dispatch(To::A, &|lab, _| lab.press_scene_button(press));
+                    // The claims must also hold for a reader who skips every animation.
+                    if choice == 1 {
+                        lab.dispatch(To::A, &|lab, _| lab.press_scene_button(Press::Skip));
+                    }
                     watch(&mut lab);
                 }
                 let (_, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
@@ -364,6 +431,41 @@ mod tests {
                 assert!(lab.guided.played().contains(&scene.slug), "{}", scene.slug);
             }
         }
+    }
+
+    #[test]
+    fn a_partition_is_made_once_and_before_the_question_about_it() {
+        let mut lab = open("refuse-or-accept");
+        let steps = [Press::Go, Press::Go, Press::Answer(0)].map(|press| {
+            lab.dispatch(To::A, &|lab, _| lab.press_scene_button(press));
+            watch(&mut lab);
+            lab.workspace.runs[Side::A].session.scenario().script.len()
+        });
+        assert_eq!(steps, [0, 1, 1]);
+    }
+
+    #[test]
+    fn a_badge_explains_itself_without_stopping_the_scene() {
+        let mut lab = open("strong-against-eventual");
+        lab.dispatch(To::A, &|lab, _| lab.press_scene_button(Press::Go));
+        lab.why.open(&mut lab.workspace, Side::B, Subject::OverwrittenWrite(OpId(0)));
+        assert!(lab.workspace.clock.playing && lab.why.subject().is_none());
+        assert!(lab.workspace.out.notices().iter().any(|notice| notice.text.contains("concurrent write")));
+    }
+
+    #[test]
+    fn a_chart_appears_only_after_the_prediction() {
+        let (file, tree) = ("chart.toml".to_owned(), toml_tree::read(WITH_CHART).expect("valid TOML"));
+        let scene = read::scene(&file, &tree, &[]).expect("a valid scene");
+        let mut lab =
+            open_from("chart", &pack::for_stage([&pack::SceneFile { file, tree, scene }], Stage::Cluster));
+        let points = [Press::Go, Press::Go, Press::Answer(0)].map(|press| {
+            lab.dispatch(To::A, &|lab, _| lab.press_scene_button(press));
+            watch(&mut lab);
+            lab.guided.plot(&lab.workspace).map(|plot| plot.taken)
+        });
+        assert_eq!(points, [None, None, Some(2)]);
+        assert_eq!(lab.workspace.runs[Side::A].names.nodes, ["Oslo"]);
     }
 
     #[test]

@@ -25,7 +25,9 @@ pub fn cover(scene: &Rc<Scene>) -> Picture {
     if scene.stage == Stage::Theatre
         && let Ok(bundle) = bundle::for_scene(scene)
     {
-        let mut first = picture(&Player::new(Rc::clone(scene), bundle), false);
+        // A thumbnail is too small for the legend.
+        let scene = Rc::new(Scene { legend: Vec::new(), ..Scene::clone(scene) });
+        let mut first = picture(&Player::new(scene, bundle), false);
         still(&mut first.shapes);
         return first;
     }

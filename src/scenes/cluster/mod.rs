@@ -20,9 +20,10 @@ use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::time::Time;
 
 use crate::dialogue::{Dialogue, Press};
+use crate::player::progress::{Progress, Transition};
 use crate::scene::{Beat, Cue, Pace, Scene};
 
 /// Marks a measure of the second run.
@@ -31,10 +32,7 @@ const SECOND: &str = "b.";
 /// The user's progress in a guided run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Guide {
-    beat: usize,
-    /// Whether the beat still waits for its cue.
-    waits: bool,
-    bet: Option<usize>,
+    progress: Progress,
     /// Settings of the only knob that were tried.
     tried: Vec<usize>,
     /// When the beat begins and ends, in its run's time.
@@ -49,9 +47,7 @@ pub struct Guide {
 impl Default for Guide {
     fn default() -> Self {
         Self {
-            beat: 0,
-            waits: true,
-            bet: None,
+            progress: Progress::at(0, true, None),
             tried: Vec::new(),
             from: Time::ZERO,
             until: Time::ZERO,
@@ -63,15 +59,33 @@ impl Default for Guide {
 
 /// The changes to the lab's runs that a press asks for.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RunUpdate {
+pub enum RunUpdate {
+    /// Shows the set-up that a question is about, and lets no time pass.
+    Show(RunSetup),
+    /// Applies the set-up and then the actions to each run, and plays at `speed` seconds of the run per second.
+    Play { setup: RunSetup, actions: Vec<StepAction>, speed: f64 },
+    /// Plays again from where the beat began.
+    Replay { speed: f64 },
+    /// Jumps to the end of the beat.
+    SkipTo(Time),
+}
+
+/// The state in which a beat begins.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunSetup {
     /// New runs: one, or two side by side. If it is empty, the current runs continue.
     pub runs: Vec<Scenario>,
-    /// The actions to apply to each run.
-    pub actions: Vec<StepAction>,
-    /// Whether the runs go back to where the beat began.
-    pub rewinds: bool,
-    /// How many seconds of the run pass in a second.
-    pub speed: f64,
+    given: Vec<StepAction>,
+}
+
+impl RunSetup {
+    /// The beat's `given` actions, without those that were just applied for its question.
+    pub fn missing_actions(&self, session: &Session) -> Vec<StepAction> {
+        let (script, now) = (&session.scenario().script, session.now());
+        let is_missing =
+            |action: &&StepAction| !script.iter().any(|step| step.at == now && step.action == **action);
+        self.given.iter().filter(is_missing).cloned().collect()
+    }
 }
 
 type Stored =
@@ -80,19 +94,27 @@ type Stored =
 impl Guide {
     /// At a beat, trying one setting.
     pub(crate) fn at(beat: usize, tried: Option<usize>) -> Self {
-        Self { beat, tried: tried.into_iter().collect(), ..Self::default() }
+        Self {
+            progress: Progress::at(beat, false, None),
+            tried: tried.into_iter().collect(),
+            ..Self::default()
+        }
+    }
+
+    fn staged_beat<'a>(&self, scene: &'a Scene) -> &'a Beat {
+        &scene.beats[self.progress.staged_beat(scene)]
     }
 
     /// Whether the beat begins a run of its own.
     pub(crate) fn begins(&self, scene: &Scene) -> bool {
-        let beat = &scene.beats[self.beat];
+        let beat = self.staged_beat(scene);
         beat.again || beat.change.is_some() || !beat.option.is_empty() || beat.cue == Cue::Try
     }
 
     /// The scenarios that a beat begins with: the scene's run with the changes of the beat and of the setting that is
     /// tried.
     pub fn runs(&self, scene: &Scene) -> Result<Vec<Scenario>, Vec<Problem>> {
-        let beat = &scene.beats[self.beat];
+        let beat = self.staged_beat(scene);
         let setting = self.setting(scene);
         let changes = setting.and_then(|setting| setting.change.as_ref()).into_iter().chain(&beat.change);
         let without: Vec<&str> = beat.without.iter().map(String::as_str).collect();
@@ -117,58 +139,59 @@ impl Guide {
     }
 
     fn setting<'a>(&self, scene: &'a Scene) -> Option<&'a crate::scene::Setting> {
-        if let Some((knob, option)) = scene.option(&scene.beats[self.beat].option) {
+        if let Some((knob, option)) = scene.option(&self.staged_beat(scene).option) {
             return Some(&scene.knobs[knob].options[option]);
         }
-        let is_tried = scene.beats[self.beat].cue == Cue::Try;
+        let is_tried = scene.beats[self.progress.beat()].cue == Cue::Try;
         scene.knobs.first()?.options.get(*self.tried.last().filter(|_| is_tried)?)
     }
 
     /// The name by which measures refer to the current beat.
     fn name<'a>(&self, scene: &'a Scene) -> &'a str {
-        self.setting(scene).map_or(&scene.beats[self.beat].name, |setting| &setting.name)
+        self.setting(scene).map_or(&scene.beats[self.progress.beat()].name, |setting| &setting.name)
     }
 
     /// Handles a press. `None` if the runs don't change.
     pub fn press(&mut self, scene: &Scene, press: Press) -> Result<Option<RunUpdate>, Vec<Problem>> {
-        let beat = &scene.beats[self.beat];
-        match press {
-            Press::Go | Press::Answer(_) if self.waits && matches!(beat.cue, Cue::Bet(_)) => {
-                self.bet = if let Press::Answer(answer) = press { Some(answer) } else { None };
-                if beat.act.lasts == Span::ZERO { self.next(scene) } else { self.play(scene) }
-            }
-            Press::Go if self.waits && beat.cue != Cue::Try => self.play(scene),
-            Press::Go if self.ended && self.beat + 1 < scene.beats.len() => self.next(scene),
-            Press::Try(option) if beat.cue == Cue::Try && (self.waits || self.ended) => {
+        let beat = &scene.beats[self.progress.beat()];
+        let update = match press {
+            Press::Go if self.progress.waits() && beat.cue == Cue::Try => return Ok(None),
+            Press::Try(option) if beat.cue == Cue::Try && (self.progress.waits() || self.ended) => {
+                self.tried.retain(|tried| *tried != option);
                 self.tried.push(option);
-                self.play(scene)
+                self.progress.set_waiting(false);
+                self.start(scene)?
             }
             // Starting over discards the user's own actions.
-            Press::Again if self.ended && beat.act.until.is_some() => self.play(scene),
+            Press::Again if self.ended && beat.act.until.is_some() => self.start(scene)?,
             Press::Again if self.ended => {
                 self.ended = false;
-                let speed = speed(beat);
-                Ok(Some(RunUpdate { runs: Vec::new(), actions: Vec::new(), rewinds: true, speed }))
+                RunUpdate::Replay { speed: speed(beat) }
             }
-            _ => Ok(None),
+            _ => match self.progress.press(scene, press, self.ended) {
+                Some(Transition::Play | Transition::Enter) => self.start(scene)?,
+                Some(Transition::Skip) => RunUpdate::SkipTo(self.until),
+                None => return Ok(None),
+            },
+        };
+        Ok(Some(update))
+    }
+
+    /// The first beat always has new runs.
+    pub fn setup(&self, scene: &Scene) -> Result<RunSetup, Vec<Problem>> {
+        let is_new = self.begins(scene) || *self == Self::default();
+        let runs = if is_new { self.runs(scene)? } else { Vec::new() };
+        Ok(RunSetup { runs, given: self.staged_beat(scene).given.clone() })
+    }
+
+    /// Sets up the beat, and plays it unless it waits for a cue.
+    fn start(&mut self, scene: &Scene) -> Result<RunUpdate, Vec<Problem>> {
+        let (beat, setup) = (&scene.beats[self.progress.beat()], self.setup(scene)?);
+        self.ended = false;
+        if self.progress.waits() {
+            return Ok(RunUpdate::Show(setup));
         }
-    }
-
-    /// Moves to the next beat, which starts immediately if it has no question.
-    fn next(&mut self, scene: &Scene) -> Result<Option<RunUpdate>, Vec<Problem>> {
-        self.beat += 1;
-        (self.waits, self.ended) = (true, false);
-        let beat = &scene.beats[self.beat];
-        let begins =
-            matches!(beat.cue, Cue::Last) || matches!(beat.cue, Cue::Press(_)) && beat.ask.is_empty();
-        if begins { self.play(scene) } else { Ok(None) }
-    }
-
-    fn play(&mut self, scene: &Scene) -> Result<Option<RunUpdate>, Vec<Problem>> {
-        let beat = &scene.beats[self.beat];
-        let runs = if self.begins(scene) { self.runs(scene)? } else { Vec::new() };
-        (self.waits, self.ended) = (false, false);
-        Ok(Some(RunUpdate { runs, actions: beat.act.actions.clone(), rewinds: false, speed: speed(beat) }))
+        Ok(RunUpdate::Play { setup, actions: beat.act.actions.clone(), speed: speed(beat) })
     }
 
     /// The beat begins at this instant of its run.
@@ -177,20 +200,24 @@ impl Guide {
         let name = format!("@{}", self.name(scene));
         self.measured.retain(|key, _| !key.ends_with(&name));
         self.from = now;
-        self.until = (now + scene.beats[self.beat].act.lasts).min(limits::TIME);
+        self.until = (now + scene.beats[self.progress.beat()].act.lasts).min(limits::TIME);
     }
 
     /// The node from whose point of view the beat is shown. A waiting beat uses that of the previous beat.
     pub fn viewpoint(&self, scene: &Scene) -> Option<NodeId> {
-        let place = if self.waits { self.beat.saturating_sub(1) } else { self.beat };
+        let place =
+            if self.progress.waits() { self.progress.beat().saturating_sub(1) } else { self.progress.beat() };
         scene.beats[place].eyes
     }
 
     /// The actions of the waiting beat. The user may perform them instead of pressing the button.
     pub fn pending_actions<'a>(&self, scene: &'a Scene) -> Vec<&'a Action> {
-        let beat = &scene.beats[self.beat];
-        let next =
-            if self.waits { Some(beat) } else { scene.beats.get(self.beat + 1).filter(|_| self.ended) };
+        let beat = &scene.beats[self.progress.beat()];
+        let next = if self.progress.waits() {
+            Some(beat)
+        } else {
+            scene.beats.get(self.progress.beat() + 1).filter(|_| self.ended)
+        };
         // A beat with a run of its own is begun by its button.
         let continues = |beat: &Beat| !beat.again && beat.change.is_none() && beat.option.is_empty();
         let next = next.filter(|beat| matches!(beat.cue, Cue::Press(_)) && continues(beat));
@@ -202,7 +229,7 @@ impl Guide {
 
     /// Whether a measure no longer changes, because its beat is not the one that plays.
     pub fn is_settled(&self, scene: &Scene, measure: &Measure) -> bool {
-        self.ended || self.waits || measure.beat != self.name(scene)
+        self.ended || self.progress.waits() || measure.beat != self.name(scene)
     }
 
     pub fn starts_at(&self) -> Time {
@@ -211,12 +238,12 @@ impl Guide {
 
     /// How far the runs may go; `None` while the scene waits for a press.
     pub fn runs_until(&self) -> Option<Time> {
-        (!self.waits && !self.ended).then_some(self.until)
+        (!self.progress.waits() && !self.ended).then_some(self.until)
     }
 
     /// Measures the first or the second run as it is now.
     pub fn measure(&mut self, scene: &Scene, session: &mut Session, is_second: bool) {
-        if self.waits || session.is_replaying() || session.now() > self.until {
+        if self.progress.waits() || session.is_replaying() || session.now() > self.until {
             return;
         }
         let name = self.name(scene);
@@ -236,12 +263,12 @@ impl Guide {
 
     /// Whether the user is free to act until the beat's goal is reached.
     pub fn is_task(&self, scene: &Scene) -> bool {
-        !self.waits && !self.ended && scene.beats[self.beat].act.until.is_some()
+        !self.progress.waits() && !self.ended && scene.beats[self.progress.beat()].act.until.is_some()
     }
 
     /// Ends a task if the latest measurements meet its goal. Returns whether it has just ended.
     pub fn check_task(&mut self, scene: &Scene) -> bool {
-        let until = scene.beats[self.beat].act.until.as_ref();
+        let until = scene.beats[self.progress.beat()].act.until.as_ref();
         let ends = self.is_task(scene) && until.is_some_and(|until| self.dialogue(scene).holds(until));
         self.ended |= ends;
         ends
@@ -249,7 +276,7 @@ impl Guide {
 
     /// Notes how far the runs have come. Returns whether the beat has just ended.
     pub fn advance_to(&mut self, now: Time) -> bool {
-        let ends = !self.waits && !self.ended && now >= self.until;
+        let ends = !self.progress.waits() && !self.ended && now >= self.until;
         self.ended |= ends;
         ends
     }
@@ -258,13 +285,8 @@ impl Guide {
         let name = self.name(scene);
         let measured = move |measure: &Measure| self.measured.get(&key(measure, name)).cloned();
         Dialogue {
-            scene,
-            beat: self.beat,
-            waits: self.waits,
-            ended: self.ended,
-            bet: self.bet,
             tried: self.tried.clone(),
-            measured: Box::new(measured),
+            ..self.progress.dialogue(scene, self.ended, Box::new(measured))
         }
     }
 
@@ -277,9 +299,17 @@ impl Guide {
                 Value::Text(text) => words.push((name.clone(), text.clone())),
             }
         }
-        let window = [self.from.0, self.until.0];
-        let stored: Stored =
-            (self.beat, self.waits, self.bet, self.tried.clone(), window, self.ended, numbers, words);
+        let (progress, window) = (self.progress, [self.from.0, self.until.0]);
+        let stored: Stored = (
+            progress.beat(),
+            progress.waits(),
+            progress.bet(),
+            self.tried.clone(),
+            window,
+            self.ended,
+            numbers,
+            words,
+        );
         packing::write(&stored)
     }
 
@@ -289,13 +319,14 @@ impl Guide {
         let [from, until] = window.map(|ns| Time(ns).min(limits::TIME));
         let numbers = numbers.into_iter().map(|(name, number)| (name, Value::Number(number)));
         let words = words.into_iter().map(|(name, text)| (name, Value::Text(text)));
-        Some(Self { beat, waits, bet, tried, from, until, ended, measured: gathered(numbers.chain(words)) })
+        let progress = Progress::at(beat, waits, bet);
+        Some(Self { progress, tried, from, until, ended, measured: gathered(numbers.chain(words)) })
     }
 
     /// Whether it is valid for this scene. It may have been stored for an older version.
     pub fn fits(&self, scene: &Scene) -> bool {
         let options = scene.knobs.first().map_or(0, |knob| knob.options.len());
-        self.beat < scene.beats.len() && self.tried.iter().all(|tried| *tried < options)
+        self.progress.beat() < scene.beats.len() && self.tried.iter().all(|tried| *tried < options)
     }
 }
 

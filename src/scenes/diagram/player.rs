@@ -20,9 +20,10 @@ use super::setup::{self, Outcome, Setup, Switch};
 use super::sheet::Sheet;
 use super::{chart, texts};
 use crate::dialogue::{Button, Dialogue, Press};
-use crate::scene::{Beat, Cue, Scene};
-use crate::theatre::bundle::Bundle;
-use crate::theatre::playthrough::Performer;
+use crate::player::bundle::Bundle;
+use crate::player::playthrough::Performer;
+use crate::player::progress::{Progress, Transition};
+use crate::scene::{BET, Beat, Cue, Scene};
 
 /// The seconds that “now” takes to cross the whole window.
 const CROSSING_S: f64 = 3.5;
@@ -32,12 +33,12 @@ pub struct DiagramPlayer {
     scene: Rc<Scene>,
     bundle: &'static Bundle,
     setups: Rc<[Setup]>,
-    beat: usize,
+    progress: Progress,
     /// The beat that began the current run, and that run's script.
     first_beat: usize,
     first_script: Rc<[Step]>,
-    waits: bool,
-    bet: Option<usize>,
+    /// The right answer, in a beat that gives the verdict before its goal is met.
+    right: Option<usize>,
     version: Version,
     /// The earlier versions in this beat, for Undo.
     earlier: Vec<Version>,
@@ -77,11 +78,10 @@ impl DiagramPlayer {
         let context = Context { protocols: bundle.protocols, setup, measures: &[], first_script: &[] };
         let run = Rc::new(context.play(scenario(&scene, 0, 0)?, setup.view.now)?);
         let mut player = Self {
-            beat: 0,
+            progress: Progress::new(&scene),
             first_beat: 0,
             first_script: Rc::default(),
-            waits: true,
-            bet: None,
+            right: None,
             version: Version { run, option: 0, points: 0 },
             earlier: Vec::new(),
             shown: Time::ZERO,
@@ -95,12 +95,12 @@ impl DiagramPlayer {
             bundle,
             setups,
         };
-        player.prepare(0);
+        player.prepare();
         Ok(player)
     }
 
     pub fn setup(&self) -> &Setup {
-        &self.setups[self.beat]
+        &self.setups[self.progress.beat()]
     }
 
     /// The run, with the reader's edits.
@@ -121,7 +121,7 @@ impl DiagramPlayer {
     }
 
     fn beat(&self) -> &Beat {
-        &self.scene.beats[self.beat]
+        &self.scene.beats[self.progress.beat()]
     }
 
     pub(super) fn grips(&self) -> &[Option<Grip>] {
@@ -145,7 +145,7 @@ impl DiagramPlayer {
 
     /// Where the animation stops.
     fn target(&self) -> Time {
-        self.setup().wait.filter(|_| self.waits).unwrap_or(self.version.run.view.now)
+        self.setup().wait.filter(|_| self.progress.waits()).unwrap_or(self.version.run.view.now)
     }
 
     pub fn is_moving(&self) -> bool {
@@ -153,7 +153,7 @@ impl DiagramPlayer {
     }
 
     fn can_edit(&self) -> bool {
-        !self.is_moving() && (!self.waits || matches!(self.beat().cue, Cue::Goal(_)))
+        !self.is_moving() && (!self.progress.waits() || matches!(self.beat().cue, Cue::Goal(_)))
     }
 
     pub fn sheet(&self) -> Sheet {
@@ -181,10 +181,15 @@ impl DiagramPlayer {
 
     /// The result line, with its text filled in. There is none during a prediction, or until the whole window is shown.
     pub fn result(&self) -> Option<Outcome> {
-        let is_asking = self.waits && matches!(self.beat().cue, Cue::Bet(_));
+        let is_asking = self.progress.waits() && matches!(self.beat().cue, Cue::Bet(_));
+        // Until the reader edits the run, its result would seem to contradict the verdict.
+        let is_unedited = self.earlier.is_empty() && self.drag.is_none();
+        if is_asking || is_unedited && self.right.and(self.progress.bet()).is_some() {
+            return None;
+        }
         let result = self
             .result_of(&self.version.run.values)
-            .filter(|_| self.shown >= self.setup().view.to && !is_asking && self.chart.is_none())?;
+            .filter(|_| self.shown >= self.setup().view.to && self.chart.is_none())?;
         Some(Outcome { text: self.dialogue().render(&result.text), ..result.clone() })
     }
 
@@ -309,7 +314,7 @@ impl DiagramPlayer {
         self.shown = self.version.run.view.now;
         if let Cue::Goal(goal) = &self.beat().cue {
             let is_met = self.dialogue().holds(goal);
-            self.waits = !is_met;
+            self.progress.set_waiting(!is_met);
         }
     }
 
@@ -334,23 +339,35 @@ impl DiagramPlayer {
 
     /// Shows more of a chart's points until the goal is met.
     pub(super) fn extend_chart(&mut self) {
-        while self.waits && self.edit(Press::Other) {
+        while self.progress.waits() && self.edit(Press::Other) {
             self.check_goal();
         }
     }
 
-    fn next(&mut self) {
-        if !self.beat().name.is_empty() {
-            self.kept.push((self.beat().name.clone(), self.version.run.values.clone()));
+    /// Keeps the measures of the beat that was just left, and sets up the current one.
+    fn enter(&mut self) {
+        let name = &self.scene.beats[self.progress.beat() - 1].name;
+        if !name.is_empty() {
+            self.kept.push((name.clone(), self.version.run.values.clone()));
         }
-        self.prepare(self.beat + 1);
+        self.prepare();
     }
 
-    /// Goes on to a beat. It begins immediately unless it has a question or a goal.
-    fn prepare(&mut self, index: usize) {
-        let scene = Rc::clone(&self.scene);
+    /// The answer that is right once the beat's goal is met.
+    fn right_when_solved(&self) -> Option<usize> {
+        let mut solved = self.clone();
+        for press in &self.setup().solution {
+            solved.edit(*press);
+        }
+        solved.check_goal();
+        solved.extend_chart();
+        solved.dialogue().right_index()
+    }
+
+    fn prepare(&mut self) {
+        let (scene, index) = (Rc::clone(&self.scene), self.progress.beat());
         let (beat, from) = (&scene.beats[index], self.setups[index].scope.from);
-        (self.beat, self.strip, self.is_map) = (index, None, self.setups[index].is_map);
+        (self.right, self.strip, self.is_map) = (None, None, self.setups[index].is_map);
         self.earlier.clear();
         if let Some((_, option)) = scene.option(&beat.option) {
             self.version.option = option;
@@ -365,7 +382,6 @@ impl DiagramPlayer {
             (self.first_beat, self.first_script) = (index, run.script.clone().into());
         }
         self.replay(run, self.setups[index].view.now);
-        self.waits = !beat.ask.is_empty() || matches!(beat.cue, Cue::Bet(_) | Cue::Goal(_));
         self.shown = if begins_run || !beat.option.is_empty() {
             from
         } else {
@@ -375,14 +391,14 @@ impl DiagramPlayer {
         if self.chart.is_some() || self.setup().tree.is_some() {
             self.shown = self.target();
         }
-        if let Cue::Bet(_) = beat.cue {
-            self.bet = None;
+        if beat.ask.contains(BET) {
+            self.right = self.right_when_solved();
         }
     }
 
     fn prepare_chart(&mut self) {
         self.chart = None;
-        let Some(setup) = &self.setups[self.beat].chart else { return };
+        let Some(setup) = &self.setups[self.progress.beat()].chart else { return };
         match setup.play(&self.scene.run, self.context()) {
             Ok(chart) => (self.chart, self.version.points) = (Some(Rc::new(chart)), setup.shown),
             Err(problems) => self.problems = problems,
@@ -428,13 +444,12 @@ impl Performer for DiagramPlayer {
 
     fn dialogue(&self) -> Dialogue<'_> {
         Dialogue {
-            scene: &self.scene,
-            beat: self.beat,
-            waits: self.waits,
-            ended: !self.waits && !self.is_moving(),
-            bet: self.bet,
-            tried: Vec::new(),
-            measured: Box::new(|measure| self.measured(measure)),
+            right: self.right,
+            ..self.progress.dialogue(
+                &self.scene,
+                !self.is_moving(),
+                Box::new(|measure| self.measured(measure)),
+            )
         }
     }
 
@@ -458,46 +473,49 @@ impl Performer for DiagramPlayer {
                         .iter()
                         .enumerate()
                         .filter(|(index, _)| *index != self.version.option);
-                    own.extend(
-                        others.map(|(index, option)| Button::new(&option.say, Press::Try(index), self.waits)),
-                    );
+                    own.extend(others.map(|(index, option)| {
+                        Button::new(&option.say, Press::Try(index), self.progress.waits())
+                    }));
                 }
             }
             let next = self.next_point().map(|(x, title)| texts::next_point(x, title));
-            own.extend(next.map(|text| Button::new(&text, Press::Other, self.waits)));
+            own.extend(next.map(|text| Button::new(&text, Press::Other, self.progress.waits())));
             let has_own_buttons = self.setup().switch == Switch::Knob || self.chart.is_some();
             own.extend(
                 (!self.earlier.is_empty() && !has_own_buttons)
                     .then(|| Button::new(texts::UNDO, Press::Undo, false)),
             );
             own.extend(
-                (self.waits && !has_own_buttons).then(|| Button::new(texts::SHOW_ME, Press::Go, false)),
+                (self.progress.waits() && !has_own_buttons)
+                    .then(|| Button::new(texts::SHOW_ME, Press::Go, false)),
             );
+        } else if matches!(self.beat().cue, Cue::Goal(_)) {
+            own.push(Button::skip());
         }
         self.dialogue().buttons(own)
     }
 
     fn press(&mut self, press: Press) -> bool {
-        let (has_ended, cue) = (self.dialogue().ended, &self.scene.beats[self.beat].cue);
-        let is_last = self.beat + 1 == self.scene.beats.len();
+        let (has_ended, cue) = (self.dialogue().ended, &self.scene.beats[self.progress.beat()].cue);
         match press {
             _ if self.drag.is_some() => return false,
             // The class must see the picture before its solution. A replay has no animations, so this press isn't saved.
-            Press::Go if self.waits && matches!(cue, Cue::Goal(_)) && self.is_moving() => {
+            Press::Go | Press::Skip
+                if self.progress.waits() && matches!(cue, Cue::Goal(_)) && self.is_moving() =>
+            {
                 self.skip();
                 return false;
             }
-            Press::Go if self.waits && matches!(cue, Cue::Goal(_)) => self.solve(),
-            Press::Go | Press::Answer(_) if self.waits && !matches!(cue, Cue::Goal(_)) => {
-                if let Press::Answer(answer) = press {
-                    self.bet = Some(answer);
-                }
-                self.waits = false;
-                if self.beat().say.is_empty() && !is_last {
-                    self.next();
+            Press::Go if self.progress.waits() && matches!(cue, Cue::Goal(_)) => self.solve(),
+            Press::Go | Press::Answer(_) | Press::Skip => {
+                match self.progress.press(&self.scene, press, has_ended) {
+                    // The run is already there, and the animation continues through it.
+                    Some(Transition::Play) => {}
+                    Some(Transition::Enter) => self.enter(),
+                    Some(Transition::Skip) => self.skip(),
+                    None => return false,
                 }
             }
-            Press::Go if has_ended && !is_last => self.next(),
             Press::Other if self.setup().switch == Switch::View => self.is_map = !self.is_map,
             Press::Undo => {
                 let Some(earlier) = self.earlier.pop() else { return false };

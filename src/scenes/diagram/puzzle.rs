@@ -7,9 +7,9 @@ use netsplit_scenario::model::{Step, StepAction};
 
 use super::DiagramPlayer;
 use super::setup::Drags;
+use crate::player::bundle::for_diagram;
+use crate::player::playthrough::Performer;
 use crate::scene::Scene;
-use crate::theatre::bundle::for_diagram;
-use crate::theatre::playthrough::Performer;
 
 /// Far more than a diagram has arrows. It limits the work for a forged submission.
 const MOST_EDITS: usize = 100;

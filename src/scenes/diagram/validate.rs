@@ -10,9 +10,9 @@ use netsplit_sim::time::{Span, Time};
 
 use super::{DiagramPlayer, texts};
 use crate::dialogue::Press;
+use crate::player::bundle::for_diagram;
+use crate::player::playthrough::Performer;
 use crate::scene::{Cue, Scene};
-use crate::theatre::bundle::for_diagram;
-use crate::theatre::playthrough::Performer;
 
 /// Each handle is tried at this many equal steps of its range.
 const POSITIONS: u64 = 24;
@@ -90,9 +90,9 @@ fn check_end(player: &DiagramPlayer) -> Result<(), (String, String)> {
     {
         return Err((".say".to_owned(), texts::not_measured(dialogue.sentence())));
     }
-    if beat.reveals_bet()
-        && dialogue.answers().iter().filter(|answer| dialogue.holds(&answer.right)).count() != 1
-    {
+    let right = dialogue.answers().iter().filter(|answer| dialogue.holds(&answer.right));
+    // A verdict that came before the goal must hold however the goal was met.
+    if beat.reveals_bet() && !dialogue.right_answer().is_some_and(|named| right.eq([named])) {
         return Err((".say".to_owned(), texts::ONE_RIGHT_ANSWER.to_owned()));
     }
     Ok(())

@@ -202,7 +202,7 @@ fn every_scene_and_every_guided_run_leads_to_the_index() {
     for stage in [Stage::Theatre, Stage::Cluster] {
         let scenes = scene_pack::unpack(
             &scene_pack::for_stage(&scene_pack::read_content(&folder("")).expect("no mistakes"), stage),
-            &crate::theatre::bundle::all_drawings(),
+            &crate::player::bundle::all_drawings(),
         );
         let scenes = scenes.expect("what was packed").into_iter();
         let mut counted = 0;

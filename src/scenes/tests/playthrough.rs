@@ -1,7 +1,7 @@
 //! Tests stepping back, resuming, and that captions wait for the reader, in every scene.
 
 use super::*;
-type Playthrough = crate::theatre::playthrough::Playthrough<Player>;
+type Playthrough = crate::player::playthrough::Playthrough<Player>;
 
 /// Longer than any beat, in seconds.
 const PATIENCE_S: f64 = 600.0;

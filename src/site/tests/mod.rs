@@ -119,7 +119,8 @@ fn every_released_drawing_still_has_its_name_and_every_style_sheet_is_used() {
     let drawings = all_drawings();
     let packed = SITE.iter().filter(|(file, _)| file.starts_with("scenes/"));
     let used: Vec<&str> = packed.map(|(_, text)| unpack(text, &drawings).unwrap()[0].below.name).collect();
-    assert_eq!(released.split(' ').find(|name| !used.contains(name)), None);
+    let is_retired = |name| drawings.iter().any(|drawing| drawing.name == name && drawing.is_retired());
+    assert_eq!(released.split(' ').find(|name| used.contains(name) == is_retired(*name)), None);
     for sheet in std::fs::read_dir(content_folder().join("styles/drawings")).unwrap() {
         let name = sheet.unwrap().file_name().to_string_lossy().replace(".css", "");
         assert!(

@@ -2,7 +2,7 @@
 (() => {
   'use strict';
 
-  /** @typedef {Record<string, { answer: string, isRight: boolean } | undefined>} Predictions by the id of the scene */
+  /** @typedef {Record<string, { answer: string, isRight: boolean, rightAnswer?: string } | undefined>} Predictions by the id of the scene */
 
   const page = document.documentElement;
   /** progress.js removes it when the reader resets their progress. */
@@ -22,8 +22,9 @@
     const id = document.querySelector('[data-this-card]')?.getAttribute('data-this-card').split('|')[0];
     const [result, ...answer] = page.dataset.prediction.split(' ');
     if (!id || !result || page.dataset.wall || stored()[id]) return;
+    const prediction = { answer: answer.join(' '), isRight: result === 'right', rightAnswer: page.dataset.rightAnswer };
     try {
-      localStorage.setItem(KEY, JSON.stringify({ ...stored(), [id]: { answer: answer.join(' '), isRight: result === 'right' } }));
+      localStorage.setItem(KEY, JSON.stringify({ ...stored(), [id]: prediction }));
     } catch {
       // Storage may be switched off or full. The last page then has no predictions.
     }
@@ -43,7 +44,9 @@
       item.classList.add(result);
       item.hidden = false;
       if (item.dataset.answer) {
-        item.querySelector('b').textContent = `You said “${prediction.answer}”, which was ${result}.`;
+        // Older entries have no right answer.
+        const correction = !prediction.isRight && prediction.rightAnswer ? ` The answer is “${prediction.rightAnswer}”.` : '';
+        item.querySelector('b').textContent = `You said “${prediction.answer}”, which was ${result}.${correction}`;
       } else {
         const link = item.querySelector('a');
         link.setAttribute('aria-label', `${link.textContent}, ${link.title}: ${result}`);

@@ -36,7 +36,7 @@ journey('a click cuts the cable, both are promised the seat, and a question lead
   await page.mouse.click(x + width / 2, y + height - 20);
   await playOn(page);
   assert.equal(await page.locator('.comes .seat').count(), 2);
-  await page.click('.strip button.main');
+  await page.click('.strip button.main:not([data-control=skip])');
   await says(page, 'Two seats are left');
   assert.match(page.url(), /book\/1\/cap-theorem\/$/);
   assertClean(page);

@@ -16,7 +16,7 @@ const SCREENS = [[360, 640], [390, 844], [1280, 720]];
 const OTHER_SCREENS = [[667, 375], [1920, 1080]];
 
 /** One scene of each kind: drawn, on a diagram, and on the cluster. */
-const JOURNEYS = ['1/utilisation/index.html', '3/happened-before/index.html', '1/utilisation/index.html#deeper'];
+const JOURNEYS = ['1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
 const tierOf = (path) => (JOURNEYS.includes(path) ? journey : test);
 
 const files = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));

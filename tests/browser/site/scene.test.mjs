@@ -16,21 +16,21 @@ const done = (page) => page.locator('[data-card].done').evaluateAll((cards) => c
 const step = (page, words) => page.locator('#steps [data-step]', { hasText: words }).waitFor();
 
 journey('a scene counts its steps, goes back, and keeps its place across a reload and a visit to the glossary', async () => {
-  const page = await visit('book/1/tail-latency/');
-  await step(page, 'Step 1 of 4');
+  const page = await visit('book/1/nines/');
+  await step(page, 'Step 1 of 5');
   await page.getByRole('button', { name: 'Next step' }).click();
-  await page.getByRole('button', { name: 'About 10' }).click();
-  await says(page, '“About 10” was wrong');
+  await page.getByRole('button', { name: '18 or 19' }).click();
+  await says(page, 'Not quite: it’s “3 or 4”');
   await page.reload();
-  await says(page, '“About 10” was wrong');
+  await says(page, 'Not quite: it’s “3 or 4”');
   await area(page, 'Glossary');
   await page.getByRole('heading', { name: 'Glossary' }).waitFor();
   await area(page, 'Chapters');
-  await says(page, '“About 10” was wrong');
+  await says(page, 'Not quite: it’s “3 or 4”');
   await control(page, 'previous-step').click();
-  await page.getByRole('button', { name: 'About 25' }).waitFor();
+  await page.getByRole('button', { name: '9 or 10' }).waitFor();
   await page.keyboard.press('PageUp');
-  await step(page, 'Step 1 of 4');
+  await step(page, 'Step 1 of 5');
   // From inside a chapter, the same link leads up to the contents.
   await area(page, 'Chapters');
   await page.waitForURL(`${site.url}book/`);

@@ -74,14 +74,14 @@ test('a section’s last scene lists the takeaways that the reader has earned', 
 
 test('the chapter ends with the reader’s first predictions, a sheet to print, a share button and chapter 2', async () => {
   const page = await openPage(site.browser, site.url, { prepare() {} });
-  await predict(page, 'batching', '60 seats');
+  await predict(page, 'batching', '64 writes');
   await predict(page, 'latency', 'About 50');
-  await predict(page, 'batching', '12 seats');
+  await predict(page, 'batching', '8 writes');
   await page.goto(`${site.url}1/trade-offs/`);
   await finish(page);
   await page.getByRole('link', { name: 'See your results' }).click();
   await page.getByText('You made 2 predictions, and got 1 right.').waitFor();
-  assert.deepEqual(await page.locator('.your-answer:visible b').allInnerTexts(), ['You said “About 50”, which was right.', 'You said “60 seats”, which was wrong.']);
+  assert.deepEqual(await page.locator('.your-answer:visible b').allInnerTexts(), ['You said “About 50”, which was right.', 'You said “64 writes”, which was wrong. The answer is “8 writes”.']);
   await assertGood(page);
   await page.getByText('Share your result').click();
   await page.getByText('Copied').waitFor();

@@ -13,7 +13,7 @@ export const deployed = fileURLToPath(new URL('../../../dist/', import.meta.url)
 export const unpacked = fileURLToPath(new URL('../../../target/unpacked/', import.meta.url));
 
 /** What a page shows once its program has started. */
-export const READY = { scene: '#front :is(.stage:not(.wide, .tall), .sd-view .sd)', lab: '[data-run-hash]', part: '#part-steps [data-step]' };
+export const READY = { scene: '#front :is(.stage:not(.wide, .tall), .sd-view .sd, .slider-stage ~ .strip button)', lab: '[data-run-hash]', part: '#part-steps [data-step]' };
 
 /** @param {string} path such as `book/1/` */
 export const readPage = (path) => readFileSync(join(deployed, path, 'index.html'), 'utf8');
@@ -49,7 +49,7 @@ export async function useEverything(page) {
   await arrive('a[href$="book/1/#performance"]');
   await page.locator('a[href$="book/1/#performance"]').click();
   await arrive('.sidebar [href="#performance"][aria-current]');
-  const card = page.locator('[data-card][href$="book/1/utilisation/"]');
+  const card = page.locator('[data-card][href$="book/1/nines/"]');
   await card.locator('img').evaluate((/** @type {HTMLImageElement} */ cover) => cover.decode());
   await card.click();
   await arrive(READY.scene);
@@ -61,7 +61,7 @@ export async function useEverything(page) {
   await arrive('h1:text-is("Quorum")');
   // The header remembers the scene.
   await openArea('book/');
-  await page.waitForURL(/book\/1\/utilisation\//);
+  await page.waitForURL(/book\/1\/nines\//);
   await page.goBack();
   await page.click('main a[href*="lab/#/lab/"]');
   await arrive(READY.lab);

@@ -5,7 +5,7 @@ export const says = (page, words) =>
   page.waitForFunction((words) => document.querySelector('p.say')?.textContent.includes(words), words);
 
 /** Waits until the scene's program has replaced the first picture. */
-export const started = (page) => page.waitForSelector('#front :is(.stage:not(.wide, .tall), .sd-view .sd)');
+export const started = (page) => page.waitForSelector('#front :is(.stage:not(.wide, .tall), .sd-view .sd, .slider-stage ~ .strip button)');
 
 /**
  * Waits for two frames. With reduced motion, a press has had its whole effect by then. Yew resumes a paused render with a timer,

@@ -31,13 +31,15 @@ journey('a bet, a gesture, what was measured, and why', async () => {
   await settled(page);
   await control(page, 'do-for-me').click();
   assert.deepEqual(await accessibilityProblems(page), []);
-  await page.locator('[data-predict]').first().click();
-  // The cable is cut by hand, and both stages have it.
+  const cable = page.locator('.stage').last().locator('[data-link="London-Tokyo"]');
+  await expect(cable, 'the partition comes before its question').toHaveAttribute('aria-pressed', 'true');
+  await page.getByRole('button', { name: 'Both' }).click();
+  await expect(page.locator('.say')).toContainText('Not quite: it’s “Only store B”');
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Heal the partition' }).waitFor();
+  // The cable is healed by hand, and both stages have it.
   await page.locator('[data-link="Cairo-Tokyo"]').first().press('Enter');
-  await expect(page.locator('.say')).toContainText('“Both” was wrong');
-  await settled(page);
-  await expect(page.locator('.stage').last().locator('[data-link="London-Tokyo"]')).toHaveAttribute('aria-pressed', 'true');
-  await page.getByRole('button', { name: 'Heal the partition' }).click();
+  await expect(cable).toHaveAttribute('aria-pressed', 'false');
   await page.locator('[data-step="meaning"]').waitFor();
   await control(page, 'why').click();
   await expect(page.locator('.why [data-outcome]')).not.toHaveCount(0);
@@ -54,7 +56,6 @@ journey('a bet, a gesture, what was measured, and why', async () => {
 
 test('a task is done by hand, and the run says when', async () => {
   const page = await open('lose-a-write');
-  await page.getByRole('button', { name: 'Yes' }).click();
   await page.getByRole('button', { name: 'Let me try' }).click();
   const cable = page.locator('[data-link="London-Tokyo"]');
   await cable.press('Enter');

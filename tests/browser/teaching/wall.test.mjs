@@ -105,7 +105,7 @@ test('ring against modulo: the keys that moved are drawn and counted', async () 
 test('the clicker leads through a scene and a guided run to a term, also after a reload', async () => {
   const page = await openPage(site.browser, site.url, { viewport: { width: 1920, height: 1080 } });
   await openPresent(page);
-  for (const address of ['#/scene/news', '#/chapter/1/the-card', '#/term/raft']) {
+  for (const address of ['#/scene/news', '#/chapter/1/a-year-in-a-minute', '#/term/raft']) {
     await control(page, 'present-offers').selectOption(address);
     await control(page, 'present-offer-add').click();
   }
@@ -116,7 +116,7 @@ test('the clicker leads through a scene and a guided run to a term, also after a
   await hurry(page.frame('netsplit-wall'), 30);
   await pageTo(page, '2');
   await page.reload();
-  await page.waitForSelector('[data-lesson="the-card"] [data-step]');
+  await page.waitForSelector('[data-lesson="a-year-in-a-minute"] [data-step]');
   await settled(page);
   assert.deepEqual(await illegible(page), []);
   await pageTo(page, '3');
@@ -147,7 +147,7 @@ test('the smallest drawings of the theatre have large letters on the wall, and a
       assert.equal(await answers.count(), 3);
     }
     for (;;) {
-      await theatre.waitForSelector('[data-through], .row button, .stage [role=button]', { state: 'attached' });
+      await theatre.waitForSelector('[data-through], .row button:not([data-control=skip]), .stage [role=button]', { state: 'attached' });
       assert.deepEqual(await illegible(theatre), [], scene);
       if (await theatre.locator('[data-through]').count()) break;
       // Past the lab, where one press too many would lead to the next scene.

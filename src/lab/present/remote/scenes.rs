@@ -8,7 +8,6 @@ use crate::guided::steps::can_go_back;
 use crate::present::list::{Kind, Slide};
 use crate::present::{Present, Step};
 use crate::run::side::Side;
-use crate::units::SPEEDS;
 use crate::workspace::Workspace;
 
 const NUMBERS: [&str; 5] = ["1", "2", "3", "4", "5"];
@@ -123,11 +122,8 @@ impl Present {
         };
         match press {
             // The list decides what comes next, not the chapter.
-            Some(Press::Next) => {}
+            Some(Press::Next) | None => {}
             Some(press) => _ = guided.press(workspace, press),
-            // A press during playback fast-forwards to the end of the beat.
-            None if button.is_none() => workspace.clock.choose_speed(SPEEDS.len()),
-            None => {}
         }
         let asks = guided.current(workspace).is_some_and(|(scene, guide)| {
             let buttons = guide.dialogue(scene).buttons(Vec::new());

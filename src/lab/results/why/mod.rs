@@ -27,6 +27,7 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use crate::page::effect::Effect;
+use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::side::{PerSide, Side};
@@ -56,6 +57,17 @@ fn question(run: &mut Run, subject: Subject) -> Question {
     (subject, known.unwrap_or(run.session.now()), run.session.edit_revision())
 }
 
+/// Explains a badge in one sentence.
+fn meaning(subject: Subject) -> &'static str {
+    match subject {
+        Subject::StaleRead(_) => texts::STALE_MEANS,
+        Subject::LostWrite(_) => texts::LOST_MEANS,
+        Subject::OverwrittenWrite(_) => texts::OVERWRITTEN_MEANS,
+        Subject::Unserved(_) => texts::UNSERVED_MEANS,
+        Subject::Violation(_) | Subject::Shard(_) => texts::ASK_IN_THE_LAB,
+    }
+}
+
 /// The run is paused while the panel is open. Closing the panel returns to where the run was.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Inquiry {
@@ -81,6 +93,10 @@ impl Why {
 
     /// Opens the panel, and goes back to the moment when the subject became known.
     pub fn open(&mut self, workspace: &mut Workspace, side: Side, subject: Subject) {
+        // A guided scene has no room for the panel, and its playhead must stay in the current step.
+        if workspace.runs[side].is_guided {
+            return workspace.out.notify(Tone::Plain, meaning(subject));
+        }
         let run = &mut workspace.runs[side];
         let moment = moment_of(run, subject).filter(|_| !run.is_locked(Lock::Time));
         self.open_at(workspace, side, subject, moment);

@@ -152,3 +152,12 @@ texts! {
     WHY_REPAIR = "The controller has given up on a node. Other nodes copy the shard’s keys from the remaining replicas, which keep serving meanwhile.";
     OTHER_SHARDS_SERVE = "Each shard has its own replicas, so other shards keep serving.";
 }
+
+// In a guided scene, instead of the panel.
+texts! {
+    STALE_MEANS = "A read didn’t return the latest acknowledged write.";
+    LOST_MEANS = "A write was acknowledged, but was later discarded.";
+    OVERWRITTEN_MEANS = "A write was acknowledged, but a concurrent write to the same key replaced it.";
+    UNSERVED_MEANS = "The store has refused a request, or hasn’t responded to it.";
+    ASK_IN_THE_LAB = "To see why, open this run in the lab at the end of the scene.";
+}

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use netsplit_scenario::format::tree;
+use netsplit_scenes::player::bundle;
 use netsplit_scenes::scene::{Stage, display_name, pack};
-use netsplit_scenes::theatre::bundle;
 use netsplit_scenes::theatre::recording::Reply;
 use netsplit_scenes::{Player, Press, Scene};
 use netsplit_sim::ids::Key;

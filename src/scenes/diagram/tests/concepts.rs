@@ -13,7 +13,7 @@ const COVERED: &[(&str, Outcome)] = &[
     // A crash keeps the disk, unless it wipes it
     ("A4", ("partial-failure", 6, &[], "acknowledged.Chie and holds.London.k1 = 0")),
     // Links lose messages
-    ("A6", ("partial-failure", 3, &[DROP], "unsure.Chie and holds.London.k1 = 0")),
+    ("A6", ("partial-failure", 2, &[DROP], "unsure.Chie and holds.London.k1 = 0")),
     // A crash looks like a lost message
     ("A7", ("partial-failure", 5, &[to(1, 30)], "unsure.Chie and holds.London.k1 = 0")),
     // Delays have no bound
@@ -95,7 +95,7 @@ const COVERED: &[(&str, Outcome)] = &[
     // Two-phase commit
     ("S10", ("two-phase-commit", 2, &[], "showed.Theatre.committed and showed.Railway.committed")),
     // Two-phase commit blocks
-    ("S11", ("two-phase-commit", 5, &[to(1, 80)], "locks.Theatre + locks.Railway = 2")),
+    ("S11", ("two-phase-commit", 4, &[to(1, 80)], "locks.Theatre + locks.Railway = 2")),
     // A silent participant doesn't block
     ("S12", ("two-phase-commit", 3, &[], "showed.Theatre.aborted and locks.Theatre = 0")),
     // Majorities

@@ -15,9 +15,9 @@ use netsplit_scenario::{Session, link};
 use netsplit_sim::time::{Span, Time};
 
 use super::DiagramPlayer;
+use crate::player::bundle::{DIAGRAMS, for_diagram};
+use crate::player::playthrough::Playthrough;
 use crate::scene::{Stage, pack, read, validate};
-use crate::theatre::bundle::{DIAGRAMS, for_diagram};
-use crate::theatre::playthrough::Playthrough;
 use crate::{Performer, Press, Scene};
 
 const MOST_WORDS: usize = 25;

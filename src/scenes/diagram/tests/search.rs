@@ -5,7 +5,7 @@ use netsplit_diagram::edit::Choice;
 use crate::diagram::DiagramPlayer;
 use crate::diagram::validate::edits;
 use crate::dialogue::Press;
-use crate::theatre::playthrough::Performer;
+use crate::player::playthrough::Performer;
 
 /// No puzzle may need more edits than this, because each further edit multiplies the search's time by about fifty.
 const MOST_EDITS: usize = 3;

@@ -149,6 +149,7 @@ fn a_question_shows_the_run_that_answers_it() {
                 .all(|given| asked.scenario.script.iter().any(|step| step.action == *given));
             played.scenario.script.retain(|step| asked.scenario.script.contains(step));
             played.scenario.note.clone_from(&asked.scenario.note);
+            played.scenario.seat = asked.scenario.seat;
             if !has_given || asked.scenario != played.scenario || asked.until > played.until {
                 failures.push(scene.slug.clone());
             }
@@ -224,6 +225,7 @@ fn a_prediction_is_reported_with_the_right_answer_and_skipping_is_not_saved() {
         ("Both", false, "Only Ada")
     );
     assert_eq!(reader.save(), "g a0");
+    assert!(reader.player().result().is_none(), "“Both served” would contradict the verdict");
 }
 
 #[test]

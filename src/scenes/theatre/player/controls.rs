@@ -5,7 +5,7 @@ use netsplit_scenario::claims::template::Value;
 
 use super::{Attempt, Player};
 use crate::dialogue::{Button, Dialogue, Press};
-use crate::scene::{Answer, Cue, Knob};
+use crate::scene::{Answer, Cue, Knob, display_name};
 use crate::texts;
 use crate::theatre::facts::{self, in_seconds};
 use crate::theatre::recording::{Call, Snapshot};
@@ -13,13 +13,12 @@ use crate::theatre::recording::{Call, Snapshot};
 impl Player {
     pub(crate) fn dialogue(&self) -> Dialogue<'_> {
         Dialogue {
-            scene: &self.scene,
-            beat: self.beat,
-            waits: self.waits,
-            ended: self.has_ended(),
-            bet: self.bet,
             tried: self.ways.iter().filter_map(|way| way.set.first().copied()).collect(),
-            measured: Box::new(|measure| self.measured(measure)),
+            ..self.progress.dialogue(
+                &self.scene,
+                self.has_ended(),
+                Box::new(|measure| self.measured(measure)),
+            )
         }
     }
 
@@ -78,7 +77,8 @@ impl Player {
         if let Some(problem) = &self.problem {
             return problem.to_string();
         }
-        let bounced = self.bounced.filter(|_| self.waits).and_then(|knob| self.scene.knobs.get(knob));
+        let bounced =
+            self.bounced.filter(|_| self.progress.waits()).and_then(|knob| self.scene.knobs.get(knob));
         match bounced {
             Some(knob) => self.dialogue().render(&knob.options[0].say),
             None => self.dialogue().sentence(),
@@ -88,6 +88,7 @@ impl Player {
     pub fn buttons(&self) -> Vec<Button> {
         let say = match &self.beat().cue {
             Cue::Turn(say) => say,
+            Cue::Spend(_) if self.progress.waits() => return self.knobs(),
             Cue::Slide(labels) => return self.dialogue().buttons(self.slide_buttons(labels)),
             _ => return self.dialogue().buttons(Vec::new()),
         };
@@ -122,10 +123,14 @@ impl Player {
 
     /// A button for each knob that has no place on the stage.
     fn knobs(&self) -> Vec<Button> {
-        let knobs =
-            self.scene.knobs.iter().zip(&self.set).enumerate().filter(|(_, (knob, _))| knob.at.is_none());
+        let below = self.scene.below;
+        let knobs = self.scene.knobs.iter().zip(&self.set).enumerate();
+        let knobs = knobs.filter(|(_, (knob, _))| knob.at.is_none() || below.is_retired());
         let button = |(index, (knob, set)): (usize, (&Knob, &usize))| Button {
-            label: knob.options[*set].say.clone(),
+            label: match knob.at.and_then(|place| below.knob_places.get(place)) {
+                Some(place) => display_name(place),
+                None => knob.options[*set].say.clone(),
+            },
             press: Press::Knob(index),
             is_primary: false,
             knob: Some((*set, knob.options.len())),

@@ -11,10 +11,12 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::time::Span;
 
-use crate::dialogue::Press;
+use crate::dialogue::{Button, Dialogue, Press};
+use crate::player::bundle::Bundle;
+use crate::player::playthrough::Performer;
+use crate::player::progress::{Progress, Transition};
 use crate::scene::{Act, Beat, Cue, Scene, Setting};
 use crate::texts;
-use crate::theatre::bundle::Bundle;
 use crate::theatre::drawing::{Facts, Keeps};
 use crate::theatre::recorder::Recorder;
 use crate::theatre::recording::{Call, Recording, Reply, Snapshot};
@@ -28,15 +30,12 @@ pub struct Player {
     scene: Rc<Scene>,
     bundle: &'static Bundle,
     recorder: Recorder,
-    beat: usize,
-    /// Whether that beat still waits for its cue.
-    waits: bool,
+    progress: Progress,
     recording: Recording,
     /// The position in the recording, in seconds.
     seconds: f64,
     /// While it waits: the run in the background, and how many of its acts are done.
     idle: Option<(Recorder, usize)>,
-    bet: Option<usize>,
     /// By knob.
     pub(crate) set: Vec<usize>,
     ways: Vec<Attempt>,
@@ -79,12 +78,10 @@ impl Player {
         let set = vec![0; scene.knobs.len()];
         let mut player = Self {
             recorder,
-            beat: 0,
-            waits: true,
+            progress: Progress::new(&scene),
             recording: Recording::default(),
             seconds: 0.0,
             idle: None,
-            bet: None,
             set,
             ways: Vec::new(),
             coins: 0,
@@ -97,7 +94,7 @@ impl Player {
             scene,
             bundle,
         };
-        player.prepare(0);
+        player.prepare();
         player
     }
 
@@ -114,15 +111,15 @@ impl Player {
         self.seconds
     }
 
-    /// Whether this beat's result stays, to be compared with others.
+    /// Whether the result of the run on the stage stays, to be compared with others.
     fn is_kept(&self) -> bool {
-        let beat = self.beat();
+        let beat = self.staged_beat();
         let keeps = self.scene.below.keeps != Keeps::Nothing;
         beat.sets_knobs() || keeps && beat.act.lasts > Span::ZERO
     }
 
     pub fn is_over(&self) -> bool {
-        self.has_ended() && self.beat + 1 == self.scene.beats.len()
+        self.has_ended() && self.progress.beat() + 1 == self.scene.beats.len()
     }
 
     /// The payload that opens the shown run in the lab.
@@ -137,58 +134,56 @@ impl Player {
     }
 
     pub(crate) fn beat(&self) -> &Beat {
-        &self.scene.beats[self.beat]
+        &self.scene.beats[self.progress.beat()]
+    }
+
+    /// See [`Progress::staged_beat`].
+    pub(crate) fn staged_beat(&self) -> &Beat {
+        &self.scene.beats[self.progress.staged_beat(&self.scene)]
+    }
+
+    fn begins_run(&self) -> bool {
+        self.staged_beat().again || self.staged_beat().sets_knobs()
     }
 
     /// Whether all of this beat has been shown.
     pub(crate) fn has_ended(&self) -> bool {
-        !self.waits && self.seconds >= self.recording.ends
+        !self.progress.waits() && self.seconds >= self.recording.ends
     }
 
     /// Returns false, and does nothing, if the press isn't possible now.
     pub fn press(&mut self, press: Press) -> bool {
         match press {
-            Press::Go if self.waits => self.play(),
-            Press::Go if self.has_ended() && self.beat + 1 < self.scene.beats.len() => {
-                self.prepare(self.beat + 1);
-                if self.waits && self.beat().ask.is_empty() {
-                    self.play();
-                }
-            }
-            Press::Go if self.has_ended() && self.scene.is_play => {
-                self.prepare(self.beat);
+            Press::Go if self.is_over() && self.scene.is_play => {
+                self.prepare_again();
                 self.play();
             }
             Press::Try(option)
                 if self.beat().cue == Cue::Try
-                    && (self.waits || self.has_ended())
+                    && (self.progress.waits() || self.has_ended())
                     && option < self.settings_to_try() =>
             {
                 self.set = vec![option];
-                self.prepare(self.beat);
+                self.prepare_again();
                 self.play();
             }
             Press::Try(option)
                 if self.can_slide() && option < self.settings_to_try() && self.set != [option] =>
             {
                 self.set = vec![option];
-                self.prepare(self.beat);
+                self.prepare_again();
             }
             Press::Other if self.can_turn() => {
                 if let Some(set) = self.untried() {
                     self.set = set;
-                    self.prepare(self.beat);
+                    self.prepare_again();
                     self.play();
                 }
-            }
-            Press::Answer(answer) if self.waits && matches!(self.beat().cue, Cue::Bet(_)) => {
-                self.bet = Some(answer);
-                self.play();
             }
             Press::Knob(knob) if self.can_turn() => {
                 let options = self.scene.knobs.get(knob).map_or(1, |knob| knob.options.len());
                 let Some(set) = self.set.get_mut(knob) else { return false };
-                if let Cue::Spend(_) = self.scene.beats[self.beat].cue {
+                if let Cue::Spend(_) = self.scene.beats[self.progress.beat()].cue {
                     self.bounced = (*set + 1 >= options).then_some(knob);
                     self.bounces += u32::from(self.bounced.is_some());
                     if self.bounced.is_none() {
@@ -198,7 +193,7 @@ impl Player {
                     }
                 } else {
                     *set = (*set + 1) % options;
-                    self.prepare(self.beat);
+                    self.prepare_again();
                 }
             }
             Press::Spend => {
@@ -210,7 +205,12 @@ impl Player {
                 }
             }
             Press::Again if self.has_ended() => self.seconds = 0.0,
-            _ => return false,
+            _ => match self.progress.press(&self.scene, press, self.has_ended()) {
+                Some(Transition::Play) => self.play(),
+                Some(Transition::Enter) => self.prepare(),
+                Some(Transition::Skip) => self.settle(),
+                None => return false,
+            },
         }
         true
     }
@@ -224,12 +224,12 @@ impl Player {
             if self.idle.is_some() {
                 self.idle_on();
             } else {
-                self.prepare(self.beat + 1);
+                self.advance();
             }
             return Some(0.0);
         }
         let moves = self.seconds < self.recording.ends.max(WALK_S)
-            && !(self.waits && self.idle.is_none() && self.seconds >= WALK_S);
+            && !(self.progress.waits() && self.idle.is_none() && self.seconds >= WALK_S);
         if moves { Some(0.0) } else { next.map(|at| at - self.seconds) }
     }
 
@@ -277,26 +277,33 @@ impl Player {
             if self.continues_at().is_none() {
                 break;
             }
-            self.prepare(self.beat + 1);
+            self.advance();
         }
     }
 
-    /// Goes on to a beat; without a cue it begins at once.
-    fn prepare(&mut self, beat: usize) {
+    fn advance(&mut self) {
+        self.progress.advance(&self.scene);
+        self.prepare();
+    }
+
+    /// Returns to the start of the beat, with the knobs as they are now.
+    fn prepare_again(&mut self) {
+        self.progress.set_waiting(true);
+        self.prepare();
+    }
+
+    /// Shows the beat's set-up, and plays it unless it waits for a cue.
+    fn prepare(&mut self) {
         let scene = Rc::clone(&self.scene);
-        self.beat = beat;
-        self.waits = true;
         self.idle = None;
-        let beat = &scene.beats[beat];
-        if let Some((knob, option)) = scene.option(&beat.option) {
+        let (beat, staged) =
+            (&scene.beats[self.progress.beat()], &scene.beats[self.progress.staged_beat(&scene)]);
+        if let Some((knob, option)) = scene.option(&staged.option) {
             self.set[knob] = option;
         }
-        let begins_run = beat.again || beat.sets_knobs();
+        let begins_run = self.begins_run();
         if begins_run {
-            self.begin(beat);
-        }
-        if let Cue::Bet(_) = beat.cue {
-            self.bet = None;
+            self.begin(staged);
         }
         if self.can_slide() {
             // The result follows the handle without a delay.
@@ -309,22 +316,17 @@ impl Player {
             self.spent();
             return;
         }
-        if beat.cue == Cue::Try && self.recording.snapshots.len() > 2 {
-            // The last result stays until something else is tried.
-            self.seconds = self.recording.ends;
-            return;
-        }
         if begins_run {
             self.calls.clear();
         }
-        // First as it was, then as it is, so that the change can be seen.
-        let before = self.recording.snapshots.last().cloned();
+        // First as it was, then as it is, so that the change can be seen. A new run keeps nothing of the old one.
+        let before = self.recording.snapshots.last().filter(|_| !begins_run).cloned();
         self.show(&Act::default());
         if let Some(before) = before {
             self.recording.snapshots.insert(0, before);
             self.recording.starts.insert(0, 0.0);
         }
-        if beat.cue == Cue::Last {
+        if !self.progress.waits() {
             self.play();
         } else if !beat.meanwhile.is_empty() {
             self.idle_on();
@@ -356,22 +358,22 @@ impl Player {
     /// Shows at once what a spent coin changed. After the last one the beat is over.
     fn spent(&mut self) {
         let scene = Rc::clone(&self.scene);
-        let beat = &scene.beats[self.beat];
+        let beat = &scene.beats[self.progress.beat()];
         self.begin(beat);
         self.show(&beat.act);
         self.seconds = self.recording.ends;
-        self.waits = self.coins > 0;
+        self.progress.set_waiting(self.coins > 0);
     }
 
     /// The cue was given.
     fn play(&mut self) {
         let scene = Rc::clone(&self.scene);
-        let beat = &scene.beats[self.beat];
+        let beat = &scene.beats[self.progress.beat()];
         if self.idle.take().is_some() {
             // The background was another run.
             self.recording = Recording::default();
         }
-        self.waits = false;
+        self.progress.set_waiting(false);
         let mut act = beat.act.clone();
         if let Cue::Cut(a, b) = beat.cue {
             act.actions.insert(0, StepAction::Do(Action::Cut(a, b)));
@@ -393,9 +395,13 @@ impl Player {
         if self.is_kept() {
             // Without knobs, each beat counts as its own attempt.
             let is_beat = scene.below.keeps == Keeps::Beats && !beat.sets_knobs();
-            let set = if is_beat { vec![self.beat] } else { self.set.clone() };
+            let set = if is_beat { vec![self.progress.beat()] } else { self.set.clone() };
             self.ways.retain(|way| way.set != set);
-            self.ways.push(Attempt { set, beat: self.beat, recording: Rc::new(self.recording.clone()) });
+            self.ways.push(Attempt {
+                set,
+                beat: self.progress.beat(),
+                recording: Rc::new(self.recording.clone()),
+            });
         }
     }
 
@@ -414,7 +420,7 @@ impl Player {
     /// Shows the next act in the background; after the last it starts over.
     fn idle_on(&mut self) {
         let scene = Rc::clone(&self.scene);
-        let beat = &scene.beats[self.beat];
+        let beat = &scene.beats[self.progress.beat()];
         let running = self.idle.take().filter(|(_, done)| *done < beat.meanwhile.len());
         let running = running.or_else(|| {
             Some((Recorder::new(&scene, self.bundle.protocols, &beat.change, &beat.given).ok()?, 0))
@@ -425,6 +431,44 @@ impl Player {
             self.seconds = 0.0;
         }
         self.idle = Some((recorder, done + 1));
+    }
+}
+
+impl Performer for Player {
+    fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self {
+        Self::new(scene, bundle)
+    }
+
+    fn dialogue(&self) -> Dialogue<'_> {
+        self.dialogue()
+    }
+
+    fn sentence(&self) -> String {
+        self.sentence()
+    }
+
+    fn buttons(&self) -> Vec<Button> {
+        self.buttons()
+    }
+
+    fn press(&mut self, press: Press) -> bool {
+        self.press(press)
+    }
+
+    fn tick(&mut self, seconds: f64) -> Option<f64> {
+        self.tick(seconds)
+    }
+
+    fn skip(&mut self) {
+        self.skip();
+    }
+
+    fn settle(&mut self) {
+        self.settle();
+    }
+
+    fn link(&self) -> Option<String> {
+        self.link()
     }
 }
 

@@ -6,31 +6,10 @@ use netsplit_sim::time::Span;
 use super::{Attempt, Player, WALK_S};
 use crate::dialogue::Press;
 use crate::scene::{Cue, Place};
-use crate::theatre::recording::Recording;
-
-/// A result that is on the stage.
-pub(crate) struct Film<'a> {
-    /// Of the beat that played it.
-    pub(crate) label: &'a str,
-    pub(crate) recording: &'a Recording,
-    /// How much of it has been shown.
-    pub(crate) seconds: f64,
-}
 
 impl Player {
-    /// The finished attempts and then the current one, but at most the last `most`. It is never empty.
-    pub(crate) fn films(&self, most: usize) -> Vec<Film<'_>> {
-        let film = |beat: usize, recording, seconds| Film {
-            label: &self.scene.beats[beat].label,
-            recording,
-            seconds,
-        };
-        let mut films: Vec<Film<'_>> =
-            self.attempts().iter().map(|way| film(way.beat, &way.recording, way.recording.ends)).collect();
-        if self.is_trying() || films.is_empty() {
-            films.push(film(self.beat, &self.recording, self.seconds));
-        }
-        films.split_off(films.len().saturating_sub(most))
+    pub(crate) fn shop_name(&self, shop: usize) -> &str {
+        self.recorder.shop_name(shop)
     }
 
     /// Whether the stage shows results for comparison.
@@ -44,7 +23,7 @@ impl Player {
 
     /// How each setting went, without the one that is being tried.
     pub fn attempts(&self) -> &[Attempt] {
-        let known = self.ways.len() - usize::from(self.is_trying());
+        let known = self.ways.len() - usize::from(self.is_trying() && !self.progress.waits());
         &self.ways[..known]
     }
 
@@ -53,8 +32,10 @@ impl Player {
         self.recorder.client_timeout()
     }
 
+    /// Whether the stage has a run besides the finished attempts: one that is playing, or a new set-up that waits.
     pub fn is_trying(&self) -> bool {
-        self.is_kept() && !self.waits && !self.has_ended()
+        let is_new = self.has_attempts() && self.begins_run() && !matches!(self.beat().cue, Cue::Spend(_));
+        self.is_kept() && if self.progress.waits() { is_new } else { !self.has_ended() }
     }
 
     /// Whether only what somebody far away knows is visible.
@@ -63,29 +44,29 @@ impl Player {
     }
 
     pub fn is_waiting(&self) -> bool {
-        self.waits
+        self.progress.waits()
     }
 
     pub fn can_bet(&self) -> bool {
-        self.waits && matches!(self.beat().cue, Cue::Bet(_))
+        self.progress.waits() && matches!(self.beat().cue, Cue::Bet(_))
     }
 
     pub fn cable_to_cut(&self) -> Option<(Endpoint, Endpoint)> {
         match self.beat().cue {
-            Cue::Cut(a, b) if self.waits => Some((a, b)),
+            Cue::Cut(a, b) if self.progress.waits() => Some((a, b)),
             _ => None,
         }
     }
 
     /// The index of the current beat.
     pub fn beat_index(&self) -> usize {
-        self.beat
+        self.progress.beat()
     }
 
     pub fn can_turn(&self) -> bool {
         match self.beat().cue {
-            Cue::Turn(_) => self.waits || self.has_ended(),
-            Cue::Spend(_) => self.waits,
+            Cue::Turn(_) => self.progress.waits() || self.has_ended(),
+            Cue::Spend(_) => self.progress.waits(),
             _ => false,
         }
     }
@@ -98,7 +79,8 @@ impl Player {
     /// The answer that can be given by touching this person or their shop, if it is the only one there.
     pub fn answer_on(&self, person: ClientId) -> Option<Press> {
         let Cue::Bet(answers) = &self.beat().cue else { return None };
-        let place = answers.iter().position(|answer| answer.on == [person]).filter(|_| self.waits)?;
+        let place =
+            answers.iter().position(|answer| answer.on == [person]).filter(|_| self.progress.waits())?;
         // If several answers are on one person, a touch is ambiguous.
         (answers.iter().filter(|answer| answer.on == [person]).count() == 1).then_some(Press::Answer(place))
     }
@@ -106,7 +88,8 @@ impl Player {
     /// The answer that picks this seat, while one can be picked.
     pub fn answer_at(&self, seat: u32) -> Option<(Press, &str)> {
         let Cue::Bet(answers) = &self.beat().cue else { return None };
-        let place = answers.iter().position(|answer| answer.seat == Some(seat)).filter(|_| self.waits)?;
+        let place =
+            answers.iter().position(|answer| answer.seat == Some(seat)).filter(|_| self.progress.waits())?;
         Some((Press::Answer(place), &answers[place].say))
     }
 
@@ -132,12 +115,13 @@ impl Player {
 
     /// Whether an earlier beat revealed the result of the bet.
     pub(crate) fn was_bet_revealed(&self) -> bool {
-        self.scene.has_revealed_bet(self.beat)
+        self.scene.has_revealed_bet(self.progress.beat())
     }
 
     /// Where people stood, where they go, and how far they are, 0 to 1.
     pub fn places(&self) -> (Place, Place, f64) {
-        let before = self.beat.checked_sub(1).map_or(Place::Shops, |beat| self.scene.beats[beat].place);
+        let before =
+            self.progress.beat().checked_sub(1).map_or(Place::Shops, |beat| self.scene.beats[beat].place);
         (before, self.beat().place, (self.seconds / WALK_S).min(1.0))
     }
 }

@@ -186,7 +186,7 @@ fn a_comparison_is_there_after_a_reload_with_its_undo() {
 }
 
 const FIRST: &str = "#/chapter/1/light-floor";
-const SECOND: &str = "#/chapter/1/busy-and-slow";
+const SECOND: &str = "#/chapter/1/refuse-or-accept";
 
 #[test]
 fn each_guided_scene_resumes_where_it_was_left() {
