@@ -5,6 +5,7 @@ use netsplit_texts::texts;
 // Buttons.
 texts! {
     NEXT_STEP = "Next step";
+    SKIP = "Skip ahead";
     FINISH = "Show the takeaway";
     AGAIN = "Replay";
     PLAY = "Play with this";
@@ -26,6 +27,7 @@ pub(crate) const HOSTS: [(&str, &str); 5] = [
 // How a bet went.
 texts! {
     RIGHT = "Right!";
+    right_answer_is(answer) = "Not quite: it’s “{answer}”.";
     was_wrong(answer) = "“{answer}” was wrong.";
 }
 
@@ -62,6 +64,7 @@ texts! {
     TWO_NAMES = "two names";
     TWO_LABELS = "the labels of two buttons, such as [\"Shorter\", \"Longer\"]";
     SLIDE_NEEDS_A_KNOB = "only a drawn scene with exactly one knob can have a slide";
+    retired_drawing(name) = "the drawing \"{name}\" has been retired, so this scene plays with the default picture of shops and people";
     AN_OPTION = "the name of a knob's option";
     KNOB = "the word on it";
     no_such_beat(measure) = "{measure}: no beat has that name";

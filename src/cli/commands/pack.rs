@@ -21,6 +21,7 @@ pub(crate) fn pack(folder: &Path, stage: Stage) -> Result<Reply, String> {
     let scenes = if is_chapter { Vec::new() } else { pack::read_scenes(folder).unwrap_or_default() };
     let headings = section_names(include_str!("../../../static/chapters/1/chapter.toml"));
     let warnings = scenes.iter().filter_map(|one| unknown_section(one, &headings));
+    let warnings = warnings.chain(pack::retired_drawings(folder));
     Ok(Reply { error: warnings.map(|warning| format!("warning: {warning}\n")).collect(), ..reply })
 }
 
@@ -30,7 +31,7 @@ mod tests {
     use crate::tests::netsplit;
 
     #[test]
-    fn a_scene_without_a_known_section_is_packed_with_a_warning() {
+    fn a_scene_without_a_known_section_or_with_a_retired_drawing_is_packed_with_a_warning() {
         let folder = std::env::temp_dir().join(format!("netsplit-sections-{}", std::process::id()));
         std::fs::create_dir_all(&folder).expect("a folder");
         let run = "run = { protocol = { name = \"quorum\" }, nodes = [{ name = \"oslo\" }] }";
@@ -39,6 +40,7 @@ mod tests {
             ("2-right.toml", "card = \"c\"\nsection = \"Scalability\""),
             ("3-misspelt.toml", "card = \"c\"\nsection = \"Scalabilty\""),
             ("4-missing.toml", "card = \"c\""),
+            ("5-retired.toml", "below = \"bus\""),
         ] {
             std::fs::write(folder.join(file), format!("title = \"t\"\n{fields}\n{run}\n")).expect("a file");
         }
@@ -46,9 +48,15 @@ mod tests {
         std::fs::remove_dir_all(&folder).expect("it was made");
         for Reply { code, out, error } in replies {
             assert!(code == 0 && out.contains("3-misspelt.toml"), "{error}");
-            let [misspelt, missing] = error.lines().collect::<Vec<_>>()[..] else { panic!("{error}") };
+            let [misspelt, missing, retired] = error.lines().collect::<Vec<_>>()[..] else {
+                panic!("{error}")
+            };
             assert!(misspelt.starts_with("warning: 3-misspelt.toml: line 3: section: "), "{misspelt}");
             assert!(misspelt.ends_with("did you mean \"Scalability\"?"), "{misspelt}");
+            assert!(
+                retired.starts_with("warning: 5-retired.toml: line 2: below: the drawing \"bus\""),
+                "{retired}"
+            );
             assert!(missing.starts_with("warning: 4-missing.toml: section: "), "{missing}");
             assert!(missing.contains("“Other”") && missing.ends_with("found no section"), "{missing}");
         }

@@ -7,4 +7,5 @@
 pub(crate) mod chapter1;
 pub(crate) mod insets;
 pub(crate) mod props;
+mod retired;
 mod texts;

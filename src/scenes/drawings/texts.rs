@@ -10,6 +10,10 @@ texts! {
     CUT_THE_CABLE = "Cut the cable";
     YOURS = "Yours!";
     SOLD = "Sold";
+    FREE = "Free";
+    STILL_FREE = "Still free";
+    SOLD_TWICE = "Sold twice";
+    sold_to(name) = "Sold to {name}";
     CLOSED = "Closed";
     IS_IT_OPEN = "Open?";
     IT_IS_OPEN = "Open!";
@@ -22,8 +26,6 @@ texts! {
     ONE_MACHINE = "1 machine";
     CALL = "call";
     CALLS = "calls";
-    LATE = "late";
-    ONE_MUSICIAN = "1 musician";
     LONDON = "London";
     CAIRO = "Cairo";
     TOKYO = "Tokyo";
@@ -33,6 +35,10 @@ texts! {
 // Latency.
 texts! {
     MACHINE = "Machine";
+    READ = "read";
+    WRITE = "write";
+    km_away(km) = "{km} km away";
+    waited_ms(value) = "waited {value} ms";
     DISK = "Disk";
     LINE = "Bandwidth";
     DISTANCE = "Distance";
@@ -40,18 +46,12 @@ texts! {
     in_milliseconds(value) = "{value} milliseconds";
     ms(value) = "{value} ms";
     minutes(count) = "{count} min";
-    FASTEST = "fastest";
-    CHEAPEST = "cheapest";
-    ONE_SEAT = "1 seat";
-    seats(count) = "{count} seats";
-    fare(coins) = "{coins} each";
-    average_wait(minutes) = "average wait {minutes} min";
 }
 
 // Timeouts.
 texts! {
     timeout(time) = "Timeout: {time}";
-    SHOP_IS_UP = "While the shop is up";
+    REPLY_TIMES = "How long each reply took";
     SHOP_HAS_CRASHED = "After the shop crashes";
     NO_FALSE_ALARM = "No false alarms";
     ONE_FALSE_ALARM = "1 false alarm";
@@ -66,16 +66,32 @@ texts! {
     DARK_IS_DOWN = "Dark means down";
     UPTIME = "Uptime";
     uptime(percent, nines) = "{percent}% up: {nines}";
+    AVAILABILITY = "Availability";
+    TIME = "Time →";
+    FORMULA_ABOVE = "uptime";
+    FORMULA_BELOW = "uptime + downtime";
+    NINES = "Nines";
+    DOWNTIME_A_YEAR = "Downtime a year";
+    DAYS = "days";
+    HOURS = "hours";
+    MINUTES = "minutes";
+    SECONDS = "seconds";
+    closed_for(time) = "{time} closed";
+    ONE_REPLICA = "1 replica";
+    replicas(count) = "{count} replicas";
+    lost(count) = "{count} lost";
     NO_NINES = "less than 1 nine";
     ONE_NINE = "about 1 nine";
     nines(count) = "about {count} nines";
     NEVER_CLOSED = "never closed";
-    days_closed(days) = "{days} days closed";
     DAYS_ALLOWED = "99% allows 3.65 days";
 }
 
-// Partitions and guarantees.
+// Partitions.
 texts! {
+    PARTITION = "During a partition";
+    NO_PARTITION = "No partition";
+    UNAVAILABLE = "Unavailable";
     BOTH_OPEN = "Both open";
     BOTH_CLOSED = "Both closed";
     only_open(shop) = "Only {shop} open";
@@ -83,25 +99,18 @@ texts! {
     BOTH_SIT = "Both seated";
     sent_away(name) = "{name} turned away";
     BOTH_SENT_AWAY = "Both turned away";
-    BANK = "Bank";
-    BASKET = "Basket";
-    THEATRE = "Theatre";
-    FEED = "Feed";
-    AGREEMENT = "Agreement";
-    plan(number) = "Plan {number}";
 }
-
-/// The guarantees that a plan is scored on, each in two lines.
-pub(crate) const GUARANTEES: [[&str; 2]; 3] =
-    [["Open", "if cut"], ["No double", "sale"], ["No lost", "ticket"]];
 
 // Sharding and caching.
 texts! {
     shard(letter) = "Shard {letter}";
     REPLICATED = "replicated";
-    BY_RANGE = "By range: along the rows";
-    BY_HASH = "By hash: across the rows";
     stale(count) = "{count} stale";
+    CORRECT_READ = "correct read";
+    STALE_READ = "stale read";
+    SEAT_SOLD = "seat sold";
+    calls_to(shop) = "Calls to {shop}";
+    minutes_old(count) = "Photo: {count} min old";
     ONE_CALL = "1 call";
     calls(count) = "{count} calls";
 }

@@ -85,7 +85,7 @@ pub fn for_scene(scene: &Scene) -> Result<&'static Bundle, Vec<Problem>> {
     }
     let mut problems = Vec::new();
     for bundle in
-        ALL.iter().filter(|bundle| scene.below.draw.is_none() || bundle.drawings.contains(&scene.below))
+        ALL.iter().filter(|bundle| scene.below == &Drawing::NONE || bundle.drawings.contains(&scene.below))
     {
         match Recorder::new(scene, bundle.protocols, [], []) {
             Ok(_) => return Ok(bundle),

@@ -46,6 +46,8 @@ pub struct Scene {
     /// Whether the requests between shops are drawn.
     pub asks: bool,
     pub below: &'static Drawing,
+    /// Lines under the picture that say what its metaphor stands for.
+    pub legend: Vec<String>,
     /// The settings that the user can change before a run begins.
     pub knobs: Vec<Knob>,
     /// In order.
@@ -354,10 +356,8 @@ pub enum Place {
     Shops,
     /// In the hall, at the seat that they were promised.
     Hall,
-    /// In their seats, looking at the reader: one is left.
-    Left,
-    /// Beside the reader, who has taken it.
-    Taken,
+    /// The drawing's summary of the results so far, if it has one.
+    Summary,
 }
 
 /// Capitalises a name for display: `london` becomes London.

@@ -4,17 +4,21 @@
 
 use std::path::{Path, PathBuf};
 
+use netsplit_scenario::Problem;
 use netsplit_scenario::format::files::{FileProblem, read_folder, with_file_name};
-use netsplit_scenario::format::tree::{Tree, Value, text_field};
+use netsplit_scenario::format::tree::{Table, Tree, Value, text_field};
 use netsplit_scenario::format::{plain, toml_tree};
 use netsplit_sim::collections::sorting::InOrder;
 
+use crate::chapters::Book;
 use crate::player::bundle::{self, START_PAGE};
 use crate::scene::{Scene, Stage, read, validate};
+use crate::texts;
 use crate::theatre::drawing::Drawing;
 
 /// The file that makes a folder a chapter. It isn't a scene.
 pub const CHAPTER_FILE: &str = "chapter.toml";
+const MOVED: &str = "moved";
 
 /// A scene with its source.
 #[derive(Clone, Debug)]
@@ -43,6 +47,16 @@ pub fn validate<'a>(files: impl IntoIterator<Item = &'a SceneFile>) -> Result<()
     let check = |one: &SceneFile| with_file_name(&one.file, validate::scene(&one.scene, &one.tree)).err();
     let problems: Vec<FileProblem> = files.into_iter().filter_map(check).flatten().collect();
     if problems.is_empty() { Ok(()) } else { Err(problems) }
+}
+
+/// Warns of each scene in a folder, or in its chapters, that names a retired drawing.
+pub fn retired_drawings(folder: &Path) -> Vec<FileProblem> {
+    let warning = |one: SceneFile| {
+        let problem = Problem::at("below", texts::retired_drawing(one.scene.below.name));
+        FileProblem { file: one.file, problem: Problem { line: one.tree.line_of("below"), ..problem } }
+    };
+    let files = read_with_chapters(folder).unwrap_or_default();
+    files.into_iter().filter(|one| one.scene.below.is_retired()).map(warning).collect()
 }
 
 /// The subfolders that are chapters, by name.
@@ -83,12 +97,28 @@ pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
 
 /// Scenes of the other stage keep only what a list shows.
 pub fn for_stage<'a>(files: impl IntoIterator<Item = &'a SceneFile>, stage: Stage) -> String {
+    plain::write(&table_for_stage(files, stage))
+}
+
+/// The scenes on the cluster, and the ids that [`moved_ids`] reads.
+pub fn for_lab(book: &Book) -> String {
+    let mut table = table_for_stage(book.scenes.iter().map(|one| &**one), Stage::Cluster);
+    table.push((MOVED.to_owned(), Value::Text(book.moved_ids().collect::<Vec<_>>().join(" ")).into()));
+    plain::write(&table)
+}
+
+/// [`Book::moved_ids`] from a packed text, separated by spaces.
+pub fn moved_ids(text: &str) -> String {
+    plain::read(text).ok().and_then(|tree| text_field(&tree, MOVED).map(str::to_owned)).unwrap_or_default()
+}
+
+fn table_for_stage<'a>(files: impl IntoIterator<Item = &'a SceneFile>, stage: Stage) -> Table {
     let tree = |one: &SceneFile| match one.scene.stage {
         other if other != stage => cover(&one.tree),
         Stage::Slider => crate::slider::readings::pack(&one.scene, one.tree.clone()),
         _ => one.tree.clone(),
     };
-    write(files.into_iter().map(|one| (one, tree(one))))
+    table(files.into_iter().map(|one| (one, tree(one))))
 }
 
 /// Packs the drawn scenes that the start page's module can play, and the titles of the others.
@@ -97,17 +127,17 @@ pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
     validate(&files)?;
     let is_first = |scene| bundle::for_scene(scene).is_ok_and(|bundle| bundle.module == START_PAGE.module);
     let drawn = files.iter().filter(|one| one.scene.stage == Stage::Theatre);
-    Ok(write(
+    Ok(plain::write(&table(
         drawn.map(|one| (one, if is_first(&one.scene) { one.tree.clone() } else { named_only(&one.tree) })),
-    ))
+    )))
 }
 
-fn write<'a>(scenes: impl Iterator<Item = (&'a SceneFile, Tree)>) -> String {
+fn table<'a>(scenes: impl Iterator<Item = (&'a SceneFile, Tree)>) -> Table {
     let entry = |(one, tree): (&SceneFile, Tree)| {
         let file = ("file".to_owned(), Value::Text(one.file.clone()).into());
         Value::Table(vec![file, ("scene".to_owned(), tree)]).into()
     };
-    plain::write(&vec![("scenes".to_owned(), Value::List(scenes.map(entry).collect()).into())])
+    vec![("scenes".to_owned(), Value::List(scenes.map(entry).collect()).into())]
 }
 
 fn only(tree: &Tree, fields: &[&str]) -> Tree {

@@ -102,7 +102,11 @@ fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Dra
     let far = people.iter().enumerate().filter(|(_, person)| person.position.is_some());
     let far = far.map(|(index, person)| (ClientId(index as u16).into(), person.at.into()));
     let all: Vec<(Endpoint, Endpoint)> = shops.chain(far).collect();
-    let drawings: Vec<_> = drawings.iter().map(|drawing| (drawing.name, Some(*drawing))).collect();
+    // The message for a misspelt name shouldn't suggest a retired drawing.
+    let drawings = drawings
+        .iter()
+        .filter(|drawing| !drawing.is_retired() || text_field(tree, "below") == Some(drawing.name));
+    let drawings: Vec<_> = drawings.map(|drawing| (drawing.name, Some(*drawing))).collect();
     let below = choice(&mut fields, "below", &drawings).unwrap_or(&Drawing::NONE);
     let knobs = names.knobs(&mut fields, below);
     let play = fields.get("play").map(|tree| {
@@ -121,6 +125,7 @@ fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Dra
         free,
         asks: fields.boolean("asks").unwrap_or_default(),
         below,
+        legend: texts(&mut fields, "legend"),
         knobs,
         beats: items(&mut fields, "beats", |fields| names.beat(fields)),
         play: None,
@@ -240,7 +245,13 @@ impl SceneReader {
             place: choice(
                 fields,
                 "place",
-                &[("hall", Place::Hall), ("left", Place::Left), ("taken", Place::Taken)],
+                // Only a retired drawing showed the last two.
+                &[
+                    ("hall", Place::Hall),
+                    ("summary", Place::Summary),
+                    ("left", Place::Shops),
+                    ("taken", Place::Shops),
+                ],
             ),
             claims: items_of(fields, "claims", |reader, path, tree| self.condition(reader, path, tree))
                 .into_iter()

@@ -3,6 +3,7 @@
 use netsplit_scenario::model::ParameterValue;
 
 use super::*;
+use crate::drawings::chapter1::{nines, uptime};
 
 /// The share of the time in which enough machines ran, by the steps of the run's own script.
 fn share_by_script(player: &Player, needed: usize) -> f64 {
@@ -67,13 +68,13 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
                 let shapes = picture(&player, tall).shapes;
                 let ((strips, days), texts) = (dark(&shapes), texts(&shapes));
                 let (drawn, told) = if scene.below.name == "strips" {
-                    (strips[strips.len() - 1], crate::drawings::chapter1::strips::percent(open))
+                    (strips[strips.len() - 1], uptime::percent(open))
                 } else {
-                    (days / 365.0, format!("{:.1} days closed", (1.0 - open) * 365.0))
+                    (days / 365.0, format!("{} closed", nines::duration((1.0 - open) * 365.0)))
                 };
                 assert!((1.0 - drawn - open).abs() < 1e-9, "{place}: {drawn} is dark");
                 assert!(
-                    texts.iter().rfind(|text| text.ends_with('%') || text.ends_with("days closed"))
+                    texts.iter().rfind(|text| text.ends_with('%') || text.ends_with(" closed"))
                         == Some(&told),
                     "{place}: {texts:?}"
                 );
@@ -92,80 +93,16 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
 }
 
 #[test]
-fn as_many_people_are_drawn_as_wait() {
-    for scene in scenes().iter().filter(|scene| matches!(scene.below.name, "till" | "bus") && !scene.is_play)
-    {
-        let player = play(scene, 0, |_| {});
-        let waiting = |way: &crate::theatre::player::Attempt| match scene.below.name {
-            "bus" => way.end().crowd.waiting as usize,
-            // The clerk at a second till is drawn like the customers.
-            _ => {
-                let line = facts::crowd("line", &way.recording.snapshots[0], way.end()).expect("it is known");
-                let tills: usize = way.end().shops.iter().map(|shop| usize::from(shop.workers)).sum();
-                libm::round(line) as usize + tills - 1
-            }
-        };
-        let expected: usize = player.attempts().iter().map(waiting).sum();
-        assert!(expected > 20, "{}", scene.slug);
-        for tall in [false, true] {
-            assert_eq!(groups(&picture(&player, tall).shapes, "folk sort"), expected, "{}", scene.slug);
-        }
+fn as_many_calls_are_drawn_as_there_were() {
+    let scene = named("nights");
+    let player = play(&scene, 0, |_| {});
+    let months = player.attempts().iter();
+    let expected: Option<f64> =
+        months.map(|way| facts::number("bo.nights", &scene.names, &way.recording.snapshots)).sum();
+    assert!(player.attempts().len() == 3 && expected > Some(20.0), "{expected:?}");
+    for tall in [false, true] {
+        assert_eq!(Some(groups(&picture(&player, tall).shapes, "called") as f64), expected);
     }
-}
-
-#[test]
-fn as_many_things_are_drawn_as_there_were() {
-    let mut counted = 0;
-    for scene in scenes().iter().filter(|scene| !scene.is_play) {
-        let (fact, drawn) = match scene.below.name {
-            "nights" => ("bo.nights", "called"),
-            "band" => ("crowd.late", "called"),
-            "table" => ("crowd.served", "present"),
-            _ => continue,
-        };
-        counted += 1;
-        let player = play(scene, 0, |_| {});
-        let wrong = |way: &crate::theatre::player::Attempt| {
-            facts::number(fact, &scene.names, &way.recording.snapshots)
-        };
-        for tall in [false, true] {
-            // A phone has room for two tables.
-            let shown = player.attempts().iter().skip(usize::from(tall && drawn == "present"));
-            let expected: Option<f64> = shown.map(wrong).sum();
-            assert!(player.attempts().len() == 3 && expected > Some(20.0), "{}: {expected:?}", scene.slug);
-            assert_eq!(
-                Some(groups(&picture(&player, tall).shapes, drawn) as f64),
-                expected,
-                "{}",
-                scene.slug
-            );
-        }
-    }
-    assert_eq!(counted, 3);
-}
-
-#[test]
-fn as_many_people_carry_seats_as_seats_move() {
-    let scenes = scenes();
-    let scene =
-        scenes.iter().find(|scene| scene.below.name == "moving" && !scene.is_play).expect("it is there");
-    let mut counted = Vec::new();
-    play(scene, 0, |player| {
-        if !player.has_ended() || player.attempts().is_empty() {
-            return;
-        }
-        let moved = |way: &crate::theatre::player::Attempt| {
-            facts::number("moved", &scene.names, &way.recording.snapshots)
-        };
-        let last = &player.attempts()[player.attempts().len().saturating_sub(2)..];
-        let expected: Option<f64> = last.iter().map(moved).sum();
-        for tall in [false, true] {
-            assert_eq!(Some(groups(&picture(player, tall).shapes, "carrier") as f64), expected);
-        }
-        counted.extend(expected);
-    });
-    counted.dedup();
-    assert_eq!(counted, [16.0, 20.0, 8.0]);
 }
 
 #[test]
@@ -180,31 +117,59 @@ fn people_on_the_slate_sit() {
     assert!(seen.contains(&(10, 10)) && seen.last() == Some(&(20, 0)), "{seen:?}");
 }
 
+fn words(player: &Player) -> String {
+    texts(&picture(player, true).shapes).join("|")
+}
+
 #[test]
-fn no_seat_is_forgotten_and_no_book() {
-    let scenes = scenes();
-    let find = |slug| scenes.iter().find(|scene| scene.slug == slug && !scene.is_play).expect(slug);
-    let drawn =
-        |player: &Player, class| [false, true].map(|tall| groups(&picture(player, tall).shapes, class));
-    let mut seen = Vec::new();
-    play(find("seats"), 0, |player| {
-        if player.has_ended() {
-            let there = player.recording().snapshots[0].shops[0].seats.len();
-            seen.push((there, drawn(player, "seat"), drawn(player, "seat counted")[0]));
-        }
+fn the_summary_of_nines_has_the_last_year_and_six_rows() {
+    let player = play(&named("year"), 0, |_| {});
+    let year = player.dialogue().render("{ada.up_share@three * 10000 as count}").replace(',', "");
+    let words = words(&player);
+    assert!(words.replace('.', "").contains(&format!("{year}% =")), "{year}: {words}");
+    let table = "1|90%|36.5 days|2|99%|3.65 days|3|99.9%|8.76 hours|4|99.99%|52.6 minutes|5|99.999%|5.26 minutes|6|99.9999%|31.5 seconds";
+    assert!(words.contains(table), "{words}");
+}
+
+#[test]
+fn the_results_of_a_partition_disappear_when_it_heals() {
+    let player = play(&named("doors"), 0, |player| {
+        let is_cut = player.recording().snapshot(player.seconds()).cut[0];
+        assert!(is_cut || !words(player).contains("sold twice"), "{}", player.sentence());
     });
-    seen.dedup();
-    // What doesn't fit lies on the floor. Ada's own seat has no number.
-    let all = |there, counted| (there, [there; 2], counted);
-    assert_eq!(seen, [all(12, 11), all(120, 0), all(120, 119)]);
-    let player = play(find("town"), 0, |_| {});
-    assert_eq!(drawn(&player, "got"), [20; 2]);
-    // A book from her own library takes 1 ms, and any other takes 11. It is drawn on her shelf, and as the gap that it left.
-    let took = |way: &crate::theatre::player::Attempt| {
-        facts::crowd("took_ms", &way.recording.snapshots[0], way.end())
-    };
-    let local: f64 =
-        player.attempts()[2..].iter().filter_map(took).map(|ms| libm::round((110.0 - ms) / 10.0)).sum();
-    assert!(local > 0.0);
-    assert_eq!(drawn(&player, "book here"), [2 * local as usize; 2]);
+    assert!(words(&player).contains("Both seated"));
+}
+
+#[test]
+fn latency_ends_while_only_tokyo_shows_the_seat_as_free() {
+    let words = words(&play(&named("news"), 0, |_| {}));
+    assert_eq!(words.matches("Still free").count(), 1, "{words}");
+    assert!(words.contains("shop = server"), "{words}");
+}
+
+#[test]
+fn a_scene_with_a_retired_drawing_plays_with_the_default_picture() {
+    let added: Vec<String> = (2..=30).map(|node| format!("{{ name = 'n{node}' }}")).collect();
+    let crowd = "people = { name = 'ada', at = 'n1' }\n\
+        run.clients = [{ name = 'ada', pace = { kind = 'closed', think_ms = 10 }, mix.read = 1 }]";
+    for name in "town seats bus till band table promises evening pieces moving".split(' ') {
+        for people in ["", crowd] {
+            let text = format!(
+                "title = 't'\nbelow = '{name}'\nrun.protocol.name = 'quorum'\nrun.nodes = [{{ name = 'n1' }}]\n{people}\n\
+                 knobs = {{ at = '{}', options = [{{ say = 'A' }}, {{ say = 'B' }}] }}\n\
+                 [[beats]]\nplace = 'left'\nsay = 'One shop.'\n\
+                 [[beats]]\nplace = 'taken'\nturn = 'Go'\nchange.nodes = [{}]\nlasts_ms = 50\nshown_s = 1\nsay = '{{crowd.served}}'",
+                if name == "promises" { "bank" } else { "n1" },
+                added.join(", ")
+            );
+            let scene = toml_tree::read(&text).and_then(|tree| scene("t.toml", &tree)).expect(name);
+            assert!(
+                scene.below.is_retired() && for_scene(&scene).expect(name).drawings.contains(&scene.below)
+            );
+            let player = play(&Rc::new(scene), 0, |player| _ = words(player));
+            assert!(texts(&picture(&player, false).shapes).contains(&"N30".to_owned()), "{name}");
+            assert!(player.buttons().iter().any(|button| button.press == Press::Knob(0)), "{name}");
+            assert_eq!(player.sentence() == "0", people.is_empty(), "{name}");
+        }
+    }
 }

@@ -23,11 +23,11 @@ use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::time::Span;
 
 use crate::dialogue::Press;
+use crate::player::bundle::{CHAPTER_1, all_drawings, for_scene};
 use crate::scene::pack::{self, pack_first};
 use crate::scene::read;
 use crate::scene::validate;
 use crate::scene::{Act, Cue, Pace, Place, Scene, Stage};
-use crate::theatre::bundle::{CHAPTER_1, all_drawings, for_scene};
 use crate::theatre::drawing::Room;
 use crate::theatre::facts;
 use crate::theatre::layout::{PERSON, SHOP, StageLayout, TICKET};
@@ -70,6 +70,10 @@ fn scenes() -> Vec<Rc<Scene>> {
     let scenes = unpack(&PACKED).expect("what was packed").into_iter();
     let scenes = scenes.filter(|scene| !scene.beats.is_empty()).map(Rc::new);
     scenes.flat_map(|scene| [Rc::clone(&scene)].into_iter().chain(scene.play.clone())).collect()
+}
+
+fn named(slug: &str) -> Rc<Scene> {
+    scenes().into_iter().find(|scene| scene.slug == slug && !scene.is_play).expect(slug)
 }
 
 #[test]
@@ -165,11 +169,7 @@ fn what_a_beat_waits_for_happens_and_its_claims_hold() {
         assert!(recording.complete || player.seconds() < recording.ends, "{}: it did not happen", place());
         if player.has_ended() {
             for claim in &beat.claims {
-                assert!(
-                    facts::holds(claim, &player.scene().names, &recording.snapshots),
-                    "{}: {claim:?}",
-                    place()
-                );
+                assert!(player.dialogue().holds(claim), "{}: {claim:?}", place());
             }
         }
     });

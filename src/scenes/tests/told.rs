@@ -6,10 +6,6 @@ use netsplit_sim::time::Time;
 
 use super::*;
 
-fn named(slug: &str) -> Rc<Scene> {
-    scenes().into_iter().find(|scene| scene.slug == slug && !scene.is_play).expect(slug)
-}
-
 #[test]
 fn an_hour_of_looks_is_drawn_as_it_was() {
     let scene = named("photo");

@@ -38,6 +38,11 @@ impl Drawing {
         styles: &[],
     };
 
+    /// Whether only its name is left, for the scene files that still use it.
+    pub fn is_retired(&self) -> bool {
+        self.draw.is_none() && !self.name.is_empty()
+    }
+
     pub(crate) fn needs(&self, facts: Facts) -> bool {
         self.facts.contains(&facts)
     }

@@ -35,7 +35,7 @@ use crate::theatre::recording::{
 /// The suffix for the time at which a fact became true.
 const WHEN: &str = ".at_ms";
 /// The prefix for measures of the crowd.
-const CROWD: &str = "crowd.";
+pub(crate) const CROWD: &str = "crowd.";
 /// The suffix for a fraction of the time.
 const SHARE: &str = ".up_share";
 /// The measure of how many seats have changed shops.
@@ -210,7 +210,7 @@ pub(crate) fn in_seconds(span: Span) -> String {
 }
 
 /// The seats that have come to a shop which didn't have them before, with that shop.
-pub(crate) fn moved(before: &Snapshot, after: &Snapshot) -> Vec<(usize, NodeId)> {
+fn moved(before: &Snapshot, after: &Snapshot) -> Vec<(usize, NodeId)> {
     let shops = (0..).map(NodeId).zip(before.shops.iter().zip(&after.shops));
     let came = |(shop, (old, new)): (NodeId, (&Shop, &Shop))| {
         let seats = old.keeps.iter().zip(&new.keeps).enumerate();
@@ -220,7 +220,7 @@ pub(crate) fn moved(before: &Snapshot, after: &Snapshot) -> Vec<(usize, NodeId)>
 }
 
 /// A measure of the crowd between two snapshots.
-pub(crate) fn crowd(word: &str, from: &Snapshot, to: &Snapshot) -> Option<f64> {
+fn crowd(word: &str, from: &Snapshot, to: &Snapshot) -> Option<f64> {
     let (before, after) = (from.crowd, to.crowd);
     let passed = to.at.since(from.at).as_ms().max(1.0);
     let waited = after.waited_ms - before.waited_ms;

@@ -3,7 +3,7 @@
 use crate::scene::{Place, Scene};
 use crate::theatre::drawing::Room;
 use crate::theatre::recording::Snapshot;
-use crate::theatre::shape::{At, at};
+use crate::theatre::shape::{At, at, grid};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct StageLayout {
@@ -44,6 +44,13 @@ impl StageLayout {
         (from, to, share): (Place, Place, f64),
     ) -> Self {
         let mut places = if tall { tall_stage(scene, snapshot) } else { wide_stage(scene, snapshot) };
+        let shops = snapshot.shops.len().max(scene.names.nodes.len());
+        let is_outside = |shop: &At| !(0.0..places.size.1).contains(&shop.y);
+        if shops > places.shops.len() || places.shops.iter().take(snapshot.shops.len()).any(is_outside) {
+            places.arrange_in_rows(shops);
+        } else if scene.is_far() && scene.below.room == Room::Wide {
+            places.anchor_caller();
+        }
         let share = match (from, to) {
             (Place::Hall, Place::Hall) => 1.0,
             (_, Place::Hall) => share,
@@ -62,6 +69,27 @@ impl StageLayout {
             (*person, *ticket) = (person.towards(there, ease), ticket.towards(held, ease));
         }
         places
+    }
+
+    /// For shops that don't fit on the map: rows of shops, and the people below them.
+    fn arrange_in_rows(&mut self, shops: usize) {
+        let [left, top, right, bottom] = self.ground;
+        let border = bottom - 120.0;
+        self.shops = grid(shops, (150.0, 130.0), [left, top, right, border]);
+        self.people = grid(self.people.len(), (190.0, 150.0), [left, border, right, bottom]);
+        for (person, ticket) in self.people.iter_mut().zip(&mut self.tickets) {
+            *ticket = At { x: person.x + 36.0 * person.scale, ..*person };
+            person.x -= 54.0 * person.scale;
+        }
+    }
+
+    /// Keeps the farthest caller at the left edge, so that a shorter distance moves the shop.
+    fn anchor_caller(&mut self) {
+        let edge = if self.wide { 150.0 } else { 70.0 };
+        let shift = self.people.iter().fold(f64::MAX, |least, person| least.min(person.x)) - edge;
+        for places in [&mut self.shops, &mut self.people, &mut self.tickets] {
+            places.iter_mut().for_each(|place| place.x -= shift);
+        }
     }
 
     /// The ground in equal pieces, side by side or on a tall stage one below the other: left, top, width and height of each.

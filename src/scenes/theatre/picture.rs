@@ -7,11 +7,13 @@ use crate::theatre::drawing::Room;
 use crate::theatre::layout::StageLayout;
 use crate::theatre::player::Player;
 use crate::theatre::recording::{Recording, Snapshot};
-use crate::theatre::shape::{At, Shape, ease, group};
+use crate::theatre::shape::{At, Shape, ease, group, text};
 
 /// How long the ground takes to tear, and to close again.
 const TEARS_S: f64 = 0.5;
 const CLOSES_S: f64 = 0.8;
+/// The height that each line of the legend adds to the picture.
+const LEGEND_LINE: f64 = 18.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
@@ -28,8 +30,13 @@ pub fn picture(player: &Player, tall: bool) -> Picture {
     let places = StageLayout::new(scene, snapshot, tall, player.places());
     let gap = if player.is_foggy() { 0.0 } else { places.gap * torn(recording, seconds) };
     let stage = DrawContext { player, scene, recording, snapshot, seconds, layout: places, gap };
-    let shapes = scene.below.draw.filter(|_| scene.below.room == Room::Whole).unwrap_or(shops)(&stage);
-    Picture { size: stage.layout.size, shapes }
+    let mut shapes = scene.below.draw.filter(|_| scene.below.room == Room::Whole).unwrap_or(shops)(&stage);
+    let (width, mut height) = stage.layout.size;
+    for line in &scene.legend {
+        height += LEGEND_LINE;
+        shapes.push(text("quiet", (width / 2.0, height - 4.0), line));
+    }
+    Picture { size: (width, height), shapes }
 }
 
 /// Each drawing is always one group, so that the page can match it with the last picture and show the change.

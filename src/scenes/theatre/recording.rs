@@ -1,7 +1,6 @@
 //! The recording of a run, as plain data: a list of snapshots with each shop's seats, each person's last response, and
 //! the messages in flight. Drawings and facts read only this, and never the run itself.
 
-use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, MessageId, NodeId};
 use netsplit_sim::time::Time;
@@ -84,8 +83,6 @@ pub struct Crowd {
     pub together: u32,
     /// How many have waited several times as long as others.
     pub late: u32,
-    /// The nodes that have had a hiccup since the last request.
-    pub slow: Nodes,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -102,8 +99,6 @@ pub struct Shop {
     /// When that was written, if each total replaces the one before.
     pub slate_at: Option<Time>,
     pub price: f64,
-    /// How many people it serves at once.
-    pub workers: u16,
 }
 
 /// A buyer.

@@ -41,8 +41,7 @@ export async function layoutProblems(page, within) {
         const letters = new DOMRect(x, y + size / 4, width, height - size / 2);
         if (frames.some((frame) => isOutside(letters, frame, 1.5))) problems.add(`“${words}” is cut off`);
       }
-      // One drawing hides what sticks out behind a mask.
-      for (const picture of root.querySelectorAll('#front > .stage:not(:has(.mask))')) {
+      for (const picture of root.querySelectorAll('#front > .stage')) {
         const frame = viewBoxOf(picture);
         for (const shape of picture.querySelectorAll(':is(path, rect, circle):not(.hit, [d=""])')) {
           const name = shape.getAttribute('class') || shape.parentElement.getAttribute('class');

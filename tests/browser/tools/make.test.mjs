@@ -45,7 +45,7 @@ journey('saving a file rebuilds only what uses it', () => {
   assert.deepEqual(afterSaving('static/course/draft.toml'), [PAGES]);
   assert.deepEqual(afterSaving('static/runs/draft.toml').filter((call) => !call.startsWith('cargo')), [TERMS, PAGES]);
   for (const file of ['src/site/main.rs', 'index.html']) assert.deepEqual(afterSaving(file), [COMPILE_GENERATOR, VALIDATE_ALL, TERMS, PAGES], file);
-  assert.deepEqual(afterSaving('static/styles/drawings/till.css'), [PAGES], 'covers have their styles built in');
+  assert.deepEqual(afterSaving('static/styles/drawings/year.css'), [PAGES], 'covers have their styles built in');
   for (const file of ['static/styles/lab/print.css', 'static/styles/site/base.css', 'static/scripts/site/search.js', 'src/tools/site/live.mjs']) {
     assert.deepEqual(afterSaving(file), [], file);
   }

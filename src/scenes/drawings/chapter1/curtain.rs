@@ -6,7 +6,6 @@ use netsplit_sim::ids::{ClientId, NodeId};
 
 use crate::dialogue::Press;
 use crate::drawings::props::person::{Mood, figure};
-use crate::drawings::props::seat::seat;
 use crate::drawings::props::shop;
 use crate::drawings::texts;
 use crate::scene::Beat;
@@ -74,9 +73,12 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
         shapes.extend(asks(stage, &evening, recording, opens));
         if let Some((recording, seconds)) = recording.filter(|_| count > 1 || stage.scene.is_play) {
             shapes.extend(wait(&evening, recording, seconds, longest));
-            let label = player.films(count)[number].label;
+            let beat = player
+                .attempts()
+                .get(number)
+                .map_or(player.staged_beat(), |way| &stage.scene.beats[way.beat]);
             let below = if stage.layout.wide { 50.0 } else { 31.0 };
-            shapes.push(text("row-name start", (evening.bar[0] + 6.0, evening.bar[1] + below), label));
+            shapes.push(text("row-name start", (evening.bar[0] + 6.0, evening.bar[1] + below), &beat.label));
         }
     }
     shapes
@@ -90,7 +92,7 @@ fn was_opened(stage: &DrawContext<'_>) -> bool {
 fn evening(stage: &DrawContext<'_>, number: usize, count: usize) -> Evening {
     let ground = stage.layout.ground;
     let [left, top, right, bottom] = ground;
-    let bar = if stage.layout.wide { [64.0, 410.0, 300.0] } else { [60.0, 450.0, 220.0] };
+    let bar = if stage.layout.wide { [64.0, 410.0, 280.0] } else { [60.0, 450.0, 180.0] };
     match (stage.layout.wide, count) {
         (true, 1) => Evening {
             ground,
@@ -119,7 +121,7 @@ fn evening(stage: &DrawContext<'_>, number: usize, count: usize) -> Evening {
                 first: at(x + 218.0, 322.0, 1.2),
                 step: 148.0,
                 shop: (126.0, 1.08),
-                bar: [x + 60.0, 424.0, 410.0],
+                bar: [x + 60.0, 424.0, 390.0],
             }
         }
         (false, _) => {
@@ -131,7 +133,7 @@ fn evening(stage: &DrawContext<'_>, number: usize, count: usize) -> Evening {
                 first: at(left + 122.0, y + 148.0, 0.6),
                 step: 95.0,
                 shop: (y + 62.0, 0.74),
-                bar: [left + 24.0, y + 190.0, 240.0],
+                bar: [left + 24.0, y + 190.0, 204.0],
             }
         }
     }
@@ -195,7 +197,7 @@ fn asks(
         shapes.push(Shape::Group {
             class: if can_point { "rocks" } else { "" }.into(),
             at: hem.towards(place, ease(share * 2.0 - 1.0)),
-            shapes: card(stage, answer, odd == Some(number)),
+            shapes: card(answer, odd == Some(number)),
             touch: can_point.then_some(Touch { press: Press::Answer(number), name: None }),
         });
     }
@@ -228,9 +230,9 @@ fn question(place: At) -> Shape {
     group("ask", place, vec![rect("", (0.0, 0.0), (44.0, 44.0), 22.0), text("", (0.0, 10.0), "?")])
 }
 
-fn card(stage: &DrawContext<'_>, answer: &Answer, is_odd: bool) -> Vec<Shape> {
-    let mut shapes =
-        vec![rect("reply", (0.0, 0.0), (68.0, 56.0), 5.0), seat(stage, at(0.0, 1.0, 2.0), answer.holder)];
+fn card(answer: &Answer, is_odd: bool) -> Vec<Shape> {
+    let word = if answer.holder.is_some() { texts::SOLD } else { texts::FREE };
+    let mut shapes = vec![rect("reply", (0.0, 0.0), (68.0, 56.0), 5.0), text("count", (0.0, 8.0), word)];
     if is_odd {
         shapes.push(rect("ring", (0.0, 0.0), (84.0, 72.0), 9.0));
     }
@@ -282,6 +284,10 @@ fn wait(evening: &Evening, recording: &Recording, seconds: f64, longest: f64) ->
     vec![
         rect("waited", (left + long / 2.0, middle), (long, 26.0), 4.0),
         path("edge", format!("M{left:.1} {:.1}v46", middle - 23.0)),
-        text("count", (left + long + 58.0, middle + 8.0), texts::ms(format_args!("{:.0}", waited / 1e6))),
+        text(
+            "ms start",
+            (left + long + 8.0, middle + 6.0),
+            texts::waited_ms(format_args!("{:.0}", waited / 1e6)),
+        ),
     ]
 }

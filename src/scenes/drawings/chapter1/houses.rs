@@ -43,30 +43,23 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
 
 fn houses(stage: &DrawContext<'_>, snapshot: &Snapshot) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    let is_waiting = stage.player.attempts().is_empty() && !stage.player.is_trying();
     for (number, name) in HOUSES.iter().enumerate() {
         let x = 196.0 * (number as f64 - 1.0);
         let here = |(_, shop): &(usize, &Shop)| (shop.km - KM[number]).abs() < NEAR_KM;
-        let machines: Vec<usize> = snapshot
-            .shops
-            .iter()
-            .enumerate()
-            .filter(here)
-            .filter(|_| !is_waiting)
-            .map(|(index, _)| index)
-            .collect();
+        let machines: Vec<usize> =
+            snapshot.shops.iter().enumerate().filter(here).map(|(index, _)| index).collect();
         let burns = machines.iter().any(|machine| !runs(snapshot, *machine));
         shapes.push(house(stage, snapshot, at(x, -92.0, 1.0), name, &machines, burns));
-    }
-    if is_waiting {
-        for (number, shop) in snapshot.shops.iter().enumerate() {
-            let step = number as f64 - 1.0;
-            shapes.push(copy(
-                stage,
-                shop,
-                At { turn: 4.0 * step, ..at(34.0 * step, 58.0 + 5.0 * step, 1.0) },
-            ));
-        }
+        let (class, words) = match machines.len() {
+            0 => continue,
+            _ if burns => (
+                "city over",
+                texts::lost(machines.iter().filter(|machine| !runs(snapshot, **machine)).count()),
+            ),
+            1 => ("city", texts::ONE_REPLICA.to_owned()),
+            count => ("city", texts::replicas(count)),
+        };
+        shapes.push(text(class, (x, 68.0), words));
     }
     for index in 0..snapshot.people.len().min(3) {
         let id = ClientId(index as u16);
@@ -127,7 +120,7 @@ fn house(
 }
 
 /// From its foot.
-pub(crate) fn flame(place: At) -> Shape {
+fn flame(place: At) -> Shape {
     group("flame", place, vec![path("fire", FLAME), path("fire core-fire", CORE)])
 }
 

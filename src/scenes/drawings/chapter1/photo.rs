@@ -29,6 +29,8 @@ const HOUR_NS: f64 = 6e9;
 const WALK_S: f64 = 0.8;
 /// One look a minute.
 const LOOKS: usize = 60;
+/// The height of the key to the colours.
+const KEY: f64 = 36.0;
 const CURL: &str = "M60 64V40Q57 58 34 64Z";
 
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
@@ -64,7 +66,7 @@ fn walk(stage: &DrawContext<'_>) -> Vec<Shape> {
     } else {
         [
             [at(104.0, 130.0, 1.5), at(284.0, 124.0, 1.45), at(195.0, 350.0, 1.5)],
-            [at(52.0, 50.0, 0.6), at(204.0, 206.0, 2.1), at(96.0, 400.0, 1.0)],
+            [at(70.0, 58.0, 0.9), at(222.0, 214.0, 1.9), at(96.0, 400.0, 1.0)],
         ]
     };
     let place = |index: usize| from[index].towards(to[index], away);
@@ -79,6 +81,8 @@ fn walk(stage: &DrawContext<'_>) -> Vec<Shape> {
     ];
     if away > 0.0 {
         shapes.push(crate::drawings::props::clock::draw("clock", clock, hours));
+        let age = texts::minutes_old(format_args!("{:.0}", 60.0 * hours));
+        shapes.push(text("row-name", clock.point(0.0, 52.0), age));
     }
     shapes
 }
@@ -149,12 +153,19 @@ fn hours(stage: &DrawContext<'_>) -> Vec<Shape> {
     if stage.scene.is_play {
         rows.drain(..rows.len() - 1);
     }
-    let height = (bottom - top - 16.0) / 3.0;
-    let first = (top + bottom - height * rows.len() as f64) / 2.0;
+    let height = (bottom - top - KEY) / 3.0;
+    let first = (top + KEY + bottom - height * rows.len() as f64) / 2.0;
     let rows = rows.into_iter().enumerate().flat_map(|(number, (name, recording, seconds))| {
         hour(stage, name, recording, seconds, [left, first + height * number as f64, right])
     });
-    rows.collect()
+    let key = [("fresh", texts::CORRECT_READ, -150.0), ("stale", texts::STALE_READ, 30.0)].map(
+        |(class, words, x)| {
+            let shapes =
+                vec![rect(class, (7.0, -5.0), (14.0, 16.0), 2.0), text("quiet start", (22.0, 0.0), words)];
+            group("", at((left + right) / 2.0 + x, first - 10.0, 1.0), shapes)
+        },
+    );
+    rows.chain(key).collect()
 }
 
 /// Each look is a cell, with a way to the shop if she asked there; without one it was the photo that answered.
@@ -169,9 +180,9 @@ fn hour(
     let (from, to, shop, way) = if wide {
         (left + 200.0, right - 120.0, [top + 24.0, 24.0], 32.0)
     } else {
-        (left + 14.0, right - 14.0, [top + 36.0, 22.0], 26.0)
+        (left + 14.0, right - 14.0, [top + 36.0, 22.0], 20.0)
     };
-    let (step, high, door) = ((to - from) / LOOKS as f64, 44.0, shop[0] + shop[1]);
+    let (step, high, door) = ((to - from) / LOOKS as f64, 32.0, shop[0] + shop[1]);
     let has_photo = recording.answers(f64::INFINITY).any(|(answer, _)| answer.shop.is_none());
     let (mut shapes, mut ways, mut misled) = (Vec::new(), String::new(), 0);
     for (number, (answer, snapshot)) in recording.answers(seconds).take(LOOKS).enumerate() {
@@ -188,7 +199,12 @@ fn hour(
     shapes.push(path("asks", ways));
     let (middle, board) = ((from + to) / 2.0, shop[0] + shop[1] / 2.0);
     shapes.push(rect("board", (middle, board), (to - from, shop[1]), 4.0));
-    shapes.push(text("board-name", (middle, board + 5.5), stage.display_name(&stage.scene.names.nodes[0])));
+    shapes.push(text(
+        "board-name",
+        (middle, board + 5.5),
+        texts::calls_to(stage.display_name(&stage.scene.names.nodes[0])),
+    ));
+    shapes.extend(time_axis(recording, seconds, [from, to], door + way + high));
     let (called, count) = if wide {
         ((left + 98.0, top + 122.0), (right - 16.0, top + 104.0))
     } else {
@@ -202,6 +218,9 @@ fn hour(
         }
     }
     shapes.push(text(if wide { "row-name" } else { "row-name start" }, called, name));
+    if recording.answers(seconds).next().is_none() {
+        return shapes;
+    }
     let calls = recording.answers(seconds).filter(|(answer, _)| answer.shop.is_some()).count();
     let beside = if wide { (count.0, count.1 - 58.0) } else { (count.0 - 82.0, count.1) };
     shapes.push(text(
@@ -210,5 +229,23 @@ fn hour(
         if calls == 1 { texts::ONE_CALL.to_owned() } else { texts::calls(calls) },
     ));
     shapes.push(text(if misled > 0 { "sum end over" } else { "sum end" }, count, texts::stale(misled)));
+    shapes
+}
+
+/// The ends of the hour, and a mark before the first lookup after the sale.
+fn time_axis(recording: &Recording, seconds: f64, [from, to]: [f64; 2], y: f64) -> Vec<Shape> {
+    let mut shapes = vec![
+        path("axis", format!("M{from} {y}H{to}")),
+        text("quiet start", (from, y + 19.0), texts::minutes(0)),
+        text("quiet end", (to, y + 19.0), texts::minutes(LOOKS)),
+    ];
+    let mut looks = recording.answers(seconds).take(LOOKS);
+    if let Some(sold) =
+        looks.position(|(answer, snapshot)| snapshot.shops[0].seats[answer.seat as usize].is_some())
+    {
+        let x = from + (to - from) * sold as f64 / LOOKS as f64;
+        shapes.push(path("edge", format!("M{x:.1} {}v-54", y + 20.0)));
+        shapes.push(text("start", (x + 6.0, y + 19.0), texts::SEAT_SOLD));
+    }
     shapes
 }

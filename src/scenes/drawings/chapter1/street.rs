@@ -2,7 +2,7 @@
 
 use netsplit_sim::ids::ClientId;
 
-use super::strips;
+use super::uptime;
 use crate::dialogue::Press;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::plate;
@@ -27,7 +27,7 @@ const STEP_S: f64 = 0.8;
 /// The shop, and then its street; after an evening, how it went for the machines and for the customers.
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     if stage.player.has_attempts() {
-        return strips::draw(stage);
+        return uptime::draw(stage);
     }
     let [left, top, right, bottom] = stage.layout.ground;
     let back = match (stage.player.beat_index(), stage.player.is_waiting()) {

@@ -3,11 +3,12 @@
 
 use netsplit_sim::ids::ClientId;
 
-use super::strips;
-use super::strips::{is_open, strip};
+use super::uptime::{is_open, strip};
+use super::{nines, uptime};
 use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::texts;
+use crate::scene::Place;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::gaps;
@@ -37,6 +38,10 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
+    if stage.player.beat().place == Place::Summary {
+        shapes.extend(nines::draw(stage));
+        return shapes;
+    }
     let wide = stage.layout.wide;
     let (from, to) = if wide { (left + 150.0, right - 330.0) } else { (left + 46.0, right - 10.0) };
     let row = if wide { 28.0 } else { 22.0 };
@@ -47,8 +52,8 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
         shapes.extend(strip("machine", [begins, y, to, y + row - 5.0], stage.recording, stage.seconds, runs));
         shapes.push(text("end", (begins - 8.0, y + row / 2.0 + 3.0), texts::machine(number + 1)));
     }
-    let now = strips::shown_ns(stage.recording, stage.seconds);
-    let day = strips::shown_ns(stage.recording, f64::INFINITY) / 365.0;
+    let now = uptime::shown_ns(stage.recording, stage.seconds);
+    let day = uptime::shown_ns(stage.recording, f64::INFINITY) / 365.0;
     let closed = gaps(&stage.recording.snapshots, now, is_open);
     let (above, cell) = (top + if wide { 104.0 } else { 82.0 }, (to - from) / 31.0);
     let height = if wide { 31.0 } else { 23.0 };
@@ -102,9 +107,9 @@ fn score(lost: f64, days: f64) -> Vec<Shape> {
     shapes.push(text(
         class,
         (0.0, 0.0),
-        texts::uptime(format_args!("{:.1}", 100.0 * (1.0 - lost / days)), nines),
+        texts::uptime(format_args!("{:.2}", 100.0 * (1.0 - lost / days)), nines),
     ));
-    shapes.push(text(class, (0.0, 27.0), texts::days_closed(format_args!("{lost:.1}"))));
+    shapes.push(text(class, (0.0, 27.0), texts::closed_for(nines::duration(lost))));
     shapes
 }
 

@@ -1,7 +1,7 @@
 //! Drawings that appear below the shops, to compare timings or outcomes.
 
-pub(crate) mod parts;
-pub(crate) mod plans;
+pub(crate) mod latency_parts;
+pub(crate) mod notes;
+pub(crate) mod outcomes;
 pub(crate) mod ruler;
-pub(crate) mod waits;
-pub(crate) mod ways;
+pub(crate) mod timeout;

@@ -29,7 +29,7 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     };
     let times: Vec<Option<f64>> = (0..stage.scene.names.nodes.len()).map(seen).collect();
     let began = times.iter().flatten().copied().fold(f64::INFINITY, f64::min);
-    let whole = times.iter().flatten().copied().fold(0.0, f64::max) - began;
+    let whole = last.at.0 as f64 / 1e6 - began;
     let now = stage.recording.time_ns(stage.seconds) / 1e6 - began;
     if whole <= 0.0 || now < 0.0 {
         return Vec::new();
@@ -45,6 +45,11 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     shapes.push(text("unit", middle, texts::MILLISECONDS));
     if now < whole {
         shapes.push(circle("head", (place(now), top), 5.0));
+    }
+    for (person, place) in (0..).map(ClientId).zip(&stage.layout.tickets) {
+        if stage.reply(person) == Reply::Nothing {
+            shapes.push(text("sum over", place.point(0.0, 7.0), texts::STILL_FREE));
+        }
     }
     let mut taken = f64::INFINITY;
     for (shop, ms) in times.iter().enumerate().filter_map(|(shop, at)| Some((shop, (*at)? - began))) {

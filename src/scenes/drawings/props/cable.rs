@@ -9,7 +9,8 @@ use crate::theatre::shape::{At, Curve, SWIPE, Shape, Touch, at, circle, group, p
 
 pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    for &(a, b) in &stage.scene.cables {
+    let exists = |end: Endpoint| end.node().is_none_or(|shop| shop.index() < stage.snapshot.shops.len());
+    for &(a, b) in stage.scene.cables.iter().filter(|(a, b)| exists(*a) && exists(*b)) {
         let curve = course(stage, a, b);
         if stage.gap > 0.0 {
             shapes.extend(ends(stage, a, b).map(|end| path("cable", end.d())));
@@ -67,11 +68,6 @@ pub(crate) fn ends(stage: &DrawContext<'_>, a: Endpoint, b: Endpoint) -> [Curve;
 pub(crate) fn scissors(place: At) -> Shape {
     let [one, other] = blades();
     group("scissors", place, vec![path("dash", "M0 -64V34"), one, other])
-}
-
-/// Without that line, where something has been cut.
-pub(crate) fn has_cut(place: At) -> Shape {
-    group("scissors", place, blades().into())
 }
 
 fn blades() -> [Shape; 2] {

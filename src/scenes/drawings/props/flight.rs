@@ -64,7 +64,8 @@ fn way(stage: &DrawContext<'_>, flight: &Flight) -> Option<Curve> {
         return Some(if x == a { course } else { course.back() });
     }
     let (person, shop) = (a.client()?, b.node()?);
-    let (place, seat) = (stage.endpoint(person.into()), shop::place_of(flight.seat));
+    let (place, seat) =
+        (stage.endpoint(person.into()), shop::place_of(flight.seat, stage.snapshot.shops[0].seats.len()));
     let (from, to) = (place.point(0.0, 4.0), stage.shop(shop).point(seat.x, seat.y));
     let pull = ((from.0 + to.0) / 2.0, from.1.min(to.1) - if stage.layout.wide { 10.0 } else { 22.0 });
     Some(Curve { from, pull, to })

@@ -32,16 +32,6 @@ pub(crate) fn seat(stage: &DrawContext<'_>, place: At, holder: Option<ClientId>)
     )
 }
 
-/// One that people stand in line for.
-pub(crate) fn wanted(place: At) -> Shape {
-    group("seat hot", place, vec![path("", CHAIR)])
-}
-
-/// A seat that somebody has counted, with its number.
-pub(crate) fn counted(place: At, number: impl Into<String>) -> Shape {
-    group("seat counted", place, vec![path("", CHAIR), inscription("", (0.0, 4.0), number.into(), 1.4)])
-}
-
 const GLOW: &str = "M-11 -6Q-11 -11 -6 -11H6Q11 -11 11 -6V5Q11 10 6 10H-6Q-11 10 -11 5Z";
 
 const BACK: &str = "M-7.5 4V-5Q-7.5 -9 -3.5 -9H3.5Q7.5 -9 7.5 -5V4Z";

@@ -8,30 +8,29 @@ use super::seat::seat;
 use crate::dialogue::Press;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
-use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
+use crate::theatre::shape::{At, Shape, Touch, at, group, inscription, path, rect, text};
 
 const BOARD: &str = "M-56 -27V-42Q-56 -48 -50 -48H50Q56 -48 56 -42V-27Z";
 const AWNING: &str = "M-56 -28h14v5a7 6 0 0 1-14 0ZM-28 -28h14v5a7 6 0 0 1-14 0ZM0 -28h14v5a7 6 0 0 1-14 0ZM28 -28h14v5a7 6 0 0 1-14 0Z";
 const STRIPES: &str = "M-42 -28h14v5a7 6 0 0 1-14 0ZM-14 -28h14v5a7 6 0 0 1-14 0ZM14 -28h14v5a7 6 0 0 1-14 0ZM42 -28h14v5a7 6 0 0 1-14 0Z";
-/// Classes of the style sheet, where it matters which shop has a seat.
-pub(crate) const COLOURS: [&str; 5] = ["rose", "lake", "moss", "sand", "plum"];
 /// Seats in a row, and the distance between them.
 const ROW: u32 = 4;
 
-/// In the shop's own lengths.
-pub(crate) fn place_of(seat: u32) -> At {
-    at(-36.0 + f64::from(seat % ROW) * 24.0, -3.0 + f64::from(seat / ROW) * 20.5, 0.98)
+/// In the shop's own lengths. More than three rows of seats shrink to fit the window.
+pub(crate) fn place_of(seat: u32, count: usize) -> At {
+    let mut row = ROW;
+    while row * (row * 3 / ROW) < count as u32 {
+        row += 1;
+    }
+    let size = f64::from(ROW) / f64::from(row);
+    let middle = |index: u32| (f64::from(index) + 0.5) * size;
+    at(-48.0 + middle(seat % row) * 24.0, -13.25 + middle(seat / row) * 20.5, 0.98 * size)
 }
 
 pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     (0..stage.snapshot.shops.len())
         .map(|index| shop(stage, index, stage.shop(NodeId(index as u16))))
         .collect()
-}
-
-/// An awning, 112 wide.
-pub(crate) fn roof(place: At) -> Vec<Shape> {
-    vec![group("", place, vec![path("awning", AWNING), path("awning stripes", STRIPES)])]
 }
 
 /// A shop without its window.
@@ -41,7 +40,7 @@ fn house(stage: &DrawContext<'_>, name: &str) -> Vec<Shape> {
         path("awning", AWNING),
         path("awning stripes", STRIPES),
         path("board", BOARD),
-        text("board-name", (0.0, -32.0), stage.display_name(name)),
+        inscription("board-name", (0.0, -32.0), stage.display_name(name), 0.6),
     ]
 }
 
@@ -50,7 +49,7 @@ pub(crate) fn place_among(seat: u32, count: usize) -> At {
     match count {
         1 => at(0.0, 17.0, 3.2),
         2..=4 => at(-24.0 + f64::from(seat % 2) * 48.0, 1.0 + f64::from(seat / 2) * 34.0, 1.45),
-        _ => place_of(seat),
+        _ => place_of(seat, count),
     }
 }
 
@@ -73,11 +72,11 @@ fn damage() -> [Shape; 2] {
 
 pub(crate) fn shop(stage: &DrawContext<'_>, index: usize, place: At) -> Shape {
     let (id, shop) = (NodeId(index as u16), &stage.snapshot.shops[index]);
-    let mut shapes = house(stage, &stage.scene.names.nodes[id.index()]);
+    let mut shapes = house(stage, stage.player.shop_name(index));
     for (number, holder) in (0..).zip(&shop.seats) {
         // A seat that only another shop has, or may sell, is not in the window.
         if holder.is_some() || shop.keeps[number as usize] && stage.player.sells(id, number) {
-            shapes.push(seat(stage, place_of(number), *holder));
+            shapes.push(seat(stage, place_of(number, shop.seats.len()), *holder));
         }
     }
     if shop.status == Status::Down && !stage.player.is_foggy() {

@@ -2,7 +2,6 @@
 
 use netsplit_scenario::model::Node;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::OpId;
 use netsplit_sim::observe::activity::ActivityKind;
@@ -55,9 +54,7 @@ impl Counter {
                 EventKind::Invoked { op } if is_one(&history[op.index()]) => {
                     self.pass(event.at);
                     self.crowd.waiting += 1;
-                    self.crowd.slow = Nodes::default();
                 }
-                EventKind::Hiccup { node, .. } => _ = self.crowd.slow.insert(node),
                 EventKind::Returned { op } if is_one(&history[op.index()]) => {
                     self.answered(event.at, op, history);
                 }

@@ -157,7 +157,9 @@ impl Recorder {
             photo: Vec::new(),
             wanted: None,
         };
-        if scene.below.needs(Facts::Crowd) {
+        if scene.below.needs(Facts::Crowd)
+            || scene.measures.iter().any(|measure| measure.name.starts_with(facts::CROWD))
+        {
             let Scenario { clients, nodes, .. } = recorder.play.scenario();
             let together = clients.iter().map(|client| client.batch).max().unwrap_or(1);
             recorder.crowd = Some(crowd::Counter::new(together.into(), nodes));
@@ -189,6 +191,11 @@ impl Recorder {
         let sells = |op: &&Operation| op.call.writes().is_some() && op.client.index() < self.purchases.len();
         let sold = history.iter().rev().find(sells).map(|op| op.call.key().0);
         sold.or(self.wanted).or(self.free.first().copied()).unwrap_or_default()
+    }
+
+    /// A beat can add shops and leave some out, so the scene's own list of names may differ.
+    pub(crate) fn shop_name(&self, shop: usize) -> &str {
+        self.play.scenario().nodes.get(shop).map_or("", |node| &node.name)
     }
 
     /// How long the first person waits for an answer.

@@ -54,7 +54,6 @@ impl Recorder {
                     slate: if self.counts { slate(node, history) } else { Vec::new() },
                     slate_at: written(node, history).filter(|_| self.counts).map(|op| op.invoked),
                     price: self.play.scenario().nodes[node.id.index()].price,
-                    workers: self.play.scenario().nodes[node.id.index()].workers,
                 })
                 .collect(),
             people: (self.purchases.iter().zip(&frame.clients))

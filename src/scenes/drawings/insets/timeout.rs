@@ -60,7 +60,12 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     shapes.extend(axis(ruler));
     let (letters, late) = letters(stage, ruler, timeout);
     shapes.extend(letters);
-    shapes.push(text("heading start", (ruler.left, 42.0), texts::SHOP_IS_UP));
+    let label = &stage.player.beat().label;
+    shapes.push(text(
+        "heading start",
+        (ruler.left, 42.0),
+        if label.is_empty() { texts::REPLY_TIMES } else { label },
+    ));
     if timeout.is_some() {
         let (class, words) = match late {
             0 => ("start good", texts::NO_FALSE_ALARM.to_owned()),

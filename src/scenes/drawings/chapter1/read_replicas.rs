@@ -1,10 +1,10 @@
 //! Draws replica placement: shops in a row, as on a map, and the trips of a person's two requests, one to look at a seat
-//! and one to buy it. A trip's length is its latency. Below sit all people who were told that the seat is theirs.
+//! and one to buy it. A trip's length is its latency. A large seat shows who has bought it.
 
 use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::person::{Mood, figure};
-use crate::drawings::props::seat::{seat, sitting};
+use crate::drawings::props::seat::{promised_twice, seat};
 use crate::drawings::props::shop;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
@@ -20,7 +20,6 @@ const FAR_KM: f64 = 9_560.0;
 const KM_PER_MS: f64 = 100.0;
 /// A person this near to a shop stands beside it.
 const NEAR_KM: f64 = 500.0;
-const EYE: &str = "M-15 0Q0 -15 15 0Q0 15 -15 0Z";
 
 /// One question on its way, and where its sign and its time stand.
 struct Trip {
@@ -51,13 +50,21 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
             Reply::Sold => Mood::Sad,
             _ => Mood::Calm,
         };
-        // The one who has the seat has gone there.
-        let person = figure(stage, id, place_of_person(stage, id), mood, true);
-        shapes.push(group(if sits { "away" } else { "" }, At::default(), vec![person]));
+        shapes.push(figure(stage, id, place_of_person(stage, id), mood, true));
         seated.extend(sits.then_some(id));
     }
-    let chair = if stage.layout.wide { at(640.0, 406.0, 9.4) } else { at(306.0, 240.0, 6.4) };
-    shapes.extend(sitting(stage, chair, &seated));
+    let chair = if stage.layout.wide { at(640.0, 380.0, 6.0) } else { at(300.0, 226.0, 4.0) };
+    let (drawn, class, words) = match seated[..] {
+        [] => (seat(stage, chair, None), "sum", texts::FREE.to_owned()),
+        [one] => {
+            let name = stage.display_name(&stage.scene.people[one.index()].name);
+            (seat(stage, chair, Some(one)), "sum", texts::sold_to(name))
+        }
+        [one, other, ..] => {
+            (promised_twice(stage, chair, [one, other]), "sum over", texts::SOLD_TWICE.to_owned())
+        }
+    };
+    shapes.extend([drawn, text(class, chair.point(0.0, 14.0), words)]);
     shapes
 }
 
@@ -104,13 +111,9 @@ fn trip(stage: &DrawContext<'_>, id: ClientId, number: usize, purchase: &Purchas
     let there = (share * 2.0).min(1.0);
     let here = if share < 0.5 { there } else { (2.0 - share * 2.0).max(0.0) };
     let mut shapes = vec![path("line", along(&trip.points, there).0)];
-    let sign = if number == 0 {
-        vec![path("eye-line", EYE), circle("pupil", (0.0, 0.0), 5.5)]
-    } else {
-        vec![seat(stage, at(0.0, 1.0, 1.3), Some(id))]
-    };
+    let word = if number == 0 { texts::READ } else { texts::WRITE };
     // The sign hangs on the line once that has come so far.
-    let badge = [circle("", (0.0, 0.0), 21.0)].into_iter().chain(sign).collect();
+    let badge = vec![rect("", (0.0, 0.0), (52.0, 26.0), 13.0), text("", (0.0, 5.0), word)];
     shapes.extend((there > 0.55).then(|| group("badge", trip.sign, badge)));
     if share < 1.0 {
         shapes.push(circle("dot", along(&trip.points, here).1, if stage.layout.wide { 10.0 } else { 7.0 }));
@@ -145,7 +148,7 @@ fn route(wide: bool, person: At, shop: At, number: usize, is_near: bool) -> Trip
     if is_near {
         let y = person.y - 14.0 + 40.0 * outer;
         let points = vec![(person.x + 26.0, y), (shop.x - 50.0, y)];
-        let sign = at((person.x + shop.x - 24.0) / 2.0, y, 0.74);
+        let sign = at((person.x + shop.x - 24.0) / 2.0, y, 1.0);
         return Trip { points, sign, time: at(shop.x + 88.0, y + 6.0, 0.8) };
     }
     let down = if shop.y > person.y { 1.0 } else { -1.0 };
@@ -154,7 +157,7 @@ fn route(wide: bool, person: At, shop: At, number: usize, is_near: bool) -> Trip
     let lane = (leave + end) / 2.0 + down * (64.0 * outer - 32.0);
     let points = vec![(from, leave), (from, lane), (to, lane), (to, end)];
     let middle = (from + to) / 2.0;
-    Trip { points, sign: at(middle - 14.0, lane, 0.74), time: at(middle + 2.0, lane + 32.0, 0.8) }
+    Trip { points, sign: at(middle - 14.0, lane, 1.0), time: at(middle + 2.0, lane + 32.0, 0.8) }
 }
 
 /// The first part of a line, as in SVG, and where that ends.

@@ -3,7 +3,7 @@
 
 use netsplit_sim::ids::ClientId;
 
-use super::strips::{is_open, shown_ns};
+use super::uptime::{is_open, shown_ns};
 use crate::drawings::props::calendar::{self, Row};
 use crate::drawings::props::machine::runs;
 use crate::drawings::props::person::{Mood, figure};

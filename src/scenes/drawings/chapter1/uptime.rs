@@ -65,18 +65,20 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     }
     let tried = &tried[tried.len().saturating_sub(ROWS)..];
     for (number, (_, recording, seconds)) in tried.iter().enumerate() {
-        row(area(machines + number, 20.0), "served", recording, *seconds, &is_open);
+        row(area(machines + number, 28.0), "served", recording, *seconds, &is_open);
     }
     let [from, _, to, _] = area(0, 0.0);
     shapes.push(text("quiet start", (from, top + 26.0), texts::DARK_IS_DOWN));
     shapes.push(text("quiet", (to + 34.0, top + 26.0), texts::UPTIME));
+    shapes.push(text("quiet end", (to + 64.0, area(machines, 28.0)[1] - 10.0), texts::AVAILABILITY));
+    shapes.push(text("quiet start", (from, area(machines, 28.0)[1] - 10.0), texts::TIME));
     let middle = |[from, above, _, under]: [f64; 4]| ((left + from) / 2.0, (above + under) / 2.0);
     for number in 0..machines {
         let (x, y) = middle(area(number, 0.0));
         shapes.push(machine::draw(stage.snapshot, number, at(x, y, if wide { 1.3 } else { 1.0 })));
     }
     for (number, (words, ..)) in tried.iter().enumerate() {
-        let (x, y) = middle(area(machines + number, 20.0));
+        let (x, y) = middle(area(machines + number, 28.0));
         let first = y + 6.0 - 10.0 * (words.len() as f64 - 1.0);
         let line = |(line, word): (usize, &&str)| text("row-name", (x, first + 20.0 * line as f64), *word);
         shapes.extend(words.iter().enumerate().map(line));

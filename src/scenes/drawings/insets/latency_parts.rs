@@ -1,7 +1,6 @@
 //! Draws the parts of one request's latency as consecutive bars. A coin on a bar halves it.
 
 use crate::dialogue::Press;
-use crate::drawings::props::clock;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Room};
@@ -32,7 +31,12 @@ const SIGNS: [&str; 4] = [
 const SHORT_MS: f64 = 150.0;
 
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
-    let Some(parts) = stage.snapshot.parts else { return Vec::new() };
+    let distance = stage.snapshot.people.first().map(|person| {
+        let words = texts::km_away(format_args!("{:.0}", person.km));
+        text("row-name", stage.shop(person.at).point(0.0, 70.0), words)
+    });
+    let mut shapes = Vec::from_iter(distance);
+    let Some(parts) = stage.snapshot.parts else { return shapes };
     let [left, top, right, bottom] = stage.layout.below;
     let row = (bottom - top) / 4.0;
     let (from, to) =
@@ -40,7 +44,6 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let scale = (to - from) / stage.player.longest.max(SHORT_MS);
     let sign = if stage.layout.wide { 1.5 } else { 0.85 };
     let (mut begins, mut sum) = (0.0, 0.0);
-    let mut shapes = Vec::new();
     for (index, ms) in LatencyParts::all(parts).into_iter().enumerate() {
         let middle = top + row * (index as f64 + 0.5);
         let (start, width) = (from + begins * scale, (ms * scale).max(2.0));
@@ -83,8 +86,6 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     }
     let middle =
         if stage.layout.wide { (640.0, top - 14.0) } else { ((left + right) / 2.0 + 30.0, top - 8.0) };
-    let beside = at(middle.0 + if stage.layout.wide { -130.0 } else { 100.0 }, middle.1 - 8.0, 0.6 * sign);
-    shapes.push(clock::draw("ada", beside, 0.9 * sum * scale / (to - from)));
     shapes.push(text("sum", middle, texts::in_milliseconds(format_args!("{sum:.0}"))));
     shapes
 }

@@ -1,5 +1,5 @@
 //! Draws a card for each setting of the shops' signs that was tried: who got a seat, who was turned away, and which seats
-//! stayed empty.
+//! stayed empty. A shop that refuses to sell has its shutter down, because no one can read its stale seating plan.
 
 use netsplit_sim::ids::ClientId;
 
@@ -9,7 +9,7 @@ use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::player::Attempt;
-use crate::theatre::recording::Reply;
+use crate::theatre::recording::{Reply, Snapshot};
 use crate::theatre::shape::{At, Shape, at, grid, group, rect, text};
 
 pub(crate) static DRAWING: Drawing = Drawing {
@@ -26,14 +26,33 @@ const CARD: (f64, f64) = (185.0, 105.0);
 const MOST: usize = 4;
 
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    // Results from during a partition would contradict a beat that plays after it.
+    let applies =
+        |way: &&Attempt| stage.player.staged_beat().sets_knobs() || way.end().cut == stage.snapshot.cut;
     let ways = stage.player.attempts();
-    let ways = &ways[ways.len().saturating_sub(MOST)..];
-    let places = grid(ways.len(), CARD, stage.layout.below);
-    ways.iter().zip(places).map(|(way, place)| group("way", place, card(stage, way))).collect()
+    let ways = ways[ways.len().saturating_sub(MOST)..].iter().filter(applies);
+    let mut cards: Vec<_> = ways.map(|way| card(stage, &signs(stage, way), way.end())).collect();
+    if cards.is_empty() {
+        let name = if stage.snapshot.cut.contains(&true) { texts::PARTITION } else { texts::NO_PARTITION };
+        cards.push(card(stage, name, stage.snapshot));
+    }
+    let places = grid(cards.len(), CARD, stage.layout.below);
+    let refused = stage.snapshot.people.iter().filter(|person| person.told == Reply::Closed);
+    let cards = cards.into_iter().zip(places).map(|(card, place)| group("way", place, card));
+    cards.chain(refused.map(|person| shutter(stage.shop(person.at)))).collect()
 }
 
-fn card(stage: &DrawContext<'_>, way: &Attempt) -> Vec<Shape> {
-    let people = &way.end().people;
+fn shutter(shop: At) -> Shape {
+    group(
+        "",
+        shop,
+        vec![rect("shutter", (0.0, 17.0), (108.0, 64.0), 3.0), text("", (0.0, 23.0), texts::UNAVAILABLE)],
+    )
+}
+
+fn card(stage: &DrawContext<'_>, name: &str, snapshot: &Snapshot) -> Vec<Shape> {
+    let people = &snapshot.people;
+    let is_pending = |told| matches!(told, Reply::Nothing | Reply::Waits);
     let holders = |seat: u32| {
         let holders = people.iter().zip(0..).filter(|(person, _)| person.told == Reply::Yours(seat));
         holders.map(|(_, index)| ClientId(index)).collect::<Vec<_>>()
@@ -41,13 +60,14 @@ fn card(stage: &DrawContext<'_>, way: &Attempt) -> Vec<Shape> {
     let is_twice = stage.scene.free.iter().any(|seat| holders(*seat).len() > 1);
     let mut shapes = vec![
         rect("hall", (0.0, 0.0), (CARD.0 - 7.0, CARD.1 - 6.0), 6.0),
-        text("way-name", (0.0, -30.0), signs(stage, way)),
+        text("way-name", (0.0, -30.0), name),
     ];
     let mut away = Vec::new();
     for (index, person) in people.iter().enumerate() {
         let mood = match person.told {
             Reply::Yours(_) if is_twice => Mood::Startled,
             Reply::Yours(_) => Mood::Glad,
+            told if is_pending(told) => Mood::Calm,
             _ => Mood::Sad,
         };
         away.extend((mood == Mood::Sad).then(|| stage.display_name(&stage.scene.people[index].name)));
@@ -64,6 +84,7 @@ fn card(stage: &DrawContext<'_>, way: &Attempt) -> Vec<Shape> {
     }
     let (class, outcome) = match away.as_slice() {
         _ if is_twice => ("over", texts::SOLD_TWICE_OVER.to_owned()),
+        [] if people.iter().any(|person| is_pending(person.told)) => ("", String::new()),
         [] => ("good", texts::BOTH_SIT.to_owned()),
         [one] => ("over", texts::sent_away(one)),
         _ => ("over", texts::BOTH_SENT_AWAY.to_owned()),
