@@ -169,6 +169,7 @@ impl<P: Staged> Component for App<P> {
         let player = playthrough.player();
         let (dialogue, buttons) = (player.dialogue(), player.buttons());
         let is_through = dialogue.is_finished(&buttons);
+        let ends_start_page = is_through && browser::element(browser::END_CARD).is_none();
         let (step, steps) = playthrough.step();
         let steps = html! {
             <Steps {step} {steps} is_done={playthrough.is_at_end_card()} can_go_back={playthrough.can_go_back()}
@@ -184,7 +185,7 @@ impl<P: Staged> Component for App<P> {
                     card={if dialogue.is_over() && browser::is_slide() { takeaway(dialogue.scene) } else { String::new() }}
                     {is_through}
                     press={link.callback(Msg::Press)}
-                    lab={if dialogue.has_won() { self.lab() } else { None }}
+                    lab={if dialogue.has_won() || ends_start_page { self.lab() } else { None }}
                 />
                 { browser::element(browser::STEPS).map(|place| create_portal(steps, place)) }
                 if self.is_black { <div class="black"></div> }

@@ -30,11 +30,12 @@ pub(crate) struct Props {
 pub(crate) fn Strip(props: &Props) -> Html {
     let button = |button: &Button| {
         let (press, what) = (props.press.clone(), button.press);
-        // The main button keeps the focus when its label changes.
-        let key = if button.is_primary && !matches!(what, Press::Try(_)) { "main" } else { &button.label };
+        // The main button keeps its place and the focus when its label changes. One of several settings stays among the others.
+        let is_pinned = button.is_primary && (props.buttons.len() == 1 || !matches!(what, Press::Try(_)));
+        let key = if is_pinned { "main" } else { &button.label };
         html! {
             <button {key} data-control={(what == Press::Skip).then_some("skip")}
-                class={classes!(button.is_primary.then_some("main"))} onclick={move |_| press.emit(what)}>
+                class={classes!(button.is_primary.then_some("main"), is_pinned.then_some("pinned"))} onclick={move |_| press.emit(what)}>
                 { button.label.clone() }
                 // A dot for each setting.
                 if let Some((set, count)) = button.knob {
@@ -69,7 +70,10 @@ pub(crate) fn people(scene: &Scene) -> Vec<String> {
 /// The sentence, with coloured names.
 fn words(props: &Props) -> Html {
     let word = |word: &str| {
-        let letters = word.trim_matches(|letter: char| !letter.is_alphabetic());
+        // `is_alphabetic` would add a Unicode table to the start page.
+        let letters = word.trim_matches(|letter: char| {
+            letter.is_ascii_punctuation() || matches!(letter, '“' | '”' | '‘' | '’' | '…')
+        });
         let person = props.people.iter().find(|name| display_name(name) == letters);
         match person {
             Some(name) => html! { <>{ " " }<b class={name.clone()}>{ word.to_owned() }</b></> },

@@ -92,10 +92,7 @@ fn files(content: &Content, address: Option<&str>) -> Result<Files, String> {
             files.insert(pages::scene::file(&one.scene), pack::for_stage([&**one], one.scene.stage));
         }
     }
-    files.insert(
-        "lessons.txt".to_owned(),
-        pack::for_stage(content.book.scenes.iter().map(|one| &**one), Stage::Cluster),
-    );
+    files.insert("lessons.txt".to_owned(), pack::for_lab(&content.book));
     files.insert("search.txt".to_owned(), search::index(content));
     files.extend(address.into_iter().flat_map(|address| sitemap::files(&pages, address)));
     Ok(files)

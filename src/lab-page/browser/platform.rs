@@ -213,6 +213,13 @@ pub(crate) fn replace_address(hash: &str) {
     arrived(&self::hash());
 }
 
+/// `static/scripts/site/forward.js` finds the page, also in an embed and in the single file.
+pub(crate) fn open_scene_page(id: &str) {
+    replace_address(&format!("#/scene/{id}"));
+    // Fails only for an invalid event.
+    let _ = web_sys::Event::new("netsplit-forward").and_then(|event| window().dispatch_event(&event));
+}
+
 /// The number of the run that was open at this address before.
 pub(crate) fn run_number() -> Option<u64> {
     let state = window().history().ok()?.state().ok()?.as_f64()?;

@@ -414,6 +414,7 @@ impl Shell {
                 }
                 Effect::Address(hash) => platform::push_address(&hash),
                 Effect::ReplaceAddress(hash) => platform::replace_address(&hash),
+                Effect::OpenScenePage(id) => platform::open_scene_page(&id),
                 Effect::Projector(on) => {
                     platform::project(on);
                     self.read_colours();

@@ -22,6 +22,8 @@ const CROWD: usize = 12;
 pub struct Guided {
     /// Empty until they are fetched.
     scenes: Vec<Rc<Scene>>,
+    /// The ids of scenes that now play on a page of their own, separated by spaces.
+    moved_ids: String,
     is_fetching: bool,
     /// Set once the scenes are fetched.
     player: Option<Player>,
@@ -57,6 +59,10 @@ impl Guided {
 
     pub fn played(&self) -> &[String] {
         &self.played
+    }
+
+    pub(crate) fn has_moved(&self, id: &str) -> bool {
+        self.moved_ids.split(' ').any(|moved| moved == id) && self.scenes.iter().all(|scene| scene.slug != id)
     }
 
     pub(crate) fn is_fetching(&self) -> bool {

@@ -52,6 +52,13 @@ impl Guided {
     }
 
     fn open_fetched(&mut self, workspace: &mut Workspace, slug: Option<&str>) {
+        if let Some(id) = slug.filter(|id| self.has_moved(id)) {
+            // A presentation shows that page in a frame instead.
+            if !workspace.page.mode.is_presenting {
+                workspace.out.push(Effect::OpenScenePage(id.to_owned()));
+            }
+            return;
+        }
         let found = self.scenes.iter().find(|scene| Some(scene.slug.as_str()) == slug).cloned();
         if slug.is_some() && found.is_none() {
             workspace.out.notify(Tone::Plain, texts::NO_SUCH_SCENE);
@@ -83,6 +90,7 @@ impl Guided {
             Some(Ok(scenes)) => {
                 self.scenes =
                     scenes.into_iter().filter(|scene| !scene.beats.is_empty()).map(Rc::new).collect();
+                self.moved_ids = text.map(pack::moved_ids).unwrap_or_default();
                 self.player = Some(Player {
                     open: Self::open_fetched,
                     measure: Self::measure_fetched,

@@ -35,6 +35,8 @@ pub enum Effect {
     Address(String),
     /// The same, but in place of the current entry of the browser's history.
     ReplaceAddress(String),
+    /// Leave the lab for the page of the scene with this id.
+    OpenScenePage(String),
     /// Whether to use large type and high contrast.
     Projector(bool),
     FullScreen,

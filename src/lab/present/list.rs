@@ -157,6 +157,7 @@ mod tests {
         let code = |address| entry(address, String::new(), String::new()).expect("a scene").code;
         assert_eq!(code("https://x/book/1/latency/#embed"), "scene.book-1-latency");
         assert_eq!(code("https://x/book/1/latency/?embed#deeper"), "scene.book-1-latency-deeper");
+        assert_eq!(code("https://x/book/1/scaling/deeper/"), "scene.book-1-scaling-deeper");
     }
 
     #[test]

@@ -14,7 +14,8 @@ use crate::terms::See;
 pub const ANSWERS: usize = 3;
 /// The most characters of a title, a question or an answer.
 pub const WORDS: usize = 200;
-const SCENE: &str = "scene.";
+/// Begins the code of a scene that plays on its own page.
+pub const SCENE: &str = "scene.";
 const GUIDED: &str = "guided.";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -111,7 +112,9 @@ impl Slide {
         let page = page.map(|(_, card)| card.trim().trim_end_matches("index.html").trim_end_matches('/'));
         let page =
             page.and_then(|card| card.split_once('/')).filter(|(chapter, _)| chapter.parse::<u32>().is_ok());
-        let page = page.map(|(chapter, card)| format!("{SCENE}book-{chapter}-{card}{part}"));
+        let page = page.map(|(chapter, card)| {
+            format!("{SCENE}book-{chapter}-{}{part}", card.replace("/deeper", "-deeper"))
+        });
         let address = page.as_deref().unwrap_or(address);
         let code = [(SCENE, "#/scene/"), (GUIDED, "#/chapter/1/")].into_iter().find_map(|(kind, path)| {
             let name = address.strip_prefix(kind).or(address.split_once(path).map(|(_, name)| name))?.trim();

@@ -2,6 +2,7 @@
 //! `docs/author/add-a-chapter.md` describes it.
 
 mod read;
+mod replaced;
 mod texts;
 
 #[cfg(test)]
@@ -10,9 +11,11 @@ mod tests;
 use std::rc::Rc;
 
 use crate::scene::pack::SceneFile;
+use crate::scene::{Scene, Stage};
 use crate::terms::slug;
 
 pub use read::{section_names, unknown_section};
+pub(crate) use replaced::Replacements;
 
 /// The address of a chapter's last page, which no card can have.
 const TAKEAWAYS: &str = "takeaways";
@@ -104,13 +107,21 @@ impl Book {
         let deeper =
             || self.cards().find(|one| one.card.deeper.as_ref().is_some_and(|part| part.scene.slug == id));
         let start = || (id == self.start.scene.slug).then(String::new);
-        self.card(id).map(|one| one.path()).or_else(|| Some(deeper()?.path() + "#deeper")).or_else(start)
+        self.card(id).map(|one| one.path()).or_else(|| Some(deeper()?.deeper_path())).or_else(start)
     }
 
     /// The card whose main part is this scene, or replaces it.
     pub fn card(&self, id: &str) -> Option<Placed<'_>> {
         let replaced = || self.cards().find(|one| one.card.replaces.iter().any(|old| old == id));
         self.cards().find(|one| one.id() == id).or_else(replaced)
+    }
+
+    /// The ids that an old link may ask the lab for, but that have a page elsewhere.
+    pub fn moved_ids(&self) -> impl Iterator<Item = &str> {
+        let ids = self
+            .cards()
+            .flat_map(|one| one.card.replaces.iter().chain(one.deeper_page().map(|scene| &scene.slug)));
+        ids.map(String::as_str)
     }
 }
 
@@ -146,6 +157,15 @@ impl Section {
 impl<'a> Placed<'a> {
     pub fn path(&self) -> String {
         format!("{}{}/", self.chapter.path(), self.card.address)
+    }
+
+    /// Its “Go deeper” part, if that has a page of its own. Only a scene on the cluster can share the card's page.
+    pub fn deeper_page(&self) -> Option<&'a Scene> {
+        self.card.deeper.as_ref().map(|part| &part.scene).filter(|scene| scene.stage != Stage::Cluster)
+    }
+
+    pub fn deeper_path(&self) -> String {
+        self.path() + if self.deeper_page().is_some() { "deeper/" } else { "#deeper" }
     }
 
     /// The id of its main part.

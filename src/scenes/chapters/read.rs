@@ -11,7 +11,7 @@ use netsplit_scenario::format::tree::{Value, field, text_field};
 use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
 use netsplit_sim::collections::sorting::InOrder;
 
-use super::{Book, Card, Chapter, Section, texts};
+use super::{Book, Card, Chapter, Replacements, Section, texts};
 use crate::scene::Stage;
 use crate::scene::pack::{CHAPTER_FILE, SceneFile, chapter_folders, read_scenes};
 use crate::scene::read::{items, texts as list_of_texts};
@@ -56,19 +56,19 @@ impl Book {
             }
             scenes.push(Rc::clone(one));
         }
+        let known = Known { scenes: scenes.clone(), replacements: Replacements::read(content) };
         let mut book = Self { start, chapters: Vec::new(), scenes };
         for (number, _, file) in &numbered {
-            book.chapters
-                .push(with_file_name(&file.display().to_string(), chapter(*number, file, &book.scenes))?);
+            book.chapters.push(with_file_name(&file.display().to_string(), chapter(*number, file, &known))?);
         }
         for (place, (_, scenes, _)) in numbered.iter().enumerate() {
-            scenes.iter().for_each(|one| book.list(place, one));
+            scenes.iter().for_each(|one| book.list(place, one, &known));
         }
         Ok(book)
     }
 
     /// Gives a scene a card, unless it is part of one.
-    fn list(&mut self, chapter: usize, one: &Rc<SceneFile>) {
+    fn list(&mut self, chapter: usize, one: &Rc<SceneFile>, known: &Known) {
         let scene = &one.scene;
         let is_part = |card: &Card| {
             [Some(&card.main), card.deeper.as_ref()].iter().flatten().any(|part| Rc::ptr_eq(part, one))
@@ -76,11 +76,9 @@ impl Book {
         if self.cards().any(|placed| is_part(placed.card)) {
             return;
         }
-        let deeper = self
-            .scenes
-            .iter()
-            .find(|other| other.scene.slug == scene.cluster && other.scene.stage == Stage::Cluster)
-            .cloned();
+        let deeper = known.find(&scene.cluster).filter(|other| {
+            other.scene.stage == Stage::Cluster || self.moved_ids().any(|id| id == scene.cluster)
+        });
         let chapter = &mut self.chapters[chapter];
         // A scene of one's own may be named after a term that already has a card.
         let mut address = slug(&scene.slug);
@@ -109,11 +107,24 @@ impl Book {
     }
 }
 
+/// The scenes that a chapter can name.
+struct Known {
+    scenes: Vec<Rc<SceneFile>>,
+    replacements: Replacements,
+}
+
+impl Known {
+    fn find(&self, id: &str) -> Option<Rc<SceneFile>> {
+        let index = self.replacements.find(id, self.scenes.iter().map(|one| &one.scene))?;
+        Some(Rc::clone(&self.scenes[index]))
+    }
+}
+
 fn shared(folder: &Path) -> Result<Vec<Rc<SceneFile>>, Problems> {
     Ok(read_scenes(folder)?.into_iter().map(Rc::new).collect())
 }
 
-fn chapter(number: u32, file: &Path, scenes: &[Rc<SceneFile>]) -> Result<Chapter, Vec<Problem>> {
+fn chapter(number: u32, file: &Path, known: &Known) -> Result<Chapter, Vec<Problem>> {
     let text = std::fs::read_to_string(file).map_err(|error| vec![Problem::general(error.to_string())])?;
     let (tree, reader) = (toml_tree::read(&text)?, Reader::default());
     let mut fields = reader.table("", &tree);
@@ -124,7 +135,7 @@ fn chapter(number: u32, file: &Path, scenes: &[Rc<SceneFile>]) -> Result<Chapter
         topics: fields.text("topics"),
         summary: fields.text("summary"),
         book: fields.text("book"),
-        cover: scene(&mut fields, "cover", scenes).map(|one| one.scene.slug.clone()).unwrap_or_default(),
+        cover: scene(&mut fields, "cover", known).map(|one| one.scene.slug.clone()).unwrap_or_default(),
         is_in_preparation: fields.boolean("in_preparation").unwrap_or_default(),
         short_path: list_of_texts(&mut fields, "short_path"),
         lessons: list_of_texts(&mut fields, "lessons"),
@@ -133,7 +144,7 @@ fn chapter(number: u32, file: &Path, scenes: &[Rc<SceneFile>]) -> Result<Chapter
             heading_in_book: fields.text("heading_in_book"),
             book: fields.text("book"),
             introduction: fields.text("introduction"),
-            cards: items(fields, "cards", |fields| card(fields, scenes, &addresses))
+            cards: items(fields, "cards", |fields| card(fields, known, &addresses))
                 .into_iter()
                 .flatten()
                 .collect(),
@@ -158,32 +169,29 @@ fn chapter(number: u32, file: &Path, scenes: &[Rc<SceneFile>]) -> Result<Chapter
     if problems.is_empty() { Ok(chapter) } else { Err(problems) }
 }
 
-fn card(fields: &mut Fields<'_>, scenes: &[Rc<SceneFile>], addresses: &RefCell<Vec<String>>) -> Option<Card> {
+fn card(fields: &mut Fields<'_>, known: &Known, addresses: &RefCell<Vec<String>>) -> Option<Card> {
     let term = fields.require_text("term", texts::TERM);
     let address = slug(&Some(fields.text("address")).filter(|own| !own.is_empty()).unwrap_or(term.clone()));
-    let (deeper, replaces) = (scene(fields, "deeper", scenes), list_of_texts(fields, "replaces"));
+    let (deeper, replaces) = (scene(fields, "deeper", known), list_of_texts(fields, "replaces"));
     let line = fields.require("scene", texts::SCENE)?.line;
-    let main = scene(fields, "scene", scenes)?;
+    let main = scene(fields, "scene", known)?;
     let report = |field, message: String| fields.reader().add(line, &fields.path(field), message);
     if address.is_empty() {
         report("term", texts::NO_ADDRESS.to_owned());
     } else if address == super::TAKEAWAYS || addresses.borrow().contains(&address) {
         report("term", texts::address_is_taken(&address));
     }
-    if deeper.as_ref().is_some_and(|deeper| deeper.scene.stage != Stage::Cluster) {
-        report("deeper", texts::DEEPER_IS_DRAWN.to_owned());
-    }
     addresses.borrow_mut().push(address.clone());
     Some(Card { term, address, main, deeper, replaces })
 }
 
 /// The scene that a field names, if the field is there.
-fn scene(fields: &mut Fields<'_>, name: &'static str, scenes: &[Rc<SceneFile>]) -> Option<Rc<SceneFile>> {
+fn scene(fields: &mut Fields<'_>, name: &'static str, known: &Known) -> Option<Rc<SceneFile>> {
     let (tree, path) = (fields.get(name)?, fields.path(name));
     let id = fields.reader().text(&path, tree)?;
-    let found = scenes.iter().find(|one| one.scene.slug == id).cloned();
+    let found = known.find(&id);
     if found.is_none() {
-        let near = did_you_mean(&id, scenes.iter().map(|one| one.scene.slug.as_str()));
+        let near = did_you_mean(&id, known.scenes.iter().map(|one| one.scene.slug.as_str()));
         fields.reader().add(tree.line, &path, texts::no_such_scene(&id, near));
     }
     found

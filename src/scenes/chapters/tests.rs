@@ -38,16 +38,16 @@ cards = [{ term = "Tail latency", scene = "one" }]
 "#;
 
 #[test]
-fn the_first_chapter_has_its_24_addresses_and_every_scene_has_a_page() {
+fn the_first_chapter_has_its_26_addresses_and_every_scene_has_a_page() {
     let book = Book::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static")).unwrap();
     let addresses: Vec<&str> = book.chapters[0].cards().map(|one| one.card.address.as_str()).collect();
     let published = "horizontal-scaling size-scalability geographic-scalability latency minimum-latency batching \
         utilisation tail-latency redundancy nines availability correlated-failure partial-failure coordination-overhead \
         service-level-agreements failure-models timeouts strong-consistency cap-theorem sharding-and-replication \
-        range-and-hash-sharding caching eventual-consistency trade-offs";
+        range-and-hash-sharding caching eventual-consistency trade-offs byzantine-failure leaky-abstractions";
     assert_eq!(
         published.split(' ').filter(|address| addresses.contains(address)).count(),
-        24,
+        26,
         "{addresses:?}"
     );
     assert!(book.scenes.iter().all(|one| book.path_of_scene(&one.scene.slug).is_some()));
@@ -82,6 +82,17 @@ fn unlisted_scenes_join_the_section_that_they_name_or_else_come_last() {
 }
 
 #[test]
+fn the_id_field_replaces_the_files_name() {
+    let with_id = |id: &str| book("id", SECTION, &[("scenes/10-new.toml", scene(&format!("id = {id:?}")))]);
+    let renamed = with_id("old").unwrap();
+    assert_eq!(["old", "new"].map(|id| renamed.path_of_scene(id)), [Some("book/1/old/".to_owned()), None]);
+    assert!(with_id("one").unwrap_err().contains("already called “one”"));
+    for wrong in ["", "a b", "../a"] {
+        assert!(with_id(wrong).unwrap_err().contains("line 2: id: expected letters"), "{wrong}");
+    }
+}
+
+#[test]
 fn mistakes_are_reported_with_their_file_and_field() {
     let card = |fields: &str| SECTION.replace("scene = \"one\" }", fields);
     for (chapter, expected) in [
@@ -89,7 +100,7 @@ fn mistakes_are_reported_with_their_file_and_field() {
             card("scene = \"ome\" }"),
             "chapter.toml: line 5: sections[1].cards[1].scene: no scene is called “ome”",
         ),
-        (card("scene = \"one\", deeper = \"start\" }"), "cards[1].deeper: expected a scene with stage"),
+        (card("scene = \"one\", deeper = \"two\" }"), "cards[1].deeper: no scene is called “two”"),
         (
             card("scene = \"one\" }, { term = \"tail latency!\", scene = \"one\" }"),
             "already has the address “tail-latency”",

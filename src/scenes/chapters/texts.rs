@@ -7,16 +7,15 @@ texts! {
     TITLE = "the chapter’s title";
     SECTION_NAME = "the section’s heading";
     TERM = "the usual name of the scene’s idea, such as \"Latency\"";
-    SCENE = "the name of a scene’s file, without .toml";
+    SCENE = "a scene’s id, which by default is the name of its file without .toml";
     NUMBERED_FOLDER = "expected a folder whose name is the chapter’s number";
     NO_CHAPTER = "expected at least one numbered folder with a chapter.toml";
     NO_START = "expected start.toml, the drawn scene on the start page";
     NO_ADDRESS = "expected a name with at least one letter from a to z, or a digit";
     NO_BEATS = "expected at least one of [[beats]]";
-    DEEPER_IS_DRAWN = "expected a scene with stage = \"cluster\"";
     NO_SECTION = "no section";
     no_such_scene(id, near) = "no scene is called “{id}”{near}";
-    id_is_taken(id) = "another scene is already called “{id}”; rename one of the files";
+    id_is_taken(id) = "another scene is already called “{id}”; rename this file, or change its id field if it has one";
     address_is_taken(address) = "another card of this chapter already has the address “{address}”";
     listed_twice(id) = "“{id}” is the main part of two cards";
     not_a_card(id) = "“{id}” isn’t the main part of a card in this chapter";

@@ -172,6 +172,18 @@ fn cover(tree: &Tree) -> Tree {
 
 /// Reads a packed text. Its scenes can use these drawings.
 pub fn unpack(text: &str, drawings: &[&'static Drawing]) -> Result<Vec<Scene>, Vec<FileProblem>> {
+    unpack_with(text, &|file, tree| read::scene(file, tree, drawings))
+}
+
+/// Like [`unpack`], but without the charts and tables that only the lab shows.
+pub fn unpack_for_page(text: &str, drawings: &[&'static Drawing]) -> Result<Vec<Scene>, Vec<FileProblem>> {
+    unpack_with(text, &|file, tree| read::scene_with(file, tree, drawings, |_, _, _| (None, None)))
+}
+
+fn unpack_with(
+    text: &str,
+    read: &impl Fn(&str, &Tree) -> Result<Scene, Vec<Problem>>,
+) -> Result<Vec<Scene>, Vec<FileProblem>> {
     let tree = with_file_name("scenes", plain::read(text))?;
     let Value::Table(fields) = tree.value else { return Ok(Vec::new()) };
     let mut scenes = Vec::new();
@@ -181,7 +193,7 @@ pub fn unpack(text: &str, drawings: &[&'static Drawing]) -> Result<Vec<Scene>, V
             let file = text_field(&tree, "file").unwrap_or_default().to_owned();
             let Value::Table(fields) = tree.value else { continue };
             for (_, tree) in fields.into_iter().filter(|(name, _)| name == "scene") {
-                scenes.push(with_file_name(&file, read::scene(&file, &tree, drawings))?);
+                scenes.push(with_file_name(&file, read(&file, &tree))?);
             }
         }
     }

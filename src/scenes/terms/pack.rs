@@ -12,6 +12,7 @@ use netsplit_sim::time::Time;
 
 use super::linked::terms_in;
 use super::{See, Term, called, topic, write};
+use crate::chapters::Replacements;
 use crate::runs::{Moment, Runs};
 use crate::scene::{Scene, Stage, pack};
 use crate::texts;
@@ -66,28 +67,30 @@ fn dead_links(terms: &[Term], scenes: &[Scene]) -> Vec<FileProblem> {
 /// Where a term may be seen.
 pub(crate) struct Places {
     pub(super) scenes: Vec<Scene>,
+    replacements: Replacements,
     pub(crate) runs: Runs,
 }
 
 impl Places {
     /// The runs that a folder can use, and the scenes next to it.
     pub(crate) fn around(folder: &Path) -> Result<Self, Vec<FileProblem>> {
-        let scenes =
-            pack::read_content(&folder.with_file_name(""))?.into_iter().map(|one| one.scene).collect();
-        Ok(Self { scenes, runs: Runs::for_folder(folder)? })
+        let content = folder.with_file_name("");
+        let scenes = pack::read_content(&content)?.into_iter().map(|one| one.scene).collect();
+        Ok(Self { scenes, replacements: Replacements::read(&content), runs: Runs::for_folder(folder)? })
     }
 
     pub(crate) fn see(&self, fields: &mut Fields<'_>) -> Option<See> {
         let Some(tree) = fields.get("scene") else { return self.moment(fields) };
         let (reader, path) = (fields.reader(), fields.path("scene"));
         let slug = reader.text(&path, tree)?;
-        let Some(scene) = self.scenes.iter().find(|scene| scene.slug == slug) else {
+        let Some(index) = self.replacements.find(&slug, self.scenes.iter()) else {
             let near = did_you_mean(&slug, self.scenes.iter().map(|scene| scene.slug.as_str()));
             reader.add(tree.line, &path, texts::nothing_is_called(format_args!("{slug:?}"), near));
             return None;
         };
+        let scene = &self.scenes[index];
         let page = if scene.stage == Stage::Cluster { GUIDED } else { DRAWN };
-        Some(See { address: format!("{page}{slug}"), say: scene.title.clone() })
+        Some(See { address: format!("{page}{}", scene.slug), say: scene.title.clone() })
     }
 
     /// Plays a run to a moment, and links to it with the caption as a bookmark.

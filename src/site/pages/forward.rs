@@ -14,11 +14,16 @@ pub(super) fn pages(content: &Content) -> [Page; 3] {
     for one in book.cards() {
         // The last id is for presentations, which name a pasted address by it.
         let ids = [one.id().to_owned(), format!("book-{}-{}", one.chapter.number, one.card.address)];
-        scenes.extend(ids.iter().chain(&one.card.replaces).map(|id| (format!("#/scene/{id}"), one.path())));
+        scenes.extend(ids.iter().map(|id| (format!("#/scene/{id}"), one.path())));
         if one.card.deeper.is_some() {
-            scenes.push((format!("#/scene/{}-deeper", ids[1]), one.path() + "#deeper"));
+            scenes.push((format!("#/scene/{}-deeper", ids[1]), one.deeper_path()));
+        } else if !one.card.replaces.is_empty() {
+            scenes.push((format!("#/scene/{}-deeper", ids[1]), one.path()));
         }
-        guided.extend(one.card.replaces.iter().map(|id| (format!("#/chapter/1/{id}"), one.path())));
+    }
+    for (id, path) in book.moved_ids().filter_map(|id| Some((id, book.path_of_scene(id)?))) {
+        scenes.push((format!("#/scene/{id}"), path.clone()));
+        guided.push((format!("#/chapter/1/{id}"), path));
     }
     for scene in book.scenes.iter().map(|one| &one.scene).filter(|scene| scene.stage == Stage::Cluster) {
         guided.extend(

@@ -23,7 +23,7 @@ pub(crate) fn all(content: &Content) -> Vec<Page> {
     let finished = content.book.chapters.iter().filter(|chapter| chapter.takeaways_path().is_some());
     pages.extend(finished.map(|chapter| takeaways::page(content, chapter)));
     pages.extend(content.book.chapters.iter().filter_map(|chapter| ending::page(content, chapter)));
-    pages.extend(content.book.cards().map(|one| scene::page(content, one)));
+    pages.extend(content.book.cards().flat_map(|one| scene::pages(content, one)));
     pages.extend(content.terms.iter().map(|term| glossary::term(content, term)));
     pages.extend(content.lessons.iter().map(|lesson| lesson::page(content, lesson)));
     pages.extend([lab::lab(content), lab::validation(), offline::page()]);

@@ -1,7 +1,7 @@
 //! A scene's page: the frame around it, its end card, and the snippets that embed it.
 //!
-//! A drawn scene or a diagram scene plays in `#front` (the `scenes-page` crate). A scene on the lab's cluster, which includes every “Go deeper”
-//! part, plays in a frame that `static/scripts/site/part.js` adds on demand.
+//! A scene on the lab's cluster plays in a frame that `static/scripts/site/part.js` adds on demand. Any other scene plays in `#front`
+//! (the `scenes-page` crate). A page has only one of those, so a “Go deeper” part that needs it gets a page of its own.
 
 use std::rc::Rc;
 
@@ -68,13 +68,18 @@ pub(super) fn player(scene: &Scene) -> Html {
     }
 }
 
-pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {
+pub(super) fn pages(content: &Content, one: Placed<'_>) -> impl Iterator<Item = Page> {
+    let deeper = one.deeper_page().map(|scene| page(content, one, scene, true));
+    [page(content, one, &one.card.main.scene, false)].into_iter().chain(deeper)
+}
+
+fn page(content: &Content, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> Page {
     let Placed { chapter, section, card, number } = one;
-    let scene = &card.main.scene;
+    let path = if is_deeper { one.deeper_path() } else { one.path() };
     let title =
         if scene.title == card.term { card.term.clone() } else { format!("{}: {}", card.term, scene.title) };
     let description = format!("{} Make a prediction, and watch a simulation test it.", scene.title);
-    let page = with_player(Page::new(one.path(), title, description), scene);
+    let page = with_player(Page::new(&path, title, description), scene);
     let links = Links::new(content, &page);
     let in_lab = |scene: &Scene| links.to(&format!("lab/#/chapter/{}/{}", chapter.number, scene.slug));
     let has_two_maps = [&card.main].into_iter().chain(&card.deeper).any(|part| part.scene.beside.is_some());
@@ -88,28 +93,30 @@ pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {
     };
     let body = html! {
         <>
-            <main class="scene-page" data-this-card={ids(&one)}>
+            <main class={classes!("scene-page", is_deeper.then_some("deeper"))} data-this-card={ids(&one)}>
+                if !is_deeper && one.deeper_page().is_some() { <a href={links.to(&one.deeper_path())} data-old="#deeper" hidden=true></a> }
                 <div class="frame">
                     <div class="where">
                         <div class="scene-name">
                             <p>
                                 <a href={links.to(&format!("{}#{}", chapter.path(), section.anchor()))}>{ format!("Chapter {} › {}", chapter.number, section.name) }</a>
-                                { format!(" · scene {number} of {}", chapter.cards().count()) }
+                                if is_deeper { { " · Go deeper" } } else { { format!(" · scene {number} of {}", chapter.cards().count()) } }
                             </p>
                             <h1><b>{ card.term.clone() }</b>{ " " }if scene.title != card.term { <span>{ scene.title.clone() }</span> }</h1>
                         </div>
                         <div id="steps" class="steps"></div>
                         <div id="part-steps" class="steps"></div>
                         <nav class="hop" aria-label="Scenes">
-                            { neighbour(number - 1).map(|other| hop(other, "prev", "Previous scene", "←")) }
+                            { neighbour(if is_deeper { number } else { number - 1 }).map(|other| hop(other, "prev", "Previous scene", "←")) }
                             { neighbour(number + 1).map(|other| hop(other, "next", "Next scene", "→")) }
                         </nav>
-                        <a class="whole" href={links.to(&one.path())}>{ "Open in Netsplit" }</a>
+                        <a class="whole" href={links.to(&path)}>{ "Open in Netsplit" }</a>
                     </div>
+                    if !is_deeper { { preface(&links, one) } }
                     { player(scene) }
                     <div id="part" class={has_two_maps.then_some("two-maps")} data-main={(scene.stage == Stage::Cluster).then(|| in_lab(scene))}
-                        data-deeper={card.deeper.as_ref().map(|deeper| in_lab(&deeper.scene))}></div>
-                    { end_card(&links, one) }
+                        data-deeper={card.deeper.as_ref().filter(|_| one.deeper_page().is_none()).map(|deeper| in_lab(&deeper.scene))}></div>
+                    { end_card(&links, one, scene, is_deeper) }
                 </div>
                 <div class="column below-scene">
                     <noscript><p>{ "Turn on JavaScript to play this scene." }</p></noscript>
@@ -125,14 +132,34 @@ pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {
     Page { area: Some(Area::Chapters), cover: Some(scene.slug.clone()), body, ..page }
 }
 
-fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
+/// Shown above a scene until its first step: the takeaway if the card is done, or else the introduction of the section that it opens.
+fn preface(links: &Links<'_>, one: Placed<'_>) -> Html {
+    let Placed { chapter, section, card, number } = one;
+    let opens_section = cards_of(chapter, section).next().is_some_and(|first| first.number == number);
+    let introduces = opens_section && !section.introduction.is_empty();
+    html! {
+        <div class={classes!("preface", introduces.then_some("introduces"))} data-done={ids(&one)}>
+            <button data-control="hide-preface" aria-label="Hide this note" data-if-script="" hidden=true>{ "×" }</button>
+            if introduces { <p class="if-new"><b>{ section.name.clone() }</b>{ " " }{ links.text(&section.introduction) }</p> }
+            <p class="if-done">
+                <b>{ "You’ve finished this scene." }</b>{ format!(" {} ", card.main.scene.card) }
+                if card.deeper.is_some() { <a class="to-deeper" href={deeper_link(links, one)}>{ "Go deeper" }</a> }
+            </p>
+        </div>
+    }
+}
+
+fn deeper_link(links: &Links<'_>, one: Placed<'_>) -> String {
+    if one.deeper_page().is_some() { links.to(&one.deeper_path()) } else { "#deeper".to_owned() }
+}
+
+fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> Html {
     let Placed { chapter, section, card, .. } = one;
-    let scene = &card.main.scene;
     let onward = |other: Placed<'_>, label: &'static str, is_short: bool| {
         html! {
             <a class="onward" href={links.to(&other.path())} data-onward={if is_short { "short-path" } else { "" }} data-done={ids(&other)} hidden={is_short}>
                 { links.cover(other.id()) }
-                <span><small>{ label }</small><b>{ other.card.term.clone() }</b>{ other.card.main.scene.title.clone() }</span>
+                <span><small>{ label }</small><b>{ other.card.term.clone() }</b><span>{ other.card.main.scene.title.clone() }</span></span>
             </a>
         }
     };
@@ -159,7 +186,7 @@ fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
             ),
         },
     };
-    let is_short = chapter.short_path.contains(&scene.slug);
+    let is_short = chapter.short_path.contains(&card.main.scene.slug);
     let short = on_short_path(chapter).filter(|other| is_short && other.id() != one.id());
     let ends_section = cards_of(chapter, section).last().is_some_and(|last| last.number == one.number);
     // Paragraphs with measured values need the run, so only the lab can show them.
@@ -179,7 +206,11 @@ fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
                 { next }
                 { for short.map(|other| onward(other, "Next on the short path", true)) }
                 <p>
-                    if card.deeper.is_some() { <a href="#deeper"><b>{ "Go deeper" }</b>{ "The same idea on a simulated cluster" }</a> }
+                    if card.deeper.is_some() && !is_deeper {
+                        <a class="to-deeper" href={deeper_link(links, one)}>
+                            <b>{ "Go deeper" }</b>{ one.deeper_page().map_or("The same idea on a simulated cluster", |part| &part.title).to_owned() }
+                        </a>
+                    }
                     if !leads_to_lab { <a id="open-in-lab" href={links.to("lab/")}><b>{ "Open in the lab" }</b>{ "Change this run yourself" }</a> }
                 </p>
             </div>

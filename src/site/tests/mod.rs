@@ -1,5 +1,6 @@
 //! Generates the site from the real content, and from copies with more chapters and scenes.
 
+mod retired;
 mod search;
 
 use std::path::{Path, PathBuf};
@@ -60,8 +61,10 @@ fn site_with(name: &str, added: &[(String, String)]) -> Result<Files, String> {
     })
 }
 
+/// Without its id, so that a copy is named after its own file.
 fn real_scene(file: &str) -> String {
-    std::fs::read_to_string(content_folder().join("chapters").join(file)).unwrap()
+    let text = std::fs::read_to_string(content_folder().join("chapters").join(file)).unwrap();
+    text.split_inclusive('\n').filter(|line| !line.starts_with("id = ")).collect()
 }
 
 fn between<'a>(text: &'a str, start: &str, end: &str) -> Vec<&'a str> {
@@ -235,4 +238,17 @@ fn a_terms_page_shows_its_scenes_solved_diagram_or_its_cover() {
     // The participants block only once the goal is solved.
     assert!(diagram.contains(">Blocked<"), "{diagram}");
     assert!(figure("tail-latency").contains("covers/band.svg"));
+}
+
+#[test]
+fn only_the_first_scene_of_a_section_has_its_introduction() {
+    for one in content().book.cards().filter(|one| !one.section.introduction.is_empty()) {
+        let is_first = one.section.cards[0].address == one.card.address;
+        assert_eq!(
+            SITE[&(one.path() + "index.html")].contains("class=\"if-new\""),
+            is_first,
+            "{}",
+            one.path()
+        );
+    }
 }

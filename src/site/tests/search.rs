@@ -66,7 +66,7 @@ fn every_term_is_the_first_result_for_its_name() {
 fn the_search_finds_scenes_terms_examples_lessons_and_the_settings_of_real_systems() {
     for (query, path) in [
         ("tail latency", "book/1/tail-latency/"),
-        ("musician", "book/1/tail-latency/"),
+        ("withdrawal", "book/1/trade-offs/"),
         ("vector clok", "glossary/vector-clock/"),
         ("cassandra", "lab/#/example/cassandra"),
         ("consensus", "teach/consensus/"),
@@ -76,5 +76,30 @@ fn the_search_finds_scenes_terms_examples_lessons_and_the_settings_of_real_syste
     ] {
         let found = paths(query);
         assert!(found.iter().take(4).any(|found| *found == path), "{query}: {found:?}");
+    }
+}
+
+#[test]
+fn the_books_words_find_a_term_that_leads_to_their_scene() {
+    for (queries, term, card) in [
+        ("anomaly|error|intelligibility", "anomaly", "trade-offs"),
+        ("abstraction|leaky|columnar", "leaky-abstraction", "leaky-abstractions"),
+        ("Byzantine|Byzantine failure", "byzantine-fault", "byzantine-failure"),
+        ("administrative scalability", "administrative-scalability", "partial-failure"),
+        ("system model|synchronous system model", "system-model", "timeouts"),
+        ("asynchronous system model", "asynchronous-system", "timeouts"),
+        ("availability formula", "availability", "nines"),
+        ("six nines", "nines", "nines"),
+        ("partitioning", "shard", "sharding-and-replication"),
+    ] {
+        let (term, card) = (format!("glossary/{term}/"), format!("book/1/{card}/"));
+        assert!(SITE[&format!("{term}index.html")].contains(&card), "{term}");
+        for query in queries.split('|') {
+            let found = paths(query);
+            assert!(
+                found.first().is_some_and(|first| *first == term || *first == card),
+                "{query}: {found:?}"
+            );
+        }
     }
 }

@@ -72,7 +72,12 @@ pub(crate) fn chapter_cover<'a>(content: &'a Content, chapter: &'a Chapter) -> &
 /// The scenes that count as having done a card, with its main part first.
 pub(crate) fn ids(one: &Placed<'_>) -> String {
     let deeper = one.card.deeper.iter().map(|deeper| deeper.scene.slug.as_str());
-    [one.id()].into_iter().chain(deeper).collect::<Vec<_>>().join("|")
+    [one.id()]
+        .into_iter()
+        .chain(deeper)
+        .chain(one.card.replaces.iter().map(String::as_str))
+        .collect::<Vec<_>>()
+        .join("|")
 }
 
 /// How many of some cards are done, as words and a bar. Without JavaScript, it shows how many there are.

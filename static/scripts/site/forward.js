@@ -65,5 +65,7 @@
   }
 
   addEventListener('hashchange', forward);
+  // The lab sends this when it's asked for a scene that has moved to a page of its own.
+  addEventListener('netsplit-forward', forward);
   forward();
 })();

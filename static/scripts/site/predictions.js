@@ -19,7 +19,7 @@
 
   // The player writes `right ANSWER` or `wrong ANSWER` (src/scenes-page/browser.rs).
   new MutationObserver(() => {
-    const id = document.querySelector('[data-this-card]')?.getAttribute('data-this-card').split('|')[0];
+    const id = document.querySelector('[data-this-card]:not(.deeper)')?.getAttribute('data-this-card').split('|')[0];
     const [result, ...answer] = page.dataset.prediction.split(' ');
     if (!id || !result || page.dataset.wall || stored()[id]) return;
     const prediction = { answer: answer.join(' '), isRight: result === 'right', rightAnswer: page.dataset.rightAnswer };

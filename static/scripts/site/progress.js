@@ -43,7 +43,7 @@
   /** The card that was opened last, or the next unfinished one after it. */
   function nextCard() {
     const cards = all('[data-card]');
-    const last = Math.max(cards.findIndex(({ dataset }) => dataset.card === stored(LAST_OPENED)), 0);
+    const last = Math.max(cards.findIndex(({ dataset }) => dataset.card.split('|')[0] === stored(LAST_OPENED).split('|')[0]), 0);
     return [...cards.slice(last), ...cards.slice(0, last)].find((card) => !card.classList.contains('done'));
   }
 
@@ -56,7 +56,8 @@
       tally.querySelector('span').textContent = tally.closest('.sidebar') ? `${count}/${cards.length}` : `${count} of ${cards.length} done`;
       tally.querySelector('progress').value = count;
     }
-    const isReturning = Boolean(stored(LAST_OPENED)) || [...done].some((id) => id !== 'start');
+    // The start page offers chapter 1 until the reader has finished a scene.
+    const isReturning = Boolean(stored(LAST_OPENED) && page.dataset.root) || [...done].some((id) => id !== 'start');
     for (const item of all('[data-if-returning]')) item.hidden = !isReturning;
     for (const item of all('[data-if-new]')) item.hidden = isReturning;
     const next = nextCard();
@@ -93,6 +94,7 @@
     if (target.closest('[data-short-path] a, [data-card], [data-continue]')) {
       attempt(() => sessionStorage.setItem(SHORT_PATH, String(target.matches('[data-first-unfinished]'))));
     }
+    if (target.matches('[data-control="hide-preface"]')) target.parentElement.remove();
     if (target.closest('[data-control="reset-progress"]') && confirm('Forget your finished scenes and your predictions?')) {
       for (const key of [PLAYED, EARLIER, LAST_OPENED, 'netsplit.predictions']) attempt(() => localStorage.removeItem(key));
       show();

@@ -5,12 +5,13 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { linkOf } from '../support/lab.mjs';
+import { STARTED } from '../support/scenes.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 
 const RUN = linkOf('title = "An old link"\nprotocol = { name = "quorum" }\nnodes = [{ name = "oslo" }]\n');
-const drawn = (id) => `#front[data-scene="scenes/${id}.txt"] .stage:not(.wide, .tall)`;
+const drawn = (id) => `#front[data-scene="scenes/${id}.txt"] :is(${STARTED})`;
 
 /** The old address, the beginning of the new one, and something that is on that page. */
 const FORMS = [
@@ -29,6 +30,11 @@ const FORMS = [
   ['#/chapter/1/light-floor', 'book/1/minimum-latency/#deeper', 'iframe[src$="/light-floor"]'],
   ['lab.html#/chapter/4/leader', 'book/4/leader-election/#deeper', 'iframe[src$="/leader"]'],
   ['lab.html?embed#/chapter/1/leader', 'lab/?embed#/chapter/1/leader', '[data-embed] [data-lesson="leader"]'],
+  ['book/1/batching/#deeper', 'book/1/batching/', drawn('bus')],
+  ['book/1/horizontal-scaling/?embed#deeper', 'book/1/horizontal-scaling/deeper/?embed', drawn('big-or-many')],
+  ['lab/#/chapter/1/the-card', 'book/1/service-level-agreements/', drawn('promises')],
+  ['lab.html?embed#/chapter/1/big-or-many', 'book/1/horizontal-scaling/deeper/?embed', drawn('big-or-many')],
+  ['lab/#/present/guided.batching~A~~3~cluster~0~~~~outcome~0', 'lab/#/present/', 'iframe[src$="#/scene/batching"]'],
   ['theatre.html#/term/', 'glossary/', '.term-list'],
   ['#/term/timeouts', 'glossary/timeout/', '.term'],
   ['lab.html#/term/vector-clock', 'glossary/vector-clock/', '.term'],

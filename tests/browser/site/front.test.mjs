@@ -29,16 +29,20 @@ test('the first screen says what Netsplit is, and names the book', async () => {
   }
 });
 
-journey('a click cuts the cable, both are promised the seat, and a question leads on', async () => {
+journey('a click cuts the cable, both are promised the seat, and the page leads to the lab and to chapter 1', async () => {
   const page = await openPage(site.browser, site.url, { reducedMotion: 'no-preference' });
   await alive(page);
   const { x, y, width, height } = await page.locator('.scissors').boundingBox();
   await page.mouse.click(x + width / 2, y + height - 20);
   await playOn(page);
   assert.equal(await page.locator('.comes .seat').count(), 2);
+  assert.match(await page.getAttribute('.strip a', 'href'), /^lab\/#\/lab\//);
   await page.click('.strip button.main:not([data-control=skip])');
-  await says(page, 'Two seats are left');
-  assert.match(page.url(), /book\/1\/cap-theorem\/$/);
+  await says(page, 'Your site grows');
+  assert.match(page.url(), /book\/1\/horizontal-scaling\/$/);
+  await page.goBack();
+  await page.getByRole('button', { name: 'Start chapter 1' }).waitFor();
+  assert.ok(await page.isHidden('[data-if-returning]'), 'no scene is finished yet');
   assertClean(page);
   await closePage(page);
 });
@@ -61,7 +65,7 @@ test('a finger that goes through the cable cuts it, and so does a key', async ()
   await other.keyboard.press('Enter');
   await playOn(other);
   await other.keyboard.press('PageDown'); // a clicker's key
-  await says(other, 'Two seats are left');
+  await says(other, 'Your site grows');
   await closePage(other);
 });
 

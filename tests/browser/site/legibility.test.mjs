@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { accessibilityProblems, assertClean, closePage, dist, hurry, openPage, useSite } from '../support/harness.mjs';
-import { settled } from '../support/lab.mjs';
+import { control, settled } from '../support/lab.mjs';
 import { layoutProblems } from '../support/legibility.mjs';
 import { drawn, finish } from '../support/scenes.mjs';
 import { journey, test } from '../support/tiers.mjs';
@@ -15,8 +15,8 @@ const SCREENS = [[360, 640], [390, 844], [1280, 720]];
 /** A phone held sideways, and a projector. Here the scene only has to fit. */
 const OTHER_SCREENS = [[667, 375], [1920, 1080]];
 
-/** One scene of each kind: drawn, on a diagram, and on the cluster. */
-const JOURNEYS = ['1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
+/** One scene of each kind: drawn, with a slider, on a diagram, and on the cluster. */
+const JOURNEYS = ['1/latency/index.html', '1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
 const tierOf = (path) => (JOURNEYS.includes(path) ? journey : test);
 
 const files = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
@@ -33,13 +33,24 @@ async function onEach(screens, page, problems, step, find) {
 
 /** The captions and buttons that need scrolling. */
 const offScreen = (page) =>
-  page.locator('.say, .strip button, #front .stage, #front .sd-view').evaluateAll((parts) => parts.filter((part) => {
+  page.locator('.say, .strip button, #front .stage, #front .sd-view, .slider-stage').evaluateAll((parts) => parts.filter((part) => {
     const { top, bottom, left, right } = part.getBoundingClientRect();
     return top < 0 || left < 0 || bottom > innerHeight + 1 || right > innerWidth + 1;
   }).map((part) => `“${part.textContent.slice(0, 30)}” is off the screen`));
 
+/** The strip sticks to the bottom of the screen, so it would cover a picture that is too high. */
+const stripProblems = (page) =>
+  page.evaluate(() => {
+    const [picture, strip, main] = ['#front > *', '.strip', '.strip .pinned'].map((part) => document.querySelector(part)?.getBoundingClientRect());
+    const [x, y] = [innerWidth / 2 + 20, innerHeight - 35];
+    return [
+      picture.bottom > strip.top + 1 && `the caption covers ${Math.round(picture.bottom - strip.top)} px of the picture`,
+      main && (main.left > x || main.right < x || main.top > y || main.bottom < y) && 'the main button has moved',
+    ].filter(Boolean);
+  });
+
 test('the site has its scenes', () => {
-  assert.ok(having('id="front"').length >= 33 && having('data-deeper=').length >= 14);
+  assert.ok(having('id="front"').length >= 33 && having('slider-stage').length >= 15 && having('data-deeper=').length >= 9);
   for (const path of JOURNEYS) assert.ok(files.includes(path.replace('#deeper', '')), path);
 });
 
@@ -47,8 +58,10 @@ for (const file of having('id="front"')) {
   tierOf(file)(`${file} is legible at every step`, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + file), []];
     const check = () => layoutProblems(page, '.frame');
+    // A small screen scrolls while it shows a section's introduction, which scene.test.mjs checks.
+    if (await page.isVisible('.preface')) await control(page, 'hide-preface').click();
     await finish(page, async (presses) => {
-      await onEach(SCREENS, page, problems, `stop ${presses}`, async () => [...(await check()), ...(await offScreen(page))]);
+      await onEach(SCREENS, page, problems, `stop ${presses}`, async () => [...(await check()), ...(await offScreen(page)), ...(await stripProblems(page))]);
       if (presses !== 1) return;
       problems.push(...(await accessibilityProblems(page, '#front')));
       await onEach(OTHER_SCREENS, page, problems, `stop ${presses}`, () => offScreen(page));

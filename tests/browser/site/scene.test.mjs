@@ -64,7 +64,7 @@ test('only the end card earns a tick, which survives a reload and can be reset',
   await page.goto(`${site.url}book/1/`);
   await page.reload();
   assert.deepEqual(await done(page), ['Latency']);
-  assert.equal(await page.innerText('.resume .tally span'), '1 of 24 done');
+  assert.equal(await page.innerText('.resume .tally span'), '1 of 26 done');
   assert.equal(await page.locator('.learned:visible').count(), 1);
   await page.goto(site.url);
   await page.getByRole('link', { name: 'Continue where you left off' }).click();
@@ -88,7 +88,7 @@ journey('ticks from both earlier storage formats carry over, and the short path 
     localStorage.setItem('netsplit.progress', 'light-floor floor done;batching one begun');
   });
   await page.reload();
-  assert.deepEqual(await done(page), ['Horizontal scaling', 'Minimum latency', 'Nines']);
+  assert.deepEqual(await done(page), ['Horizontal scaling', 'Minimum latency', 'Nines', 'Trade-offs']);
   assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'start town year shoes leader light-floor', 'the lab reads only this key');
   await page.getByRole('link', { name: 'Play 6 key scenes' }).click();
   await page.waitForURL(`${site.url}book/1/latency/`);
@@ -96,6 +96,28 @@ journey('ticks from both earlier storage formats carry over, and the short path 
   assert.match(await page.innerText('[data-onward]:visible'), /^Next on the short path\s+Partial failure/);
   await page.goto(`${site.url}book/4/`);
   assert.deepEqual(await done(page), ['Leader election']);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('on a small phone, a section opens with its introduction, and a finished scene offers its takeaway and “Go deeper”', async () => {
+  const page = await visit('book/1/horizontal-scaling/', { viewport: { width: 360, height: 640 } });
+  const isInView = (part) => page.locator(part).evaluate((element) => element.checkVisibility() && element.getBoundingClientRect().bottom <= innerHeight + 1);
+  await started(page);
+  for (const part of ['.if-new', '.strip']) assert.ok(await isInView(part), part);
+  await page.locator('.strip button').first().click();
+  await page.locator('.preface').waitFor({ state: 'hidden' });
+
+  await page.evaluate(() => { location.hash = 'deeper'; });
+  await page.waitForURL(/\/deeper\/$/);
+  await finish(page);
+  for (const part of ['.slider-stage', '.lesson-learned', '.onward:visible']) assert.ok(await isInView(part), part);
+  await page.getByRole('link', { name: 'Previous scene' }).click();
+  await page.waitForURL(/scaling\/$/);
+  await control(page, 'previous-step').click();
+  assert.match(await page.locator('.if-done:visible').innerText(), /Upgrade one machine/);
+  await page.getByRole('link', { name: 'Go deeper', exact: true }).click();
+  await page.waitForURL(/\/deeper\/$/);
   assertClean(page);
   await closePage(page);
 });

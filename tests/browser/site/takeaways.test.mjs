@@ -86,7 +86,7 @@ test('the chapter ends with the reader’s first predictions, a sheet to print, 
   await page.getByText('Share your result').click();
   await page.getByText('Copied').waitFor();
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^I got 1 of 2 predictions right in chapter 1 .* http:.*\/book\/1\/$/);
-  assert.equal(await page.locator('.takeaways li').count(), 24);
+  assert.equal(await page.locator('.takeaways li').count(), 26);
   assert.equal((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type\s*\/Page\b/g).length, 1);
   await page.getByRole('link', { name: 'Next: chapter 2' }).click();
   await page.waitForURL(`${site.url}2/`);

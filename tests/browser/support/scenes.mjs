@@ -1,11 +1,13 @@
-// Helpers for the pages of drawn scenes and diagram scenes.
+// Helpers for the pages of drawn, slider and diagram scenes.
 
 /** Waits for a caption that contains these words. */
 export const says = (page, words) =>
   page.waitForFunction((words) => document.querySelector('p.say')?.textContent.includes(words), words);
 
+export const STARTED = '#front :is(.stage:not(.wide, .tall), .sd-view .sd, .slider-stage ~ .strip button)';
+
 /** Waits until the scene's program has replaced the first picture. */
-export const started = (page) => page.waitForSelector('#front :is(.stage:not(.wide, .tall), .sd-view .sd, .slider-stage ~ .strip button)');
+export const started = (page) => page.waitForSelector(STARTED);
 
 /**
  * Waits for two frames. With reduced motion, a press has had its whole effect by then. Yew resumes a paused render with a timer,

@@ -117,6 +117,7 @@ impl Present {
 
     /// With [`Step::Revealed`], the slide opens at its end.
     fn show_entry(&mut self, workspace: &mut Workspace, guided: &mut Guided, index: usize, step: Step) {
+        self.update_moved_scene(guided, index);
         let Some(entry) = self.list.get(index).cloned() else { return };
         (self.at, self.shown) = (Some(index), self.shown + 1);
         let is_end = step == Step::Revealed && !self.is_scene_shown();

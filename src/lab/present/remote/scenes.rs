@@ -1,6 +1,7 @@
 //! Drives a scene or a guided scene with the remote control, by pressing its buttons until it has finished.
 
 use netsplit_scenes::Press;
+use netsplit_scenes::catalogue::slide::SCENE;
 
 use super::BOUNCE_MS;
 use crate::guided::Guided;
@@ -58,8 +59,26 @@ impl Present {
         }
     }
 
+    /// Points a slide at its scene's page, if the scene no longer plays in the lab. Returns whether it did.
+    pub(super) fn update_moved_scene(&mut self, guided: &Guided, index: usize) -> bool {
+        let Some(slide) = self.list.get_mut(index) else { return false };
+        let Kind::Guided(id) = slide.kind() else { return false };
+        let has_moved = guided.has_moved(id);
+        if has_moved {
+            slide.code = [SCENE, id].concat();
+        }
+        has_moved
+    }
+
     /// Called when a scene's page is ready for keys, and when the guided scenes have been fetched.
     pub fn on_scene_loaded(&mut self, workspace: &mut Workspace, guided: &mut Guided) {
+        if let Some(at) = self.at
+            && self.on
+            && self.update_moved_scene(guided, at)
+        {
+            let step = if self.showing.skips_to_end { Step::Revealed } else { Step::Hidden };
+            return self.show_entry(workspace, guided, at, step);
+        }
         if matches!(self.kind(), Kind::Scene(_)) && std::mem::take(&mut self.showing.skips_to_end) {
             self.showing.scene_keys.push("End");
         }

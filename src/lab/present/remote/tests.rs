@@ -333,6 +333,29 @@ fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
 }
 
 #[test]
+fn a_scene_that_has_left_the_lab_opens_on_its_page() {
+    let book =
+        netsplit_scenes::chapters::Book::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static").as_ref());
+    let scenes = netsplit_scenes::scene::pack::for_lab(&book.expect("the book"));
+    // Returns whether the browser is told to leave the lab.
+    let load = |lab: &mut Lab| {
+        lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes));
+        lab.present.on_scene_loaded(&mut lab.workspace, &mut lab.guided);
+        lab.tick(0.0, &mut || true).iter().any(|effect| matches!(effect, Effect::OpenScenePage(_)))
+    };
+    assert!(load(&mut page("#/chapter/1/batching")));
+    assert!(!load(&mut page("#/chapter/1/light-floor")));
+
+    let slides = ["guided.the-card", "guided.big-or-many"]
+        .map(|code| list::entry(code, String::new(), String::new()).expect(code));
+    let mut lab = page(&Route::Present(list::write(&slides), 0, Audience::Class).print());
+    assert!(!load(&mut lab));
+    assert_eq!(lab.present.kind(), Kind::Scene("the-card"));
+    lab.apply(|lab| lab.present.show_entry(&mut lab.workspace, &mut lab.guided, 1, Step::Hidden));
+    assert_eq!(lab.present.kind(), Kind::Scene("big-or-many"));
+}
+
+#[test]
 fn going_back_into_a_guided_scene_leads_to_its_end_and_then_through_its_steps() {
     let (scenes, offers) = shelves();
     // A sample, because the test above plays every scene.
