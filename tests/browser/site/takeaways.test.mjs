@@ -51,10 +51,10 @@ test('the ends of a cable can be dragged', async () => {
 });
 
 test('a request in a scene’s run is answered without pressing Play', async () => {
-  const page = await openPage(site.browser, `${site.url}1/trade-offs/`, { newcomer: true });
+  const page = await openPage(site.browser, `${site.url}1/latency/`, { newcomer: true });
   await finish(page);
   await page.click('#open-in-lab');
-  await page.waitForSelector('[data-client="Chie"][aria-label*="bought it"]');
+  await page.waitForSelector('[data-client="Ada"][aria-label*="bought it"]');
   await settled(page);
   await page.click('[data-client="Bo"]');
   await page.getByText('Look at seat').click();
