@@ -17,7 +17,7 @@ mod tests;
 
 use std::rc::Rc;
 
-use netsplit_scenes::scene::pack::unpack;
+use netsplit_scenes::scene::pack::unpack_for_page;
 use netsplit_scenes::theatre::picture::picture;
 use netsplit_scenes::{Bundle, Player, Scene};
 use yew::prelude::*;
@@ -43,7 +43,7 @@ pub fn start<P: Staged>(bundle: &'static Bundle) {
 
 async fn scene(file: &str, bundle: &Bundle) -> Result<Rc<Scene>, String> {
     let text = browser::fetch(file).await.ok_or(texts::NOT_LOADED)?;
-    let scenes = unpack(&text, bundle.drawings).map_err(|_| texts::NOT_LOADED)?;
+    let scenes = unpack_for_page(&text, bundle.drawings).map_err(|_| texts::NOT_LOADED)?;
     Ok(Rc::new(scenes.into_iter().next().ok_or(texts::NOT_LOADED)?))
 }
 

@@ -33,7 +33,7 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
     let is_part = lab.page().is_part;
     let buttons = dialogue.buttons(Vec::new()).into_iter().filter(|one| !is_part || one.press != Press::Next);
     let name = if scene.example.is_empty() { format!("({})", scene.terms) } else { scene.example.clone() };
-    let (chart, table) = (lab.guided.plot(&lab.workspace), scene.table.as_ref());
+    let (chart, table) = (lab.guided.plot(&lab.workspace), scene.table.as_deref());
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
             if chart.is_some() || table.is_some() {

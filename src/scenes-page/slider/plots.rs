@@ -4,7 +4,7 @@ use netsplit_scenes::slider::SliderPlayer;
 use netsplit_scenes::slider::plot::{Plot, Series, Target};
 use yew::prelude::*;
 
-use super::track::{self, drag_area, position};
+use super::track::{self, drag_area};
 use super::{Input, percent, texts};
 
 pub(super) fn view(player: &SliderPlayer, input: &Callback<Input>) -> Html {
@@ -55,7 +55,8 @@ fn reading(player: &SliderPlayer, plot: &Plot, curve: usize, series: &Series) ->
 fn chart(player: &SliderPlayer, index: usize) -> Html {
     let (plot, stops) = (&player.round().plots[index], 0..player.round().stops.len());
     let Some(top) = player.top(index) else { return Html::default() };
-    let (x, y) = (|stop| percent(position(player, stop)), |value: f64| percent(1.0 - value / top));
+    let positions = player.round().positions();
+    let (x, y) = (|stop: usize| percent(positions[stop]), |value: f64| percent(1.0 - value / top));
     let rule = |value: f64| {
         html! { <><line class="sl-rule" x2="100%" y1={y(value)} y2={y(value)} /><text class="sl-scale" x="-5" y={y(value)}>{ plot.unit.rounded(value) }</text></> }
     };
@@ -82,7 +83,7 @@ fn chart(player: &SliderPlayer, index: usize) -> Html {
     // The question marks keep clear of the prediction's label.
     let unknown_y = guess.map_or("50%", |(_, value)| if value > top / 2.0 { "100%" } else { "0%" });
     let guess = guess.map(|(stop, value)| {
-        let (side, dx) = if position(player, stop) > 0.5 { ("before", "-13") } else { ("after", "13") };
+        let (side, dx) = if positions[stop] > 0.5 { ("before", "-13") } else { ("after", "13") };
         // The label keeps clear of a curve that runs level through the mark.
         let dy = if value > top / 2.0 { "0.7em" } else { "-0.7em" };
         html! { <g class="sl-guess"><circle cx={x(stop)} cy={y(value)} r="9" /><text class={side} x={x(stop)} y={y(value)} {dx} {dy}>{ texts::YOUR_PREDICTION }</text></g> }
@@ -92,8 +93,8 @@ fn chart(player: &SliderPlayer, index: usize) -> Html {
             { band }{ rule(0.0) }{ rule(top) }
             <line class="sl-now" x1={x(player.stop())} x2={x(player.stop())} y2="100%" />
             <g>{ for stops.filter(|stop| !player.is_plotted(*stop)).map(|stop| html! { <text class="sl-unknown" x={x(stop)} y={unknown_y}>{ "?" }</text> }) }</g>
-            <g>{ for marks }</g>
             { guess }
+            <g>{ for marks }</g>
         </>
     }
 }

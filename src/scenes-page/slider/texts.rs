@@ -4,7 +4,7 @@ use netsplit_texts::texts;
 
 texts! {
     PICTURE = "Clients, servers and their messages";
-    REQUEST = "request";
+    REQUEST = "request, reply";
     BETWEEN_SERVERS = "server to server";
     DROPPED = "lost";
     PAUSE = "Pause";

@@ -6,19 +6,14 @@ use yew::prelude::*;
 
 use super::{Input, percent, texts};
 
-/// The position of a stop on the x axis, from 0 to 1.
-pub(super) fn position(player: &SliderPlayer, stop: usize) -> f64 {
-    (stop as f64 + 0.5) / player.round().stops.len() as f64
-}
-
 /// An SVG as wide as the x axis, in which a click or a drag moves the slider.
 pub(super) fn drag_area(player: &SliderPlayer, input: &Callback<Input>, content: Html) -> Html {
-    let count = player.round().stops.len();
+    let positions = player.round().positions();
     // The content ignores the pointer, so the target is the area itself.
     let onclick = input.reform(move |event: MouseEvent| {
         let share =
             f64::from(event.offset_x()) / f64::from(event.target_unchecked_into::<Element>().client_width());
-        Input::Point(((share * count as f64) as usize).min(count - 1))
+        Input::Point(positions.windows(2).filter(|pair| share > pair[0].midpoint(pair[1])).count())
     });
     let onpointerdown = |event: PointerEvent| {
         // This fails only if the pointer is already gone.
@@ -37,7 +32,8 @@ pub(super) fn drag_area(player: &SliderPlayer, input: &Callback<Input>, content:
 
 pub(super) fn view(player: &SliderPlayer, input: &Callback<Input>) -> Html {
     let (round, current) = (player.round(), player.stop());
-    let x = |stop| percent(position(player, stop));
+    let positions = round.positions();
+    let x = |stop: usize| percent(positions[stop]);
     let mark = |stop: usize| {
         html! {
             <>

@@ -64,7 +64,7 @@ pub fn cover(scene: &Rc<Scene>) -> Picture {
 /// The servers of a slider scene, at the stop that answers its first question.
 pub fn slider_cover(scene: Rc<Scene>) -> Option<Picture> {
     let mut player = SliderPlayer::start(scene, &bundle::SLIDER).ok()?;
-    player.press(Press::Go);
+    while player.is_locked() && player.press(Press::Go) {}
     player.skip();
     let pane = player.panes().iter().flatten().next_back()?;
     Some(pane.servers(player.round(), (SIZE.0 * 0.3, SIZE.1 * 0.3)))

@@ -79,9 +79,9 @@ pub struct Scene {
     /// In the lab: the names of the two runs.
     pub sides: Vec<String>,
     /// In the lab: a chart of what the beats measure.
-    pub curves: Option<Curves>,
+    pub curves: Option<Rc<Curves>>,
     /// In the lab: a table of what the beats measure.
-    pub table: Option<Table>,
+    pub table: Option<Rc<Table>>,
     /// In the lab: the meters to show, by their names in [`METERS`].
     pub meters: Vec<String>,
     /// A suggestion for experimenting with this run in the lab.

@@ -32,8 +32,27 @@ pub(crate) const MOST: usize = 50;
 
 /// Reads a scene from its file's name and content. `below` can name one of `drawings`.
 pub fn scene(file: &str, tree: &Tree, drawings: &[&'static Drawing]) -> Result<Scene, Vec<Problem>> {
+    scene_with(file, tree, drawings, |reader, [chart, rows], note| {
+        let chart = chart.and_then(|tree| curves::read(reader, tree, note));
+        (chart.map(Rc::new), rows.map(|tree| Rc::new(table::read(reader, tree, note))))
+    })
+}
+
+/// Reads the fields `curves` and `table`. Only the lab shows them, so the other pages don't download this code.
+type ReadFigures = fn(
+    &Reader,
+    [Option<&Tree>; 2],
+    &dyn Fn(&Measure),
+) -> (Option<Rc<curves::Curves>>, Option<Rc<table::Table>>);
+
+pub(super) fn scene_with(
+    file: &str,
+    tree: &Tree,
+    drawings: &[&'static Drawing],
+    figures: ReadFigures,
+) -> Result<Scene, Vec<Problem>> {
     let reader = Reader::default();
-    let scene = read_scene(file, &reader, tree, drawings);
+    let scene = read_scene(file, &reader, tree, drawings, figures);
     let problems = reader.problems();
     if problems.is_empty() { Ok(scene) } else { Err(problems) }
 }
@@ -62,7 +81,13 @@ struct SceneReader {
     measures: RefCell<Vec<Measure>>,
 }
 
-fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Drawing]) -> Scene {
+fn read_scene(
+    file: &str,
+    reader: &Reader,
+    tree: &Tree,
+    drawings: &[&'static Drawing],
+    figures: ReadFigures,
+) -> Scene {
     let mut fields = reader.table("", tree);
     let slug = own_id(&mut fields).unwrap_or_else(|| id(file).to_owned());
     let title = fields.require_text("title", texts::TITLE);
@@ -115,6 +140,8 @@ fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Dra
         fields.finish();
         play
     });
+    let (curves, table) =
+        figures(reader, [fields.get("curves"), fields.get("table")], &|measure| names.note(measure));
     let mut scene = Scene {
         slug,
         title,
@@ -138,10 +165,8 @@ fn read_scene(file: &str, reader: &Reader, tree: &Tree, drawings: &[&'static Dra
         cluster: fields.text("cluster"),
         beside: fields.get("beside").cloned(),
         sides: texts(&mut fields, "sides"),
-        curves: fields
-            .get("curves")
-            .and_then(|tree| curves::read(reader, tree, &|measure| names.note(measure))),
-        table: fields.get("table").map(|tree| table::read(reader, tree, &|measure| names.note(measure))),
+        curves,
+        table,
         meters: meters(&mut fields),
         task: fields.text("task"),
         diagram: names.only_on(Stage::Diagram, &mut fields, "diagram"),

@@ -80,9 +80,11 @@ impl SliderPlayer {
         self.stop
     }
 
-    /// The slider doesn't move during a prediction, because that would give the answer away.
+    /// The slider doesn't move during a prediction or its introduction, because that would give the answer away.
     pub fn is_locked(&self) -> bool {
-        self.progress.waits()
+        let is_introduction = matches!(self.scene.beats[self.progress.beat()].cue, Cue::Last | Cue::Press(_))
+            && self.next_beat().is_some_and(|next| matches!(next.cue, Cue::Bet(_)));
+        self.progress.waits() || is_introduction
     }
 
     pub fn is_paused(&self) -> bool {
@@ -173,10 +175,13 @@ impl SliderPlayer {
 
     /// Whether moving the slider starts the next beat.
     fn leads_to_trying(&self) -> bool {
+        self.next_beat().is_some_and(|next| next.cue == Cue::Try && next.say.is_empty())
+    }
+
+    /// `None` if the next beat has other stops or plots.
+    fn next_beat(&self) -> Option<&Beat> {
         let next = self.progress.beat() + 1;
-        let only_tries = |beat: &Beat| beat.cue == Cue::Try && beat.say.is_empty();
-        self.scene.beats.get(next).is_some_and(only_tries)
-            && self.setup.beats[next].round == self.beat_setup().round
+        self.scene.beats.get(next).filter(|_| self.setup.beats[next].round == self.beat_setup().round)
     }
 
     /// The stop that the main button moves to.

@@ -105,7 +105,7 @@ impl Bar {
     pub(super) fn read(fields: &mut Fields<'_>) -> Self {
         let parts = items(fields, "parts", |fields| {
             let name = fields.require_text("label", texts::A_LABEL);
-            fields.require("y", texts::AN_EXPRESSION)?;
+            fields.require_text("y", texts::AN_EXPRESSION);
             Some(Series { name, y: parsed(fields, "y", Expression::parse).pop()? })
         });
         Self { unit: Unit::read(fields), parts: parts.into_iter().flatten().collect() }

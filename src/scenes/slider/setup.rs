@@ -67,7 +67,7 @@ pub struct Side {
     pub missing: String,
     pub note: String,
     change: Option<Tree>,
-    nodes: Option<usize>,
+    pub(super) nodes: Option<usize>,
 }
 
 pub(super) struct BeatSetup {
@@ -128,7 +128,7 @@ impl BeatSetup {
         let guesses = items(fields, "guesses", |fields| Guess {
             stop: fields.require("stop", texts::A_STOP).and_then(|_| stop(fields, "stop")).unwrap_or(0),
             plot: fields.integer::<usize>("plot", 1..=rounds[round].plots.len() as i64).unwrap_or(1) - 1,
-            y: fields.number("y"),
+            y: fields.value("y", texts::NOT_NEGATIVE, |value| fields::number(value).filter(|y| *y >= 0.0)),
         });
         Self { round, at: stop(fields, "at"), to: stop(fields, "to"), guesses }
     }
@@ -187,6 +187,7 @@ impl Round {
             ((2..=10).contains(&self.stops.len()) && are_distinct, "stops", texts::STOPS),
             ((1..=4).contains(&self.plots.len()), "plots", texts::PLOTS),
             (self.stops.iter().all(|stop| stop.plot < Some(self.plots.len())), "stops", texts::A_PLOT),
+            (!self.button.replace("{stop}", "").contains('{'), "button", texts::A_BUTTON),
             (self.window.0 < self.window.1, "from_ms", texts::A_WINDOW),
             (from < to && to <= self.window.1 && (from..=to).contains(&still), "shown", texts::A_WINDOW),
         ] {
@@ -195,6 +196,23 @@ impl Round {
                 reader.add(line, &format!("slider.{field}"), only_expected(expected));
             }
         }
+    }
+
+    /// Each stop's place on the x axis, from 0 to 1. Numbers are to scale if their labels have room, so that a curve keeps its shape.
+    pub fn positions(&self) -> Vec<f64> {
+        let numbers: Option<Vec<f64>> = self
+            .stops
+            .iter()
+            .map(|stop| stop.label.trim_end_matches('%').parse::<u32>().ok().map(f64::from))
+            .collect();
+        let range = |all: &[f64]| all[all.len() - 1] - all[0];
+        let have_room =
+            |all: &Vec<f64>| all.windows(2).all(|pair| pair[1] - pair[0] > range(all).max(0.0) / 8.0);
+        let all = numbers
+            .filter(have_room)
+            .unwrap_or_else(|| (0..self.stops.len()).map(|stop| stop as f64).collect());
+        let count = all.len() as f64;
+        all.iter().map(|x| (0.5 + (count - 1.0) * (x - all[0]) / range(&all)) / count).collect()
     }
 
     pub(super) fn stop(&self, name: &str) -> Option<usize> {

@@ -32,7 +32,9 @@ fn scene(id: &str) -> Rc<Scene> {
 
 fn at_stop(id: &str, stop: &str) -> SliderPlayer {
     let mut player = SliderPlayer::new(scene(id), &SLIDER);
-    player.press(Press::Go);
+    while player.is_locked() {
+        player.press(Press::Go);
+    }
     player.press(Press::Try(player.round().stop(stop).expect(stop)));
     player
 }
@@ -48,7 +50,8 @@ fn play(scene: &Rc<Scene>, answer: usize, mut look: impl FnMut(&mut SliderPlayer
         }
         let next = player.dialogue().next_press(&buttons).expect("a way to continue");
         assert_ne!(next, Press::Try(player.stop()), "{}", scene.slug);
-        assert!(player.press(if player.is_locked() { Press::Answer(answer % buttons.len()) } else { next }));
+        let is_asked = player.dialogue().waits;
+        assert!(player.press(if is_asked { Press::Answer(answer % buttons.len()) } else { next }));
     }
     panic!("{} doesn't end", scene.slug);
 }
@@ -75,7 +78,7 @@ fn every_caption_is_short_and_complete_and_a_prediction_gets_its_verdict_immedia
                 assert!((1..=25).contains(&sentence.split(' ').count()), "{}: {sentence}", scene.slug);
                 assert!(!sentence.contains(['{', '…']), "{}: {sentence}", scene.slug);
                 assert_eq!(player.dialogue().bet_won().is_some(), was_asked, "{}: {sentence}", scene.slug);
-                was_asked = player.is_locked();
+                was_asked = player.dialogue().waits;
             });
         }
     }
@@ -163,6 +166,20 @@ fn the_still_picture_shows_what_the_caption_says() {
 }
 
 #[test]
+fn numbers_are_to_scale_unless_their_labels_would_collide() {
+    let percents = |id| -> Vec<_> {
+        SliderPlayer::new(scene(id), &SLIDER)
+            .round()
+            .positions()
+            .iter()
+            .map(|x| (x * 100.0).round() as u8)
+            .collect()
+    };
+    assert_eq!(percents("table"), [13, 23, 45, 88]);
+    assert_eq!(percents("bus"), [10, 30, 50, 70, 90]);
+}
+
+#[test]
 fn the_run_plays_in_a_loop_until_it_is_paused() {
     let mut player = at_stop("bus", "b64");
     let first = words(&player);
@@ -209,6 +226,10 @@ fn a_mistake_is_reported_with_its_line_and_field() {
             "takes {read.mean_ms@six",
             "line 28: beats[1].say: read.mean_ms@six has no value",
         ),
+        ("@four <= 5", "@fuor <= 5", "line 26: beats[1].bet: read.mean_ms@fuor has no value"),
+        ("try = true", "lasts_ms = 5", "beats[2]: expected no actions"),
+        ("5000", "5000\nshards = {}", "line 15: slider.shards: expected a run with"),
+        ("\"1\" }", "\"1\", nodes = 9 }", "line 19: slider.stops[1].nodes: expected"),
         ("try = true", "coins = 3", "beats[2]: expected a beat of a slider scene"),
     ] {
         let found = problems(&good.replace(from, to));

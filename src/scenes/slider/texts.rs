@@ -4,7 +4,7 @@ use netsplit_texts::texts;
 
 texts! {
     TRY_STOP = "Try {stop}";
-    BACK_TO_STOP = "Slide back to {stop}";
+    BACK_TO_STOP = "Now try {stop}";
     EXAMPLE_PRICES = "example prices";
     at_most(value) = "target: at most {value}";
     at_least(value) = "target: at least {value}";
@@ -26,6 +26,7 @@ texts! {
     DOWN = "down";
     PAUSED = "paused";
     LIES = "lies";
+    FAKE = "fake";
     CUT = "cut";
     FAILED = "request failed";
     READ_FORGED = "read a forged value";
@@ -55,6 +56,11 @@ texts! {
     A_STOP = "the name of a stop";
     GUESSES = "one guess for each answer";
     A_CUE = "a beat of a slider scene to have a bet, try = true, or only a say";
+    NO_ACTIONS = "no actions or durations in a beat of a slider scene; put them in the run's script and in [slider]";
+    FEWER_NODES = "no more nodes than the run has";
+    A_SHARDED_RUN = "a run with [partitioning]";
+    NOT_NEGATIVE = "a number (0 or more)";
+    A_BUTTON = "a label with no other placeholder than {stop}";
     A_CAPTION = "a caption, here or in [slider]";
     A_VERDICT = "a sentence with {bet}";
     TOO_LONG = "the run reached its limit of events; shorten lasts_ms or lower the load";

@@ -6,9 +6,9 @@ use netsplit_scenario::claims::template;
 use netsplit_scenario::format::tree::Tree;
 
 use super::readings::Readings;
-use super::setup::{BeatSetup, Setup};
+use super::setup::{BeatSetup, Round, Setup};
 use super::texts;
-use crate::scene::{Beat, Cue, Scene};
+use crate::scene::{Act, Beat, Cue, Scene};
 use crate::texts::only_expected;
 
 /// Fields, each with the message for its mistake if it has one.
@@ -31,6 +31,7 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     for (round, own) in setup.rounds.iter().enumerate() {
         for stop in 0..own.stops.len() {
             report(&own.source, "slider.", Place { setup, readings, round, stop }.check_stop());
+            report(&own.source, "slider.", check_runs(scene, own, stop));
         }
     }
     for ((beat, own), number) in scene.beats.iter().zip(&setup.beats).zip(1..) {
@@ -39,6 +40,24 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
         report(tree, "", findings.map(|(field, found)| (format!("beats[{number}]{field}"), found)).collect());
     }
     if problems.is_empty() { Ok(()) } else { Err(problems) }
+}
+
+fn check_runs(scene: &Scene, round: &Round, stop: usize) -> Findings {
+    let mut findings = Vec::new();
+    for (index, side) in round.stops[stop].sides.iter().enumerate() {
+        let Ok(run) = round.scenario(scene, stop, index) else { continue };
+        findings.extend([
+            (
+                format!("stops[{}].nodes", stop + 1),
+                expect(side.nodes <= Some(run.nodes.len()), texts::FEWER_NODES),
+            ),
+            (
+                "shards".to_owned(),
+                expect(round.shards.is_none() || run.partitioning.is_some(), texts::A_SHARDED_RUN),
+            ),
+        ]);
+    }
+    findings
 }
 
 #[derive(Clone, Copy)]
@@ -77,12 +96,16 @@ impl Place<'_> {
     }
 
     fn check_beat(self, beat: &Beat, own: &BeatSetup) -> Findings {
+        let acts = beat.act != Act::default() || !beat.given.is_empty() || !beat.without.is_empty();
         let after = Self { stop: own.to.unwrap_or(self.stop), ..self };
-        let mut findings = vec![(".ask", self.check_text(&beat.ask))];
+        let mut findings = vec![(".ask", self.check_text(&beat.ask)), ("", expect(!acts, texts::NO_ACTIONS))];
         findings.extend(beat.say.iter().map(|caption| (".say", after.check_text(&caption.text))));
         findings.extend(beat.claims.iter().map(|claim| (".claims", after.check_claim(claim))));
         if let Cue::Bet(answers) = &beat.cue {
             let right = answers.iter().filter(|answer| after.check_claim(&answer.right).is_none()).count();
+            for answer in answers {
+                answer.right.measures(&mut |measure| findings.push((".bet", after.check_measure(measure))));
+            }
             findings.extend([
                 (".bet", (right != 1).then(|| texts::right_answers(right))),
                 (".say", expect(beat.reveals_bet(), texts::A_VERDICT)),
@@ -90,7 +113,13 @@ impl Place<'_> {
             ]);
         } else {
             let is_known = matches!(beat.cue, Cue::Last | Cue::Try | Cue::Press(_));
-            findings.push(("", expect(is_known && beat.ask.is_empty() && own.to.is_none(), texts::A_CUE)));
+            findings.push((
+                "",
+                expect(
+                    is_known && beat.ask.is_empty() && own.to.is_none() && own.guesses.is_empty(),
+                    texts::A_CUE,
+                ),
+            ));
         }
         findings.into_iter().map(|(field, found)| (field.to_owned(), found)).collect()
     }
@@ -98,11 +127,13 @@ impl Place<'_> {
     fn check_text(self, text: &str) -> Option<String> {
         let mut missing = None;
         let parsed = template::measures(text, &mut |measure| {
-            if measure.name != "bet" && self.get(measure).is_none() {
-                missing = Some(texts::no_value(measure, self.name()));
-            }
+            missing = missing.take().or(self.check_measure(measure));
         });
         parsed.err().or(missing)
+    }
+
+    fn check_measure(self, measure: &Measure) -> Option<String> {
+        (measure.name != "bet" && self.get(measure).is_none()).then(|| texts::no_value(measure, self.name()))
     }
 
     fn check_claim(self, claim: &Condition) -> Option<String> {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { centre, touchDrag } from '../support/lab.mjs';
-import { finish, says } from '../support/scenes.mjs';
+import { advanceTo, finish, says } from '../support/scenes.mjs';
 import { journey, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
@@ -15,14 +15,15 @@ const stopAt = (page, index) => centre(page.locator('.sl-stop').nth(index));
 
 async function predict(scene, answer, options) {
   const page = await openPage(site.browser, `${site.url}${scene}/`, options);
+  await advanceTo(page, '?');
   await page.getByRole('button', { name: answer, exact: true }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-disabled', 'false');
   return page;
 }
 
 journey('a drag changes the picture, the readings and the caption together, and the stop survives a reload and opens in the lab', async () => {
-  const page = await predict('coordination-overhead', '800');
-  await says(page, '“350”');
+  const page = await predict('coordination-overhead', 'About 800');
+  await says(page, '“About 350”');
   await expect(page.locator('.sv-server')).toHaveCount(8);
   const [from, to] = [await stopAt(page, 3), await stopAt(page, 0)];
   await page.mouse.move(from.x, from.y);
@@ -41,7 +42,7 @@ journey('a drag changes the picture, the readings and the caption together, and 
   await assertGood(page, '#front');
   await page.click('.sl-legend a');
   await page.waitForSelector('[data-run-hash][data-replaying="false"]');
-  await expect(page).toHaveTitle(/all the data: 2/);
+  await expect(page.locator('body')).toContainText('all the data: 2');
   assertClean(page);
   await closePage(page);
 });

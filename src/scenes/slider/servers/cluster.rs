@@ -112,6 +112,12 @@ fn contents(moment: &Moment<'_>, node: &NodeFrame, inside: Area, writes: Option<
                 let divide = left + width * (1.0 - f64::from(work.from_servers) / all);
                 vec![area.rect("sv-overhead"), Area::between([left, top, divide, bottom]).rect("sv-useful")]
             }
+            (Part::Value, _)
+                if node.lie.is_some() || node.replica.keys.iter().any(|key| key.value.is_forged()) =>
+            {
+                let (cylinder, side) = disk("sv-disk", area);
+                vec![cylinder, text("sv-bad", (side.middle.0, side.middle.1 + 4.5), texts::FAKE)]
+            }
             (Part::Value, Some(writes)) => {
                 let latest = writes.latest_at(node);
                 let is_current = moment.frame.nodes.iter().all(|other| writes.latest_at(other) <= latest);

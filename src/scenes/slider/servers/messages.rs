@@ -46,8 +46,7 @@ pub(super) fn draw(moment: &Moment<'_>, ports: &Ports) -> (Vec<Shape>, Vec<Shape
         let (class, is_internal) = match (from.node(), to.node()) {
             (Some(node), to) if moment.frame.nodes[node.index()].lie.is_some() => ("sv-lie", to.is_some()),
             (Some(_), Some(_)) => ("sv-overhead", true),
-            (Some(_), None) => ("sv-response", false),
-            (None, _) => ("sv-useful", false),
+            _ => ("sv-useful", false),
         };
         let route = ports.route(from, to);
         routes[usize::from(is_internal)].push_str(&route.d());
