@@ -19,5 +19,5 @@ fn names_have_their_colours_and_buttons_their_words() {
         strip.contains("<b class=\"ada\">Ada</b>") && strip.contains("<b class=\"chie\">Chie.</b>"),
         "{strip}"
     );
-    assert!(strip.contains("<button class=\"main\">Next step</button>"), "{strip}");
+    assert!(strip.contains("<button class=\"main pinned\">Next step</button>"), "{strip}");
 }
