@@ -44,9 +44,10 @@
       item.classList.add(result);
       item.hidden = false;
       if (item.dataset.answer) {
-        // Older entries have no right answer.
+        // Older entries have no right answer, and many scenes asked another question then.
+        const caveat = prediction.rightAnswer === undefined ? ' The question may have changed since.' : '';
         const correction = !prediction.isRight && prediction.rightAnswer ? ` The answer is “${prediction.rightAnswer}”.` : '';
-        item.querySelector('b').textContent = `You said “${prediction.answer}”, which was ${result}.${correction}`;
+        item.querySelector('b').textContent = `You said “${prediction.answer}”, which was ${result}.${correction}${caveat}`;
       } else {
         const link = item.querySelector('a');
         link.setAttribute('aria-label', `${link.textContent}, ${link.title}: ${result}`);

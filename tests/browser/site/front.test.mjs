@@ -38,7 +38,7 @@ journey('a click cuts the cable, both are promised the seat, and the page leads 
   assert.equal(await page.locator('.comes .seat').count(), 2);
   assert.match(await page.getAttribute('.strip a', 'href'), /^lab\/#\/lab\//);
   await page.click('.strip button.main:not([data-control=skip])');
-  await says(page, 'Your site grows');
+  await says(page, 'Your database grows');
   assert.match(page.url(), /book\/1\/horizontal-scaling\/$/);
   await page.goBack();
   await page.getByRole('button', { name: 'Start chapter 1' }).waitFor();
@@ -65,7 +65,7 @@ test('a finger that goes through the cable cuts it, and so does a key', async ()
   await other.keyboard.press('Enter');
   await playOn(other);
   await other.keyboard.press('PageDown'); // a clicker's key
-  await says(other, 'Your site grows');
+  await says(other, 'Your database grows');
   await closePage(other);
 });
 

@@ -72,6 +72,15 @@ test('a section’s last scene lists the takeaways that the reader has earned', 
   await closePage(page);
 });
 
+test('a prediction from an earlier version still counts, and says that its question may have changed', async () => {
+  const page = await openPage(site.browser, `${site.url}1/takeaways/`, { prepare() {} });
+  await page.evaluate(() => localStorage.setItem('netsplit.predictions', '{"town":{"answer":"Small ones","isRight":true}}'));
+  await page.reload();
+  await page.getByText('You made 1 prediction, and got 1 right.').waitFor();
+  await page.getByText('You said “Small ones”, which was right. The question may have changed since.').waitFor();
+  await closePage(page);
+});
+
 test('the chapter ends with the reader’s first predictions, a sheet to print, a share button and chapter 2', async () => {
   const page = await openPage(site.browser, site.url, { prepare() {} });
   await predict(page, 'batching', '64 writes');
