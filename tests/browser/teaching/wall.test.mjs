@@ -94,6 +94,8 @@ test('asynchronous against synchronous: two diagrams with the question marked, a
 
 test('ring against modulo: the keys that moved are drawn and counted', async () => {
   const page = await prepare('Partitioning');
+  assert.equal(await give(page), 'One');
+  await pageTo(page, '2');
   await give(page);
   const [ring, modulo] = (await page.locator('.wall-moved').allInnerTexts()).map((words) => Number.parseInt(words));
   assert.ok(ring > 0 && modulo > 2 * ring, `${ring} and ${modulo}`);
