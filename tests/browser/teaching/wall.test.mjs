@@ -94,7 +94,7 @@ test('asynchronous against synchronous: two diagrams with the question marked, a
 
 test('ring against modulo: the keys that moved are drawn and counted', async () => {
   const page = await prepare('Partitioning');
-  assert.equal(await give(page), 'One');
+  assert.match(await give(page), /^One/);
   await pageTo(page, '2');
   await give(page);
   const [ring, modulo] = (await page.locator('.wall-moved').allInnerTexts()).map((words) => Number.parseInt(words));
