@@ -24,7 +24,7 @@ pub enum Press {
     Spend,
     /// Jumps to the end of the animation.
     Skip,
-    /// Shows the beat again.
+    /// Shows the beat again. A slider scene already loops, so there it pauses or resumes.
     Again,
     /// Starts the game on this stage.
     Play,

@@ -27,7 +27,7 @@ use crate::player::progress::{Progress, Transition};
 use crate::scene::{Beat, Cue, Pace, Scene};
 
 /// Marks a measure of the second run.
-const SECOND: &str = "b.";
+pub(crate) const SECOND: &str = "b.";
 
 /// The user's progress in a guided run.
 #[derive(Clone, Debug, PartialEq)]

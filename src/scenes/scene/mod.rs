@@ -46,7 +46,7 @@ pub struct Scene {
     /// Whether the requests between shops are drawn.
     pub asks: bool,
     pub below: &'static Drawing,
-    /// Lines under the picture that say what its metaphor stands for.
+    /// Lines under the picture that say what its metaphor represents.
     pub legend: Vec<String>,
     /// The settings that the user can change before a run begins.
     pub knobs: Vec<Knob>,

@@ -154,7 +154,7 @@ impl SliderPlayer {
 
     fn show(&mut self, stop: usize, with_caption: bool) {
         (self.stop, self.has_moved) = (stop, with_caption);
-        // The beat's caption stands in for the stop's if the main button would otherwise offer this very stop.
+        // The beat's caption replaces the stop's if the main button would otherwise offer the current stop.
         let is_explained = with_caption || self.next_stop() == Some(stop);
         self.seen[stop] = self.seen[stop].max(if is_explained { Seen::Caption } else { Seen::Point });
         self.plot = self.round().stops[stop].plot.unwrap_or(self.plot);

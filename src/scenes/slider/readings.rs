@@ -9,13 +9,12 @@ use netsplit_scenario::{Problem, Session};
 
 use super::setup::{Round, Setup};
 use super::texts;
+use crate::cluster::SECOND;
 use crate::player::bundle::SLIDER;
 use crate::scene::Scene;
 
 /// The field of a packed scene's `[slider]` table that holds them.
 pub(super) const FIELD: &str = "readings";
-/// Marks a measure of the second run.
-const SECOND: &str = "b.";
 
 #[derive(Debug, Default, PartialEq)]
 pub struct Readings(Vec<Reading>);

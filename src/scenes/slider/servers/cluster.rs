@@ -58,7 +58,7 @@ fn row(count: usize, (width, height): Point) -> Vec<Area> {
 
 /// A grid. A server with more cores or records may take more room, so that a bigger machine looks bigger.
 fn rows(moment: &Moment<'_>, (width, height): Point) -> Vec<Area> {
-    // A first server without data only passes requests on, so it stands beside the clients.
+    // A first server without data only forwards requests, so it is drawn beside the clients.
     let has_front = moment.frame.nodes.len() > 1 && records(moment, &moment.frame.nodes[0]) == 0;
     let front = has_front.then_some(Area { middle: (width / 2.0 - 50.0, 18.0), size: (28.0, 22.0) });
     let nodes = &moment.frame.nodes[usize::from(has_front)..];
