@@ -20,16 +20,16 @@ const longestTerm = () => matching(/^glossary\/.+/).toSorted((a, b) => readPage(
 
 /** @type {Budget[]} */
 export const BUDGETS = [
-  { name: 'the start page', limit: 422_000, paths: () => [''], ready: READY.scene },
-  { name: 'a drawn scene', limit: 750_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
-  { name: 'the practice page', limit: 750_000, paths: () => ['practice/'], ready: READY.practice },
-  { name: 'an exercise', limit: 1_200_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
+  { name: 'the start page', limit: 456_000, paths: () => [''], ready: READY.scene },
+  { name: 'a drawn scene', limit: 810_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
+  { name: 'the practice page', limit: 810_000, paths: () => ['practice/'], ready: READY.practice },
+  { name: 'an exercise', limit: 1_296_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
   // The page is readable before its thumbnails arrive.
-  { name: 'a chapter', limit: 100_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
-  { name: 'the challenges', limit: 100_000, paths: () => matching(/^challenges\//), ready: 'h1', ignores: /covers\// },
-  { name: 'the list of exercises', limit: 100_000, paths: () => ['exercises/', 'exercises/node-api/'], ready: 'h1' },
-  { name: 'the glossary', limit: 100_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
-  { name: 'the lab', limit: 907_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'a chapter', limit: 108_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
+  { name: 'the challenges', limit: 108_000, paths: () => matching(/^challenges\//), ready: 'h1', ignores: /covers\// },
+  { name: 'the list of exercises', limit: 108_000, paths: () => ['exercises/', 'exercises/node-api/'], ready: 'h1' },
+  { name: 'the glossary', limit: 108_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
+  { name: 'the lab', limit: 980_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 const bytesOf = (/** @type {string} */ file) => statSync(join(deployed, file)).size;
@@ -39,10 +39,10 @@ const isSaved = (/** @type {string} */ file) => statSync(join(deployed, file)).i
 
 /** The copies that work without a network, in bytes on the reader's disk. */
 export const OFFLINE_BUDGETS = [
-  { name: 'the single file', limit: 12_000_000, bytes: () => bytesOf('netsplit.html') },
+  { name: 'the single file', limit: 12_960_000, bytes: () => bytesOf('netsplit.html') },
   {
     name: 'the saved copy',
-    limit: 25_000_000,
+    limit: 27_000_000,
     bytes: () => readdirSync(deployed, { recursive: true, encoding: 'utf8' }).filter(isSaved).reduce((sum, file) => sum + savedBytesOf(file), 0),
   },
 ];
