@@ -170,7 +170,8 @@ impl Cluster {
         let call = self.history.operations[op.index()].call;
         let label = Label { kind: REQUEST, bytes: CLIENT_MESSAGE_BYTES, op: Some(op), version: None };
         let request = self.state.clients[client.index()].setup.request(op, client, call);
-        let waiting = self.state.clients[client.index()].waiting.iter().find(|waiting| waiting.op == op);
+        // A new request is the last, and an overloaded client has thousands before it.
+        let waiting = self.state.clients[client.index()].waiting.iter().rfind(|waiting| waiting.op == op);
         let token = waiting.and_then(|waiting| waiting.token.clone());
         for node in self.recipients(node) {
             self.send(cause, client.into(), node.into(), label, Payload::Request(request, token.clone()));

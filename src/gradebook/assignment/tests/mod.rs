@@ -197,7 +197,8 @@ fn a_search_solves_what_no_guess_does() {
         let first = solved.iter().position(|is_solved| *is_solved);
         first == Some(solved.len() - 1) && solved.len() > guessing::GUESSES.into()
     };
-    assert!((0..8).any(needs_the_search));
+    // Each seed takes seconds, so the one that is known to need the search comes first.
+    assert!((6..8).chain(0..6).any(needs_the_search));
 }
 
 #[test]

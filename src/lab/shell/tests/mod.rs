@@ -1,5 +1,7 @@
 //! Tests of the lab without a browser: gestures go in, and effects and pictures come out. This file has the shared helpers.
 
+use std::sync::OnceLock;
+
 use netsplit_scenario::model::StepAction;
 use netsplit_scenes::scene::{Stage, pack};
 use netsplit_sim::action::Action;
@@ -48,8 +50,10 @@ pub(crate) const BASE: &str = "https://netsplit.example/";
 
 /// The site's scenes, as the page of that stage fetches them.
 pub(crate) fn packed_scenes(stage: Stage) -> String {
+    static PACKED: [OnceLock<String>; 4] = [const { OnceLock::new() }; 4];
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static");
-    pack::for_stage(&pack::read_content(folder.as_ref()).expect("the scenes can be read"), stage)
+    let pack = || pack::for_stage(&pack::read_content(folder.as_ref()).expect("the scenes can be read"), stage);
+    PACKED[stage as usize].get_or_init(pack).clone()
 }
 
 fn n(number: u16) -> Endpoint {
