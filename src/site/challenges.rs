@@ -6,9 +6,12 @@ use netsplit_gradebook::assignment::Goal;
 use netsplit_gradebook::assignment::judge::Reached;
 use netsplit_gradebook::level::{self, Level};
 use netsplit_scenario::format::files::FileProblem;
+use netsplit_scenes::scene::cache::Cache;
 
+use crate::cache::BuildCache;
 use crate::content::lines;
-use crate::document::Page;
+use crate::document::RenderedPage;
+use crate::parallel::on_all_cores;
 
 pub(crate) const PATH: &str = "challenges/";
 pub(crate) const TITLE: &str = "System design challenges";
@@ -52,30 +55,46 @@ impl Challenge {
     }
 }
 
-pub(crate) fn read(content: &Path) -> Result<Vec<Challenge>, String> {
+pub(crate) fn read(content: &Path, cache: &BuildCache) -> Result<Vec<Challenge>, String> {
     let measure = |(level, number): (Level, usize)| {
-        let start_results = level.measure_start().map_err(|problem| problem.to_string())?;
+        let start_results = measure_start(&level, cache).map_err(|problem| problem.to_string())?;
         Ok(Challenge { level, number, start_results })
     };
     levels(content)?.into_iter().zip(1..).map(measure).collect()
 }
 
-/// Plays the start, the mistake and the solution of each level whose file is wanted.
-pub(crate) fn validate(content: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<(), String> {
-    let levels = levels(content)?;
-    report(levels.iter().filter(|level| is_wanted(&level.file)).filter_map(|level| level.check().err()))
+/// Puts the results of every level's starting cluster into the cache.
+pub(crate) fn measure_starts(content: &Path, cache: &BuildCache) -> Result<(), String> {
+    let problems = on_all_cores(|jobs| {
+        jobs.each(levels(content)?, |level| measure_start(&level, cache).err());
+        Ok(())
+    })?;
+    report(problems.into_iter())
+}
+
+fn measure_start(level: &Level, cache: &BuildCache) -> Result<Vec<Reached>, FileProblem> {
+    let input = format!("level {level:?}");
+    if let Some(known) = cache.get(&input).and_then(|text| serde_json::from_str(&text).ok()) {
+        return Ok(known);
+    }
+    let results = level.measure_start()?;
+    // JSON has no infinity, so it can't hold every result.
+    if results.iter().filter_map(|result| result.value).all(f64::is_finite) {
+        cache.put(&input, &serde_json::to_string(&results).expect("the results are plain data"));
+    }
+    Ok(results)
 }
 
 /// Only the lab shows a debrief, so a crawl of the pages wouldn't find its dead link.
-pub(crate) fn check_links(challenges: &[Challenge], pages: &[Page]) -> Result<(), String> {
-    report(challenges.iter().filter_map(|Challenge { level, .. }| {
+pub(crate) fn check_links(content: &Path, pages: &[RenderedPage]) -> Result<(), String> {
+    report(levels(content)?.iter().filter_map(|level| {
         let scene = &level.debrief.scene;
         let message = format!("expected a page of the site, such as book/1/latency/, but found “{scene}”");
         pages.iter().all(|page| page.path != *scene).then(|| level.problem("debrief.scene", message))
     }))
 }
 
-fn levels(content: &Path) -> Result<Vec<Level>, String> {
+pub(crate) fn levels(content: &Path) -> Result<Vec<Level>, String> {
     level::read_all(&content.join("challenges")).map_err(lines)
 }
 

@@ -15,6 +15,7 @@ use netsplit_scenes::runs::Runs;
 use netsplit_scenes::terms::{self, See, Term};
 
 use crate::algorithms::{self, Algorithm};
+use crate::cache::BuildCache;
 use crate::challenges::{self, Challenge};
 use crate::{exercises, practice_links};
 
@@ -27,6 +28,7 @@ pub(crate) struct Content {
     pub(crate) terms: Vec<Term>,
     pub(crate) lessons: Vec<Lesson>,
     pub(crate) examples: Vec<Example>,
+    pub(crate) cache: BuildCache,
     /// The results of [`Self::term_called`], as indices into `terms`. Each term's page looks up the terms of every scene.
     lookups: RefCell<BTreeMap<String, Option<usize>>>,
 }
@@ -39,22 +41,31 @@ pub(crate) struct Example {
 
 impl Content {
     /// `terms` is the packed glossary. Packing it takes seconds, so the Makefile does that only after a change.
-    pub(crate) fn read(folder: &Path, terms: &str) -> Result<Self, String> {
+    pub(crate) fn read(folder: &Path, terms: &str, cache: &BuildCache) -> Result<Self, String> {
         let book = Book::read(folder).map_err(lines)?;
         let content = Self {
             folder: folder.to_owned(),
             algorithms: algorithms::read(folder, &book)?,
             book,
-            challenges: challenges::read(folder)?,
+            challenges: challenges::read(folder, cache)?,
             exercises: exercises::read(folder)?,
             terms: terms::unpack(terms).map_err(lines)?,
             lessons: course::read(&folder.join("course")).map_err(lines)?,
             examples: examples(folder)?,
+            cache: cache.clone(),
             lookups: RefCell::default(),
         };
         content.book.chapters.iter().try_for_each(|chapter| content.check_links(chapter))?;
         exercises::check_links(&content)?;
         Ok(content)
+    }
+
+    /// Draws a picture of a scene, unless the cache has it. It may depend only on the scene's file and on `variant`.
+    pub(crate) fn picture(&self, scene: &Scene, variant: &str, draw: impl FnOnce() -> String) -> String {
+        let Some(one) = self.book.scenes.iter().find(|one| std::ptr::eq(&one.scene, scene)) else {
+            return draw();
+        };
+        self.cache.get_or_compute(&format!("picture {variant} {} {:?}", one.file, one.tree), draw)
     }
 
     pub(crate) fn term_called(&self, name: &str) -> Option<&Term> {

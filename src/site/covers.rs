@@ -18,18 +18,23 @@ pub(crate) fn path(scene: &str) -> String {
 }
 
 pub(crate) fn draw(content: &Content, scene: &Scene) -> Result<String, String> {
-    styled_svg(content, scene).map(|svg| netsplit_svg::flatten_with_themes(&svg))
+    styled_svg(content, scene).map(|svg| flatten(content, &svg))
 }
 
 pub(crate) fn draw_cluster(content: &Content, cluster: &Scenario) -> Result<String, String> {
     let svg = wrap(content, cluster_picture::draw(cluster), cluster_picture::SIZE, "cluster", &[])?;
-    Ok(netsplit_svg::flatten_with_themes(&svg))
+    Ok(flatten(content, &svg))
+}
+
+fn flatten(content: &Content, svg: &str) -> String {
+    content.cache.get_or_compute(&format!("flatten {svg}"), || netsplit_svg::flatten_with_themes(svg))
 }
 
 fn styled_svg(content: &Content, scene: &Scene) -> Result<String, String> {
     if scene.stage == Stage::Diagram {
         let styles = read_styles(content, ["site/tokens", "diagram"].map(str::to_owned))?;
-        return Ok(diagram_cover(Rc::new(scene.clone())).file(&scene.title, &styles));
+        let draw = || diagram_cover(Rc::new(scene.clone())).file(&scene.title, &styles);
+        return Ok(content.picture(scene, &format!("cover {styles}"), draw));
     }
     let scene = Rc::new(scene.clone());
     let (picture, class) = slider_cover(Rc::clone(&scene))

@@ -6,14 +6,16 @@
 //! The other steps of a build have flags, so that the Makefile repeats each only after a change: see [`USAGE`].
 
 mod algorithms;
-mod assets;
+mod cache;
 mod challenges;
 mod cluster_picture;
 mod content;
 mod covers;
 mod document;
 mod exercises;
+mod generate;
 mod pages;
+mod parallel;
 mod practice_links;
 mod search;
 mod sitemap;
@@ -22,30 +24,32 @@ mod widgets;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::ExitCode;
 
-use netsplit_scenes::scene::{Stage, pack};
+use netsplit_scenes::scene::pack;
 use netsplit_scenes::terms;
+use netsplit_site_frame::assets;
 
-use crate::content::{Content, lines};
+use crate::cache::BuildCache;
+use crate::content::{lines, read_file};
+use crate::generate::{Files, files};
+use crate::parallel::on_all_cores;
 
 const USAGE: &str = "expected one of:
   [--no-validate] CONTENT TERMS OUT [ADDRESS]   write the pages
   --assets CONTENT PROTOCOLS TERMS OUT          copy the styles, scripts, images and the protocols' source code
   --terms FOLDER                                check the glossary, and print it packed
-  --validate CONTENT [FILE…]                    play the scenes and levels, or only those in these files, and check their claims";
-
-/// The text of each file, by its path in the site.
-type Files = BTreeMap<String, String>;
+  --validate CONTENT [FILE…]                    play the scenes and levels, or only those in these files, and check their claims
+Put --cache FOLDER first to reuse the measurements and pictures of unchanged content.";
 
 /// The folders that hold nothing but generated files. They are replaced, so that a deleted scene leaves nothing behind.
 const FOLDERS: [&str; 8] =
     ["algorithms", "book", "challenges", "covers", "exercises", "glossary", "scenes", "teach"];
 
 fn main() -> ExitCode {
-    match run(&std::env::args().skip(1).collect::<Vec<_>>()) {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    match run(&arguments.iter().map(String::as_str).collect::<Vec<_>>(), &BuildCache::default()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(problems) => {
             eprintln!("{}", problems.trim_end());
@@ -54,26 +58,35 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(arguments: &[String]) -> Result<(), String> {
-    match &arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+fn run(arguments: &[&str], cache: &BuildCache) -> Result<(), String> {
+    match arguments {
+        ["--cache", folder, rest @ ..] => run(rest, &BuildCache::open(folder.as_ref())?),
         ["--terms", folder] => terms::pack(folder.as_ref()).map(|packed| print!("{packed}")).map_err(lines),
         ["--assets", content, protocols, terms, out] => {
-            assets::write(content.as_ref(), protocols.as_ref(), terms.as_ref(), out.as_ref())
+            assets::write(content.as_ref(), protocols.as_ref(), out.as_ref())?;
+            assets::update(&Path::new(out).join("terms.txt"), read_file(terms.as_ref())?.as_bytes())
         }
-        ["--validate", content, files @ ..] => validate(content.as_ref(), files),
-        ["--no-validate", rest @ ..] => write_pages(rest, false),
-        all => write_pages(all, true),
+        ["--validate", content, files @ ..] => validate(content.as_ref(), files, cache),
+        ["--no-validate", rest @ ..] => write_pages(rest, false, cache),
+        all => write_pages(all, true, cache),
     }
 }
 
-fn validate(content: &Path, files: &[&str]) -> Result<(), String> {
+fn validate(content: &Path, files: &[&str], cache: &BuildCache) -> Result<(), String> {
     let is_named = |name: &str| files.is_empty() || files.iter().any(|file| Path::new(file).ends_with(name));
-    let scenes = pack::read_content(content).map_err(lines)?;
-    pack::validate(scenes.iter().filter(|one| is_named(&one.file))).map_err(lines)?;
-    challenges::validate(content, is_named)
+    let problems = on_all_cores(|jobs| {
+        let scenes = pack::read_content(content).map_err(lines)?;
+        jobs.each(scenes.iter().filter(|one| is_named(&one.file)), |one| {
+            pack::validate_cached([one], cache).err().unwrap_or_default()
+        });
+        let levels = challenges::levels(content)?;
+        jobs.each(levels.iter().filter(|level| is_named(&level.file)), |level| level.check().err());
+        Ok(())
+    })?;
+    if problems.is_empty() { Ok(()) } else { Err(lines(problems)) }
 }
 
-fn write_pages(arguments: &[&str], validates: bool) -> Result<(), String> {
+fn write_pages(arguments: &[&str], validates: bool, cache: &BuildCache) -> Result<(), String> {
     let ([content, terms, out] | [content, terms, out, _]) = arguments else {
         return Err(USAGE.to_owned());
     };
@@ -84,29 +97,10 @@ fn write_pages(arguments: &[&str], validates: bool) -> Result<(), String> {
     }
     let address = arguments.get(3).map(|address| sitemap::public_address(address)).transpose()?;
     if validates {
-        validate(content.as_ref(), &[])?;
+        validate(content.as_ref(), &[], cache)?;
     }
-    let content = Content::read(content.as_ref(), &content::read_file(terms.as_ref())?)?;
-    write(&files(&content, address.as_deref())?, out.as_ref())
-}
-
-fn files(content: &Content, address: Option<&str>) -> Result<Files, String> {
-    let pages = pages::all(content);
-    challenges::check_links(&content.challenges, &pages)?;
-    let mut files: Files = pages.iter().map(|page| (page.file(), document::render(page, address))).collect();
-    for one in &content.book.scenes {
-        files.insert(covers::path(&one.scene.slug), covers::draw(content, &one.scene)?);
-        if one.scene.stage != Stage::Cluster {
-            files.insert(pages::scene::file(&one.scene), pack::for_stage([&**one], one.scene.stage));
-        }
-    }
-    for one in &content.challenges {
-        files.insert(covers::path(&one.cover()), covers::draw_cluster(content, &one.level.start)?);
-    }
-    files.insert("lessons.txt".to_owned(), pack::for_lab(&content.book));
-    files.insert("search.txt".to_owned(), search::index(content));
-    files.extend(address.into_iter().flat_map(|address| sitemap::files(&pages, address)));
-    Ok(files)
+    let files = files(content.as_ref(), &read_file(terms.as_ref())?, address.as_deref(), cache)?;
+    write(&files, out.as_ref())
 }
 
 fn write(files: &Files, out: &Path) -> Result<(), String> {

@@ -4,7 +4,7 @@ use netsplit_scenes::markup::escaped;
 use serde_json::json;
 
 use crate::covers;
-use crate::document::Page;
+use crate::document::RenderedPage;
 
 /// Checks the address, and ends it with a slash.
 pub(crate) fn public_address(address: &str) -> Result<String, String> {
@@ -21,7 +21,7 @@ pub(crate) fn public_address(address: &str) -> Result<String, String> {
     Ok(format!("{}/", address.trim_end_matches('/')))
 }
 
-pub(crate) fn files(pages: &[Page], address: &str) -> [(String, String); 3] {
+pub(crate) fn files(pages: &[RenderedPage], address: &str) -> [(String, String); 3] {
     let listed = || pages.iter().filter(|page| page.is_listed());
     let urls: String = listed()
         .map(|page| format!("<url><loc>{}</loc></url>\n", escaped(&format!("{address}{}", page.path))))
@@ -29,7 +29,7 @@ pub(crate) fn files(pages: &[Page], address: &str) -> [(String, String); 3] {
     let sitemap = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{urls}</urlset>\n"
     );
-    let preview = |page: &Page| {
+    let preview = |page: &RenderedPage| {
         let cover = page.cover.as_deref().map(covers::path);
         json!({ "file": page.preview(), "title": page.title, "description": page.description, "cover": cover })
     };

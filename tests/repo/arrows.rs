@@ -28,8 +28,19 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ),
     (
         "site",
-        &["scenario", "scenes", "scenes-page", "practice", "exercises", "workbench", "gradebook", "svg"],
+        &[
+            "scenario",
+            "scenes",
+            "scenes-page",
+            "practice",
+            "exercises",
+            "workbench",
+            "gradebook",
+            "svg",
+            "site-frame",
+        ],
     ),
+    ("site/frame", &[]),
     ("experiments", &["sim", "texts", "protocols", "checkers", "scenario"]),
     ("gradebook", &["sim", "texts", "protocols", "checkers", "scenario", "scenes", "scripting", "exercises"]),
     (

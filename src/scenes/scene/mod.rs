@@ -1,5 +1,6 @@
 //! A scene as plain data, as read from its file. `docs/author/write-a-scene.md` describes the file.
 
+pub mod cache;
 pub mod pack;
 pub mod read;
 pub(crate) mod validate;

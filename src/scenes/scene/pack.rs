@@ -12,6 +12,7 @@ use netsplit_sim::collections::sorting::InOrder;
 
 use crate::chapters::Book;
 use crate::player::bundle::{self, START_PAGE};
+use crate::scene::cache::{Cache, NoCache};
 use crate::scene::{Scene, Stage, read, validate};
 use crate::texts;
 use crate::theatre::drawing::Drawing;
@@ -44,7 +45,16 @@ pub fn read_scenes(folder: &Path) -> Result<Vec<SceneFile>, Vec<FileProblem>> {
 
 /// Plays the scenes and checks their claims. That takes seconds for the book, so it is a separate step from reading them.
 pub fn validate<'a>(files: impl IntoIterator<Item = &'a SceneFile>) -> Result<(), Vec<FileProblem>> {
-    let check = |one: &SceneFile| with_file_name(&one.file, validate::scene(&one.scene, &one.tree)).err();
+    validate_cached(files, &NoCache)
+}
+
+/// Like [`validate()`], but plays only the slider stops that the cache doesn't have.
+pub fn validate_cached<'a>(
+    files: impl IntoIterator<Item = &'a SceneFile>,
+    cache: &dyn Cache,
+) -> Result<(), Vec<FileProblem>> {
+    let check =
+        |one: &SceneFile| with_file_name(&one.file, validate::scene(&one.scene, &one.tree, cache)).err();
     let problems: Vec<FileProblem> = files.into_iter().filter_map(check).flatten().collect();
     if problems.is_empty() { Ok(()) } else { Err(problems) }
 }
@@ -97,12 +107,21 @@ pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
 
 /// Scenes of the other stage keep only what a list shows.
 pub fn for_stage<'a>(files: impl IntoIterator<Item = &'a SceneFile>, stage: Stage) -> String {
-    plain::write(&table_for_stage(files, stage))
+    for_stage_cached(files, stage, &NoCache)
+}
+
+/// Like [`for_stage`], but plays only the slider stops that the cache doesn't have.
+pub fn for_stage_cached<'a>(
+    files: impl IntoIterator<Item = &'a SceneFile>,
+    stage: Stage,
+    cache: &dyn Cache,
+) -> String {
+    plain::write(&table_for_stage(files, stage, cache))
 }
 
 /// The scenes on the cluster, and the ids that [`moved_ids`] reads.
 pub fn for_lab(book: &Book) -> String {
-    let mut table = table_for_stage(book.scenes.iter().map(|one| &**one), Stage::Cluster);
+    let mut table = table_for_stage(book.scenes.iter().map(|one| &**one), Stage::Cluster, &NoCache);
     table.push((MOVED.to_owned(), Value::Text(book.moved_ids().collect::<Vec<_>>().join(" ")).into()));
     plain::write(&table)
 }
@@ -112,10 +131,14 @@ pub fn moved_ids(text: &str) -> String {
     plain::read(text).ok().and_then(|tree| text_field(&tree, MOVED).map(str::to_owned)).unwrap_or_default()
 }
 
-fn table_for_stage<'a>(files: impl IntoIterator<Item = &'a SceneFile>, stage: Stage) -> Table {
+fn table_for_stage<'a>(
+    files: impl IntoIterator<Item = &'a SceneFile>,
+    stage: Stage,
+    cache: &dyn Cache,
+) -> Table {
     let tree = |one: &SceneFile| match one.scene.stage {
         other if other != stage => cover(&one.tree),
-        Stage::Slider => crate::slider::readings::pack(&one.scene, one.tree.clone()),
+        Stage::Slider => crate::slider::readings::pack(&one.scene, one.tree.clone(), cache),
         _ => one.tree.clone(),
     };
     table(files.into_iter().map(|one| (one, tree(one))))

@@ -8,11 +8,12 @@ use netsplit_scenario::problem::Problem;
 
 use crate::cluster::Guide;
 use crate::player::bundle;
+use crate::scene::cache::Cache;
 use crate::scene::{Cue, Scene, Stage};
 use crate::texts;
 
 /// Starts every run of a scene, and reports all problems.
-pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
+pub(crate) fn scene(scene: &Scene, tree: &Tree, cache: &dyn Cache) -> Result<(), Vec<Problem>> {
     // In a slider scene, a measure names a stop instead of a beat.
     if scene.stage != Stage::Slider {
         known_beats(scene)?;
@@ -21,7 +22,7 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     let began = match scene.stage {
         Stage::Theatre => bundle::for_scene(scene).map(|_| ()),
         Stage::Cluster => cluster(scene),
-        Stage::Slider => return crate::slider::validate::scene(scene, tree),
+        Stage::Slider => return crate::slider::validate::scene(scene, tree, cache),
         Stage::Diagram => return crate::diagram::validate::scene(scene, tree),
     };
     began.map_err(|mut problems| {

@@ -23,4 +23,4 @@ pub(crate) mod validate;
 pub use player::SliderPlayer;
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

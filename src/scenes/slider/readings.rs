@@ -3,6 +3,7 @@
 use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template;
+use netsplit_scenario::format::plain;
 use netsplit_scenario::format::tree::{Tree, Value, text_field};
 use netsplit_scenario::metrics::meters;
 use netsplit_scenario::{Problem, Session};
@@ -12,6 +13,7 @@ use super::texts;
 use crate::cluster::SECOND;
 use crate::player::bundle::SLIDER;
 use crate::scene::Scene;
+use crate::scene::cache::Cache;
 
 /// The field of a packed scene's `[slider]` table that holds them.
 pub(super) const FIELD: &str = "readings";
@@ -28,16 +30,15 @@ struct Reading {
 }
 
 impl Readings {
-    pub(super) fn measure(scene: &Scene, setup: &Setup) -> Result<Self, Vec<Problem>> {
+    pub(super) fn measure(scene: &Scene, setup: &Setup, cache: &dyn Cache) -> Result<Self, Vec<Problem>> {
         let mut readings = Vec::new();
         for (index, round) in setup.rounds.iter().enumerate() {
             let names = measure_names(scene, round);
             for stop in 0..round.stops.len() {
                 let sides = round.stops[stop].sides.iter().enumerate();
                 for (side, _) in sides.filter(|(_, side)| side.missing.is_empty()) {
-                    let mut session = play(scene, round, stop, side)?;
                     let own = names.iter().filter(|name| name.starts_with(SECOND) == (side > 0));
-                    let values = values(&mut session, round, &own.collect::<Vec<_>>());
+                    let values = measure_run(scene, round, stop, side, &own.collect::<Vec<_>>(), cache)?;
                     readings.extend(values.into_iter().map(|(name, value)| Reading {
                         round: index,
                         stop,
@@ -74,15 +75,24 @@ impl Readings {
 }
 
 /// Adds the readings to a scene's file. A scene that can't be played gets none; validating it says why.
-pub(crate) fn pack(scene: &Scene, mut tree: Tree) -> Tree {
-    let readings = Setup::read(scene).and_then(|setup| Readings::measure(scene, &setup)).unwrap_or_default();
+pub(crate) fn pack(scene: &Scene, mut tree: Tree, cache: &dyn Cache) -> Tree {
+    let readings =
+        Setup::read(scene).and_then(|setup| Readings::measure(scene, &setup, cache)).unwrap_or_default();
     let text = |Reading { round, stop, name, value }: &Reading| format!("{round} {stop} {name} {value};");
     let table = |name: &str, value: Value| Value::Table(vec![(name.to_owned(), value.into())]);
     tree.merge(table("slider", table(FIELD, Value::Text(readings.0.iter().map(text).collect()))).into());
     tree
 }
 
-fn play(scene: &Scene, round: &Round, stop: usize, side: usize) -> Result<Session, Vec<Problem>> {
+/// The cache's input has no captions or line numbers, so rewording a scene plays nothing again.
+fn measure_run(
+    scene: &Scene,
+    round: &Round,
+    stop: usize,
+    side: usize,
+    names: &[&String],
+    cache: &dyn Cache,
+) -> Result<Vec<(String, f64)>, Vec<Problem>> {
     let locate = |problem: Problem| Problem {
         line: problem.line.or_else(|| round.run(scene, stop, side).line_of(&problem.field)),
         field: format!("run.{}", problem.field).trim_end_matches('.').to_owned(),
@@ -91,8 +101,22 @@ fn play(scene: &Scene, round: &Round, stop: usize, side: usize) -> Result<Sessio
     let session =
         round.scenario(scene, stop, side).and_then(|run| Session::with_protocols(SLIDER.protocols, run));
     let mut session = session.map_err(|problems| problems.into_iter().map(locate).collect::<Vec<_>>())?;
+    let run = plain::write(&vec![("run".to_owned(), round.run(scene, stop, side))]);
+    let input = format!("stop {:?} {names:?} {run}", round.window);
+    let parse = |line: &str| {
+        let (name, value) = line.rsplit_once(' ')?;
+        Some((name.to_owned(), value.parse().ok()?))
+    };
+    if let Some(known) = cache.get(&input).and_then(|text| text.lines().map(parse).collect()) {
+        return Ok(known);
+    }
     session.advance(round.window.1, u64::MAX);
-    if session.is_full() { Err(vec![locate(Problem::at("clients", texts::TOO_LONG))]) } else { Ok(session) }
+    if session.is_full() {
+        return Err(vec![locate(Problem::at("clients", texts::TOO_LONG))]);
+    }
+    let values = values(&mut session, round, names);
+    cache.put(&input, &values.iter().map(|(name, value)| format!("{name} {value}\n")).collect::<String>());
+    Ok(values)
 }
 
 fn values(session: &mut Session, round: &Round, names: &[&String]) -> Vec<(String, f64)> {

@@ -11,11 +11,13 @@ use netsplit_scenario::{Session, link};
 use super::SliderPlayer;
 use crate::player::bundle::SLIDER;
 use crate::player::playthrough::Playthrough;
+use crate::scene::cache::NoCache;
 use crate::scene::{Scene, Stage, pack, read, validate};
 use crate::theatre::shape::Shape;
 use crate::{Performer, Press};
 
-fn scenes() -> Vec<Rc<Scene>> {
+/// Packing measures every stop, so all tests share one pack.
+pub(crate) fn scenes() -> Vec<Rc<Scene>> {
     static PACKED: LazyLock<String> = LazyLock::new(|| {
         let files = pack::read_content(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static"))
             .expect("valid scenes");
@@ -26,7 +28,7 @@ fn scenes() -> Vec<Rc<Scene>> {
     scenes.into_iter().map(Rc::new).collect()
 }
 
-fn scene(id: &str) -> Rc<Scene> {
+pub(crate) fn scene(id: &str) -> Rc<Scene> {
     scenes().into_iter().find(|scene| scene.slug == id).expect(id)
 }
 
@@ -201,7 +203,7 @@ fn a_mistake_is_reported_with_its_line_and_field() {
         .expect("the example");
     let problems = |text: &str| {
         let checked = toml_tree::read(text)
-            .and_then(|tree| validate::scene(&read::scene("a.toml", &tree, &[])?, &tree));
+            .and_then(|tree| validate::scene(&read::scene("a.toml", &tree, &[])?, &tree, &NoCache));
         checked.err().unwrap_or_default().iter().map(|problem| format!("{problem}\n")).collect::<String>()
     };
     assert_eq!(problems(good), "");

@@ -8,15 +8,16 @@ use netsplit_scenario::format::tree::Tree;
 use super::readings::Readings;
 use super::setup::{BeatSetup, Round, Setup};
 use super::texts;
+use crate::scene::cache::Cache;
 use crate::scene::{Act, Beat, Cue, Scene};
 use crate::texts::only_expected;
 
 /// Fields, each with the message for its mistake if it has one.
 type Findings = Vec<(String, Option<String>)>;
 
-pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
+pub(crate) fn scene(scene: &Scene, tree: &Tree, cache: &dyn Cache) -> Result<(), Vec<Problem>> {
     let setup = &Setup::read(scene)?;
-    let readings = &Readings::measure(scene, setup)?;
+    let readings = &Readings::measure(scene, setup, cache)?;
     let mut problems = Vec::new();
     let mut report = |source: &Tree, prefix: &str, findings: Findings| {
         for (field, message) in findings {

@@ -24,6 +24,7 @@ use netsplit_sim::time::Span;
 
 use crate::dialogue::Press;
 use crate::player::bundle::{CHAPTER_1, all_drawings, for_scene};
+use crate::scene::cache::NoCache;
 use crate::scene::pack::{self, pack_first};
 use crate::scene::read;
 use crate::scene::validate;
@@ -446,8 +447,9 @@ fn two_buyers_at_once_get_the_same_seat_although_each_shop_asks_the_other() {
 fn a_mistake_is_told_with_its_line() {
     let good = "title = \"t\"\n[run]\nprotocol = { name = \"quorum\" }\nnodes = [{ name = \"london\" }]\n[[people]]\nname = \"ada\"\nat = \"london\"\n[[beats]]\nuntil = \"ada.bought\"\n";
     let told = |text: &str| {
-        let read = toml_tree::read(text)
-            .and_then(|tree| scene("10-t.toml", &tree).and_then(|scene| validate::scene(&scene, &tree)));
+        let read = toml_tree::read(text).and_then(|tree| {
+            scene("10-t.toml", &tree).and_then(|scene| validate::scene(&scene, &tree, &NoCache))
+        });
         read.map_or_else(|problems| problems.iter().map(ToString::to_string).collect(), |_| Vec::new())
     };
     assert_eq!(told(good), Vec::<String>::new());

@@ -1,13 +1,14 @@
 //! An algorithm on one screen: its state, its messages and its rules.
 
 use netsplit_scenes::chapters::Placed;
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::algorithms::{Algorithm, Message, Role, Rule, Variable};
 use crate::content::Content;
 use crate::document::Page;
 use crate::widgets::Links;
-use crate::widgets::header::{Area, footer};
+use crate::widgets::footer::footer;
 
 /// An algorithm with more variables, messages and rules than this gets smaller type, so that it still fits on one screen.
 const MOST_IN_LARGE_TYPE: usize = 13;

@@ -6,7 +6,7 @@ use super::level::gauge;
 use crate::challenges::{Challenge, PATH, SUMMARY, TITLE};
 use crate::content::Content;
 use crate::document::Page;
-use crate::widgets::header::footer;
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, tally_of};
 
 pub(super) const STYLES: &str = "challenges.css";

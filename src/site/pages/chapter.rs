@@ -1,6 +1,7 @@
 //! A chapter's page: its short path, its algorithms, and its sections with a card for each scene.
 
 use netsplit_scenes::chapters::{Chapter, Placed, Section};
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::contents::start_link;
@@ -9,7 +10,7 @@ use crate::challenges::AFTER_CHAPTER;
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
 use crate::practice_links::{self, TEST_YOURSELF};
-use crate::widgets::header::{Area, footer};
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, chapter_cover, count, external, ids, tally};
 
 pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {

@@ -1,12 +1,13 @@
 //! The table of contents: every chapter, with its scenes by section.
 
 use netsplit_scenes::chapters::{Chapter, Placed, Section};
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::challenges;
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
-use crate::widgets::header::{Area, BOOK_TITLE, BOOK_URL, footer};
+use crate::widgets::footer::{BOOK_TITLE, BOOK_URL, footer};
 use crate::widgets::{Links, chapter_cover, external, ids, tally};
 
 pub(super) fn page(content: &Content) -> Page {

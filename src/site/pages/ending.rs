@@ -1,11 +1,12 @@
 //! The page that closes the book: the ideas that run through all chapters, the reader's progress, and where to go next.
 
 use netsplit_scenes::chapters::{Chapter, Placed, Theme};
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::content::Content;
 use crate::document::Page;
-use crate::widgets::header::{Area, footer};
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, chapter_cover, external, ids, tally};
 
 pub(super) const TITLE: &str = "What it all comes down to";

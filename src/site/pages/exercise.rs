@@ -1,6 +1,7 @@
 //! An exercise's page: its task, the place where `src/exercise-page` runs, and the texts that this program shows later.
 
 use netsplit_exercises::{Example, Exercise, address};
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::exercises::{ANCHOR, HEADING};
@@ -9,7 +10,6 @@ use crate::content::Content;
 use crate::document::Page;
 use crate::exercises::{API_PATH, PATH, plain};
 use crate::widgets::Links;
-use crate::widgets::header::Area;
 
 pub(super) const STYLES: &str = "exercise.css";
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::content::Content;
 use crate::document::Page;
 use crate::exercises::{API_PATH, PATH, SUMMARY, TITLE, progress_id};
-use crate::widgets::header::footer;
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, tally_of};
 
 pub(super) const HEADING: &str = "Write it yourself";

@@ -8,11 +8,12 @@ use netsplit_scenes::catalogue::cover::{Illustration, illustration};
 use netsplit_scenes::chapters::Placed;
 use netsplit_scenes::scene::Stage;
 use netsplit_scenes::terms::{See, Term, plain, slug};
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::content::{Content, lesson_path, term_path};
-use crate::document::Page;
-use crate::widgets::header::{Area, footer};
+use crate::document::{Page, to_text};
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, capitalised};
 
 pub(super) fn index(content: &Content) -> Page {
@@ -141,7 +142,13 @@ fn teaching_scene<'a>(content: &'a Content, term: &Term, cards: &[Placed<'a>]) -
 /// A scene's picture and its takeaway, which lead to the scene. The keyboard and screen readers get only the caption's link.
 fn figure(links: &Links<'_>, scene: &Scene) -> Html {
     let address = links.to(&links.content.book.path_of_scene(&scene.slug).unwrap_or_default());
-    let picture = if scene.stage == Stage::Diagram { diagram(scene) } else { links.cover(&scene.slug) };
+    let picture = if scene.stage == Stage::Diagram {
+        Html::from_html_unchecked(
+            links.content.picture(scene, "illustration", || to_text(diagram(scene))).into(),
+        )
+    } else {
+        links.cover(&scene.slug)
+    };
     let caption = plain(if scene.card.is_empty() { &scene.title } else { &scene.card });
     html! {
         <figure>

@@ -2,12 +2,13 @@
 
 use netsplit_scenes::course::{Lesson, Question};
 use netsplit_scenes::terms::See;
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
 use crate::widgets::Links;
-use crate::widgets::header::{Area, footer};
+use crate::widgets::footer::footer;
 
 pub(super) fn page(content: &Content, lesson: &Lesson) -> Page {
     let page =

@@ -9,7 +9,7 @@ use super::challenges::STYLES;
 use crate::challenges::{Challenge, PATH, TITLE};
 use crate::content::Content;
 use crate::document::Page;
-use crate::widgets::header::footer;
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, external};
 use crate::{cluster_picture, covers};
 

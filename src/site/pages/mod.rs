@@ -9,7 +9,6 @@ mod exercise;
 mod exercises;
 mod forward;
 mod glossary;
-mod lab;
 mod lesson;
 mod level;
 mod node_api;
@@ -21,26 +20,33 @@ mod start;
 mod takeaways;
 mod teach;
 
-use crate::content::Content;
-use crate::document::Page;
+use netsplit_site_frame::lab;
 
-pub(crate) fn all(content: &Content) -> Vec<Page> {
-    let mut pages =
-        vec![start::page(content), contents::page(content), glossary::index(content), teach::page(content)];
-    pages.extend(content.book.chapters.iter().map(|chapter| chapter::page(content, chapter)));
-    let finished = content.book.chapters.iter().filter(|chapter| chapter.takeaways_path().is_some());
-    pages.extend(finished.map(|chapter| takeaways::page(content, chapter)));
-    pages.extend(content.book.chapters.iter().filter_map(|chapter| ending::page(content, chapter)));
-    pages.extend(content.book.cards().flat_map(|one| scene::pages(content, one)));
-    pages.push(practice::page(content));
-    pages.extend(content.algorithms.iter().map(|one| algorithm::page(content, one)));
-    pages.push(challenges::page(content));
-    pages.extend(content.challenges.iter().map(|one| level::page(content, one)));
-    pages.extend([exercises::page(content), node_api::page(content)]);
-    pages.extend(content.exercises.iter().map(|one| exercise::page(content, one)));
-    pages.extend(content.terms.iter().map(|term| glossary::term(content, term)));
-    pages.extend(content.lessons.iter().map(|lesson| lesson::page(content, lesson)));
-    pages.extend([lab::lab(content), lab::validation(), offline::page(), progress::page(content)]);
-    pages.extend(forward::pages(content));
-    pages
+use crate::content::Content;
+use crate::document::{Page, RenderedPage, to_text};
+use crate::generate::Output;
+use crate::parallel::Jobs;
+
+pub(crate) fn list(content: &Content, jobs: &mut Jobs<'_, Output>) {
+    let render = |page: Page| Output::Page(page.render(to_text));
+    let single = |page: fn(&Content) -> Page| [render(page(content))];
+    let chapters = &content.book.chapters;
+    jobs.each([start::page, contents::page, glossary::index, teach::page], single);
+    jobs.each(chapters, |chapter| [render(chapter::page(content, chapter))]);
+    let finished = chapters.iter().filter(|chapter| chapter.takeaways_path().is_some());
+    jobs.each(finished, |chapter| [render(takeaways::page(content, chapter))]);
+    jobs.each(chapters, |chapter| ending::page(content, chapter).map(render));
+    jobs.each(content.book.cards(), |one| scene::pages(content, one).map(render));
+    jobs.each([content], |content| [render(practice::page(content))]);
+    jobs.each(&content.algorithms, |one| [render(algorithm::page(content, one))]);
+    jobs.each([content], |content| [render(challenges::page(content))]);
+    jobs.each(&content.challenges, |one| [render(level::page(content, one))]);
+    jobs.each([exercises::page, node_api::page], single);
+    jobs.each(&content.exercises, |one| [render(exercise::page(content, one))]);
+    jobs.each(&content.terms, |term| [render(glossary::term(content, term))]);
+    jobs.each(&content.lessons, |lesson| [render(lesson::page(content, lesson))]);
+    let lab = RenderedPage { cover: Some(content.book.start.scene.slug.clone()), ..lab::lab() };
+    jobs.each([lab, lab::validation()], |page| [Output::Page(page)]);
+    jobs.each([content], |content| [offline::page(), progress::page(content)].map(render));
+    jobs.each([content], |content| forward::pages(content).map(render));
 }

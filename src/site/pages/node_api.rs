@@ -7,7 +7,7 @@ use crate::content::Content;
 use crate::document::Page;
 use crate::exercises::{API_PATH, API_TITLE, PATH, TITLE};
 use crate::widgets::Links;
-use crate::widgets::header::footer;
+use crate::widgets::footer::footer;
 
 pub(super) fn page(content: &Content) -> Page {
     let description = "The JavaScript API of a simulated node: requests, messages, disk, timers and clocks.";

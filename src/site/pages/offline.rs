@@ -1,10 +1,10 @@
 //! The page that saves the site for offline use. `static/scripts/offline.js` shows each part in the states that its
 //! `data-when` names. The installed app starts at this address, so it must not change.
 
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::document::Page;
-use crate::widgets::header::Area;
 
 pub(super) fn page() -> Page {
     let head = html! {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
-use crate::widgets::header::footer;
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, count};
 
 pub(super) fn page(content: &Content) -> Page {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::content::Content;
 use crate::document::Page;
-use crate::widgets::header::footer;
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, tally};
 
 pub(super) fn page(content: &Content) -> Page {

@@ -13,15 +13,16 @@ use netsplit_scenes::scene::{LAB, Stage};
 use netsplit_scenes::slider::setup::Setup;
 use netsplit_scenes::terms::{plain, slug};
 use netsplit_scenes_page::{FirstDiagram, FirstPicture, FirstSlider};
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::chapter::{cards_of, on_short_path};
 use crate::algorithms::Algorithm;
 use crate::challenges::{self, AFTER_CHAPTER, Challenge};
 use crate::content::Content;
-use crate::document::Page;
+use crate::document::{Page, to_text};
 use crate::practice_links::{self, TEST_YOURSELF};
-use crate::widgets::header::{Area, footer};
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, external, ids, tally};
 
 /// Stands for the page's address in a snippet, until a script fills it in.
@@ -56,7 +57,11 @@ pub(super) fn with_player(mut page: Page, scene: &Scene) -> Page {
     page
 }
 
-pub(super) fn player(scene: &Scene) -> Html {
+pub(super) fn player(content: &Content, scene: &Scene) -> Html {
+    Html::from_html_unchecked(content.picture(scene, "first", || to_text(first_picture(scene))).into())
+}
+
+fn first_picture(scene: &Scene) -> Html {
     let Some(bundle) = (scene.stage != Stage::Cluster).then(|| bundle::for_scene(scene).ok()).flatten()
     else {
         return Html::default();
@@ -118,7 +123,7 @@ fn page(content: &Content, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> P
                     </div>
                     <p id="bad-link" role="status" hidden=true>{ "The link’s step can’t be shown, because the link is damaged or the scene has changed since it was copied." }</p>
                     if !is_deeper { { preface(&links, one) } }
-                    { player(scene) }
+                    { player(content, scene) }
                     <div id="part" class={has_two_maps.then_some("two-maps")} data-main={(scene.stage == Stage::Cluster).then(|| in_lab(scene))}
                         data-deeper={card.deeper.as_ref().filter(|_| one.deeper_page().is_none()).map(|deeper| in_lab(&deeper.scene))}></div>
                     { end_card(&links, one, scene, is_deeper) }

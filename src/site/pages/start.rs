@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::scene::{player, with_player};
 use crate::content::Content;
 use crate::document::Page;
-use crate::widgets::header::{BOOK_TITLE, book_link, footer};
+use crate::widgets::footer::{BOOK_TITLE, book_link, footer};
 use crate::widgets::{Links, chapter_cover, count};
 
 /// The examples that the page offers, if the lab has them.
@@ -39,7 +39,7 @@ pub(super) fn page(content: &Content) -> Page {
                         <b>{ "Learn distributed systems by breaking them." }</b>
                         { " Netsplit is an interactive companion to the free book " }{ book_link() }{ ". You need no theory." }
                     </h1>
-                    { player(scene) }
+                    { player(content, scene) }
                     <a class="whole" href="./">{ "Open in Netsplit" }</a>
                     <p class="hook-links">
                         <a href={links.to(&next)} data-onward="" tabindex="-1" aria-hidden="true"></a>

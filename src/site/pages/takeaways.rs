@@ -2,12 +2,13 @@
 //! `static/scripts/site/predictions.js` fills in the predictions.
 
 use netsplit_scenes::chapters::{Chapter, Placed, Section};
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::chapter::{cards_of, next_chapter};
 use crate::content::Content;
 use crate::document::Page;
-use crate::widgets::header::{Area, footer};
+use crate::widgets::footer::footer;
 use crate::widgets::{Links, chapter_cover, tally};
 
 pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {

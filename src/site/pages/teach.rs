@@ -1,13 +1,14 @@
 //! The page for teachers: lesson plans, their own lessons, assignments, grading, embedding and offline use.
 
 use netsplit_scenes::course::Lesson;
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::lesson::{chapters_of, present};
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
 use crate::widgets::Links;
-use crate::widgets::header::{Area, footer};
+use crate::widgets::footer::footer;
 
 pub(super) fn page(content: &Content) -> Page {
     let description = "Lesson plans for the projector, assignments that the simulator grades, and scenes to embed in slides. \

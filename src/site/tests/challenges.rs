@@ -2,7 +2,7 @@
 
 use yew::html;
 
-use super::{SITE, between, content, content_folder, run, site_with, with_added};
+use super::{CACHE, SITE, between, content, content_folder, run, site_with, with_added};
 use crate::document::to_text;
 
 fn escaped(text: &str) -> String {
@@ -71,8 +71,7 @@ fn a_level_whose_solution_loses_fails_the_build() {
     let swapped =
         text.replace("[solution", "[was").replace("[mistake", "[solution").replace("[was", "[mistake");
     with_added("level", &[(file.clone(), swapped)], |folder| {
-        let problem =
-            run(&["--validate".to_owned(), folder.display().to_string(), file.clone()]).unwrap_err();
+        let problem = run(&["--validate", &folder.display().to_string(), &file], &CACHE).unwrap_err();
         assert!(format!("challenges/{problem}").starts_with(&format!("{file}: line ")), "{problem}");
     });
 }

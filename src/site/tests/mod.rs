@@ -1,6 +1,8 @@
 //! Generates the site from the real content, and from copies with more chapters and scenes.
 
 mod algorithms;
+mod assets;
+mod cache;
 mod challenges;
 mod exercises;
 mod retired;
@@ -13,7 +15,8 @@ use netsplit_scenes::player::bundle::all_drawings;
 use netsplit_scenes::scene::pack::{SceneFile, unpack, validate};
 use netsplit_scenes::terms;
 
-use super::{Content, Files, files, run, sitemap};
+use super::{BuildCache, Files, files, run, sitemap};
+use crate::content::Content;
 
 const ADDRESS: &str = "https://example.org/a&b/";
 
@@ -22,10 +25,11 @@ fn content_folder() -> PathBuf {
 }
 
 static TERMS: LazyLock<String> = LazyLock::new(|| terms::pack(&content_folder().join("terms")).unwrap());
+static CACHE: LazyLock<BuildCache> = LazyLock::new(BuildCache::default);
 static SITE: LazyLock<Files> = LazyLock::new(|| site_with("unchanged", &[]).unwrap());
 
 fn content() -> Content {
-    Content::read(&content_folder(), &TERMS).unwrap()
+    Content::read(&content_folder(), &TERMS, &CACHE).unwrap()
 }
 
 fn copy(from: &Path, to: &Path) {
@@ -57,10 +61,10 @@ fn with_added<T>(name: &str, added: &[(String, String)], read: impl Fn(&Path) ->
 /// The site with these files added. Only they are validated, because the book's scenes take seconds.
 fn site_with(name: &str, added: &[(String, String)]) -> Result<Files, String> {
     with_added(name, added, |folder| {
-        let content = Content::read(folder, &TERMS)?;
+        let content = Content::read(folder, &TERMS, &CACHE)?;
         let is_added = |one: &&SceneFile| added.iter().any(|(file, _)| file.ends_with(&one.file));
         validate(content.book.scenes.iter().map(|one| &**one).filter(is_added)).unwrap();
-        files(&content, Some(ADDRESS))
+        files(folder, &TERMS, Some(ADDRESS), &CACHE)
     })
 }
 
@@ -188,7 +192,7 @@ fn a_scene_that_cannot_be_played_fails_the_build() {
     with_added("invalid", &added, |folder| {
         let [content, terms, out] =
             ["", "terms.txt", "out"].map(|name| folder.join(name).display().to_string());
-        let run = |words: &[&str]| run(&words.iter().map(ToString::to_string).collect::<Vec<_>>());
+        let run = |words: &[&str]| run(words, &CACHE);
         let problem = run(&[&content, &terms, &out]).unwrap_err();
         assert!(problem.starts_with("1-wrong.toml: line ") && problem.contains("\"nope\""), "{problem}");
         assert_eq!(run(&["--validate", &content, "static/scenes/1-wrong.toml"]), Err(problem));

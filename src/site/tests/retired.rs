@@ -3,7 +3,7 @@
 use netsplit_scenes::scene::pack::moved_ids;
 use netsplit_scenes::terms;
 
-use super::{Content, SITE, between, files, real_scene, with_added};
+use super::{CACHE, Content, SITE, between, files, real_scene, with_added};
 
 /// Each id, with its card and its page below that card.
 const MOVED: [(&str, &str, &str); 6] = [
@@ -48,11 +48,12 @@ fn an_authors_term_chapter_and_scene_can_still_name_them() {
         ("chapters/9/chapter.toml", format!("title = 't'\nsections = [{{ name = 's', cards = [{card}] }}]")),
     ];
     with_added("retired", &added.map(|(file, text)| (file.to_owned(), text)), |folder| {
-        let content = Content::read(folder, &terms::pack(&folder.join("terms")).unwrap()).unwrap();
+        let terms = terms::pack(&folder.join("terms")).unwrap();
+        let content = Content::read(folder, &terms, &CACHE).unwrap();
         let paths: Vec<_> =
             content.term_called("own").unwrap().see.iter().map(|see| content.path_of(see)).collect();
         assert_eq!(paths, MOVED.map(|(_, card, below)| format!("book/1/{card}/{below}")));
-        let site = files(&content, None).unwrap();
+        let site = files(folder, &terms, None, &CACHE).unwrap();
         assert!(site["book/1/own/index.html"].contains("book/1/utilisation/\" data-onward"));
         assert!(site["book/1/own/deeper/index.html"].contains("scenes/big-or-many.txt"));
         assert!(site["book/9/listed/deeper/index.html"].contains("scenes/promises.txt"));

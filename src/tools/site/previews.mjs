@@ -9,7 +9,7 @@ import { serve } from './serve.mjs';
 
 /** @typedef {{ file: string, title: string, description: string, cover: string | null }} Preview */
 
-/** The pages declare the same size (src/site/document.rs). */
+/** The pages declare the same size (src/site/frame/document.rs). */
 const SIZE = { width: 1200, height: 630 };
 const LAYOUT = readFileSync(new URL('preview.html', import.meta.url));
 

@@ -20,6 +20,7 @@ use netsplit_sim::time::{Span, Time};
 use super::DiagramPlayer;
 use crate::player::bundle::{DIAGRAMS, for_diagram};
 use crate::player::playthrough::Playthrough;
+use crate::scene::cache::NoCache;
 use crate::scene::{Stage, pack, read, validate};
 use crate::{Performer, Press, Scene};
 
@@ -36,7 +37,7 @@ fn example() -> &'static str {
 fn read_text(text: &str) -> Result<Rc<Scene>, String> {
     let scene = toml_tree::read(text).and_then(|tree| {
         let scene = read::scene("late-news.toml", &tree, &[])?;
-        validate::scene(&scene, &tree).map(|()| Rc::new(scene))
+        validate::scene(&scene, &tree, &NoCache).map(|()| Rc::new(scene))
     });
     scene.map_err(|problems| problems[0].to_string())
 }

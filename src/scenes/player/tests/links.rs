@@ -36,7 +36,6 @@ fn assert_links_open<P: Performer>(scene: &Rc<Scene>, bundle: &'static Bundle) {
 
 #[test]
 fn every_step_of_every_scene_has_a_link() {
-    let files = pack::read_content(&content()).expect("valid scenes");
     for scene in scenes() {
         match scene.stage {
             Stage::Theatre => assert_links_open::<Player>(&scene, &CHAPTER_1),
@@ -44,10 +43,7 @@ fn every_step_of_every_scene_has_a_link() {
             Stage::Cluster | Stage::Slider => {}
         }
     }
-    // Packing a slider scene simulates every slider position, which is slow, so only one such scene is tested.
-    let slider = files.iter().find(|file| file.scene.stage == Stage::Slider);
-    let packed = pack::unpack(&pack::for_stage(slider, Stage::Slider), &[]).expect("what was packed");
-    assert_links_open::<SliderPlayer>(&Rc::new(packed[0].clone()), &SLIDER);
+    assert_links_open::<SliderPlayer>(&crate::slider::tests::scenes()[0], &SLIDER);
 }
 
 const RACE: &str = r#"

@@ -50,15 +50,7 @@ fn start(scene: &Rc<Scene>) -> Box<dyn Performer> {
         Stage::Theatre => Box::new(Player::new(own, &CHAPTER_1)),
         Stage::Cluster => Box::new(ClusterPlayer::new(own, &CHAPTER_1)),
         Stage::Diagram => Box::new(DiagramPlayer::new(own, for_diagram(scene))),
-        Stage::Slider => {
-            // Packing measures the stops.
-            let file = pack::read_content(&content())
-                .expect("valid scenes")
-                .into_iter()
-                .find(|one| one.scene.slug == scene.slug);
-            let packed = pack::unpack(&pack::for_stage(&file, Stage::Slider), &[]).expect("what was packed");
-            Box::new(SliderPlayer::new(Rc::new(packed[0].clone()), &SLIDER))
-        }
+        Stage::Slider => Box::new(SliderPlayer::new(crate::slider::tests::scene(&scene.slug), &SLIDER)),
     }
 }
 

@@ -95,7 +95,7 @@ const COPIES: [(&str, &[&str], &str); 7] = [
 ];
 
 /// `protocols` is the folder of their source code, which the lab's code view shows.
-pub(crate) fn write(content: &Path, protocols: &Path, terms: &Path, out: &Path) -> Result<(), String> {
+pub fn write(content: &Path, protocols: &Path, out: &Path) -> Result<(), String> {
     for (from, extensions, to) in COPIES {
         copy_files(&content.join(from), extensions, &out.join(to))?;
     }
@@ -111,9 +111,7 @@ pub(crate) fn write(content: &Path, protocols: &Path, terms: &Path, out: &Path) 
     let engine = |name: &str| content.join(format!("scripts/engine/{name}.js"));
     join(["fuel", "host", "browser"].map(engine), &out.join("static/engine.js"))?;
     // The release build minifies the scripts in static/, but a script's fuel depends on this file's exact text.
-    fs::create_dir_all(out.join("engine")).map_err(|error| failed(out, &error))?;
     join([engine("guest")], &out.join("engine/guest.js"))?;
-    join([terms.to_owned()], &out.join("terms.txt"))?;
     copy_source(protocols, &out.join("source"))
 }
 
@@ -121,7 +119,6 @@ pub(crate) fn write(content: &Path, protocols: &Path, terms: &Path, out: &Path) 
 fn copy_source(from: &Path, to: &Path) -> Result<(), String> {
     for file in files(from, &["rs"])? {
         if fs::read_to_string(&file).map_err(|error| failed(&file, &error))?.contains("watched]") {
-            fs::create_dir_all(to).map_err(|error| failed(to, &error))?;
             let copy = to.join(file.file_name().unwrap_or_default());
             join([file], &copy)?;
         }
@@ -131,7 +128,6 @@ fn copy_source(from: &Path, to: &Path) -> Result<(), String> {
 }
 
 fn copy_files(from: &Path, extensions: &[&str], to: &Path) -> Result<(), String> {
-    fs::create_dir_all(to).map_err(|error| failed(to, &error))?;
     for file in files(from, extensions)? {
         let copy = to.join(file.file_name().unwrap_or_default());
         join([file], &copy)?;
@@ -144,7 +140,16 @@ fn join(parts: impl IntoIterator<Item = PathBuf>, to: &Path) -> Result<(), Strin
     for part in parts {
         joined.extend(fs::read(&part).map_err(|error| failed(&part, &error))?);
     }
-    fs::write(to, joined).map_err(|error| failed(to, &error))
+    update(to, &joined)
+}
+
+/// Writes a file and creates its folder. An unchanged file is left alone, because an open page may be loading it.
+pub fn update(file: &Path, content: &[u8]) -> Result<(), String> {
+    if fs::read(file).is_ok_and(|old| old == content) {
+        return Ok(());
+    }
+    let created = file.parent().map_or(Ok(()), fs::create_dir_all);
+    created.and_then(|()| fs::write(file, content)).map_err(|error| failed(file, &error))
 }
 
 fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, String> {
@@ -174,27 +179,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_site_has_exactly_the_source_files_that_the_code_view_can_open() {
-        let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols");
-        let out = std::env::temp_dir().join(format!("netsplit-source-{}", std::process::id()));
-        copy_source(&protocols, &out).expect("the folder is writable");
-        let mut paths = vec![protocols.clone()];
-        while let Some(path) = paths.pop() {
-            if path.is_dir() {
-                paths.extend(entries(&path).expect("the folder exists"));
-                continue;
-            }
-            let name =
-                path.strip_prefix(&protocols).expect("it is inside").to_string_lossy().replace('\\', "/");
-            let can_open = netsplit_scenario::session::code_trace::source(&name).is_some();
-            assert_eq!(out.join(&name).exists(), can_open, "{name}");
-        }
-        fs::remove_dir_all(out).expect("the folder is writable");
-    }
-
-    #[test]
     fn every_style_sheet_of_the_lab_and_the_site_is_delivered() {
-        let styles = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/styles");
+        let styles = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../static/styles");
         let listed = STYLE_SHEETS.iter().flat_map(|(_, parts)| *parts);
         let listed: Vec<PathBuf> = listed.map(|part| styles.join(format!("{part}.css"))).collect();
         for folder in ["exercise", "lab", "lab/present", "lab/views", "shards", "site"] {

@@ -1,0 +1,25 @@
+//! The footer of the pages that scroll, and its link to the book.
+
+use yew::prelude::*;
+
+pub(crate) const BOOK_URL: &str = "https://book.mixu.net/distsys/";
+pub(crate) const BOOK_TITLE: &str = "Distributed systems for fun and profit";
+
+pub(crate) fn footer(root: &str) -> Html {
+    let links = [
+        ("progress/", "Progress"),
+        ("validation/", "Validation"),
+        ("teach/#offline", "Use offline"),
+        ("teach/#embedding", "Embed"),
+    ];
+    html! {
+        <footer>
+            <p>{ "Netsplit is an independent companion to " }{ book_link() }{ " by Mikito Takada. It runs in your browser and needs no account." }</p>
+            <p>{ for links.map(|(path, name)| html! { <a href={format!("{root}{path}")}>{ name }</a> }) }</p>
+        </footer>
+    }
+}
+
+pub(crate) fn book_link() -> Html {
+    html! { <a href={BOOK_URL}><cite>{ BOOK_TITLE }</cite></a> }
+}
