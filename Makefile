@@ -37,7 +37,7 @@ RELEASE_PROBE := target/netsplit-probe-release.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-practice-page -p netsplit-exercise-page -p netsplit-lab-page
 LAB_MODULES := netsplit-lab-page netsplit-worker
 MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-leaderless netsplit-slider netsplit-practice-page netsplit-exercise-page netsplit-search $(LAB_MODULES)
-# The results of the generator's slow steps: the packed glossary, and a stamp for the validated scenes. Both sites use them.
+# The results of the generator's slow steps: the packed glossary, its cache, and a stamp for the validated scenes. Both sites use them.
 PACKED := target/packs
 TERMS := $(PACKED)/terms.txt
 VALIDATED := $(PACKED)/scenes-validated
@@ -66,14 +66,27 @@ GENERATOR_CODE += static/exercises/node.d.ts
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
-GENERATOR := $(NATIVE)/debug/netsplit-site
-BINDGEN := $(NATIVE)/debug/netsplit-bindgen-tool
+# ALL=1 runs every test with all its seeds, which needs the optimised profile. So does the benchmark.
+ALL :=
+$(if $(filter-out 1,$(ALL)),$(error ALL is '$(ALL)'; expected 1))
+export NETSPLIT_PROFILE ?= $(if $(ALL)$(filter bench,$(MAKECMDGOALS)),full,dev)
+PROFILE_FOLDER := $(NETSPLIT_PROFILE:dev=debug)
+GENERATOR := $(NATIVE)/$(PROFILE_FOLDER)/netsplit-site
+GENERATE := $(GENERATOR) --cache $(PACKED)
+# Cargo locks a target folder while it builds, so the programs that compile beside the lab have their own.
+BESIDE := $(NATIVE)/tools
+BINDGEN := $(BESIDE)/debug/netsplit-bindgen-tool
+FRAME := $(BESIDE)/debug/netsplit-site-frame
 CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features split --bin netsplit-cutter --
 
 # CI builds what Cargo.lock says or nothing; a person's new dependency updates the lock as usual.
 LOCKED := $(if $(CI),--locked)
-# The generator and the bindgen tool are built one after the other. Selecting both each time lets them share their dependencies.
-BUILD_TOOL := cargo build $(LOCKED) -p netsplit-site -p netsplit-bindgen-tool --bin
+# The generator and the tests select the same packages as a plain `cargo test`, so that they enable the same features and compile each
+# crate once. Naming one small test enables the features of the dev-dependencies too.
+WORKSPACE := $(LOCKED) --workspace --profile $(NETSPLIT_PROFILE)
+BUILD_GENERATOR := cargo build $(WORKSPACE) --test site-frame --bin netsplit-site
+# At the lowest priority, it gets only the cores that the lab's compilation leaves idle.
+BUILD_BESIDE := nice -n 19 cargo build $(LOCKED) --target-dir $(BESIDE) -p
 # wasm-bindgen repeats an import's key for each of the lab's modules, which is harmless.
 MINIFY := $(BINARYEN)/node_modules/.bin/esbuild --minify-whitespace --minify-identifiers --charset=utf8 --log-level=warning --allow-overwrite \
   --log-override:duplicate-object-key=silent
@@ -92,9 +105,11 @@ endif
 .DEFAULT_GOAL := help
 # What was half made is made anew.
 .DELETE_ON_ERROR:
-# The stages run in the order in which they are listed, and each uses all cores.
+# The stages run in the order in which they are listed, and each uses all cores. The exception is in `lab-page`.
+ifneq ($(MAKECMDGOALS),lab-parts)
 .NOTPARALLEL:
-.PHONY: fuzz help serve pages start-page lab site trunk-hook build previews package-site package-cli single assets unvalidated-assets size \
+endif
+.PHONY: fuzz help serve lab-page lab-parts lab-module lab pages start-page site trunk-hook build previews package-site package-cli single assets unvalidated-assets size \
   check test engines swarm hunts levels bench setup format lint lint-code native-build test-native test-journeys test-browser test-release clean \
   real-systems have-rust have-node have-namespaces
 
@@ -135,17 +150,17 @@ size: build $(NODE_MODULES) $(CHROMIUM) ## Say what the deployed site weighs, fi
 	@node src/tools/site/size.mjs
 
 # The percentage of their seeds that the random tests run.
-SEED_PERCENT ?= 20
+SEED_PERCENT ?= $(if $(ALL),100,20)
 export NETSPLIT_SEED_PERCENT := $(SEED_PERCENT)
 # The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
 export PROPTEST_RNG_SEED ?= 1
-export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/debug/netsplit
+export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/$(PROFILE_FOLDER)/netsplit
 export NETSPLIT_ENGINE := $(CURDIR)/$(QUICKJS)/quickjs.wasm
 
-# Every test target selects the same packages and profile, so that they enable the same features and compile each crate once.
-TESTED := $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe
-# Naming one test makes cargo enable the features of the dev-dependencies, as `cargo test` does.
-BUILD_WITH_TESTS := cargo build $(TESTED) --profile test --bin netsplit --bin netsplit-site --test documents
+# This one takes minutes even when it is optimised, so only `make levels` runs it.
+NOT_GUESSING := --skip at_most_one_guess_in_five_wins
+NATIVE_TESTS := cargo test $(WORKSPACE) --tests --no-fail-fast -- $(NOT_GUESSING)
+NATIVE_LOG := target/quick-tests.log
 # TAP's closing lines are what a CI can count. Forced exit: a test that failed before it closed its
 # browser must not keep the run waiting.
 NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1200000 --test-reporter=$(if $(CI),tap,spec)
@@ -159,7 +174,7 @@ declaring = $(shell grep -lE '^import [{]( [a-z]+,)* $(1)[ ,]' $(BROWSER_TESTS))
 ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs)
 
 # BUILD=release runs the browser tests on the deployed site, instead of the one that `make serve` shows.
-BUILD := dev
+BUILD := $(if $(ALL),release,dev)
 $(if $(filter dev release,$(BUILD)),,$(error BUILD is '$(BUILD)'; expected dev or release))
 IS_RELEASE := $(filter release,$(BUILD))
 BROWSER := native-build $(NODE_MODULES) $(CHROMIUM)
@@ -174,13 +189,12 @@ chosen = $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ON
 test-journeys test-browser test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
 
 TEST_ONLY := test-$(if $(ONLY_FILE),$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),release,browser),native)
-test: $(if $(ONLY),$(TEST_ONLY),test-native test-journeys) ## Run the native tests and the journeys in a browser (ONLY=lab: one file)
+test: $(if $(ONLY),$(TEST_ONLY),test-native test-journeys $(if $(ALL),test-release)) ## Run the quick tests (ALL=1: every test; ONLY=lab: one file)
 	$(SUMMARY)
+	@$(if $(ALL)$(ONLY),,.ci/left-out $(NATIVE_LOG) $(BROWSER_TESTS) $(RELEASE_TESTS))
 
-# The slowest unit tests, by a part of their names: the checkers against brute force and random input, and published results.
-SLOW_TESTS := weak_models::sequential:: weak_models::lattice:: recorded::foreign:: _with_brute_force _with_force literature:: the_papers_figures figures_are_measured
-check: have-rust format lint-code $(ENGINE) ## Check formatting and lints, and run the unit tests, in about a minute (ONLY=word: tests with that in their name)
-	@$(STAGE) --tests 'unit tests' cargo test $(TESTED) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(or $(ONLY),$(SLOW_TESTS:%=--skip %))
+check: have-rust format lint-code $(ENGINE) ## Check formatting and lints, and run the quick unit tests (ONLY=word: all with that in their name)
+	@$(STAGE) --tests 'unit tests' cargo test $(WORKSPACE) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(NOT_GUESSING) $(if $(ONLY),--include-ignored $(ONLY))
 	$(SUMMARY)
 
 format: have-rust ## Check the formatting (cargo fmt --all repairs it)
@@ -199,13 +213,13 @@ lint-code: $(NODE_MODULES) $(CODEMIRROR) $(REAL_CLIENTS)
 
 # One build for the command, the generator and, unless only a browser's tests are wanted, the native tests.
 native-build: have-rust $(ENGINE)
-	@$(STAGE) 'native build' $(BUILD_WITH_TESTS) $(if $(filter test test-native,$(MAKECMDGOALS)),$(if $(ONLY_FILE),,--tests))
-# Cargo has found the generator up to date, so make must not build it again with the other profile.
+	@$(STAGE) 'native build' $(BUILD_GENERATOR) --bin netsplit $(if $(filter test test-native,$(MAKECMDGOALS)),$(if $(ONLY_FILE),,--tests))
+# Cargo has found the generator up to date, so make must not ask it again.
 	@[ -z "$$(find $(GENERATOR_CODE) -prune -newer $(GENERATOR))" ] || touch $(GENERATOR)
 
-test-native: native-build ## Run the tests that need no browser
-	@$(STAGE) --tests 'native tests' cargo test $(TESTED) --tests $(ONLY)
-	@$(if $(ONLY),,$(STAGE) --tests 'doc tests' cargo test $(TESTED) --doc)
+test-native: native-build ## Run the quick tests that need no browser (ALL=1: the slow ones too)
+	@$(STAGE) --tests 'native tests' $(if $(ALL)$(ONLY),$(NATIVE_TESTS) --include-ignored $(ONLY),.ci/quick-tests $(NATIVE_LOG) $(NATIVE_TESTS))
+	@$(if $(ONLY),,$(STAGE) --tests 'doc tests' cargo test $(WORKSPACE) --doc)
 	$(SUMMARY)
 
 test-journeys: $(BROWSER) $(TESTED_SITE) ## Run the journeys in Chromium
@@ -216,7 +230,7 @@ test-browser: $(BROWSER) $(TESTED_SITE) $(call needed_by,$(if $(ONLY),$(ONLY_FIL
 	@$(ON_TESTED_SITE) $(STAGE) --tests 'browser tests' $(NODE_TEST) $(call chosen,$(BROWSER_TESTS))
 	$(SUMMARY)
 
-test-release: $(BROWSER) build $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(RELEASE_PROBE)) ## Run what `make test` leaves out, on the site as it is deployed (CI does it)
+test-release: $(BROWSER) build $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(RELEASE_PROBE)) ## Run the browser tests that aren’t journeys, on the site as it is deployed
 	@echo "$(DIST)/ now names $$SITE_URL as its address. Run make build again before you deploy it elsewhere."
 	@$(if $(ONLY),,NETSPLIT_TIER=rest $(ON_RELEASE) $(STAGE) --tests 'other browser tests' $(NODE_TEST) $(call declaring,test))
 	@$(ON_RELEASE) $(STAGE) --tests 'release tests' $(NODE_TEST) $(call chosen,$(RELEASE_TESTS))
@@ -238,7 +252,7 @@ bench: $(BROWSER) build $(RELEASE_PROBE) ## Measure the simulator, natively and 
 	@$(ON_RELEASE) $(STAGE) 'exercises' node tests/browser/bench/exercises.bench.mjs
 
 levels: have-rust ## Measure the design challenges on three seeds, and how often guessing wins (LEVEL=shop)
-	@cargo test -p netsplit-gradebook --lib level::tests -- --include-ignored --nocapture --test-threads=1
+	@cargo test --profile full -p netsplit-gradebook --lib level::tests -- --include-ignored --nocapture --test-threads=1
 
 swarm: have-rust ## Hold every protocol to its contract over many random fault plans (SEEDS=10000)
 	@$(STAGE) 'swarm' cargo run $(PROGRAM) swarm -- $(or $(SEEDS),10000)
@@ -268,16 +282,28 @@ setup: $(WASM32) $(BINDGEN) $(WASM_OPT) $(ENGINE) $(CODEMIRROR) $(NODE_MODULES) 
 clean: ## Delete what was built, but not the tools
 	rm -rf dist target
 
-# The four stages of `make serve`, in order. The pages can be read before any module exists.
+# The five stages of `make serve`, in order. The first two need no native build of the simulator.
+# Without a number after -j, make doesn't limit Cargo's jobs.
+lab-page: | have-rust have-node $(WASM32)
+	@$(MAKE) --no-print-directory -j lab-parts
+	$(call bind,netsplit-lab-page,debug,$(BINDGEN),$(SITE))
+	@$(FRAME) static src/protocols $(SITE)
+	$(call copy_engine,$(SITE))
+
+lab-parts: lab-module $(BINDGEN) $(FRAME) $(ENGINE)
+
+lab-module:
+	$(call compile,the lab,netsplit-lab-page)
+
+lab: | $(WASM32) $(BINDGEN)
+	$(call modules,the lab’s worker,$(LAB_MODULES),,debug,$(BINDGEN),$(SITE))
+
 # Validating the scenes takes long, so it waits for the last stage, unless a faulty scene may be why the pages failed.
 pages: $(TERMS)
-	@$(MAKE) --no-print-directory unvalidated-assets INTO=$(SITE) || { $(GENERATOR) --validate static; exit 1; }
+	@$(MAKE) --no-print-directory unvalidated-assets INTO=$(SITE) || { $(GENERATE) --validate static; exit 1; }
 
 start-page: | $(WASM32) $(BINDGEN)
 	$(call modules,the start page,netsplit-front,,debug,$(BINDGEN),$(SITE))
-
-lab: | $(WASM32) $(BINDGEN)
-	$(call modules,the lab,$(LAB_MODULES),,debug,$(BINDGEN),$(SITE))
 
 site: $(SITE)/netsplit-search.js
 	@$(MAKE) --no-print-directory assets INTO=$(SITE)
@@ -286,10 +312,11 @@ site: $(SITE)/netsplit-search.js
 # other features of the shared dependencies, and compile them again.
 # $(1): the stage, $(2): their names, $(3): cargo's options, $(4): its folder, $(5): the program that writes the JavaScript, $(6): the destination.
 define modules
-	@mkdir -p $(6)
-	@$(STAGE) 'compile $(1)' $(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(3) --target wasm32-unknown-unknown $(PAGES) $(2:%=--bin %)
-	@$(STAGE) 'wasm-bindgen' $(5) $(2) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(4)" $(6)
+	$(call compile,$(1),$(2),$(3))
+	$(call bind,$(2),$(4),$(5),$(6))
 endef
+compile = @$(STAGE) 'compile $(1)' $(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(3) --target wasm32-unknown-unknown $(PAGES) $(2:%=--bin %)
+bind = @mkdir -p $(4) && $(STAGE) 'wasm-bindgen' $(3) $(1) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(2)" $(4)
 
 # This module stands for all of them, because no earlier stage builds it.
 $(SITE)/netsplit-search.js: $(CODE) | $(WASM32) $(BINDGEN)
@@ -310,15 +337,15 @@ IS_TRUNK_RELEASE := $(filter release,$(TRUNK_PROFILE))
 trunk-hook: $(if $(IS_TRUNK_RELEASE),build,site) | have-node
 	@node src/tools/site/trunk.mjs $(if $(IS_TRUNK_RELEASE),$(DIST),$(SITE)) "$$TRUNK_STAGING_DIR"
 
+copy_engine = @mkdir -p $(1)/engine && cp $(QUICKJS)/quickjs.wasm $(1)/engine/ && cp $(QUICKJS)/LICENSE $(1)/engine/LICENSE.txt
+
 # Everything of a site but its modules.
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
 assets: $(VALIDATED) unvalidated-assets
 
 unvalidated-assets: $(GENERATOR) $(TERMS) $(ENGINE) $(CODEMIRROR) $(if $(INTO),$(INTO)/index.html)
 	@$(GENERATOR) --assets static src/protocols $(TERMS) $(OUT)
-	@mkdir -p $(OUT)/engine
-	@cp $(QUICKJS)/quickjs.wasm $(OUT)/engine/
-	@cp $(QUICKJS)/LICENSE $(OUT)/engine/LICENSE.txt
+	$(call copy_engine,$(OUT))
 	@NODE_PATH=$(EDITOR_TOOLS)/node_modules $(EDITOR_TOOLS)/node_modules/.bin/esbuild static/scripts/editor/editor.js --bundle --minify --target=es2020 \
 	  --global-name=netsplitEditor --log-level=warning --outfile=$(OUT)/static/editor.js
 	@(cd $(EDITOR_TOOLS)/node_modules && tail -n +1 */LICENSE @*/*/LICENSE) > $(OUT)/static/editor-LICENSES.txt
@@ -326,7 +353,7 @@ unvalidated-assets: $(GENERATOR) $(TERMS) $(ENGINE) $(CODEMIRROR) $(if $(INTO),$
 # index.html stands for all the generated pages. The covers among them have these style sheets built in.
 COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/servers.css static/styles/scene/cluster.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
 $(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(LEVELS) $(EXERCISES) $(call content,static/course static/algorithms) static/examples.toml $(RUNS) $(COVER_STYLES)
-	@$(STAGE) 'write the pages' $(GENERATOR) --no-validate static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
+	@$(STAGE) 'write the pages' $(GENERATE) --no-validate static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 
 $(PACKED):
 	@mkdir -p $@
@@ -338,8 +365,8 @@ $(TERMS): $(call content,static/terms) $(RUNS) $(PACKED)/scene-headers $(GENERAT
 # scene that is saved meanwhile counts as changed.
 $(VALIDATED): $(GENERATOR) $(SCENES) $(LEVELS) | $(PACKED)
 	@touch $@.new
-	@$(STAGE) 'validate the scenes' $(if $(filter %/netsplit-site,$?),$(GENERATOR) --validate static, \
-	  find static/chapters static/scenes static/challenges -type f -name '[!.]*.toml' -cnewer $@ -exec $(GENERATOR) --validate static {} +)
+	@$(STAGE) 'validate the scenes' $(if $(filter %/netsplit-site,$?),$(GENERATE) --validate static, \
+	  find static/chapters static/scenes static/challenges -type f -name '[!.]*.toml' -cnewer $@ -exec $(GENERATE) --validate static {} +)
 	@mv $@.new $@
 
 # The glossary uses only a scene's name and top-level fields, such as its title. This file
@@ -350,11 +377,15 @@ $(PACKED)/scene-headers: $(SCENES) | $(PACKED)
 	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 
 $(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust
-	@$(STAGE) 'compile wasm-bindgen' $(BUILD_TOOL) netsplit-bindgen-tool
+	@$(STAGE) 'compile wasm-bindgen' $(BUILD_BESIDE) netsplit-bindgen-tool
+	@touch "$@"
+
+$(FRAME): Cargo.lock index.html $(wildcard src/site/frame/*) | have-rust
+	@$(STAGE) 'compile the lab’s page' $(BUILD_BESIDE) netsplit-site-frame
 	@touch "$@"
 
 $(GENERATOR): $(GENERATOR_CODE) | have-rust
-	@$(STAGE) 'compile the generator' $(BUILD_TOOL) netsplit-site
+	@$(STAGE) 'compile the generator' $(BUILD_GENERATOR)
 	@touch "$@"
 
 # Built together with the pages, the probe reuses the crates that were compiled for them.

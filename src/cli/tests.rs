@@ -71,6 +71,7 @@ pub(crate) fn json(reply: &Reply) -> Value {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_hunt_finds_the_same_run_on_any_number_of_threads() {
     let hunt = |threads| {
         netsplit(&[

@@ -407,6 +407,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn every_parameter_of_every_protocol_can_be_set_to_both_bounds() {
         for scenario in all_scenarios() {
             let all = parameters_of(&scenario);

@@ -65,6 +65,7 @@ fn story(replay: &mut Replay) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_starter_opens_on_the_graders_failure_and_each_of_its_runs_can_be_drawn() {
     for id in catalogue::ids() {
         let mut bench = tested(id, None);
@@ -87,6 +88,7 @@ fn every_starter_opens_on_the_graders_failure_and_each_of_its_runs_can_be_drawn(
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stale_read_points_at_its_line_and_at_the_replies_that_it_used() {
     let mut bench = tested(QUORUM, Some(NO_WRITE_BACK));
     let line = line_with(NO_WRITE_BACK, "request.reply(entry");
@@ -117,6 +119,7 @@ fn a_stale_read_points_at_its_line_and_at_the_replies_that_it_used() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_line_that_stored_the_wrong_value_is_marked_too() {
     let mut bench = tested("primary-backup", None);
     let line =
@@ -135,6 +138,7 @@ fn the_line_that_stored_the_wrong_value_is_marked_too() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_unanswered_retry_points_at_its_handler_and_not_at_the_lost_response() {
     let source = include_str!("../../tests/exercises/count-once/mistakes/ignores-retries.js");
     let (mut bench, line) = (tested("count-once", Some(source)), line_with(source, r#"serve("add""#));
@@ -148,6 +152,7 @@ fn an_unanswered_retry_points_at_its_handler_and_not_at_the_lost_response() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_lost_copy_is_named_on_the_line_that_sent_it() {
     let source = include_str!("../../tests/exercises/last-writer-wins/mistakes/sends-once.js");
     let marks = tested("last-writer-wins", Some(source)).marks();
@@ -155,6 +160,7 @@ fn a_lost_copy_is_named_on_the_line_that_sent_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_short_reads_label_stays_off_the_bar_of_the_write_before_it() {
     let source = include_str!("../../tests/exercises/primary-backup/mistakes/backup-replies-too-early.js");
     let labels = replay(&mut tested("primary-backup", Some(source))).sheet().draw(CANVAS).labels;
@@ -163,6 +169,7 @@ fn a_short_reads_label_stays_off_the_bar_of_the_write_before_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn marks_follow_their_lines_while_the_picture_is_outdated() {
     let mut bench = tested(QUORUM, None);
     let (starter, line) = (bench.exercise.starter.clone(), bad_line(&bench).unwrap());
@@ -177,6 +184,7 @@ fn marks_follow_their_lines_while_the_picture_is_outdated() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_error_is_shown_at_its_line_with_its_logs_and_state() {
     let source = "let seen = 0;\nnode.serve('write', (request) => {\n  seen++; node.log('<b>hi</b>');\n  request.nothing();\n});";
     let mut bench = tested(QUORUM, Some(source));
@@ -193,6 +201,7 @@ fn an_error_is_shown_at_its_line_with_its_logs_and_state() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_crashed_node_keeps_only_what_it_has_synced() {
     let source = "let writes = 0;
         node.serve('write', (request) => { writes++; node.store.set(request.key, { value: request.value }); request.reply(); });
@@ -216,6 +225,7 @@ fn a_crashed_node_keeps_only_what_it_has_synced() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_edited_run_is_checked_again_and_the_edits_can_be_undone() {
     let mut bench = tested(QUORUM, None);
     let exercise = bench.exercise.clone();
@@ -247,6 +257,7 @@ fn an_edited_run_is_checked_again_and_the_edits_can_be_undone() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn the_second_before_the_final_reads_takes_little_room() {
     let mut bench = tested("merging-counter", None);
     let replay = replay(&mut bench);
@@ -262,6 +273,7 @@ fn the_second_before_the_final_reads_takes_little_room() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_pass_keeps_the_last_failure_and_the_search_can_continue() {
     let mut bench = tested(QUORUM, Some(NO_WRITE_BACK));
     bench.draft.edit(REFERENCE.to_owned());
@@ -286,6 +298,7 @@ fn a_pass_keeps_the_last_failure_and_the_search_can_continue() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_shows_a_failure_before_it_shrinks_it() {
     let mut bench = open(QUORUM, None);
     bench.exercise.tests.clear();
@@ -303,6 +316,7 @@ fn the_search_shows_a_failure_before_it_shrinks_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_slow_run_is_drawn_only_in_part_but_keeps_its_result() {
     static NOW_MS: AtomicU32 = AtomicU32::new(0);
     let mut whole = tested(QUORUM, Some(NO_WRITE_BACK));

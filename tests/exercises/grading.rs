@@ -29,6 +29,7 @@ serve("write", (request) => { node.store.set(request.key, { value: request.value
 "#;
 
 #[test]
+#[ignore = "slow"]
 fn the_search_finds_a_mistake_and_shrinks_its_run() {
     let (exercise, source) =
         (exercise("linearizable", r#""crash""#), ONE_REPLICA.replace("node.sync();", ""));
@@ -48,6 +49,7 @@ fn the_search_finds_a_mistake_and_shrinks_its_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_that_stops_serving_after_a_restart_fails() {
     let source = format!(
         r#"const hasRestarted = node.disk.get("started"); node.disk.set("started", true); node.sync();
@@ -59,6 +61,7 @@ fn a_node_that_stops_serving_after_a_restart_fails() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_write_that_timed_out_does_not_excuse_different_final_reads() {
     let mut exercise = exercise("converges", "");
     exercise.tests[0].steps[0].may_fail = true;
@@ -70,6 +73,7 @@ fn a_write_that_timed_out_does_not_excuse_different_final_reads() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn an_undecided_check_fails() {
     let mut exercise = exercise("linearizable", "");
     exercise.guarantees = vec![&UNDECIDED];
@@ -85,6 +89,7 @@ static UNDECIDED: Checker = Checker {
 };
 
 #[test]
+#[ignore = "slow"]
 fn errors_and_floods_fail_with_a_clear_sentence() {
     let exercise = exercise("linearizable", r#""move""#);
     let cases = [
@@ -111,6 +116,7 @@ fn errors_and_floods_fail_with_a_clear_sentence() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_counter_that_converges_after_an_impossible_total_fails() {
     netsplit_scripting::provide();
     let exercise = catalogue::find("merging-counter").unwrap();

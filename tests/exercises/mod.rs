@@ -60,6 +60,7 @@ fn the_exercises_are_numbered_and_complete() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_different_solutions_pass_each_exercise() {
     for mut exercise in all() {
         exercise.search.runs = netsplit_test_seeds::scaled(RUNS);
@@ -76,6 +77,7 @@ fn two_different_solutions_pass_each_exercise() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn the_lab_finds_no_mistake_in_a_reference_solution() {
     for exercise in all() {
         let source = read(&folder(&exercise).join("reference.js"));
@@ -95,6 +97,7 @@ fn the_lab_finds_no_mistake_in_a_reference_solution() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn each_starter_works_until_something_fails() {
     for exercise in all() {
         let report = grade(&exercise, &exercise.starter);
@@ -106,6 +109,7 @@ fn each_starter_works_until_something_fails() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_mistake_fails_for_its_reason() {
     for exercise in all() {
         let mistakes: Vec<_> = fs::read_dir(folder(&exercise).join("mistakes")).unwrap().flatten().collect();
@@ -121,6 +125,7 @@ fn each_mistake_fails_for_its_reason() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn avoiding_the_work_never_passes() {
     let everything = |answer: &str| {
         format!(

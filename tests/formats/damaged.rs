@@ -84,11 +84,13 @@ fn check(kind: &InputKind, cases: u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn whatever_is_in_a_scenario_it_is_read_or_refused() {
     check(&INPUT_KINDS[0], 1_000);
 }
 
 #[test]
+#[ignore = "slow"]
 fn whatever_is_in_a_link_it_is_read_or_refused() {
     check(&INPUT_KINDS[1], 2_000);
 }

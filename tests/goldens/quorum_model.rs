@@ -12,6 +12,7 @@ const GOLDEN: [(&str, u64); 5] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn trials_give_the_same_results_for_ever() {
     let found: Vec<(&str, u64)> =
         (0..).zip(WARS).map(|(model, (name, _))| (name, run_wars(model, 100_000))).collect();

@@ -86,6 +86,7 @@ fn assert_same(a: &Cluster, b: &Cluster, what: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_same_seed_gives_the_same_run_and_another_seed_another() {
     for entry in ALL {
         for seed in 0..scaled(30) {

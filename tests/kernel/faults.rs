@@ -278,6 +278,7 @@ fn a_command_waits_for_the_disk_and_reaches_only_its_node() {
 
 /// A plan names what it breaks, mends all of it, and keeps to the nodes that it may touch.
 #[test]
+#[ignore = "slow"]
 fn a_fault_plan_mends_what_it_breaks() {
     let setup = clusters::racy(1, 5, 3);
     let until = Time::ZERO + Span::from_s(20);

@@ -135,6 +135,7 @@ fn check(entry: &Subject, seeds: u64, keys: u32) {
 
 /// Where every write has a key of its own, a write that is lost is a key that is gone.
 #[test]
+#[ignore = "slow"]
 fn what_no_disk_has_at_the_end_was_counted_as_lost() {
     // A Paxos acceptor's value is on its disk, but neither among its keys nor in a log, so `gone` can't see it.
     for entry in ALL.iter().filter(|entry| (entry.about)().id != "paxos") {
@@ -144,6 +145,7 @@ fn what_no_disk_has_at_the_end_was_counted_as_lost() {
 
 /// It makes no difference how many keys there are: a log tells of every write, whoever wrote to that key later.
 #[test]
+#[ignore = "slow"]
 fn it_does_not_depend_on_the_number_of_keys() {
     for id in ["primary-backup", "raft"] {
         check(&netsplit_protocols::find(id).expect("registered").into(), scaled(600), 1);

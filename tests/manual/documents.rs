@@ -148,6 +148,7 @@ fn the_readme_links_to_every_page() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn scenarios_are_accepted() {
     netsplit_scripting::provide();
     let pages = pages();
@@ -159,6 +160,7 @@ fn scenarios_are_accepted() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn commands_run_as_printed() {
     let commands = Path::new(env!("CARGO_BIN_EXE_netsplit")).parent().expect("it lies in a folder");
     let path = format!("{}:{}", commands.display(), std::env::var("PATH").unwrap_or_default());

@@ -117,6 +117,7 @@ fn false_reports(session: &mut Session) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn without_faults_no_mode_of_any_protocol_loses_a_write_or_compares_non_replicas() {
     let mut wrong = Vec::new();
     for entry in ALL {

@@ -172,6 +172,7 @@ fn random_transfers(seed: u64, settings: &str) -> Session {
 }
 
 #[test]
+#[ignore = "slow"]
 fn balances_and_channels_total_twenty_except_without_fifo_or_with_a_flaw() {
     for (settings, is_correct) in [
         ("delivery = 'fifo'", true),

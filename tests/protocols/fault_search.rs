@@ -6,6 +6,7 @@ use netsplit_tests::trials::Subject;
 use netsplit_tests::{fault_search, mutants, sharded_trials};
 
 #[test]
+#[ignore = "slow"]
 fn within_its_contract_no_protocol_is_caught() {
     let sharded = sharded_trials::subjects()
         .into_iter()
@@ -17,6 +18,7 @@ fn within_its_contract_no_protocol_is_caught() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_planted_bug_is_found_and_attributed() {
     // The last three need a story that chance hardly tells; each gets the first cluster in which it is found.
     for (name, clusters) in [

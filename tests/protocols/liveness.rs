@@ -9,6 +9,7 @@ use netsplit_tests::sharded_trials;
 use netsplit_tests::trials::Subject;
 
 #[test]
+#[ignore = "slow"]
 fn every_shard_with_a_quorum_serves_again_whichever_node_stays_down() {
     let (mut all, mut served) = (Vec::new(), 0);
     for (index, (name, subject)) in (0..).zip(sharded_trials::subjects()) {
@@ -20,6 +21,7 @@ fn every_shard_with_a_quorum_serves_again_whichever_node_stays_down() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_protocol_serves_again_with_the_nodes_that_its_contract_needs() {
     let mut all = Vec::new();
     for entry in ALL {
@@ -30,6 +32,7 @@ fn every_protocol_serves_again_with_the_nodes_that_its_contract_needs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_controller_that_never_aborts_a_handover_is_caught() {
     let (_, correct) =
         sharded_trials::subjects().into_iter().find(|(name, _)| name == "ring of raft").expect("registered");

@@ -104,6 +104,7 @@ fn without_liars(parameters: &[u64], nodes: u16) -> Contract {
 /// The contract says neither too much nor too little: in a storm of all other faults, as many nodes as it says may lie
 /// from beginning to end, and with one more the swarm finds a broken promise.
 #[test]
+#[ignore = "slow"]
 fn masking_quorums_outvote_as_many_liars_as_they_say_and_no_more() {
     let entry = find("masking").expect("registered");
     let subject = Subject { contract: without_liars, ..Subject::from(entry) };

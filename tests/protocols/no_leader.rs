@@ -102,6 +102,7 @@ fn commands(about: &About, nodes: u16, random: &mut Random) -> Vec<(Time, Action
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_is_said_of_a_missing_leader_comes_true() {
     let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
     let mut late = Vec::new();

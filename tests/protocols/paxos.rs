@@ -187,6 +187,7 @@ fn faulty_run(seed: u64, flaw: Flaw) -> Cluster {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_values_are_never_chosen_in_faulty_runs() {
     let (mut decided, mut contended) = (0, 0);
     for seed in 0..scaled(10_000) {

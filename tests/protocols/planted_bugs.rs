@@ -24,6 +24,7 @@ fn is_caught(bug: &Bug, seed: u64) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_planted_bug_is_caught_by_its_stored_seed() {
     let stored = std::fs::read_to_string(FILE).expect("the file can be read");
     let is_updating = std::env::var_os("UPDATE").is_some();

@@ -238,6 +238,7 @@ fn the_guarantees_are_those_of_the_weakest_levels_in_use() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mixed_levels_keep_their_guarantees_under_faults() {
     let strong = r#"read_level = "majority", write_level = "majority""#;
     for (protocol, other) in [

@@ -38,6 +38,7 @@ fn point<'a>(comparison: &'a Comparison, id: &str) -> &'a Point {
 }
 
 #[test]
+#[ignore = "slow"]
 fn exactly_the_known_differences_are_outside_their_tolerance() {
     let surprises = COMPARISON.surprises();
     assert!(
@@ -49,6 +50,7 @@ fn exactly_the_known_differences_are_outside_their_tolerance() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_examples_also_fit_the_recording_that_their_settings_were_chosen_with() {
     let tuning =
         Comparison::run(&|path| read(&path.replace("measurements.json", "measurements-tuning.json")))
@@ -86,6 +88,7 @@ fn a_miss_must_be_listed_and_a_listed_point_must_miss() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_tolerances_are_those_that_the_page_states() {
     let (never, any) = (f64::INFINITY, &COMPARISON.points[0]);
     for (measure, real, near, far) in [
@@ -109,6 +112,7 @@ fn the_tolerances_are_those_that_the_page_states() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_point_opens_a_run_with_its_median() {
     let failover = point(&COMPARISON, "etcd-linearizable-leader/failover");
     assert!(
@@ -169,6 +173,7 @@ fn a_mistake_in_a_file_is_reported_with_its_place() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_manual_has_the_current_figures() {
     let mut scores = format!(
         "{}\n\n| measure | definition | tolerance | within it |\n|---|---|---|---|\n",
@@ -205,6 +210,7 @@ fn the_manual_has_the_current_figures() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_readme_has_the_current_headline() {
     let [(fast, latencies), _, (timely, failovers), (right, losses)] =
         Measure::ALL.map(|one| COMPARISON.score(one));

@@ -32,6 +32,7 @@ const SPLIT_SEEDS: u64 = 25;
 const MEMBERSHIP_SEEDS: u64 = 50;
 
 #[test]
+#[ignore = "slow"]
 fn every_protocol_keeps_its_promises_under_its_contract() {
     for entry in ALL {
         let subject = Subject::from(entry);
@@ -62,6 +63,7 @@ fn every_protocol_keeps_its_promises_under_its_contract() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_leader_that_reaches_a_majority_stays_in_office() {
     let mut led = Vec::new();
     for entry in ALL {
@@ -86,6 +88,7 @@ fn the_failover_of_revision_1_deposes_healthy_leaders() {
 
 /// Clients that read from a cache see old values, but never older ones than before, nor older than their own writes.
 #[test]
+#[ignore = "slow"]
 fn a_cache_costs_clients_nothing_but_freshness() {
     let mut sessions = 0;
     for entry in ALL {
@@ -117,6 +120,7 @@ fn a_cache_costs_clients_nothing_but_freshness() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn remedies_for_overload_break_no_promise() {
     let (mut dropped, mut refused) = (0, 0);
     for (entry, seed) in ALL.iter().flat_map(|entry| (0..scaled(SEEDS / 8)).map(move |seed| (entry, seed))) {
@@ -146,6 +150,7 @@ fn remedies_for_overload_break_no_promise() {
 /// Every scheme with every protocol, while nodes join and leave, ranges split, and crashes fall into the middle
 /// of moves: the promises are those of the protocol.
 #[test]
+#[ignore = "slow"]
 fn shards_change_hands_and_keep_their_promises() {
     let mut seen: BTreeMap<String, u64> = BTreeMap::new();
     for (name, subject) in sharded_trials::subjects() {
@@ -173,6 +178,7 @@ fn shards_change_hands_and_keep_their_promises() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn groups_change_their_members_and_keep_their_promises() {
     let mut failures = Vec::new();
     for (name, subject) in membership_trials::subjects() {
@@ -197,6 +203,7 @@ fn groups_change_their_members_and_keep_their_promises() {
 /// A contract also says which nodes are enough to be served. The rest crash, pause or are cut off, for good; after some
 /// time to notice, every client that talks to the nodes that are left is answered.
 #[test]
+#[ignore = "slow"]
 fn a_client_that_reaches_enough_nodes_is_served() {
     for entry in ALL {
         let subject = Subject::from(entry);

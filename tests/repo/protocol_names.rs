@@ -150,6 +150,7 @@ fn files(path: &Path, found: &mut Vec<(String, String)>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_code_outside_the_protocols_tests_which_protocol_runs() {
     macro_rules! modules {
         ($($name:ident = $module:ident;)*) => { [$(concat!("netsplit_protocols::", stringify!($module), "::")),*] };

@@ -6,6 +6,7 @@ use netsplit_sim::ids::NodeId;
 use super::*;
 
 #[test]
+#[ignore = "needs Node"]
 fn messages_changes_and_state_have_their_lines() {
     let steps = r#"{ at = "1ms", action = "write", client = "Ada" },
         { at = "50ms", action = "delay-message", from = "n2", to = "n1", kind = "copy (reply)", delay = "300ms" },
@@ -32,6 +33,7 @@ fn messages_changes_and_state_have_their_lines() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn an_effect_that_the_simulator_rejects_has_its_line() {
     let read = r#"{ at = "1ms", action = "read", client = "Ada" }"#;
     let scenario = scenario("\nnode.serve('read', (request) => request.reply(1));", SILENT, read);

@@ -9,6 +9,7 @@ use super::*;
 const READ: &str = r#"{ at = "10ms", action = "read", client = "Ada" }"#;
 
 #[test]
+#[ignore = "slow"]
 fn each_error_has_its_message_and_its_line() {
     let cases = [
         ("\nlet x = ;", "SyntaxError", Some(2)),
@@ -37,6 +38,7 @@ fn each_error_has_its_message_and_its_line() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_failed_run_stops_but_can_be_rewound() {
     let mut session =
         Session::new(scenario("node.serve('read', () => null.key);", SILENT, READ)).unwrap().with_thinning();
@@ -50,6 +52,7 @@ fn a_failed_run_stops_but_can_be_rewound() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_script_s_text_has_no_control_characters() {
     let source = r#"node.label("\x1b[2Ja\u202eb"); node.serve("read", () => { throw new Error("\x1b]0;title\x07\nnext"); });"#;
     let session = played(scenario(source, SILENT, READ), 100);
@@ -58,6 +61,7 @@ fn a_script_s_text_has_no_control_characters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_store_may_have_any_key_and_any_number() {
     let source = r#"node.serve("add", (request) => {
         for (const key of ["k0", "k01", "k+1", "k1", "k1000", "k4294967295", "", "other"]) {

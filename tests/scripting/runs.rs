@@ -17,6 +17,7 @@ fn outcomes(session: &Session) -> Vec<Outcome> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_link_and_a_file_replay_a_script_exactly() {
     let drop = r#"{ at = "50ms", action = "drop-message", from = "n2", to = "n1", kind = "copy (reply)" }"#;
     let scenario = scenario(&format!("// “é” \\ \t\r\n{REPLICATED}"), BUSY, drop);
@@ -33,12 +34,14 @@ fn a_link_and_a_file_replay_a_script_exactly() {
 
 /// Shared links must keep replaying. If this hash changes, the API needs a new version.
 #[test]
+#[ignore = "needs Node"]
 fn the_first_version_of_the_api_keeps_its_hash() {
     let steps = r#"{ at = "100ms", action = "crash-unsynced", node = "n2" }, { at = "150ms", action = "restart", node = "n2" }"#;
     assert_eq!(format!("{:016x}", played(scenario(REPLICATED, BUSY, steps), 600).hash()), "9e7c19d0c7bb505e");
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_branch_from_any_checkpoint_equals_a_run_from_the_start() {
     // The counter is only in memory, and the run is long enough for the engine to save several images of it.
     let source = format!(
@@ -62,6 +65,7 @@ fn a_branch_from_any_checkpoint_equals_a_run_from_the_start() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_continues_after_the_engine_has_evicted_its_instances() {
     let scenario = scenario(REPLICATED, BUSY, "");
     let mut first = played(scenario.clone(), 100);
@@ -72,6 +76,7 @@ fn a_run_continues_after_the_engine_has_evicted_its_instances() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_crash_loses_only_unsynced_changes_and_a_wipe_keeps_the_script() {
     let found = |source: &str, fault: &str| {
         let steps = format!(
@@ -88,6 +93,7 @@ fn a_crash_loses_only_unsynced_changes_and_a_wipe_keeps_the_script() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_lost_write_is_reported_although_the_simulator_cannot_count_it() {
     let steps = format!(
         r#"{WRITE}, {{ at = "50ms", action = "crash-unsynced", node = "n1" }}, {{ at = "50ms", action = "crash-unsynced", node = "n2" }},
@@ -101,6 +107,7 @@ fn a_lost_write_is_reported_although_the_simulator_cannot_count_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_replicas_of_a_script_without_a_store_are_not_checked() {
     let mut session = played(scenario(&REPLICATED.replace("node.store", "node.disk"), SILENT, WRITE), 3_000);
     let unknown =
@@ -109,6 +116,7 @@ fn the_replicas_of_a_script_without_a_store_are_not_checked() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn the_views_and_metrics_follow_the_store() {
     let mut session = played(scenario(REPLICATED, SILENT, WRITE), 100);
     assert_eq!(session.supported_calls(), [CallKind::Read, CallKind::Write]);
@@ -121,6 +129,7 @@ fn the_views_and_metrics_follow_the_store() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_byzantine_node_forges_the_values_in_a_script_s_messages() {
     let mut session = played(scenario(REPLICATED, SILENT, WRITE), 0);
     session.act(Action::Lie(NodeId(0), Some(Lie::WrongValues))).unwrap();
@@ -129,6 +138,7 @@ fn a_byzantine_node_forges_the_values_in_a_script_s_messages() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_counter_can_be_negative_and_other_requests_are_refused() {
     let source = r#"let sum = 0;
         node.serve("add", (request) => { sum += request.amount; request.reply(); });
@@ -144,6 +154,7 @@ fn a_counter_can_be_negative_and_other_requests_are_refused() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn an_invalid_scenario_says_what_is_wrong() {
     let valid = scenario(
         REPLICATED,

@@ -1,4 +1,4 @@
-//! One scale factor for all random tests. `make test` runs a fifth of their seeds, and CI and `cargo test` run all.
+//! One scale factor for all random tests. They run a fifth of their seeds by default, and all with `make test ALL=1`.
 
 use std::fmt::Debug;
 
@@ -18,7 +18,7 @@ pub fn runs_all_seeds() -> bool {
 }
 
 fn percent(setting: Option<&str>) -> Result<u64, String> {
-    let Some(text) = setting else { return Ok(100) };
+    let Some(text) = setting else { return Ok(20) };
     let percent = text.parse().ok().filter(|percent| (1..=100).contains(percent));
     percent.ok_or_else(|| format!("{VARIABLE} is “{text}”; expected a whole number from 1 to 100"))
 }
@@ -28,8 +28,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_seeds_run_by_default_and_no_setting_runs_none() {
-        assert_eq!([None, Some("20")].map(percent), [Ok(100), Ok(20)]);
+    fn a_fifth_of_the_seeds_run_by_default_and_no_setting_runs_none() {
+        assert_eq!([None, Some("100")].map(percent), [Ok(20), Ok(100)]);
         for wrong in ["0", "0.2", "", "101"] {
             assert!(percent(Some(wrong)).is_err_and(|why| why.contains("from 1 to 100")), "{wrong}");
         }

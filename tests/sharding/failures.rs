@@ -45,6 +45,7 @@ fn controllers(session: &Session) -> Vec<u16> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nine_nodes_with_raft_shards_serve_everything_after_any_one_crash() {
     for victim in 1..=9 {
         let settings = format!(

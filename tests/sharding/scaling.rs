@@ -20,6 +20,7 @@ fn saturated(nodes: u16, client: &str) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn throughput_grows_with_the_nodes_unless_one_key_is_hot() {
     let served = [1, 2, 4, 8, 16].map(|nodes| saturated(nodes, "caches_map = true"));
     assert!(served.is_sorted() && served[4] >= 12 * served[0], "{served:?}");

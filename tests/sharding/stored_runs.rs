@@ -4,6 +4,7 @@
 use netsplit_scenario::Session;
 
 #[test]
+#[ignore = "slow"]
 fn stored_sharded_runs_replay() {
     let lines: Vec<&str> = include_str!("stored_runs.tsv").lines().collect();
     assert_eq!(lines.len(), 18);

@@ -23,3 +23,8 @@ fn main() {
         assert_eq!(verdict.kind(), expected);
     }
 }
+
+#[test]
+fn the_examples_assertions_hold() {
+    main();
+}

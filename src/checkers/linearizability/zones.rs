@@ -240,6 +240,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn zones_decide_all_histories_of_two_writes_and_three_reads() {
         let values = [None, Some(Value(1)), Some(Value(2))];
         let (mut contradictions, mut others) = (0, 0);

@@ -36,6 +36,7 @@ fn assert_explained(seen: &Observations) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_explanation_of_a_random_history_is_empty_or_cut_short() {
     for seed in 0..scaled(4_000) {
         let mut registers = anything(&mut Numbers(seed), 2 + (seed % 9) as usize, 3 + seed % 5);

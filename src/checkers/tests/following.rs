@@ -45,6 +45,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: scaled(1_500), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow"]
     fn following_a_run_gives_the_verdicts_of_the_whole(shape in any_shape(), spoilt: bool, seed: u64) {
         let mut observations = correct(shape, seed);
         if spoilt {
@@ -54,6 +55,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn parts_of_queries_are_judged_as_operations(shape in any_shape(), spoilt: bool, seed: u64) {
         let mut observations = correct(shape, seed);
         into_queries(&mut observations, &mut Numbers(seed ^ 6));

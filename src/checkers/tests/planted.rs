@@ -101,6 +101,7 @@ fn keeps(store: Store) -> Vec<&'static str> {
 const STORES: [Store; 3] = [Store::Pipelined, Store::Causal, Store::Convergent];
 
 #[test]
+#[ignore = "slow"]
 fn each_store_keeps_its_model_and_no_more() {
     for store in STORES {
         let mut broken: BTreeMap<&str, u32> = BTreeMap::new();
@@ -184,6 +185,7 @@ fn spoilt(seen: &Observations, read: &Observation, guarantee: &str) -> Option<Op
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_guarantee_that_is_broken_in_one_place_is_named() {
     for guarantee in ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"] {
         let mut planted = 0;

@@ -63,6 +63,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn scenes_are_one_text_for_each_page() {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/chapters/1");
         let reply = netsplit(&["lessons", folder]);

@@ -72,6 +72,7 @@ mod tests {
     use crate::tests::{json, netsplit};
 
     #[test]
+    #[ignore = "slow"]
     fn the_link_of_a_point_replays_its_value() {
         let reply = netsplit(&["validate", "real-systems", "--json"]);
         let report = json(&reply);

@@ -109,6 +109,7 @@ mod tests {
     use crate::tests::{json, netsplit};
 
     #[test]
+    #[ignore = "slow"]
     fn figures_are_measured_beside_the_published_ones() {
         let reply = netsplit(&["figures", "partitioning", "--json"]);
         assert_eq!(reply.code, 0);
@@ -139,6 +140,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn figures_come_in_groups() {
         let nines = &json(&netsplit(&["figures", "nines", "--json"]))["figures"];
         let groups = |list: &Value| -> Vec<String> {

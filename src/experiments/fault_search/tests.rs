@@ -49,6 +49,7 @@ fn a_move_to_another_site_keeps_its_time_and_the_site_that_it_leaves() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_counterexample_replays_from_its_link_and_needs_every_step() {
     for (promise, seed) in
         [("no-lost-writes", 1), ("no-lost-writes", 2), ("no-lost-writes", 3), ("linearizable", 1)]

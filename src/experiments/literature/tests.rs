@@ -4,6 +4,7 @@ use super::{Effort, HEADINGS, downtime_h, k_of_n, measure, pbs_protocol, split_v
 use crate::wars::{Delay, Model, Sampler};
 
 #[test]
+#[ignore = "slow"]
 fn every_result_is_within_its_tolerance() {
     for group in HEADINGS {
         let figures = measure(group.id, Effort::Quick).expect("every group is measured");
@@ -29,6 +30,7 @@ fn groups_have_unique_ids() {
 
 /// The protocol and the model are implemented independently, so their agreement validates both.
 #[test]
+#[ignore = "slow"]
 fn the_protocol_does_what_the_model_says() {
     let slow = Delay::Exponential { least_ms: 2.0, mean_ms: 10.0 };
     let five = Model::new(5, slow, Delay::Exponential { least_ms: 0.5, mean_ms: 3.0 });

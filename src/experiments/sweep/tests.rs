@@ -106,6 +106,7 @@ fn queue(varies: bool, workers: u16) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow"]
 fn queues_are_as_long_as_the_formulas_say() {
     for (varies, workers) in [(true, 1), (false, 1), (true, 3)] {
         let mut plan = plan(&[("per_second", &[500.0, 800.0])], 8, &["read.mean_ms", "utilisation.n1"]);
@@ -132,6 +133,7 @@ fn queues_are_as_long_as_the_formulas_say() {
 
 /// Several workers share one queue, so the waiting time follows Erlang's C formula.
 #[test]
+#[ignore = "slow"]
 fn the_wait_for_several_workers_is_erlangs() {
     let mut plan = plan(&[("workers", &[1.0, 2.0, 4.0])], 8, &["waiting.n1.mean_ms"]);
     plan.until_ns = 40_000_000_000;

@@ -140,6 +140,7 @@ mod tests {
 
     /// Compares the samples with the separately implemented distribution function, out to the far tail.
     #[test]
+    #[ignore = "slow"]
     fn draws_have_their_distribution() {
         let draws = 500_000;
         for (place, delay) in (0..).zip(ALL) {

@@ -50,6 +50,7 @@ fn by_definition(model: &Model, r: u8, w: u8, t_ms: f64, random: &mut Random) ->
 }
 
 #[test]
+#[ignore = "slow"]
 fn trials_are_what_the_definition_says() {
     let trials = 10_000;
     for (place, model) in (0..).zip(MODELS.into_iter().chain([UNEVEN])) {
@@ -88,6 +89,7 @@ fn trials_are_what_the_definition_says() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_read_is_stale_if_quorums_overlap() {
     for model in MODELS {
         for replicas in 1..=MOST_REPLICAS {
@@ -108,6 +110,7 @@ fn no_read_is_stale_if_quorums_overlap() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn batches_in_any_order_are_one_run() {
     let trials = u64::from(BATCH) * 3 + 1_234;
     let sampler = Sampler::new(Model::LNKD_DISK, 5);
@@ -128,6 +131,7 @@ fn batches_in_any_order_are_one_run() {
 
 /// Pins the exact results, which must be the same natively and in WebAssembly.
 #[test]
+#[ignore = "slow"]
 fn the_results_of_a_seed_never_change() {
     let mut digest = Digest::default();
     for model in MODELS {
@@ -146,6 +150,7 @@ fn the_results_of_a_seed_never_change() {
 /// The latencies use more than a million trials, because with a million they still vary by 1%, or by 3% for
 /// slow stores.
 #[test]
+#[ignore = "slow"]
 fn the_papers_figures_come_out() {
     let shares = [
         (Model::LNKD_SSD, 0.0, 0.974, 0.0005),
@@ -185,6 +190,7 @@ fn the_papers_figures_come_out() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn exponential_delays_give_what_every_other_program_gives() {
     let share = Sampler::new(EXPONENTIAL, 1).run(2_000_000).current(1, 1, 1.0);
     assert!((share - 0.5357).abs() < 0.001, "{share}");

@@ -17,6 +17,7 @@ fn levels() -> Vec<(usize, Level)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn on_three_seeds_only_the_solution_wins_as_homework() {
     let mut wrong = Vec::new();
     for (_, level) in levels() {

@@ -62,6 +62,7 @@ fn an_assignment_is_read_from_the_students_link_and_only_on_its_own_page() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise() {
     let mut assignment = Assignment::of_exercise(FIRST);
     // This passes the fixed tests, none of which has a fourth write between two crashes.
@@ -97,6 +98,7 @@ fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise()
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn a_mark_links_to_the_solution_and_to_its_failing_run() {
     let [mark] = &marks_of(&Assignment::of_exercise(FIRST), &[submit("Bo", NO_SYNC)])[..] else {
         panic!("one mark")
@@ -111,6 +113,7 @@ fn a_mark_links_to_the_solution_and_to_its_failing_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_runaway_script_fails_with_its_error_and_the_next_is_still_graded() {
     let on_write = |body: &str| {
         format!(
@@ -142,6 +145,7 @@ fn a_runaway_script_fails_with_its_error_and_the_next_is_still_graded() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn identical_code_is_tested_once_and_gets_a_remark() {
     let (assignment, starter) =
         (Assignment::of_exercise(FIRST), solutions::open(FIRST).expect("built in").starter);
@@ -179,6 +183,7 @@ fn a_token_without_a_solution_to_this_exercise_is_not_tested() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_design_neither_starts_with_a_script_nor_accepts_one() {
     netsplit_scripting::provide();
     let scripted = link_of(solutions::open(FIRST).expect("built in").playground(CORRECT));

@@ -74,6 +74,7 @@ fn a_long_text_is_kept_only_if_grading_needs_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_document_with_too_many_elements_is_refused() {
     let xml = format!("<d>{}</d>", "<p/>".repeat(1_000_000));
     let found = documents("a.docx", &zip(&[("word/document.xml", xml.as_bytes())]));

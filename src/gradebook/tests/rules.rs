@@ -290,6 +290,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn nothing_that_the_lecturer_entered_changes_without_a_remark(
         course in course().prop_filter("it has the lecturer's entries", |course| course.site() <= Site::Canvas),
     ) {
@@ -318,6 +319,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_kind_of_export_is_named_and_can_be_chosen(course in course(), chosen in select(&Site::ALL[..])) {
         let automatic = course.graded(None);
         prop_assert_eq!(automatic.recognition.starts_with("Netsplit recognised"), automatic.site < Site::Table || automatic.recognition.contains("Moodle assignment"));

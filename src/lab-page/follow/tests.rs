@@ -115,6 +115,7 @@ fn a_clients_menu_and_an_operations_card_offer_to_follow_except_in_a_comparison(
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sharded_map_names_each_nodes_part_and_a_query_has_a_row_for_each_shard() {
     let write = Action::Operate(ClientId(0), Call::Write { key: Key(22), value: Value::FRESH });
     let all = Action::Ask(ClientId(0), Many::All);

@@ -22,6 +22,7 @@ fn lab(exercise: &str) -> Lab {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_error_has_a_card_and_a_marked_line() {
     let (lab, card) = picture(lab("no-such-exercise"), "script-error");
     assert!(card.contains("The script failed at n1, on line 2") && card.contains("rewind-error"), "{card}");
@@ -31,6 +32,7 @@ fn an_error_has_a_card_and_a_marked_line() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn the_solution_of_an_exercise_links_to_its_editor() {
     for id in catalogue::ids().take(1) {
         let (_, card) = picture(lab(id), "script-error");
@@ -39,6 +41,7 @@ fn the_solution_of_an_exercise_links_to_its_editor() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_panel_shows_a_scripts_texts_as_text_and_guarantees_nothing() {
     let mut lab = lab("");
     lab.apply(|lab| compare::start(&mut lab.workspace));

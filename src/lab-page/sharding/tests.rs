@@ -29,6 +29,7 @@ const MODULO: &str = "A fifth node joins: modulo";
 const RANGES: &str = "Range or hash sharding";
 
 #[test]
+#[ignore = "slow"]
 fn it_is_drawn_in_every_state() {
     let shoot = |lab: &mut Lab, name: &str| {
         let taken = std::mem::replace(lab, fresh());

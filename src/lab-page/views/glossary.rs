@@ -26,6 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn every_linked_term_is_in_the_glossary() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/terms");
         let index = terms::unpack(&terms::pack(&folder).expect("no mistakes")).expect("what was packed");

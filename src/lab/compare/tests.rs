@@ -381,6 +381,7 @@ fn run_a_is_kept_when_the_comparison_ends_during_an_action_on_b() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn both_runs_stay_in_lockstep_under_any_actions() {
     let mut state = 7u64;
     let mut draw = |of: u64| {

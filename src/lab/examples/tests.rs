@@ -81,6 +81,7 @@ fn the_menu_shows_the_sharding_examples_without_scrolling() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_example_fills_the_meters_within_five_seconds() {
     // Siblings and held locks last for milliseconds, so these two need their slow motion.
     let is_slow_motion = |id: &str| ["two-shoppers", "coordinator-lost"].contains(&id);

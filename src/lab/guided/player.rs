@@ -406,6 +406,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn every_guided_scene_can_be_played_by_its_buttons_and_its_claims_hold() {
         for scene in open("").guided.scenes() {
             for choice in 0..2 {

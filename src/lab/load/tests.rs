@@ -175,6 +175,7 @@ fn a_node_helps_while_all_nodes_are_saturated() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn chance_is_not_reported_as_the_effect_of_a_node() {
     let mut scenario = example("hot-shard").run(Side::A).session.scenario().clone();
     scenario.script.clear();

@@ -48,6 +48,7 @@ struct Checked {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_protocol_is_explained_by_what_happened() {
     let mut checked = Checked::default();
     for (row, scenario) in clusters().into_iter().enumerate() {

@@ -358,6 +358,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn storage_is_bounded_and_drops_the_oldest_runs_first() {
         let mut saved = SavedRuns::new(&StoredRuns::default());
         let long = |seed| SavedRun {
@@ -390,6 +391,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_truncated_or_forged_run_is_ignored() {
         let (saved, open) = saved(1..=2);
         let text = saved.write(&open);

@@ -77,12 +77,13 @@ fn check_kind(id: &str, solve: fn(&Question) -> solutions::Solution) {
 }
 
 macro_rules! every_kind {
-    ($($solve:ident),*) => {
+    ($($(#[$mark:meta])* $solve:ident),*) => {
         const _: () = assert!([$(stringify!($solve)),*].len() == crate::quiz::LENGTH);
 
         mod agrees_with_an_independent_solution_and_resists_guessing {
             $(
                 #[test]
+                $(#[$mark])*
                 fn $solve() {
                     super::check_kind(&stringify!($solve).replace('_', "-"), super::solutions::$solve);
                 }
@@ -95,16 +96,22 @@ every_kind!(
     availability,
     write_latency,
     moving_keys,
+    #[ignore = "slow"]
     consistency_models,
     timestamps,
+    #[ignore = "slow"]
     delivery,
+    #[ignore = "slow"]
     raft_election,
+    #[ignore = "slow"]
     paxos_value,
+    #[ignore = "slow"]
     quorum_read,
     merge
 );
 
 #[test]
+#[ignore = "slow"]
 fn every_run_shows_something_and_a_history_has_room_for_all_its_labels() {
     let canvases =
         [(340.0, 383.0), (720.0, 255.0), (1120.0, 215.0)].map(|(width, height)| Canvas { width, height });

@@ -47,3 +47,8 @@ fn leader_after_two_seconds(cluster: &mut Cluster) -> (NodeId, u64) {
     let leader = leader.expect("a majority is up, so it elects a leader");
     (leader.id, leader.replica.term.expect("Raft has terms"))
 }
+
+#[test]
+fn the_examples_assertions_hold() {
+    main();
+}

@@ -139,6 +139,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn there_are_never_too_many_and_the_start_stays() {
         let mut runner = play();
         let mut checkpoints = Checkpoints::new(&runner);

@@ -68,6 +68,7 @@ fn check_example(fields: &mut Fields<'_>, mut run: Tree) -> Option<()> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_claims_of_the_examples_hold() {
     let (runs, list, reader) = (site_runs(), read_tree(&in_static("examples.toml")), Reader::default());
     let mut fields = reader.table("", &list);

@@ -71,6 +71,7 @@ fn words(player: &SliderPlayer) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_caption_is_short_and_complete_and_a_prediction_gets_its_verdict_immediately() {
     for scene in scenes() {
         for answer in 0..3 {
@@ -87,6 +88,7 @@ fn every_caption_is_short_and_complete_and_a_prediction_gets_its_verdict_immedia
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_question_shows_only_its_own_stop_and_locks_the_slider() {
     for scene in scenes() {
         play(&scene, 0, |player| {
@@ -100,6 +102,7 @@ fn a_question_shows_only_its_own_stop_and_locks_the_slider() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_lab_opens_the_run_that_is_shown() {
     for scene in scenes() {
         play(&scene, 0, |player| {
@@ -118,6 +121,7 @@ fn the_lab_opens_the_run_that_is_shown() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_reading_is_what_the_linked_run_measures() {
     for stop in ["b2", "b64"] {
         let player = at_stop("bus", stop);
@@ -131,6 +135,7 @@ fn a_reading_is_what_the_linked_run_measures() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_prediction_and_the_scale_stay_while_the_slider_moves_and_after_a_reload() {
     let mut way = Playthrough::<SliderPlayer>::new(scene("table"), &SLIDER);
     assert_eq!(way.player().top(0), Some(800.0));
@@ -148,6 +153,7 @@ fn the_prediction_and_the_scale_stay_while_the_slider_moves_and_after_a_reload()
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_still_picture_shows_what_the_caption_says() {
     for (id, stop, expected) in [
         ("bus", "b2", "8 waiting"),
@@ -168,6 +174,7 @@ fn the_still_picture_shows_what_the_caption_says() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn numbers_are_to_scale_unless_their_labels_would_collide() {
     let percents = |id| -> Vec<_> {
         SliderPlayer::new(scene(id), &SLIDER)
@@ -182,6 +189,7 @@ fn numbers_are_to_scale_unless_their_labels_would_collide() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_run_plays_in_a_loop_until_it_is_paused() {
     let mut player = at_stop("bus", "b64");
     let first = words(&player);

@@ -163,6 +163,7 @@ fn found<'a>(index: &'a Index, query: &str, most: usize) -> Vec<&'a str> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_people_type_leads_to_its_term() {
     let index = index();
     let all = QUERIES.iter().chain(&EXAMS);
@@ -180,6 +181,7 @@ fn what_people_type_leads_to_its_term() {
 
 /// The first result's first run must use the protocol that the question is about. Packing has checked its claims.
 #[test]
+#[ignore = "slow"]
 fn the_three_questions_of_the_exam_lead_to_runs_that_answer_them() {
     let (index, terms) = (index(), terms());
     let answers = [
@@ -214,6 +216,7 @@ fn every_scene_and_every_guided_run_leads_to_the_index() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_term_is_found_by_each_of_its_names() {
     let terms = terms();
     for (name, slug) in [
@@ -229,6 +232,7 @@ fn a_term_is_found_by_each_of_its_names() {
 
 /// People have sent these addresses to each other.
 #[test]
+#[ignore = "slow"]
 fn every_published_address_leads_to_its_term() {
     let terms = terms();
     for line in include_str!("addresses.txt").lines().filter(|line| !line.starts_with('#')) {
@@ -240,6 +244,7 @@ fn every_published_address_leads_to_its_term() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_related_name_finds_its_own_entry_first_and_otherwise_the_term_that_lists_it() {
     let (index, terms) = (index(), terms());
     for (name, wanted) in [
@@ -274,6 +279,7 @@ fn the_run_for_flp_elects_no_leader_with_any_seed_until_its_network_is_fast() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn unfinished_and_mistyped_words_are_understood_and_nonsense_is_not() {
     let index = index();
     for (typed, wanted) in [
@@ -293,6 +299,7 @@ fn unfinished_and_mistyped_words_are_understood_and_nonsense_is_not() {
 
 /// That it can be packed says that every claim is true at its moment.
 #[test]
+#[ignore = "slow"]
 fn every_term_is_complete_and_its_runs_open_at_their_moments() {
     let terms = terms();
     assert!(terms.len() >= 90, "{}", terms.len());

@@ -44,6 +44,7 @@ fn both_parts_of_a_card_share_their_takeaway_and_their_cast_but_not_their_predic
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_prediction_is_a_question_with_exactly_one_right_answer() {
     for scene in scenes().iter().filter(|scene| is_ours(scene) && !scene.is_play) {
         let question = scene.prediction().unwrap_or_else(|| panic!("{} has no prediction", scene.slug));

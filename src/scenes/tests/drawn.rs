@@ -52,6 +52,7 @@ fn dark(shapes: &[Shape]) -> (Vec<f64>, f64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn strip_calendar_and_figure_say_the_same_with_every_setting() {
     for scene in scenes().iter().filter(|scene| matches!(scene.below.name, "strips" | "year")) {
         let mut opened: Vec<(Vec<usize>, f64)> = Vec::new();

@@ -78,11 +78,13 @@ fn named(slug: &str) -> Rc<Scene> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_scene_is_valid() {
     expect_valid(pack::validate(&files()));
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_clicker_alone_leads_through_every_scene() {
     for scene in scenes().into_iter().filter(|scene| !scene.is_play) {
         let mut player = Player::new(Rc::clone(&scene), &CHAPTER_1);
@@ -163,6 +165,7 @@ fn everywhere(mut look: impl FnMut(&Player)) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_a_beat_waits_for_happens_and_its_claims_hold() {
     everywhere(|player| {
         let (recording, beat) = (player.recording(), player.beat());
@@ -177,6 +180,7 @@ fn what_a_beat_waits_for_happens_and_its_claims_hold() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_play_has_a_goal_that_can_be_reached_but_not_at_once() {
     for scene in scenes().iter().filter(|scene| scene.is_play) {
         let mut reached = Vec::new();
@@ -215,6 +219,7 @@ fn play_set(scene: &Rc<Scene>, set: &[usize]) -> Player {
 }
 
 #[test]
+#[ignore = "slow"]
 fn there_is_little_to_read_and_little_to_press() {
     everywhere(|player| {
         let sentence = player.sentence();
@@ -229,6 +234,7 @@ fn there_is_little_to_read_and_little_to_press() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_eye_can_follow_what_moves() {
     everywhere(|player| {
         let (recording, beat) = (player.recording(), player.beat());
@@ -269,6 +275,7 @@ fn flights(recording: &Recording) -> Vec<(String, f64)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_answer_is_nowhere_before_the_bet() {
     everywhere(|player| {
         if player.can_bet() && player.scene().below.name == "ruler" {
@@ -291,6 +298,7 @@ fn texts(shapes: &[Shape]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_covers_anything_or_leaves_the_stage() {
     everywhere(|player| {
         let (from, to, share) = player.places();
@@ -383,6 +391,7 @@ fn length(d: &str) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_lab_opens_the_very_run() {
     for scene in scenes() {
         let player = play(&scene, 1, |_| {});

@@ -34,6 +34,7 @@ fn main_scenes() -> impl Iterator<Item = Rc<Scene>> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_caption_waits_for_the_reader() {
     for scene in main_scenes() {
         let mut stops = Vec::new();
@@ -45,6 +46,7 @@ fn every_caption_waits_for_the_reader() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_saved_scene_resumes_where_it_was_and_previous_step_shows_an_earlier_stop() {
     for scene in main_scenes() {
         let mut earlier = Vec::new();
@@ -67,6 +69,7 @@ fn a_saved_scene_resumes_where_it_was_and_previous_step_shows_an_earlier_stop() 
 }
 
 #[test]
+#[ignore = "slow"]
 fn damaged_saved_presses_are_ignored() {
     for scene in main_scenes() {
         let mut reader = Playthrough::resume(

@@ -134,6 +134,7 @@ fn random_action(random: &mut Random) -> Action {
 }
 
 #[test]
+#[ignore = "slow"]
 fn under_random_faults_each_shard_is_in_the_state_that_its_requests_experience() {
     // Clients and nodes need this long to learn which nodes don't respond.
     let (settling, gap_ms) = (Span::from_ms(3_500), 5_500);

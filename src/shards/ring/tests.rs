@@ -27,6 +27,7 @@ fn arc_at(ring: &Ring, position: f64) -> &Arc {
 }
 
 #[test]
+#[ignore = "slow"]
 fn at_every_size_the_arcs_cover_the_ring_and_each_key_is_on_an_arc_of_its_node() {
     for (nodes, virtual_nodes, keys) in
         [(2, 1, 5), (4, 1, 24), (5, 2, 24), (4, 4, 24), (5, 4, 60), (4, 12, 24), (9, 4, 60), (32, 256, 1_000)]

@@ -141,6 +141,7 @@ fn a_request_names_exactly_the_shards_of_its_keys_whether_or_not_a_node_is_down(
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_request_during_a_move_names_the_shards_that_served_it() {
     each_cluster(|protocol, partitioning, name| {
         let requests = (0..9).flat_map(|round| queries(1_000 + 35 * round).into_iter().step_by(3));

@@ -124,3 +124,8 @@ impl Protocol for Server {
         size_of::<Self>()
     }
 }
+
+#[test]
+fn the_examples_assertions_hold() {
+    main();
+}

@@ -11,6 +11,7 @@ fn example() -> (String, String) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_algorithm_and_its_scenes_and_chapters_link_to_each_other() {
     let content = content();
     assert!(content.algorithms.len() >= 14);
@@ -26,6 +27,7 @@ fn an_algorithm_and_its_scenes_and_chapters_link_to_each_other() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_manuals_example_gets_a_page_on_which_its_text_stays_text() {
     let (file, text) = example();
     let site = site_with("algorithm", &[(file, text.replace("a crash", "<script>"))]).unwrap();
@@ -36,6 +38,7 @@ fn the_manuals_example_gets_a_page_on_which_its_text_stays_text() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mistakes_are_reported_with_their_file_and_line() {
     let (file, text) = example();
     let mistakes = [

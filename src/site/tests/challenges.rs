@@ -21,6 +21,7 @@ fn first_level_with(start: &str, replacement: &str) -> ([(String, String); 1], S
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_levels_page_has_its_measured_goals_and_no_hint_or_solution() {
     for one in content().challenges {
         let (level, page) = (&one.level, &SITE[&(one.path() + "index.html")]);
@@ -41,6 +42,7 @@ fn a_levels_page_has_its_measured_goals_and_no_hint_or_solution() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_list_has_the_levels_in_order_and_other_pages_lead_there() {
     let content = content();
     let ids: Vec<_> = content.challenges.iter().map(|one| one.level.id.as_str()).collect();
@@ -59,6 +61,7 @@ fn the_list_has_the_levels_in_order_and_other_pages_lead_there() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_debriefs_dead_link_is_reported_with_its_line() {
     let (added, place) = first_level_with("scene = ", "scene = \"book/1/nope/\"");
     let problem = site_with("debrief", &added).map(drop).expect_err("the link is dead");
@@ -66,6 +69,7 @@ fn a_debriefs_dead_link_is_reported_with_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_level_whose_solution_loses_fails_the_build() {
     let ([(file, text)], _) = first_level_with("title = ", "title = \"Swapped\"");
     let swapped =

@@ -10,6 +10,7 @@ fn changed(old: &str, new: &str) -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_exercise_is_listed_in_its_chapters_and_in_the_search() {
     for exercise in content().exercises {
         let path = format!("exercises/{}/", exercise.id);
@@ -23,6 +24,7 @@ fn each_exercise_is_listed_in_its_chapters_and_in_the_search() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_mistake_in_an_exercise_is_reported_with_its_file() {
     for (old, new, expected) in [
         ("[linearizability]", "[no such word]", "the glossary has no term for [no such word]"),

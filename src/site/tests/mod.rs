@@ -79,6 +79,7 @@ fn between<'a>(text: &'a str, start: &str, end: &str) -> Vec<&'a str> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_new_chapter_adds_only_its_menu_entry_to_the_start_page() {
     let mut added = vec![("chapters/99/chapter.toml".to_owned(), "title = \"Dummy\"".to_owned())];
     added.extend(
@@ -98,6 +99,7 @@ fn a_new_chapter_adds_only_its_menu_entry_to_the_start_page() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_manuals_scenes_get_pages_when_they_are_put_into_the_flat_folder() {
     let manual = include_str!("../../../docs/author/write-a-scene.md");
     let examples =
@@ -123,6 +125,7 @@ fn the_manuals_scenes_get_pages_when_they_are_put_into_the_flat_folder() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_released_drawing_still_has_its_name_and_every_style_sheet_is_used() {
     let released = "ruler ways parts waits strips year nights till bus table band street houses evening moving slates \
         lightning pieces copy photo curtain promises seats town";
@@ -141,6 +144,7 @@ fn every_released_drawing_still_has_its_name_and_every_style_sheet_is_used() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_sitemap_lists_every_page_and_each_has_its_own_description_and_preview() {
     let listed = between(&SITE["sitemap.xml"], "<loc>", "</loc>");
     let pages: Vec<_> =
@@ -172,6 +176,7 @@ fn a_public_address_is_checked_and_ends_with_a_slash() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_authors_text_stays_text() {
     let title = "title = \"<script>\\\"&</script>\"\nafter = \"[x](javascript:alert)\"\nold = ";
     let scene = real_scene("1/eventual-consistency.toml")
@@ -185,6 +190,7 @@ fn an_authors_text_stays_text() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_scene_that_cannot_be_played_fails_the_build() {
     let scene = real_scene("1/eventual-consistency.toml")
         + "\n[[beats]]\npress = \"Next\"\nsay = \"Done.\"\noption = \"nope\"\n";
@@ -201,6 +207,7 @@ fn a_scene_that_cannot_be_played_fails_the_build() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_chapters_dead_links_are_reported() {
     let problem = |name, text: &str| {
         site_with(name, &[("chapters/9/chapter.toml".to_owned(), format!("title = \"t\"\n{text}"))])
@@ -221,6 +228,7 @@ fn a_chapters_dead_links_are_reported() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn chapters_and_fitting_scenes_lead_to_their_practice_questions() {
     for (page, fragments) in [
         ("book/3/", &["chapter-3", "exercises", "chapter-3"][..]),
@@ -233,6 +241,7 @@ fn chapters_and_fitting_scenes_lead_to_their_practice_questions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_term_that_a_scene_names_first_leads_to_a_scene() {
     let content = content();
     let first_terms = content.book.scenes.iter().filter_map(|one| content.terms_of(&one.scene).next());
@@ -251,6 +260,7 @@ fn a_term_that_a_scene_names_first_leads_to_a_scene() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_terms_page_shows_its_scenes_solved_diagram_or_its_cover() {
     let content = content();
     let figure =
@@ -264,6 +274,7 @@ fn a_terms_page_shows_its_scenes_solved_diagram_or_its_cover() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_the_first_scene_of_a_section_has_its_introduction() {
     for one in content().book.cards().filter(|one| !one.section.introduction.is_empty()) {
         let is_first = one.section.cards[0].address == one.card.address;

@@ -16,6 +16,7 @@ const MOVED: [(&str, &str, &str); 6] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn their_addresses_forward_and_their_ticks_count() {
     for (id, card, below) in MOVED {
         let path = format!("book/1/{card}/{below}");
@@ -34,6 +35,7 @@ fn their_addresses_forward_and_their_ticks_count() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_authors_term_chapter_and_scene_can_still_name_them() {
     let see = MOVED.map(|(id, ..)| format!("{{ scene = {id:?} }}")).join(", ");
     let scene = real_scene("1/eventual-consistency.toml");

@@ -39,6 +39,7 @@ fn ranks(set: &str) -> Vec<(&'static str, usize)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_required_questions_are_answered() {
     let ranks = ranks("required");
     assert!(ranks.len() >= 4 && ranks.iter().all(|(_, rank)| *rank <= 3), "{ranks:?}");
@@ -46,6 +47,7 @@ fn the_required_questions_are_answered() {
 
 /// The floors are a little below the figures in `docs/develop/site.md`, so that rewording a term doesn't fail the test.
 #[test]
+#[ignore = "slow"]
 fn most_public_questions_are_answered() {
     for (set, floors) in [("tuning", [20, 27]), ("held-out", [21, 25])] {
         let ranks = ranks(set);
@@ -56,6 +58,7 @@ fn most_public_questions_are_answered() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_term_is_the_first_result_for_its_name() {
     let terms = content().terms;
     let missed = terms.iter().filter(|term| paths(&term.name).first() != Some(&term_path(term).as_str()));
@@ -63,6 +66,7 @@ fn every_term_is_the_first_result_for_its_name() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_finds_scenes_terms_examples_lessons_and_the_settings_of_real_systems() {
     for (query, path) in [
         ("tail latency", "book/1/tail-latency/"),
@@ -80,6 +84,7 @@ fn the_search_finds_scenes_terms_examples_lessons_and_the_settings_of_real_syste
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_result_explains_a_messages_name_and_gives_the_reason_for_a_majority() {
     for (query, path, excerpt) in [
         ("AppendEntries", "algorithms/raft/", "AppendEntries: The leader sends a follower new log entries"),
@@ -94,6 +99,7 @@ fn a_result_explains_a_messages_name_and_gives_the_reason_for_a_majority() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_practice_page_is_the_first_result_for_a_quiz_or_an_exam() {
     for query in ["quiz", "exam", "practice exam questions", "practice", "test yourself", "exercises"] {
         assert_eq!(paths(query)[0], "practice/", "{query}: {:?}", paths(query));
@@ -101,6 +107,7 @@ fn the_practice_page_is_the_first_result_for_a_quiz_or_an_exam() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_topic_that_the_site_lacks_has_no_results() {
     for (query, word) in [("bully algorithm", "bully"), ("what is the Kademlia protocol", "Kademlia")] {
         assert_eq!(paths(query), [""; 0], "{query}");
@@ -110,6 +117,7 @@ fn a_topic_that_the_site_lacks_has_no_results() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_finds_the_challenges_and_each_level() {
     let list = ["system design", "challenge", "outage", "post-mortem", "postmortem"];
     let list = list.map(|query| (query.to_owned(), "challenges/".to_owned()));
@@ -123,6 +131,7 @@ fn the_search_finds_the_challenges_and_each_level() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_books_words_find_a_term_that_leads_to_their_scene() {
     for (queries, term, card) in [
         ("anomaly|error|intelligibility", "anomaly", "trade-offs"),

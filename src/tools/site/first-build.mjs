@@ -1,20 +1,26 @@
-// The first build of `make serve`. It has four stages, so that each page can be used as soon as its own parts are built.
+// The first build of `make serve`. It has five stages, so that each page can be used as soon as its own parts are built.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { moduleOf } from './pages.mjs';
+import { fileOf, moduleOf } from './pages.mjs';
+
+const LAB = 'lab/';
 
 /**
  * `file` is one of the stage's results, which a fresh clone doesn't have. `seconds` is the stage's time in such a clone on two
- * idle cores, as in docs/develop/build.md. The last stage builds every module that no other stage names.
+ * idle cores, as in docs/develop/build.md. `forLab` lists its files that a running lab may ask for. The last stage builds every
+ * module that no other stage names.
  */
 const STAGES = [
-  { name: 'The site’s text', address: '', target: 'pages', file: 'index.html', seconds: 130 },
-  { name: 'The start page’s scene', address: '', target: 'start-page', file: 'netsplit-front.js', seconds: 185 },
-  { name: 'The lab', address: 'lab/', target: 'lab', file: 'netsplit-lab-page.js', seconds: 80 },
-  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 45 },
+  { name: 'The lab', address: LAB, target: 'lab-page', file: 'netsplit-lab-page.js', seconds: 300 },
+  { name: 'The lab’s worker', address: LAB, target: 'lab', file: 'netsplit-worker.js', seconds: 20, forLab: ['netsplit-worker.js'] },
+  { name: 'The site’s text', address: 'book/', target: 'pages', file: 'index.html', seconds: 190, forLab: ['lessons.txt', 'terms.txt'] },
+  { name: 'The start page’s scene', address: '', target: 'start-page', file: 'netsplit-front.js', seconds: 10 },
+  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 60 },
 ];
+const PAGES_STAGE = STAGES.findIndex(({ target }) => target === 'pages');
+const stageOfPage = (/** @type {string} */ file) => (file === fileOf(LAB) ? 0 : PAGES_STAGE);
 
 /**
  * Rounded, so that it claims no more precision than an estimate has.
@@ -53,6 +59,8 @@ export class FirstBuild {
   #expected;
   /** @type {{ expected: number, took: number }[]} the stages that started from nothing, and ran without failing */
   #measured = [];
+  /** @type {(() => void)[]} called when the current stage ends */
+  #waiting = [];
 
   /** @param {string} folder the site */
   constructor(folder) {
@@ -64,9 +72,21 @@ export class FirstBuild {
     return this.#finished === STAGES.length;
   }
 
-  /** Whether the pages' HTML is current. */
-  get hasPages() {
-    return this.#finished > 0;
+  /**
+   * Whether a page's HTML is current.
+   * @param {string} file its path within the site
+   */
+  hasPage(file) {
+    return this.#finished > stageOfPage(file);
+  }
+
+  /**
+   * Resolves once a file that the lab loads on demand is built, or the build has failed. The lab then sees a slow download, not an error.
+   * @param {string} file its path within the site
+   */
+  async waitFor(file) {
+    const stage = STAGES.findIndex(({ forLab }) => forLab?.includes(file));
+    while (this.#finished <= stage && !this.#hasFailed) await new Promise((resume) => { this.#waiting.push(() => resume(null)); });
   }
 
   /**
@@ -83,6 +103,7 @@ export class FirstBuild {
       this.#stageStart = Date.now();
       console.log(this.#status(this.#finished));
       this.#hasFailed = !(await make(target));
+      this.#waiting.splice(0).forEach((resume) => resume());
       if (this.#hasFailed) {
         console.log(`\n${name} could not be built; see the errors above. Saving a file starts the build again.`);
         return false;
@@ -102,7 +123,7 @@ export class FirstBuild {
    */
   statusOf(file) {
     if (this.isDone) return '';
-    if (!this.hasPages) return this.#status(0);
+    if (!this.hasPage(file)) return this.#status(stageOfPage(file));
     const path = join(this.#folder, file);
     const module = existsSync(path) && moduleOf(readFileSync(path, 'utf8'));
     if (!module) return '';

@@ -23,7 +23,7 @@ const firstBuild = new FirstBuild(folder);
 const pages = new Set();
 const tell = (event) => pages.forEach((page) => page.write(`event: ${event}\ndata:\n\n`));
 
-function answers({ url }, response) {
+async function answers({ url }, response) {
   const file = fileOf(url.split('?')[0].slice(1));
   /** @type {(status: number, type: string, body: string) => void} */
   const send = (status, type, body) => response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8`, 'Cache-Control': 'no-cache' }).end(body);
@@ -35,13 +35,18 @@ function answers({ url }, response) {
     response.on('close', () => pages.delete(response));
   } else if (file.startsWith(STATUS)) {
     const page = file.slice(STATUS.length);
-    send(200, 'application/json', JSON.stringify({ status: canReload(page) ? firstBuild.statusOf(page) : '', hasPages: firstBuild.hasPages }));
-  } else if (canReload(file) && !firstBuild.hasPages) {
+    const status = canReload(page) ? firstBuild.statusOf(page) : '';
+    send(200, 'application/json', JSON.stringify({ status, hasPage: firstBuild.hasPage(page), labStatus: firstBuild.statusOf(fileOf('lab/')) }));
+  } else if (/^[\w-]+(\/[\w-]+)*$/.test(file) && !firstBuild.isDone) {
+    // A folder's address without its slash. The folder may not exist yet.
+    response.writeHead(302, { Location: url.replace(file, `${file}/`) }).end();
+  } else if (canReload(file) && !firstBuild.hasPage(file)) {
     send(503, 'text/html', WAITING_PAGE.replace('{status}', firstBuild.statusOf(file)));
   } else if (canReload(file) && existsSync(join(folder, file))) {
     const page = readFileSync(join(folder, file), 'utf8');
     send(200, 'text/html', firstBuild.statusOf(file) ? withScript(withoutModule(page), '/waiting.js') : withScript(page, '/live.js'));
   } else {
+    await firstBuild.waitFor(file);
     return false;
   }
   return true;
@@ -108,4 +113,8 @@ watch('.', (_, file) => ['index.html', 'Cargo.toml'].includes(file) && notice(fi
 const { url } = await serve(folder, { port: Number(port), answers });
 console.log(`\nNetsplit is served at ${url}`);
 console.log('Whatever you save is built and shown in the open page. Ctrl-C stops it.');
+// WSL 2 raises no event when a Windows editor saves to a Windows drive (https://github.com/microsoft/WSL/issues/4739).
+if (process.env.WSL_DISTRO_NAME && /^\/mnt\/[a-z]\//.test(process.env.PWD ?? '')) {
+  console.log('This checkout is on a Windows drive, where WSL may not report saved files. For live reload, clone it into your Linux home folder.');
+}
 build();

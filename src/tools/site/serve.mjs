@@ -35,12 +35,12 @@ const portsTried = 50;
  * it has answered itself. Browsers may keep a file for `maxAge` seconds; by default they ask each time, so that a rebuilt site shows
  * at the next reload.
  * @param {string} folder
- * @param {{ port?: number, prefix?: string, maxAge?: number, answers?: (request: { url?: string }, response: import('node:http').ServerResponse) => boolean }} options
+ * @param {{ port?: number, prefix?: string, maxAge?: number, answers?: (request: { url?: string }, response: import('node:http').ServerResponse) => boolean | Promise<boolean> }} options
  */
 export async function serve(folder, { port = 0, prefix = '/', maxAge = 0, answers = () => false } = {}) {
   const root = resolve(folder);
-  const server = createServer((request, response) => {
-    if (answers(request, response)) return;
+  const server = createServer(async (request, response) => {
+    if (await answers(request, response)) return;
     answer(root, prefix, maxAge, request, response).catch((error) => {
       console.error(error);
       response.destroy();

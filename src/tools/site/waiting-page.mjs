@@ -5,10 +5,15 @@ const POLL_MS = 1000;
 
 /** Its styles are set by script, because the policy of the site's pages forbids inline styles. */
 function addBanner() {
-  const banner = Object.assign(document.createElement('p'), { id: 'build-status' });
+  const banner = document.createElement('p');
   banner.style.cssText = 'position: fixed; inset: auto 0 0; z-index: 1000; max-width: none; margin: 0; padding: 10px 20px;'
     + 'background: #222; color: #fff; font: 15px/1.4 system-ui, sans-serif; text-align: center';
-  return document.body.appendChild(banner);
+  const status = Object.assign(document.createElement('span'), { id: 'build-status' });
+  const link = Object.assign(document.createElement('a'), { href: '/lab/', textContent: 'open the lab' });
+  link.style.cssText = 'color: inherit; text-decoration: underline';
+  banner.append(status, ' Meanwhile, you can read the chapters or ', link, '.');
+  document.body.append(banner);
+  return status;
 }
 
 const line = document.getElementById('build-status') ?? addBanner();
@@ -16,10 +21,15 @@ const hasText = !document.getElementById('no-pages');
 
 async function poll() {
   try {
-    const { status, hasPages } = await (await fetch(`/build-status${location.pathname}`)).json();
+    const { status, hasPage, labStatus } = await (await fetch(`/build-status${location.pathname}`)).json();
     // Reloading keeps the address, so a link to a run still opens that run.
-    if (!status || hasPages !== hasText) return location.reload();
-    line.textContent = hasText ? `${status} Meanwhile, you can read the chapters and the glossary.` : status;
+    if (!status || hasPage !== hasText) return location.reload();
+    line.textContent = status;
+    if (!hasText) {
+      // The two are the same on the lab's own page, and after a failure.
+      document.getElementById('lab-offer').hidden = labStatus === status;
+      document.getElementById('lab-status').textContent = labStatus || 'It is ready to use.';
+    }
   } catch {
     line.textContent = 'The server is not responding. Is “make serve” still running?';
   }

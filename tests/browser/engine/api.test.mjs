@@ -3,26 +3,26 @@
 import assert from 'node:assert/strict';
 
 import { effectsOf, errorOf, logsOf, message, move, reply, request, run, timer } from '../support/scripted.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const ON = 'node.on("m", () => {});';
 const timeout = (number, ms = 200) => ({ type: 'timer', timer: number, ms, timeout: true });
 const log = (text) => ({ type: 'log', text });
 
-journey('a node knows its cluster, its clocks and its shards', () => {
+test('a node knows its cluster, its clocks and its shards', () => {
   const source = `node.log(node.id, node.all, node.others, node.majority, node.shardOf('k1'), node.shardOf('k5'));
     node.on('m', () => node.log(node.now(), node.wallClock(), Date.now()));`;
   assert.deepEqual(logsOf(source, [{ ...message('m'), now: 7.5, wall: -3 }], { start: { id: 'n2' } }), ['n2 ["n1", "n2", "n3"] ["n1", "n3"] 2 0 1', '7.5 -3 -3']);
   assert.deepEqual(logsOf('node.log(node.majority)', [], { start: { all: ['n1', 'n2', 'n3', 'n4'] } }), ['3']);
 });
 
-journey('the first effect lists the handlers, even those that follow a send', () => {
+test('the first effect lists the handlers, even those that follow a send', () => {
   const [{ effects }] = run('node.send("n2", "b"); node.on("b", () => {}); node.on("a", () => {}); node.serve("cas", () => {}); node.onMove(() => {});');
   assert.deepEqual(effects, [{ type: 'handlers', serves: ['cas'], kinds: ['b', 'a'], moves: true }, { type: 'send', to: 'n2', kind: 'b' }]);
   assert.deepEqual(run('')[0].effects, [{ type: 'handlers', serves: [], kinds: [], moves: false }]);
 });
 
-journey('a request has its fields, and is answered in one of four ways, now or later', () => {
+test('a request has its fields, and is answered in one of four ways, now or later', () => {
   const source = `node.serve('read', ({ key, reply }) => reply(key === 'k1' ? 2 ** 40 : null));
     node.serve('write', async (request) => { await node.sleep(5); node.log(request.id, request.client, request.value); request.reply(); });
     node.serve('add', (request) => (request.amount < 0 ? request.refuse() : request.giveUp()));
@@ -41,7 +41,7 @@ journey('a request has its fields, and is answered in one of four ways, now or l
   assert.deepEqual(effectsOf(source, turns.map(([input]) => input)).slice(1), turns.map(([, ...effects]) => effects));
 });
 
-journey('a message goes once to each node, and only an ask gets a reply', () => {
+test('a message goes once to each node, and only an ask gets a reply', () => {
   const source = 'node.on("m", (message) => message.reply([message.from, message.body])); node.send(["n2", "n3", "n2"], "m", { a: "é", b: undefined });';
   assert.deepEqual(effectsOf(source, [message('m', 1), message('m', 1, '5.1')]), [
     ['n2', 'n3'].map((to) => ({ type: 'send', to, kind: 'm', body: '{"a":"é"}' })),
@@ -50,7 +50,7 @@ journey('a message goes once to each node, and only an ask gets a reply', () => 
   ]);
 });
 
-journey('a message to the node itself is a copy, and is handled after the code that is ready to run', () => {
+test('a message to the node itself is a copy, and is handled after the code that is ready to run', () => {
   const source = `const body = { n: 1 };
     node.ask(node.id, 'm', body).then((reply) => node.log(reply));
     body.n = 2;
@@ -59,14 +59,14 @@ journey('a message to the node itself is a copy, and is handled after the code t
   assert.deepEqual(effectsOf(source), [[timeout(1), log('job'), log('handler'), { type: 'cancel', timer: 1 }, log('{from: "n1", body: {n: 1}}')]]);
 });
 
-journey('ask gives null after its timeout, and ignores replies that are late or from before a restart', () => {
+test('ask gives null after its timeout, and ignores replies that are late or from before a restart', () => {
   const source = `${ON} node.ask('n2', 'm', 1, { timeout: 30 }).then(node.log);`;
   assert.deepEqual(effectsOf(source, [reply('n2', '76.1'), timer(1), reply('n2', '77.1')]), [
     [{ type: 'send', to: 'n2', kind: 'm', body: '1', ask: '77.1' }, timeout(1, 30)], [], [log('null')], [],
   ]);
 });
 
-journey('gather counts each node once, and gives the replies in order of arrival', () => {
+test('gather counts each node once, and gives the replies in order of arrival', () => {
   const gather = (options) => `${ON} node.gather(node.others, 'm', 0, ${options}).then((all) => node.log(all?.map(({ body }) => body)));`;
   const replies = [reply('n3', '77.1', 'a'), reply('n3', '77.1', 'b'), reply('n2', '77.1', 'c')];
   assert.deepEqual(logsOf(gather('undefined'), replies), ['["a", "c"]']);
@@ -77,7 +77,7 @@ journey('gather counts each node once, and gives the replies in order of arrival
   assert.deepEqual(used, [{ type: 'used', from: 'n3', ask: '77.1' }]);
 });
 
-journey('the store and the disk begin with what survived, and hold copies', () => {
+test('the store and the disk begin with what survived, and hold copies', () => {
   const source = `node.store.get('k1').value = 8;
     node.log(node.store.get('k1'), node.disk.get('k1'), node.disk.get('z'));
     node.disk.set('__proto__', null);
@@ -96,7 +96,7 @@ journey('the store and the disk begin with what survived, and hold copies', () =
   ]]);
 });
 
-journey('timers fire once, repeat until they are cancelled, and wait at least 1 ms', () => {
+test('timers fire once, repeat until they are cancelled, and wait at least 1 ms', () => {
   const source = `let ticks = 0;
     const once = node.after(0, () => { node.log('once'); once.cancel(); });
     const repeated = node.every(10, () => { if (++ticks === 2) repeated.cancel(); });
@@ -107,7 +107,7 @@ journey('timers fire once, repeat until they are cancelled, and wait at least 1 
   ]);
 });
 
-journey('random numbers depend only on the seed, and are spread over [0, 1)', () => {
+test('random numbers depend only on the seed, and are spread over [0, 1)', () => {
   const source = 'const bins = [0, 0, 0, 0]; for (let i = 0; i < 4000; i++) bins[Math.floor(4 * Math.random())]++; node.log(bins);';
   const [first, again, zeros] = [[1, 2, 3, 2 ** 32 - 1], [1, 2, 3, 2 ** 32 - 1], [0, 0, 0, 0]].map((seed) => JSON.parse(logsOf(source, [], { start: { seed } })[0]));
   assert.deepEqual(again, first);
@@ -115,14 +115,14 @@ journey('random numbers depend only on the seed, and are spread over [0, 1)', ()
   for (const bins of [first, zeros]) assert.ok(bins.length === 4 && bins.every((count) => count > 900), String(bins));
 });
 
-journey('moves reach their handler, and labels and logs are cut to their lengths', () => {
+test('moves reach their handler, and labels and logs are cut to their lengths', () => {
   const source = `node.onMove((move) => { node.label('x'.repeat(99)); console.log('y'.repeat(999)); node.label(move.shard); node.log(move, new Set([1n])); });`;
   assert.deepEqual(effectsOf(source, [move(2, 'n3')])[1], [
     { type: 'label', text: `${'x'.repeat(59)}…` }, log(`${'y'.repeat(499)}…`), { type: 'label', text: '2' }, log('{shard: 2, to: "n3"} Set {1n}'),
   ]);
 });
 
-journey('an effect has the outermost line of the script, and an error the innermost', () => {
+test('an effect has the outermost line of the script, and an error the innermost', () => {
   const source = `function save(key) {
     node.disk.set(key, 1);
   }
@@ -138,7 +138,7 @@ journey('an effect has the outermost line of the script, and an error the innerm
   assert.deepEqual([second.effects, second.error.line], [[{ ...log('before'), line: 8 }], 2]);
 });
 
-journey('variables are shown without running the script’s code', () => {
+test('variables are shown without running the script’s code', () => {
   const source = `let count = 1; var old = 'a\\nb'; function helper() {} const arrow = () => {};
     const seen = new Map([['k', { a: [1, null] }]]);
     const trap = { get x() { for (;;); }, toString() { for (;;); }, proxy: new Proxy({}, { ownKeys() { for (;;); } }) };
@@ -153,7 +153,7 @@ journey('variables are shown without running the script’s code', () => {
   assert.equal(run(source)[0].variables, undefined);
 });
 
-journey('each misuse gets a sentence and its line', () => {
+test('each misuse gets a sentence and its line', () => {
   const serve = (kind, body) => [`node.serve("${kind}", (request) => { ${body} });`, request(kind)];
   const misuses = [
     [/^node.serve needs one of the kinds "read", .* but got "get"\.$/, 'node.serve("get", () => {})'],
@@ -207,7 +207,7 @@ journey('each misuse gets a sentence and its line', () => {
   }
 });
 
-journey('anything that is thrown or rejected fails the turn, unless the script handles it in that turn', () => {
+test('anything that is thrown or rejected fails the turn, unless the script handles it in that turn', () => {
   const failures = [
     ['throw new RangeError("far")', 'RangeError: far'],
     ['throw "text"', 'The script threw "text".'],

@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { BUSY_SCRIPT, HOST, MODULE, START, TOUR, busyInputs, call, engineFile, liveRequests, newEngine } from '../support/scripted.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 const expected = TOUR.map(call);
 
-journey('a live instance, a replay, an image and a reused instance give the same responses', async () => {
+test('a live instance, a replay, an image and a reused instance give the same responses', async () => {
   // With the larger size, the memory grows on the way.
   for (const [size, lines] of [[10, false], [60_000, false], [60_000, true]]) {
     const inputs = busyInputs(20, size);
@@ -31,7 +31,7 @@ journey('a live instance, a replay, an image and a reused instance give the same
   }
 });
 
-journey('an instance is missing once it is freed or evicted, and an image only once it is freed', async () => {
+test('an instance is missing once it is freed or evicted, and an image only once it is freed', async () => {
   const ask = await newEngine();
   const [, input] = busyInputs(1, 1);
   for (let instance = 1; instance <= 60; instance++) ask({ instance, source: BUSY_SCRIPT, input: START, save: 100 + instance });
@@ -42,7 +42,7 @@ journey('an instance is missing once it is freed or evicted, and an image only o
   assert.deepEqual(ask({ instance: 1, image: 101, input }), { missing: true });
 });
 
-journey('the engine still counts the fuel that published scripts and grades rely on', () => {
+test('the engine still counts the fuel that published scripts and grades rely on', () => {
   const digest = createHash('sha256').update(JSON.stringify(expected)).digest('hex').slice(0, 16);
   assert.equal(digest, '05246859d19aebab', 'see “Changing the engine” in docs/develop/script-engine.md');
 });
@@ -55,24 +55,24 @@ function commandLine(module, requests, options = []) {
   return stdout.trimEnd().split('\n').map((line) => JSON.parse(line));
 }
 
-journey('the command line’s process gives the same responses, even with 400 kB of stack', () => {
+test('the command line’s process gives the same responses, even with 400 kB of stack', () => {
   const long = { instance: 1, source: 'node.disk.set("b", node.disk.get("a"));', input: { ...START, disk: [['a', JSON.stringify('€'.repeat(50_000))]] } };
   assert.deepEqual(commandLine(MODULE, [...TOUR, long], ['--stack-size=400']), [{ ready: true }, ...expected, call(long)]);
 });
 
-journey('if the host’s own stack overflows first, the error is the same', () => {
+test('if the host’s own stack overflows first, the error is the same', () => {
   const request = { instance: 1, source: '\nfunction f() { f(); } f();', input: START };
   const [, overflowed, next] = commandLine(MODULE, [request, TOUR[0]], ['--stack-size=80']);
   assert.notEqual(overflowed.fuel, call(request).fuel);
   assert.deepEqual([overflowed.error, next], [call(request).error, expected[0]]);
 });
 
-journey('the command line’s process refuses another module', () => {
+test('the command line’s process refuses another module', () => {
   assert.match(commandLine(fileURLToPath(import.meta.url), [])[0].problem, /is not the module of quickjs-wasi 3\.11\.0/);
   assert.match(commandLine(`${MODULE}.missing`, [])[0].problem, /no such file/);
 });
 
-journey('a page and a worker give the same responses, after a first download has failed', async () => {
+test('a page and a worker give the same responses, after a first download has failed', async () => {
   async function tour(files, requests) {
     const failure = await globalThis.netsplitEngine.load(async () => new Response('', { status: 503 })).catch((error) => error.message);
     await globalThis.netsplitEngine.load((path) => fetch(files + path));

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 
 import { EXCESSES, START, call, effectsOf, errorOf, logsOf, message, move, request, run } from '../support/scripted.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 for (const [words, scripts] of Object.entries(EXCESSES)) {
-  journey(`a script is stopped with “${words}”, its line and its logs`, () => {
+  test(`a script is stopped with “${words}”, its line and its logs`, () => {
     for (const code of scripts) {
       const [{ error, effects, fuel }] = run(`node.log('before');\n\n${code}\n`);
       assert.ok(error?.message.includes(words), `${code.slice(0, 100)}: ${error?.message}`);
@@ -18,7 +18,7 @@ for (const [words, scripts] of Object.entries(EXCESSES)) {
   });
 }
 
-journey('an endless loop is stopped even if it leaves no room for finding its line', () => {
+test('an endless loop is stopped even if it leaves no room for finding its line', () => {
   const sources = [
     'new Function("function f() { try { f(); } catch { for (;;); } } f();")();',
     ...Array.from({ length: 12 }, (_, more) => `const all = []; try { all.push(new ArrayBuffer(8_800_000 + ${more} * 12_000)); } catch {} for (;;);`),
@@ -29,12 +29,12 @@ journey('an endless loop is stopped even if it leaves no room for finding its li
   }
 });
 
-journey('an endless loop is blamed, not the statement before it', () => {
+test('an endless loop is blamed, not the statement before it', () => {
   const source = 'node.serve("read", () => {\n  node.sync();\n  let done = false;\n  // Wait.\n  while (!done) {\n  }\n  node.sync();\n});';
   for (const lines of [false, true]) assert.equal(errorOf(source, [request('read')], { lines }).line, 5);
 });
 
-journey('a script can use what the limits allow', () => {
+test('a script can use what the limits allow', () => {
   const uses = [
     'new ArrayBuffer(8e6);',
     'let sum = 0; for (let i = 0; i < 100_000; i++) sum += i;',
@@ -46,13 +46,13 @@ journey('a script can use what the limits allow', () => {
   for (const code of uses) for (const lines of [false, true]) assert.equal(errorOf(code, [], { lines }), undefined, code);
 });
 
-journey('memory is limited over many turns, but garbage doesn’t count', () => {
+test('memory is limited over many turns, but garbage doesn’t count', () => {
   const turns = Array(200).fill(move(0, 'n2'));
   assert.match(errorOf('const all = []; node.onMove(() => all.push(new ArrayBuffer(1e5)));', turns).message, /8 MB/);
   assert.equal(errorOf('node.onMove(() => { const ring = { bytes: new ArrayBuffer(1e5) }; ring.next = ring; });', turns), undefined);
 });
 
-journey('messages and disks are limited in bytes, also across a restart', () => {
+test('messages and disks are limited in bytes, also across a restart', () => {
   const send = (body) => errorOf(`node.on('m', () => {}); node.send('n2', 'm', ${body});`)?.message;
   assert.equal(send('"x".repeat(15_998)'), undefined);
   assert.match(send('"x".repeat(15_999)'), /16001 bytes, but a message can have at most 16 kB/);
@@ -66,7 +66,7 @@ journey('messages and disks are limited in bytes, also across a restart', () => 
   assert.equal(onFullDisk('node.disk.delete("1000"); node.store.set("k1", { value: 1 });'), undefined);
 });
 
-journey('a script sees no real clock, time zone, module or host', () => {
+test('a script sees no real clock, time zone, module or host', () => {
   const names = ['performance', 'WeakRef', 'FinalizationRegistry', 'Atomics', 'SharedArrayBuffer', 'WebAssembly', 'setTimeout', 'fetch', 'require', 'process',
     'print', 'std', 'os', 'gc', 'host', 'crypto', 'Intl', 'navigator', 'self'];
   assert.deepEqual(logsOf(`node.log(${JSON.stringify(names)}.filter((name) => eval('typeof ' + name) !== 'undefined'));`), ['[]']);
@@ -76,12 +76,12 @@ journey('a script sees no real clock, time zone, module or host', () => {
   assert.doesNotMatch(logsOf('node.onMove(() => node.log(new Error().stack));', [move(0, 'n2')])[0], /\/|host\.js/);
 });
 
-journey('a script may use the names of built-ins for its own variables', () => {
+test('a script may use the names of built-ins for its own variables', () => {
   const source = 'const Map = 1, Promise = 2, Error = 3, JSON = 4; function Object() {} node.disk.set("a", {}); node.sleep(1); node.log(node.disk.get("a"));';
   assert.deepEqual(logsOf(source), ['{}']);
 });
 
-journey('a script that tampers with built-ins can’t change its lines or the form of a response', () => {
+test('a script that tampers with built-ins can’t change its lines or the form of a response', () => {
   const rest = '\nnode.on("m", (message) => { node.disk.set("a", [1]); message.reply({ a: 1 }); node.log("x"); });';
   const inputs = [message('m', 0, '5.1')];
   const harmless = [
@@ -115,7 +115,7 @@ journey('a script that tampers with built-ins can’t change its lines or the fo
   }
 });
 
-journey('a script can’t make the search for its lines costly without paying for it', () => {
+test('a script can’t make the search for its lines costly without paying for it', () => {
   const source = `function f(n) { if (n) f(n - 1); else for (let i = 0; i < 900; i++) node.sync(); }
     Object.defineProperty(f, 'name', { value: 'x'.repeat(500) });
     f(40);`;

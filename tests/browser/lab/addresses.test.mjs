@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, openTool, playUntil, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -56,7 +56,7 @@ test('a term in the lab leads to its page in the glossary', async () => {
   await closePage(page);
 });
 
-journey('an address opens an example, also when only the fragment changes, and Back returns to the run before', async () => {
+test('an address opens an example, also when only the fragment changes, and Back returns to the run before', async () => {
   const page = await open('#/example/two-shops');
   await hasTitle(page, 'shops');
   await page.waitForURL(/#\/lab\//);
@@ -120,7 +120,7 @@ test('Teach makes an assignment of the lab’s run, and grading asks for its lin
   await closePage(grader);
 });
 
-journey('the header’s link returns to the run, its playhead and its undo steps, but a new tab starts fresh', async () => {
+test('the header’s link returns to the run, its playhead and its undo steps, but a new tab starts fresh', async () => {
   const page = await open('');
   const fresh = await run(page);
   await page.locator('[data-link]').first().press('Enter');

@@ -6,7 +6,7 @@ import { accessibilityProblems, assertClean, closePage, useSite } from '../suppo
 import {
   clickMessage, control, fullMenuOf, menuOf, netsplit, openFirstExample, openLab, openSettings, openTool, play, playUntil, run,
 } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -81,7 +81,7 @@ test('another protocol keeps the faults, and one undo takes it back', async () =
   await closePage(page);
 });
 
-journey('the picker works by keyboard and gives the focus back', async () => {
+test('the picker works by keyboard and gives the focus back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
   await openTool(page, 'setup');
   await control(page, 'protocol').focus();
@@ -134,7 +134,7 @@ test('a duplicated message is listed twice', async () => {
   await closePage(page);
 });
 
-journey('a message is dropped from the list by keyboard, and undo brings it back', async () => {
+test('a message is dropped from the list by keyboard, and undo brings it back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
   await openTool(page, 'inside');
   await page.waitForSelector('[data-message]');
@@ -239,7 +239,7 @@ async function cutTheLeaderOff(page) {
   return [old, await rises.jsonValue()];
 }
 
-journey('raft loses its leader to a cut, and a new one rises', async () => {
+test('raft loses its leader to a cut, and a new one rises', async () => {
   const page = await openLab(site.browser, site.url, cluster({ protocol: 'raft', nodes: 5 }));
   await control(page, 'speed').fill('14');
   await play(page, true);

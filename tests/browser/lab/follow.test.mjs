@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, menuOf, run, settled } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -19,7 +19,7 @@ script = [{ at = "5s", action = "cut", between = ["n1", "n3"] }]`;
 
 const numbers = (page, selector) => page.locator(selector).allTextContents().then((all) => all.toSorted());
 
-journey('a request is sent while paused, followed, reloaded and closed, and a failed one shows where it stopped', async () => {
+test('a request is sent while paused, followed, reloaded and closed, and a failed one shows where it stopped', async () => {
   const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(CUT_AT_FIVE, 4800)}`, { newcomer: true });
   await waitForApp(page);
   await page.waitForSelector('[data-run-time-ns="4800000000"][data-replaying="false"]');

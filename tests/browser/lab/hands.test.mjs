@@ -6,7 +6,7 @@ import { assertClean, closePage, openPage, useSite, waitForApp } from '../suppor
 import {
   centre, control, fullMenuOf, linkOf, openLab, openPresent, openSettings, openTool, play, playUntil, run, settled, touchDrag,
 } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -173,7 +173,7 @@ test('what is being typed stays while the run plays', async () => {
   await closePage(page);
 });
 
-journey('a finger cuts links by a tap or sideways; up and down it scrolls, and changes nothing', async () => {
+test('a finger cuts links by a tap or sideways; up and down it scrolls, and changes nothing', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, PHONE);
   await openSettings(page);
   await page.evaluate(() => scrollTo(0, 0));
@@ -252,7 +252,7 @@ test('while one holds a node, another presses pause', async () => {
   await closePage(page);
 });
 
-journey('shortcuts are found by what a key writes or where it lies', async () => {
+test('shortcuts are found by what a key writes or where it lies', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO);
   await playUntil(page, 50);
   await page.evaluate(() => document.activeElement.blur());

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -19,7 +19,7 @@ const sentence = (page) => page.locator('.headline h2');
 const menu = (page) => page.locator('.headline ul');
 const focused = (page, selector) => page.locator(`${selector}:focus`).waitFor();
 
-journey('each menu changes its phrase, and the sentence stays on one line', async () => {
+test('each menu changes its phrase, and the sentence stays on one line', async () => {
   const page = await open();
   assert.equal((await sentence(page).innerText()).trim(), '3 nodes on three continents, synchronous replication, no sharding.');
   for (const [word, choice, phrase] of [
@@ -55,7 +55,7 @@ test('a menu floats over the map, and a click outside only closes it', async () 
   await closePage(page);
 });
 
-journey('the keyboard opens a menu at its chosen entry, chooses another, and closes it', async () => {
+test('the keyboard opens a menu at its chosen entry, chooses another, and closes it', async () => {
   const page = await open();
   await page.locator('#word-rule').press('Enter');
   await focused(page, '[data-choice="synchronous"]');

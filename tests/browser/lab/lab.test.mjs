@@ -97,7 +97,7 @@ journey('dragging a node with the mouse raises write latency by the added light'
   await closePage(page);
 });
 
-journey('dragging a node with a finger does the same at 360 px', async () => {
+test('dragging a node with a finger does the same at 360 px', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS, {
     viewport: { width: 360, height: 740 },
     touch: true,
@@ -114,7 +114,7 @@ journey('dragging a node with a finger does the same at 360 px', async () => {
   await closePage(page);
 });
 
-journey('moving a node with the keyboard does the same', async () => {
+test('moving a node with the keyboard does the same', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS);
   assertRoseByLight(
     await beforeAndAfter(page, async () => {
@@ -214,7 +214,7 @@ test('random scenarios: the page hashes as the command line does', async () => {
   await closePage(page);
 });
 
-journey('bad links get their sentence and the page stays usable', async () => {
+test('bad links get their sentence and the page stays usable', async () => {
   const good = linkOf(SYNCHRONOUS);
   /** @type {[string, string, RegExp][]} */
   const bad = [
@@ -238,7 +238,7 @@ journey('bad links get their sentence and the page stays usable', async () => {
   await closePage(page);
 });
 
-journey('sharing puts the link on the clipboard', async () => {
+test('sharing puts the link on the clipboard', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS);
   await play(page, false);
   await control(page, 'share').click();
@@ -294,7 +294,7 @@ test('crash and restart from the menu of a node', async () => {
   await closePage(page);
 });
 
-journey('an old link replays its bug, and is rerun with the fixes', async () => {
+test('an old link replays its bug, and is rerun with the fixes', async () => {
   const failover = (revision) => `
 revision = ${revision}
 keys = 20

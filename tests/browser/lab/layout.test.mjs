@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
 import { TABS, centre, control, drag, openFirstExample, openPresent, openTool, play, playUntil, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -18,7 +18,7 @@ async function open(options = {}) {
 
 const latency = (page) => page.locator('[data-meter="latency"] .meter-now [data-value]');
 
-journey('a first visitor meets the sentence, the map, three meters, eight tabs, and at most eighteen other controls', async () => {
+test('a first visitor meets the sentence, the map, three meters, eight tabs, and at most eighteen other controls', async () => {
   const page = await open();
   assert.equal(await page.locator('.headline .choose').count(), 4);
   assert.equal(await page.locator('[data-meter]').count(), 3);
@@ -64,7 +64,7 @@ test('every panel opens between the map and its tab, covers nothing, and scales 
   assert.ok(Math.abs(sizes[1] / sizes[0] - 1.5) < 0.01, String(sizes));
 });
 
-journey('a panel is dragged taller, keeps its height after a reload, and can replace the map', async () => {
+test('a panel is dragged taller, keeps its height after a reload, and can replace the map', async () => {
   const page = await open({ viewport: { width: 1280, height: 720 } });
   await play(page, false);
   await openTool(page, 'events');

@@ -77,7 +77,7 @@ test('a guided run that is played is kept beside those that another tab has kept
   await closePage(page);
 });
 
-journey('two tabs keep one list of runs', async () => {
+test('two tabs keep one list of runs', async () => {
   const page = await openLab(site.browser, site.url, SMALL);
   const other = await openBeside(page, site.url);
   await waitForApp(other);
@@ -202,7 +202,7 @@ for (const theme of ['light', 'dark']) {
   });
 }
 
-journey('what a person did is there after a reload, another example, and a look at the chapter, and can be undone', async () => {
+test('what a person did is there after a reload, another example, and a look at the chapter, and can be undone', async () => {
   const page = await openFirstExample(site.browser, site.url);
   await playUntil(page, 40);
   const cut = (pressed) => page.waitForSelector(`[data-link="n1-n2"][aria-pressed="${pressed}"]`);
@@ -259,7 +259,7 @@ journey('what a person did is there after a reload, another example, and a look 
   await closePage(page);
 });
 
-journey('a tab that may not store anything works as ever', async () => {
+test('a tab that may not store anything works as ever', async () => {
   const prepare = (page) => page.addInitScript(() => {
     Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };
     Storage.prototype.getItem = () => 'run 1 0 0 nonsense\n';

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, linkOf, netsplit, playUntil, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -206,7 +206,7 @@ for (const [width, height] of [[390, 844], [1280, 720], [1920, 1080]]) {
   });
 }
 
-journey('a comparison has both runs in each meter', async () => {
+test('a comparison has both runs in each meter', async () => {
   const [a, b] = ['synchronous', 'leaderless'].map((protocol) => linkOf(threeCities(protocol, ISOLATE_TOKYO), 12_000));
   const page = await open(`#/compare/${a}/${b}`);
   await page.waitForSelector('[data-metric="meters.availability"][data-window="meter"][data-value="1"]');
@@ -216,7 +216,7 @@ journey('a comparison has both runs in each meter', async () => {
   await closePage(page);
 });
 
-journey('an embed and a saved picture have the meters', async () => {
+test('an embed and a saved picture have the meters', async () => {
   const link = linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000);
   const embed = await open(`#/embed/${link}`, { viewport: { width: 640, height: 480 } });
   assert.ok(await embed.getByText('stalled', { exact: true }).isVisible());

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { TABS, centre, control, linkOf, openTool, playUntil, run, settled, verdict } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -36,7 +36,7 @@ y_km = 100
 pace = { kind = "closed", think_ms = 7 }
 `;
 
-journey('a student sees a broken promise, finds its witness, and reads the code that answered', async () => {
+test('a student sees a broken promise, finds its witness, and reads the code that answered', async () => {
   const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(WEAK, 1)}`, { viewport: { width: 1280, height: 720 } });
   await waitForApp(page);
   await settled(page);
@@ -109,7 +109,7 @@ test('by keyboard alone: cut, play, step back, bookmark, and open every view', a
   await closePage(page);
 });
 
-journey('a visitor with a phone opens a link, crashes a node by touch, and scrubs back', async () => {
+test('a visitor with a phone opens a link, crashes a node by touch, and scrubs back', async () => {
   const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(WEAK, 200)}`, {
     viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark',
   });

@@ -2,7 +2,7 @@
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { centre, control, drag, play, settled } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -31,7 +31,7 @@ async function share(page) {
 }
 
 for (const pauses of ['never', 'always']) {
-  journey(`the meters follow a drag after a reload, a cut in a shared link, and Heal after Share (render pauses: ${pauses})`, async () => {
+  test(`the meters follow a drag after a reload, a cut in a shared link, and Heal after Share (render pauses: ${pauses})`, async () => {
     const page = await openPage(site.browser, site.url, { ...VISITOR, pauses });
     await expectPlaying(page, true);
     const link = await share(page);
@@ -55,7 +55,7 @@ for (const pauses of ['never', 'always']) {
   });
 }
 
-journey('after Pause, the meters of the lab and of an embed say so and offer to play', async () => {
+test('after Pause, the meters of the lab and of an embed say so and offer to play', async () => {
   const lab = await openPage(site.browser, site.url, VISITOR);
   const link = await share(lab);
   await closePage(lab);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, linkOf, netsplit, openTool, playUntil, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -33,7 +33,7 @@ const scripted = (source) => cluster(`name = "script"\nsource = '''${source}'''`
 const reached = (page, ms) => page.waitForSelector(`[data-run-time-ns="${ms * 1e6}"][data-replaying="false"]`);
 const hashOf = (link) => JSON.parse(netsplit('run', link, '--json')).hash;
 
-journey('a script replays as on the command line, and can be cut, shared, compared and reloaded', async () => {
+test('a script replays as on the command line, and can be cut, shared, compared and reloaded', async () => {
   const link = linkOf(scripted(COPIES_ONCE), 1000);
   const page = await openPage(site.browser, `${site.url}#/lab/${link}`);
   await reached(page, 1000);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, openFirstExample, play, playUntil, run, settled } from '../support/lab.mjs';
 import { advanceTo, drawn } from '../support/scenes.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -35,7 +35,7 @@ const typeDuringRenders = (page, text) =>
     return pauses;
   }, text);
 
-journey('the slide editor keeps every character that is typed while the page renders', async () => {
+test('the slide editor keeps every character that is typed while the page renders', async () => {
   const page = await openFirstExample(site.browser, site.url, { pauses: 'always', prepare: () => {} });
   await playUntil(page, 200);
   for (const name of ['share', 'share-slide', 'stop-add']) await control(page, name).click();
@@ -51,7 +51,7 @@ journey('the slide editor keeps every character that is typed while the page ren
   await closePage(page);
 });
 
-journey('a panel gets the focus while the run plays, even if a frame arrives in every pause', async () => {
+test('a panel gets the focus while the run plays, even if a frame arrives in every pause', async () => {
   const page = await openFirstExample(site.browser, site.url, { pauses: 'always', prepare: () => {} });
   await play(page, true);
   await page.evaluate(() => {
@@ -79,7 +79,7 @@ journey('a panel gets the focus while the run plays, even if a frame arrives in 
   await closePage(page);
 });
 
-journey('a drag in a scene counts once, even if it continues over a picture that is out of date', async () => {
+test('a drag in a scene counts once, even if it continues over a picture that is out of date', async () => {
   const page = await openPage(site.browser, `${site.server.url}book/5/crdts/`, { pauses: 'always', prepare: () => {} });
   await advanceTo(page, 'Drag the ends');
   await page.locator('.grab').first().evaluate(async (handle) => {

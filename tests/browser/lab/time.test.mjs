@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, openLab, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -108,7 +108,7 @@ test('a fork keeps both branches, with names, and undo finds the branch of the l
   await closePage(page);
 });
 
-journey('bookmarks with captions travel in the link, and N steps through them', async () => {
+test('bookmarks with captions travel in the link, and N steps through them', async () => {
   const page = await atStart(QUORUM);
   for (const [at, caption] of [[40, 'The first write is on its way'], [90, 'Two of three have it']]) {
     await playUntil(page, at);

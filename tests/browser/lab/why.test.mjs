@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 const PHONE = { width: 390, height: 844 };
@@ -38,7 +38,7 @@ async function askWhy(page, within = '#status') {
   return page.locator('#why [data-bar]').evaluateAll((bars) => bars.map((bar) => bar.getAttribute('data-bar')));
 }
 
-journey('an outage is explained, healed and reset, and Back returns to it', async () => {
+test('an outage is explained, healed and reset, and Back returns to it', async () => {
   const page = await open(OUTAGE);
   await says(page, /No write can commit.*can’t reach London/);
   assert.deepEqual(await askWhy(page), ['fault', 'failed', 'plain']);

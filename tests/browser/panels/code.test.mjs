@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
 import { control, openFirstExample, openTool, playUntil, run } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -26,7 +26,7 @@ async function counted(page) {
   return { matches: Number(value), of: Number(of) };
 }
 
-journey('the list of events is filtered, searched and walked with keys', async () => {
+test('the list of events is filtered, searched and walked with keys', async () => {
   const page = await open(DESK);
   await openTool(page, 'events');
   await page.locator('.happened-row').first().waitFor();

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, openFirstExample, openSettings, playUntil, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -72,7 +72,7 @@ test('a copy beside the run shows no difference, and one parameter makes one', a
   await closePage(page);
 });
 
-journey('a gesture on the one stage happens on the other, and one undo takes back both', async () => {
+test('a gesture on the one stage happens on the other, and one undo takes back both', async () => {
   const page = await openFirstExample(site.browser, site.url, DESK);
   await control(page, 'open-compare').click();
   await page.waitForSelector('#b-stage [data-link="n1-n2"]');

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { netsplit, run, settled } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite({ page: 'validation/' });
 /** An unoptimised build takes long to run all cases. */
 const SIMULATED = { timeout: 120_000 };
 
-journey('the plots show what the command line computes, and each point opens its run', async () => {
+test('the plots show what the command line computes, and each point opens its run', async () => {
   const points = JSON.parse(netsplit('validate', 'real-systems', '--json')).real_systems;
   const failovers = points.filter((point) => point.measure === 'failover').sort((a, b) => a.real.median - b.real.median);
   const misses = points.filter((point) => !point.agrees);

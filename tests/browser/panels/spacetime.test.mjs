@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, linkOf, openLab, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -192,7 +192,7 @@ test('following an operation leaves its few messages, and saves them as a slide'
   await closePage(page);
 });
 
-journey('dragging an arrowhead shows the outcomes, makes a read stale, and is undone in one step', async () => {
+test('dragging an arrowhead shows the outcomes, makes a read stale, and is undone in one step', async () => {
   const page = await openRace('lab', DESK);
   const { hash } = await run(page);
   const from = await centre(page.locator(REPLICATION));

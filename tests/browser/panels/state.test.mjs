@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
 import { centre, control, openLab, openTool, playUntil } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 const DESK = { viewport: { width: 1280, height: 720 } };
@@ -21,7 +21,7 @@ const areInView = (locator) => locator.evaluateAll((all) => all.map((one) => {
   return one.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
 }));
 
-journey('five Raft logs are in view at once, and the selection is shared with the map', async () => {
+test('five Raft logs are in view at once, and the selection is shared with the map', async () => {
   const page = await openLab(site.browser, site.url, scenario('name = "raft"', 5, [[700, 'Ada', 1], [800, 'Bo', 2]]), DESK);
   await playUntil(page, 1200);
   await openTool(page, 'inside');

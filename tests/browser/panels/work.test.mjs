@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, netsplit, openLab, openTool, playUntil, run } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 const histories = fileURLToPath(new URL('../../histories/', import.meta.url));
@@ -212,7 +212,7 @@ test('figures of the literature are measured here', async () => {
   await closePage(page);
 });
 
-journey('histories of other systems are opened and judged', async () => {
+test('histories of other systems are opened and judged', async () => {
   const page = await openRoute('history', TALL);
   await control(page, 'history-example').click();
   await page.locator('.judging [data-verdict="linearizable"][data-state="broken"]').waitFor();
@@ -297,7 +297,7 @@ test('workers find the failure that the command line finds, and its link opens a
   await closePage(phone);
 });
 
-journey('a failure that the search finds is replayed, drawn on the map and explained, and Back leaves it', async () => {
+test('a failure that the search finds is replayed, drawn on the map and explained, and Back leaves it', async () => {
   const quorum = readFileSync(new URL('../../../static/runs/quorums/quorum-of-three.toml', import.meta.url), 'utf8');
   const page = await openLab(site.browser, site.url, quorum, { reducedMotion: 'no-preference' });
   const own = await run(page);

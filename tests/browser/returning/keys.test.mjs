@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, menuOf, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -15,7 +15,7 @@ async function open(route, options = {}) {
   return page;
 }
 
-journey('keys browse a list or a menu until Enter', async () => {
+test('keys browse a list or a menu until Enter', async () => {
   const page = await open('lab');
   const assertUnchanged = async () => {
     await settled(page);

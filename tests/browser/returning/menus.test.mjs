@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { menuOf, settled } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -23,7 +23,7 @@ const covered = (menu) => menu.evaluate((one) => {
   }).map((mark) => mark.id);
 });
 
-journey('no menu needs scrolling, and those of nodes and clients leave the cluster visible', async () => {
+test('no menu needs scrolling, and those of nodes and clients leave the cluster visible', async () => {
   for (const example of ['three-cities', 'six-shards']) {
     const page = await openPage(site.browser, `${site.url}#/example/${example}`, { newcomer: true, viewport: { width: 1280, height: 720 } });
     await waitForApp(page);

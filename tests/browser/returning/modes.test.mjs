@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -13,7 +13,7 @@ const TASK = readFileSync(new URL('../../../src/gradebook/tests/exports/task.txt
 const SCENARIO = 'protocol = { name = "primary-backup" }\nnodes = [{ name = "n1" }, { name = "n2", x_km = 500 }]\nclients = [{ name = "Ada" }]';
 const SCREENS = { laptop: { viewport: { width: 1280, height: 720 } }, phone: { viewport: { width: 360, height: 640 }, touch: true } };
 
-journey('an attempt survives the header’s “Lab”, and the teacher’s link offers it in a new tab', async () => {
+test('an attempt survives the header’s “Lab”, and the teacher’s link offers it in a new tab', async () => {
   const page = await openPage(site.browser, site.url + TASK, { newcomer: true });
   await page.waitForSelector('[data-solved]');
   await expect(control(page, 'continue-attempt')).toHaveCount(0);

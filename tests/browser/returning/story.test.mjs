@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, run, settled } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -21,7 +21,7 @@ const AT_THE_SHARED_MOMENT = '[data-run-time-ns="6000000000"][data-replaying="fa
 /** Where the map, the meters and the diagram are. */
 const places = (page) => page.locator('#stage, .meters, .spacetime').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
-journey('a link says what happened, plays it, and nothing moves when its banner goes', async () => {
+test('a link says what happened, plays it, and nothing moves when its banner goes', async () => {
   const code = linkOf(SCENARIO, 6000);
   for (const [route, width, height] of [
     [`lab/${code}?tab=spacetime`, 1280, 720],

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, useSite } from '../support/harness.mjs';
 import { centre, control, openLab, openPresent, play, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -15,7 +15,7 @@ clients = [{ name = "Ada", x_km = -300, pace = { kind = "closed", think_ms = 5 }
 `;
 const SCREENS = { laptop: { width: 1280, height: 720 }, phone: { width: 360, height: 740 } };
 
-journey('a double click removes one slide, and Undo brings back the slide and a run that was reset', async () => {
+test('a double click removes one slide, and Undo brings back the slide and a run that was reset', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO);
   await page.locator('[data-link="n1-n2"]').press('Enter');
   await control(page, 'reset').click();

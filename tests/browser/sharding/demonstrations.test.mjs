@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -115,7 +115,7 @@ test('range against hash', async () => {
   await finish();
 });
 
-journey('a hot shard recovers after a split and a new node', async () => {
+test('a hot shard recovers after a split and a new node', async () => {
   const { page, open, click, sees, finish } = await lecturer();
   await open('A hot shard');
   await sees('[data-headline]', 'n1 is overloaded');

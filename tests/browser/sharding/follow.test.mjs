@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, menuOf } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -18,7 +18,7 @@ nodes = [{ name = "n1", site = "London" }, { name = "n2", site = "London" }, { n
   { name = "n4", site = "London" }]
 clients = [{ name = "Ada", site = "London", home = "n3", pace = { kind = "silent" } }]`;
 
-journey('a write is followed from its key to its replicas, and a query to its slowest shard', async () => {
+test('a write is followed from its key to its replicas, and a query to its slowest shard', async () => {
   const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(FOUR_SHARDS, 1000)}`, { newcomer: true });
   const headline = (text) => page.locator('[data-headline]').filter({ hasText: text }).waitFor();
   await waitForApp(page);

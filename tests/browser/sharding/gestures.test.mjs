@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
 import { centre, control, drag, openLab, play, touchDrag } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -48,7 +48,7 @@ async function untilSegments(page, hook, values) {
   await play(page, false);
 }
 
-journey('a reader finds a key, drags a replica and a boundary, and undoes each in one step', async () => {
+test('a reader finds a key, drags a replica and a boundary, and undoes each in one step', async () => {
   const page = await open(LAPTOP);
   const top = async () => (await page.locator('#stage').boundingBox()).y;
   const before = await top();

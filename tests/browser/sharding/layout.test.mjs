@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { linkOf } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -34,7 +34,7 @@ function untilChips(page, count) {
   }, count);
 }
 
-journey('an open panel leaves room for every replica', async () => {
+test('an open panel leaves room for every replica', async () => {
   const page = await open('#/lab/RUN', LAPTOP);
   await page.getByRole('button', { name: 'Node state' }).click();
   await page.waitForSelector('#panel');
@@ -43,7 +43,7 @@ journey('an open panel leaves room for every replica', async () => {
   await closePage(page);
 });
 
-journey('a comparison shows every replica of both runs', async () => {
+test('a comparison shows every replica of both runs', async () => {
   const page = await open('#/compare/RUN/RUN', LAPTOP);
   await page.waitForSelector('#panel');
   await untilChips(page, 2 * CHIPS);
@@ -51,7 +51,7 @@ journey('a comparison shows every replica of both runs', async () => {
   await closePage(page);
 });
 
-journey('a low embed shows every replica, and its link to the lab', async () => {
+test('a low embed shows every replica, and its link to the lab', async () => {
   const page = await open('#/embed/RUN', { width: 800, height: 450 });
   await untilChips(page, CHIPS);
   await page.locator('[data-control="open-whole"]').click({ trial: true });
@@ -59,7 +59,7 @@ journey('a low embed shows every replica, and its link to the lab', async () => 
   await closePage(page);
 });
 
-journey('after a crash, a phone shows the availability of the shards without scrolling', async () => {
+test('after a crash, a phone shows the availability of the shards without scrolling', async () => {
   const phone = { width: 390, height: 844 };
   const page = await open('#/lab/RUN', phone);
   await untilChips(page, CHIPS);

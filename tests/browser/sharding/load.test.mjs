@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, play, settled } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 
-journey('a drag raises the load, and with a capacity the primary refuses requests', async () => {
+test('a drag raises the load, and with a capacity the primary refuses requests', async () => {
   const page = await openPage(site.browser, `${site.url}#/lab`, { newcomer: true, viewport: { width: 1280, height: 720 } });
   await waitForApp(page);
   const [meter, slider, flags] = ['[data-meter="throughput"]', '[data-control="load-rate"]', '[data-flag^="Load"]'].map((one) => page.locator(one));

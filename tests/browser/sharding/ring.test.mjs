@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, play, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -52,7 +52,7 @@ for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { wid
   });
 }
 
-journey('a key on the ring names its node, and modulo moves more keys than the ring', async () => {
+test('a key on the ring names its node, and modulo moves more keys than the ring', async () => {
   const page = await sharded('ring');
   await control(page, 'show-ring').click();
   const ring = control(page, 'ring');

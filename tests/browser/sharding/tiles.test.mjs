@@ -5,14 +5,14 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, drag, linkOf } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
 const SIX_SHARDS = readFileSync(new URL('../../../static/runs/sharding/six-shards.toml', import.meta.url), 'utf8');
 const CRASHES = ['n1', 'n2'].map((node) => `\n[[script]]\nat_ms = 3000\naction = "crash"\nnode = "${node}"\n`).join('');
 
-journey('tiles show which replicas survive two crashes, and their links and cities still respond', async () => {
+test('tiles show which replicas survive two crashes, and their links and cities still respond', async () => {
   const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(SIX_SHARDS + CRASHES, 8000)}`, { newcomer: true });
   await page.setViewportSize({ width: 1280, height: 720 });
   await waitForApp(page);

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { linkOf } from '../support/lab.mjs';
 import { STARTED } from '../support/scenes.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 
@@ -61,7 +61,7 @@ test('each old form of address arrives at the same content', { concurrency: 2 },
   })));
 });
 
-journey('an old assignment link opens its assignment', async () => {
+test('an old assignment link opens its assignment', async () => {
   const link = readFileSync(new URL('../../../src/cli/commands/grade/fixtures/old-task.txt', import.meta.url), 'utf8').split('\n')[0];
   const page = await openPage(site.browser, link.replace('https://your.host/', site.url));
   await page.waitForSelector('[data-run-hash]');

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { accessibilityProblems, assertClean, closePage, dist, openPage, problems, startServer, useSite, waitForApp } from '../support/harness.mjs';
 import { linkOf, netsplit } from '../support/lab.mjs';
 import { randomScenario } from '../support/scenarios.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -18,7 +18,7 @@ test('the app starts without an error, a warning or a foreign request', async ()
   await closePage(page);
 });
 
-journey('the app starts under a path', async (t) => {
+test('the app starts under a path', async (t) => {
   const nested = await startServer({ prefix: '/some/where/' });
   t.after(nested.close);
   const page = await openPage(site.browser, `${nested.url}lab/`);
@@ -116,7 +116,7 @@ test('an address without a page leads to Netsplit, from any depth', async () => 
   await closePage(page);
 });
 
-journey('when the program does not load, the page says so and offers to reload', async () => {
+test('when the program does not load, the page says so and offers to reload', async () => {
   const page = await openPage(site.browser, site.url, {
     prepare: (page) => page.route('**/*.wasm', (route) => route.abort()),
   });

@@ -127,7 +127,7 @@ test('a chart grows by one node at a time', async () => {
   await close(page);
 });
 
-journey('a puzzle opens by its link, is solved by a drag, and the correct protocol survives the same edit', async () => {
+test('a puzzle opens by its link, is solved by a drag, and the correct protocol survives the same edit', async () => {
   const page = await openAt('../3/break-causal-order', 'fewest edits found, is 1');
   const flaw = page.locator('.sd text', { hasText: 'Deliberate flaw' });
   await flaw.waitFor();
@@ -142,7 +142,7 @@ journey('a puzzle opens by its link, is solved by a drag, and the correct protoc
   await close(page);
 });
 
-journey('the logs follow “now”, and a hint comes before the solution', async () => {
+test('the logs follow “now”, and a hint comes before the solution', async () => {
   const page = await openAt('../5/raft-figure-8', 'drag S1’s crash earlier');
   const entries = (name) => page.locator('.sd text.sd-cell').getByText(name, { exact: true });
   await expect(entries('D')).toHaveCount(3);

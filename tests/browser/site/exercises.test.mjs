@@ -59,7 +59,7 @@ journey('a mistake fails as on the command line, its arrow leads to its line, an
   await closePage(page);
 });
 
-journey('an endless loop ends at its line, and markup from a script stays text', async () => {
+test('an endless loop ends at its line, and markup from a script stays text', async () => {
   const page = await openPage(site.browser, `${site.url}quorum-register/`, LAPTOP);
   await reaches(page, 'failed');
   await run(page, `const markup = '<i id=injected>';
@@ -81,7 +81,7 @@ node.serve('write', () => node.send('n2', 'put', markup));`, 'failed');
   await closePage(page);
 });
 
-journey('a solution passes, counts as progress and can be shared, and neither a link nor Reset loses a draft', async () => {
+test('a solution passes, counts as progress and can be shared, and neither a link nor Reset loses a draft', async () => {
   const page = await openPage(site.browser, site.url, LAPTOP);
   await page.getByRole('link', { name: 'Survive a crash' }).click();
   await reaches(page, 'failed');

@@ -8,16 +8,12 @@ import { accessibilityProblems, assertClean, closePage, dist, hurry, openPage, u
 import { control, settled } from '../support/lab.mjs';
 import { layoutProblems } from '../support/legibility.mjs';
 import { drawn, finish } from '../support/scenes.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite({ page: 'book/' });
 const SCREENS = [[360, 640], [390, 844], [1280, 720]];
 /** A phone held sideways, and a projector. Here the scene only has to fit. */
 const OTHER_SCREENS = [[667, 375], [1920, 1080]];
-
-/** One scene of each kind: drawn, with a slider, on a diagram, and on the cluster. */
-const JOURNEYS = ['1/latency/index.html', '1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
-const tierOf = (path) => (JOURNEYS.includes(path) ? journey : test);
 
 const files = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
 const having = (text) => files.filter((file) => readFileSync(join(dist, 'book', file), 'utf8').includes(text));
@@ -55,7 +51,7 @@ test('the site has its scenes', () => {
 });
 
 for (const file of having('id="front"')) {
-  tierOf(file)(`${file} is legible at every step`, async () => {
+  test(`${file} is legible at every step`, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + file), []];
     const check = () => layoutProblems(page, '.frame');
     // A small screen scrolls while it shows a section's introduction, which scene.test.mjs checks.
@@ -75,7 +71,7 @@ for (const file of having('id="front"')) {
 }
 
 for (const path of [...having('data-main='), ...having('data-deeper=').map((file) => `${file}#deeper`)]) {
-  tierOf(path)(`${path} is legible at every step`, async () => {
+  test(`${path} is legible at every step`, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + path), []];
     await page.waitForSelector('#part-steps [data-step]');
     const part = page.frame('netsplit-part');

@@ -30,7 +30,7 @@ function countIn(folder, pattern) {
   return files.flatMap((file) => readFileSync(new URL(file, root), 'utf8').match(pattern) ?? []).length;
 }
 
-test('a crawl without JavaScript finds every topic, with no broken link and no repeated title', async () => {
+journey('a crawl without JavaScript finds every topic, with no broken link and no repeated title', async () => {
   const page = await openPage(browser, server.url, { javaScript: false });
   await page.route(/\.(wasm|svg|woff2|webp)$/, (route) => route.abort());
   const pages = new Map([[server.url, undefined]]);
@@ -111,7 +111,7 @@ test('the header and the chapter stay in view after a jump to a section, which i
   }
 });
 
-journey('the challenges offer the first unsolved level, and name the idea of a level only once it is solved', async () => {
+test('the challenges offer the first unsolved level, and name the idea of a level only once it is solved', async () => {
   const page = await openPage(browser, server.url);
   await page.getByRole('link', { name: 'System design challenges' }).click();
   const play = page.getByRole('link', { name: 'Play level' });

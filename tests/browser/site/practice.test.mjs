@@ -53,7 +53,7 @@ journey('a shared quiz has the native answers, and can be finished by keyboard, 
   await closePage(page);
 });
 
-journey('on a phone, a topic’s link shows its question, and a miss plays the run', async () => {
+test('on a phone, a topic’s link shows its question, and a miss plays the run', async () => {
   const page = await openPage(site.browser, `${site.url}#raft-election`, { ...PHONE, reducedMotion: 'no-preference' });
   await expect(page.locator('#ask')).toBeInViewport();
   await control(page, 'give-up').tap();

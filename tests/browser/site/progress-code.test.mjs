@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 // Readers keep links and files like these, so never change them.
 const LINK = 'https://netsplit.example/progress/#netsplit-progress.1.zeJw9zEEKwjAQBdCrhL-eihs3vUGPICGL0E5oIU1CZmIREVzqEbxeT9KVHuC9B0r0d57QWyTeBATNWwIh8o3jSeZcQAg1r53O3IWmrTIcoVSellGXnAS9_ev98zaXs1kFFHwUJgxqRp_211fhyP76KwtIa2Pnngfxvy36.a1154fc3';
@@ -43,7 +43,7 @@ function codeOf(json) {
   return `netsplit-progress.1.${data}.${hash.toString(16).padStart(8, '0')}`;
 }
 
-journey('links and files import, even after a mail program or an editor has changed them', async () => {
+test('links and files import, even after a mail program or an editor has changed them', async () => {
   const wrapped = (separator) => LINK.match(/.{1,20}/g).join(separator);
   const texts = [
     LINK, FILE, await toFragment(SAMPLE), await toFile(SAMPLE),
@@ -56,14 +56,14 @@ journey('links and files import, even after a mail program or an editor has chan
   }
 });
 
-journey('a link that is cut off or changed at any character is rejected', async () => {
+test('a link that is cut off or changed at any character is rejected', async () => {
   for (let at = LINK.indexOf('#') + 1; at < LINK.length; at++) {
     await assert.rejects(fromText(LINK.slice(0, at)), /cut off|no progress/);
     await assert.rejects(fromText(LINK.slice(0, at) + (LINK[at] === 'a' ? 'b' : 'a') + LINK.slice(at + 1)), /damaged|no progress/);
   }
 });
 
-journey('newer, oversized and malformed codes are rejected with the reason, but new fields are allowed', async () => {
+test('newer, oversized and malformed codes are rejected with the reason, but new fields are allowed', async () => {
   const cases = [
     ['netsplit-progress.2:anything', /newer version/],
     [LINK.padEnd(200_001), /too large/],
@@ -77,13 +77,13 @@ journey('newer, oversized and malformed codes are rejected with the reason, but 
   assert.deepEqual(await fromText(codeOf('{"played":["news"],"scores":{}}')), { played: new Set(['news']), predictions: new Map(), practice: new Map(), hasUnknownFields: true });
 });
 
-journey('a browser without compression can export links and import files', async () => {
+test('a browser without compression can export links and import files', async () => {
   const old = load(undefined, {});
   for (const text of [await old.toFragment(SAMPLE), await toFile(SAMPLE)]) assert.deepEqual(await old.fromText(text), SAMPLE);
   await assert.rejects(old.fromText(LINK), /Use the file/);
 });
 
-journey('an import only adds', () => {
+test('an import only adds', () => {
   const own = { news: { answer: 'Mine', isRight: true, later: 1 }, malformed: null };
   const items = { 'netsplit.played': 'year', 'netsplit.progress': 'town a done;batching b begun', 'netsplit.predictions': JSON.stringify(own) };
   const { merge, read } = load(storageOf(items));
@@ -94,14 +94,14 @@ journey('an import only adds', () => {
   assert.deepEqual(merge(SAMPLE), { played: new Set(), predictions: new Map(), practice: new Map() });
 });
 
-journey('practice scores are exported, and imported only for topics that have none', async () => {
+test('practice scores are exported, and imported only for topics that have none', async () => {
   const items = { 'netsplit.practice': 'merge=0 damaged' };
   load(storageOf(items)).merge(await fromText(await toFragment(PRACTISED)));
   assert.equal(items['netsplit.practice'], 'merge=0 delivery=0');
   await assert.rejects(fromText(codeOf('{"practice":[["merge","2"]]}')), /practice scores/);
 });
 
-journey('full or blocked storage changes nothing', () => {
+test('full or blocked storage changes nothing', () => {
   for (const before of [{}, { 'netsplit.played': 'year' }]) {
     for (const full of ['netsplit.played', 'netsplit.practice', 'netsplit.predictions']) {
       const items = { ...before };

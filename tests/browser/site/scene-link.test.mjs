@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { centre, control, drag } from '../support/lab.mjs';
 import { advanceTo, finish, says } from '../support/scenes.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite({ page: 'book/' });
@@ -22,7 +22,7 @@ async function copyLink(page) {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-journey('a link opens at its sender’s step and edits, and counts as neither a prediction nor a finished scene', async () => {
+test('a link opens at its sender’s step and edits, and counts as neither a prediction nor a finished scene', async () => {
   const scene = `${site.url}2/monotonic-reads/`;
   const sender = await visit(scene);
   await advanceTo(sender, 'Can Bo read');

@@ -81,7 +81,7 @@ test('only the end card earns a tick, which survives a reload and can be reset',
   await closePage(page);
 });
 
-journey('ticks from both earlier storage formats carry over, and the short path skips them', async () => {
+test('ticks from both earlier storage formats carry over, and the short path skips them', async () => {
   const page = await visit('book/1/');
   await page.evaluate(() => {
     localStorage.setItem('netsplit.played', 'start town year shoes leader');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const FOLDER = new URL('../../../static/styles/', import.meta.url);
 
@@ -70,20 +70,20 @@ function newerParts(selector) {
 /** Which browsers know a part depends on its name, or only on its vendor if it has a prefix. */
 const feature = (part) => /^::?-[a-z]+-|^[^(]+/.exec(part)[0];
 
-journey('no rule is lost in an old browser because of another selector in its list', () => {
+test('no rule is lost in an old browser because of another selector in its list', () => {
   assert.ok(rules.length > 1000, `only ${rules.length} rules were found`);
   const needs = (selector) => [...new Set(newerParts(selector).map(feature))].sort().join();
   const mixed = rules.filter(({ selectors }) => new Set(selectors.map(needs)).size > 1);
   assert.deepEqual(mixed.map(({ file, prelude }) => `${file}: ${prelude}`), []);
 });
 
-journey('each selector that an old browser lacks is listed with its fallback', () => {
+test('each selector that an old browser lacks is listed with its fallback', () => {
   const used = new Set(rules.flatMap(({ prelude }) => newerParts(prelude)).filter((part) => !/^::-(webkit|moz)-/.test(part)));
   assert.deepEqual([...used].sort(), Object.keys(DISPENSABLE).sort(), 'add a fallback if one is needed, and list the selector in DISPENSABLE');
 });
 
 // Chromium collects the subjects of all such rules in one set, so a single `*` makes every insertion restyle a whole subtree.
-journey('a rule that looks into an element with :has() names the elements that it styles', () => {
+test('a rule that looks into an element with :has() names the elements that it styles', () => {
   const universal = rules.filter(({ selectors }) => selectors.some((selector) => selector.includes(':has(') && selector.endsWith('*')));
   assert.deepEqual(universal.map(({ file, prelude }) => `${file}: ${prelude}`), []);
 });

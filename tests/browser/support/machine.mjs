@@ -46,7 +46,9 @@ export function machineWithTools() {
   const tools = mkdtempSync(join(scratch, 'tools-'));
   writePrograms(tools, {
     netsplit: '',
-    'netsplit-site': `case $1 in
+    'netsplit-site-frame': 'mkdir -p "$3/lab"; touch "$3/lab/index.html"',
+    'netsplit-site': `[ "$1" != --cache ] || shift 2
+    case $1 in
       --terms) echo "terms $2" >> calls; [ ! -e "$2/broken.toml" ]; echo packed ;;
       --assets) mkdir -p "$5/static"; cp -R static/pages/* static/styles/*.css static/styles/drawings "$4" "$5"; cp static/scripts/*.js static/images/*.svg "$5/static" ;;
       --validate) echo validate "\${@:3}" >> calls; ! grep -rq wrong-claim static/scenes ;;
@@ -61,11 +63,22 @@ export function machineWithTools() {
   const built = machine({
     cargo: `echo "cargo $*" >> calls
       to=\${CARGO_TARGET_DIR:-target}/debug
+      [[ $* != *'--profile full'* ]] || to=\${to%debug}full
+      [[ $* != *--target-dir* ]] || to=\${to%debug}tools/debug
       [[ $* != *--release*netsplit-cli ]] || to=target/release
       case $1 in
         build) mkdir -p "$to"
-          for tool in '${tools}'/netsplit*; do [ -e "$to/\${tool##*/}" ] || cp "$tool" "$to"; done ;;
-        test) echo "seeds $NETSPLIT_SEED_PERCENT" >> calls; echo 'test result: ok. 3 passed; 0 failed; 1 ignored; 0 measured' ;;
+          for tool in '${tools}'/netsplit*; do
+            name=\${tool##*/}
+            [[ "\${*/netsplit-cli/netsplit} " != *" $name "* ]] || [ -e "$to/$name" ] || cp "$tool" "$to"
+          done ;;
+        test) echo "seeds $NETSPLIT_SEED_PERCENT" >> calls
+          case $* in
+            *--doc*|*--include-ignored*) echo 'test result: ok. 3 passed; 0 failed; 0 ignored; 0 measured' ;;
+            *--ignored*) echo 'test result: ok. 1 passed; 0 failed; 0 ignored; 0 measured'; [ ! -e failing-script ] ;;
+            *) printf 'test %s\\n' 'a::long ... ignored, slow' 'a::script ... ignored, needs Node' 'result: ok. 1 passed; 0 failed; 2 ignored; 0 measured'
+              [ ! -e failing-test ] ;;
+          esac ;;
         run) '${tools}/netsplit-bindgen-tool' "$@" ;;
       esac`,
     'wasm-opt': 'echo wasm-opt version 121',

@@ -1,4 +1,4 @@
-// Divides the browser tests in two. `make test` runs each `journey`, and `make test-release` runs each `test`.
+// Divides the browser tests in two. `make test` runs each `journey`, and `ALL=1` adds each `test`.
 // Without NETSPLIT_TIER, as in `make test-browser`, both run.
 
 import { test as declare } from 'node:test';

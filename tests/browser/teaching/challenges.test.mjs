@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, run } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -31,7 +31,7 @@ journey('the examples lead to the challenges, where one drag solves the first le
   await closePage(page);
 });
 
-journey('on a phone, a missed goal plays its failure and follows a request, and the level can be solved', async () => {
+test('on a phone, a missed goal plays its failure and follows a request, and the level can be solved', async () => {
   const page = await openPage(site.browser, `${site.url}#/challenge/login`, { newcomer: true, viewport: { width: 390, height: 844 } });
   await control(page, 'level-add').click();
   await page.waitForSelector('[data-node="n2"]');

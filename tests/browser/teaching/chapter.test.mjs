@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, run } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -22,7 +22,7 @@ async function settled(page) {
   return page.locator('.say').innerText();
 }
 
-journey('a bet, a gesture, what was measured, and why', async () => {
+test('a bet, a gesture, what was measured, and why', async () => {
   const page = await open('strong-against-eventual', { viewport: { width: 1280, height: 720 }, pauses: 'always', prepare: () => {} });
   await expect(page.locator('.stage'), 'two stores side by side').toHaveCount(2);
   await hurry(page, 5);

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, netsplit } from '../support/lab.mjs';
-import { journey } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 const solution = (name) => readFileSync(new URL(`../../exercises/survive-a-crash/${name}.js`, import.meta.url), 'utf8');
@@ -29,7 +29,7 @@ async function tokenOf(page, name, source, result) {
   return control(page, 'token').inputValue();
 }
 
-journey('an exercise is assigned, solved on its page, and graded as on the command line', async () => {
+test('an exercise is assigned, solved on its page, and graded as on the command line', async () => {
   const teacher = await fromTeach('Assign an exercise');
   await control(teacher, 'task-words').fill('Due on Friday.');
   await teacher.waitForFunction(() => document.querySelector('[data-control="task-words"]').value === 'Due on Friday.');

@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { assertClean, closePage, dist, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, goTo, openLab, openTool, playUntil } from '../support/lab.mjs';
 import { assertDrawnAlike, countPixels, drawWithChromium } from '../support/renderers.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -51,7 +51,7 @@ async function assertPortable(blank, name, svg, colours) {
 const coverFiles = () => readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) => /covers\/.*\.svg$/.test(file));
 const cover = (name) => readFileSync(join(dist, coverFiles().find((file) => file.endsWith(`/${name}.svg`))), 'utf8');
 
-journey('the map, the diagram, a chart, the handout and the covers look the same outside a browser, in either theme', async () => {
+test('the map, the diagram, a chart, the handout and the covers look the same outside a browser, in either theme', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, { colorScheme: 'dark' });
   const blank = await site.browser.newPage();
   await goTo(page, 1500);

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { assertClean, assertGood, closePage, openPage, problems, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, menuOf, openPresent, openSettings, openTool, playUntil, run, settled } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -70,7 +70,7 @@ async function linkOf(page) {
   return address.replace(/^.*#\//, '');
 }
 
-journey('a scenario goes out as a file and comes in by choice and by drop', async () => {
+test('a scenario goes out as a file and comes in by choice and by drop', async () => {
   const page = await open();
   await give(page, 'two.toml', TWO);
   await page.waitForSelector('[data-notice="good"]:has-text("Opened two.toml")');
@@ -248,7 +248,7 @@ test('a run plays in the frame of another page, whatever its size, without stora
   await foreign.close();
 });
 
-journey('the instructor’s path: prepare two runs, present, ask, reveal, next, leave', async () => {
+test('the instructor’s path: prepare two runs, present, ask, reveal, next, leave', async () => {
   const page = await open('lab', { pauses: 'always' });
   await give(page, 'two.toml', TWO);
   await page.waitForSelector('[data-notice="good"]');

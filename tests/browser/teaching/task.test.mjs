@@ -242,7 +242,7 @@ journey('a Moodle zip is read one upload at a time, and existing grades are repl
   await closePage(page);
 });
 
-journey('several files are dropped at once, and what gets no grade is listed', async () => {
+test('several files are dropped at once, and what gets no grade is listed', async () => {
   const page = await open(site.url);
   for (const name of ['more', 'present', 'set-task']) await control(page, name).click();
   await control(page, 'task-link').waitFor();

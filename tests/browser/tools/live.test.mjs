@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { describeWait } from '../../../src/tools/site/first-build.mjs';
 import { launch } from '../support/harness.mjs';
 import { lineReader } from '../support/output.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const FILES = {
@@ -22,7 +22,11 @@ const FILES = {
   // Waits while there is a file hold-TARGET, and fails if the program is wrong.
   make: `#!/bin/sh
     while [ -e "hold-$2" ]; do sleep 0.05; done
-    ! grep wrong src/main.rs && mkdir -p site/lab && cp index.html static/style.css static/text.html site/ && cp static/the-lab.html site/lab/index.html`,
+    ! grep wrong src/main.rs && mkdir -p site/lab && cp static/the-lab.html site/lab/index.html && cp static/style.css site/ || exit 1
+    case $2 in
+      lab) echo worker > site/netsplit-worker.js ;;
+      pages|site) cp index.html static/text.html site/ && echo lessons > site/lessons.txt ;;
+    esac`,
 };
 
 /**
@@ -30,7 +34,7 @@ const FILES = {
  * @param {import('node:test').TestContext} t
  * @param {Record<string, string>} changes files to add or replace
  */
-async function startLive(t, changes = {}) {
+async function startLive(t, changes = {}, env = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-live-'));
   for (const part of ['src', 'static']) mkdirSync(join(folder, part));
   const write = (/** @type {string} */ name, /** @type {string} */ text) => writeFileSync(join(folder, name), text);
@@ -38,7 +42,7 @@ async function startLive(t, changes = {}) {
   chmodSync(join(folder, 'make'), 0o755);
 
   const live = spawn('node', [fileURLToPath(new URL('../../../src/tools/site/live.mjs', import.meta.url)), 'site', '0'], {
-    cwd: folder, env: { ...process.env, MAKE: join(folder, 'make') }, stdio: ['ignore', 'pipe', 'inherit'],
+    cwd: folder, env: { ...process.env, ...env, MAKE: join(folder, 'make') }, stdio: ['ignore', 'pipe', 'inherit'],
   });
   t.after(() => {
     live.kill();
@@ -54,17 +58,33 @@ async function startLive(t, changes = {}) {
 /** @type {(page: import('playwright-core').Page, text: string) => Promise<void>} */
 const shows = (page, text) => page.getByText(text).waitFor();
 
-journey('a first build serves the text, then the start page, then the lab, and pages that were opened early continue by themselves', async (t) => {
-  const { address, browser, said, remove } = await startLive(t, { 'hold-pages': '', 'hold-start-page': '', 'hold-lab': '', 'hold-site': '' });
+test('a first build serves the lab, then its worker, the text and the start page, and no later stage disturbs an open page', async (t) => {
+  const holds = ['lab-page', 'lab', 'pages', 'start-page', 'site'].map((stage) => [`hold-${stage}`, '']);
+  const { address, browser, said, remove } = await startLive(t, Object.fromEntries(holds));
   const [start, lab] = [await browser.newPage(), await browser.newPage()];
-  const [status, module] = ['#build-status', 'link[rel="modulepreload"]'];
+  const [status, module, linkToLab] = ['#build-status', 'link[rel="modulepreload"]', 'a[href="/lab/"]'];
   await start.goto(address);
   await expect(start.locator(status)).toContainText(/^The site’s text is being built .* on two idle cores/);
-  assert.equal((await lab.goto(`${address}lab/?embed#/lab/code`)).status(), 503);
+  await expect(start.locator('#lab-status')).toContainText(/^The lab is being built/);
+  assert.equal((await lab.goto(`${address}lab?embed#/lab/code`)).status(), 503);
+  await expect(lab.locator(status)).toContainText(/^The lab is being built/);
+
+  remove('hold-lab-page');
+  await expect(lab.locator(module)).toHaveCount(1);
+  assert.equal(lab.url(), `${address}lab/?embed#/lab/code`);
+  await lab.evaluate(() => { globalThis.loadedOnce = true; });
+  const [worker, lessons] = ['netsplit-worker.js', 'lessons.txt'].map(async (file) => (await fetch(address + file)).text());
+  await expect(start.locator('#lab-status')).toContainText('ready');
+  await expect(start.locator(linkToLab)).toBeVisible();
+  assert.equal((await fetch(`${address}book/1/`)).status, 503);
+
+  remove('hold-lab');
+  assert.equal(await worker, 'worker\n', 'an early request waits for its file');
 
   remove('hold-pages');
+  assert.equal(await lessons, 'lessons\n');
   await expect(start.locator('body')).toContainText(/^first.*The start page’s scene is being built/);
-  await expect(lab.locator(status)).toContainText(/^The lab is being built/);
+  await expect(start.locator(linkToLab)).toBeVisible();
   await expect(start.locator(module), 'a module that is not built yet is not requested').toHaveCount(0);
   assert.match(await (await fetch(`${address}text.html`)).text(), /live\.js/, 'a page without a module is ready');
 
@@ -74,12 +94,17 @@ journey('a first build serves the text, then the start page, then the lab, and p
   await start.evaluate(() => { globalThis.loadedOnce = true; });
   assert.ok((await said(/scene is ready/)).includes(address));
 
-  remove('hold-lab');
-  await expect(lab.locator(module)).toHaveCount(1);
-  assert.equal(lab.url(), `${address}lab/?embed#/lab/code`);
   remove('hold-site');
   await said(/rest of the site is ready/);
-  assert.equal(await start.evaluate(() => globalThis.loadedOnce), true, 'the start page was not reloaded');
+  for (const page of [start, lab]) assert.equal(await page.evaluate(() => globalThis.loadedOnce), true, `${page.url()} was not reloaded`);
+});
+
+test('under WSL, only a checkout on a Windows drive gets a warning about live reload', async (t) => {
+  for (const [PWD, first] of [['/mnt/c/netsplit', /Linux home folder/], ['/home/ada/netsplit', /being built/]]) {
+    const { said } = await startLive(t, {}, { WSL_DISTRO_NAME: 'Debian', PWD });
+    assert.match(await said(/WSL|being built/), first);
+    await said(/rest of the site is ready/);
+  }
 });
 
 test('a first build that fails says so, and starts again when a file is saved', async (t) => {
@@ -87,12 +112,13 @@ test('a first build that fails says so, and starts again when a file is saved', 
   await said(/could not be built/);
   const page = await browser.newPage();
   await page.goto(`${address}lab/`);
-  await shows(page, 'The build failed');
+  await expect(page.locator('#build-status')).toContainText('The build failed');
+  assert.equal((await fetch(`${address}lessons.txt`)).status, 404, 'no request waits for a failed build');
   write('src/main.rs', '');
   await expect(page.locator('body')).toHaveText('the lab');
 });
 
-journey('an estimate follows the machine’s speed, and says when that is unknown or the time has run out', () => {
+test('an estimate follows the machine’s speed, and says when that is unknown or the time has run out', () => {
   assert.match(describeWait([], [100, 80], 30), /about 3 minutes on two idle cores, and longer on a slow .* run for 30 s/);
   assert.match(describeWait([{ expected: 100, took: 50 }], [80], 0), /about 40 seconds more/);
   assert.match(describeWait([{ expected: 100, took: 300 }], [80, 40], 120), /about 4 minutes more/);

@@ -2,29 +2,40 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, lutimesSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { machine, machineWithTools } from '../support/machine.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { machine, machineWithTools, writePrograms } from '../support/machine.mjs';
+import { test } from '../support/tiers.mjs';
+
+/** Moves every file's time back, in whole seconds, because macOS's make can't order two changes within one second. */
+function age(folder) {
+  for (const file of readdirSync(folder, { recursive: true })) {
+    const seconds = Math.floor(lstatSync(join(folder, file)).mtimeMs / 1000) - 2;
+    lutimesSync(join(folder, file), seconds, seconds);
+  }
+}
 
 /** `callsOf` runs make, expects it to succeed, and returns the tools that it called, with their arguments. */
 function checkoutWithLog() {
-  const { checkout, make } = machineWithTools();
+  const { home, checkout, make } = machineWithTools();
+  // Setting a file's time counts as a change for `find -cnewer`, so here it compares the times that were set.
+  writePrograms(join(home, 'bin'), { find: `command -p find "\${@/#-cnewer/-newer}"` });
   const path = (/** @type {string} */ file) => join(checkout, file);
   const callsOf = (/** @type {string[]} */ ...words) => {
     writeFileSync(path('calls'), '');
     const { status, stderr } = make(words);
     assert.equal(status, 0, stderr);
+    age(checkout);
     return readFileSync(path('calls'), 'utf8').split('\n').filter((call) => call && call !== 'cargo --version');
   };
   return { path, make, callsOf };
 }
 
 const [TERMS, PAGES, VALIDATE_ALL] = ['terms static/terms', 'pages', 'validate'];
-const COMPILE_GENERATOR = 'cargo build -p netsplit-site -p netsplit-bindgen-tool --bin netsplit-site';
+const COMPILE_GENERATOR = 'cargo build --workspace --profile dev --test site-frame --bin netsplit-site';
 
-journey('saving a file rebuilds only what uses it', () => {
+test('saving a file rebuilds only what uses it', () => {
   const { path, callsOf } = checkoutWithLog();
   const afterSaving = (/** @type {string} */ file, text = '') => {
     writeFileSync(path(file), text);
@@ -80,14 +91,17 @@ test('a scene with a wrong claim fails every build until it is fixed', () => {
   callsOf('site');
 });
 
-journey('each stage of make serve builds only what its pages need', () => {
+test('each stage of make serve builds only what its pages need', () => {
   const { path, callsOf } = checkoutWithLog();
-  const files = ['index.html', 'netsplit-front.js', 'netsplit-lab-page.js', 'netsplit-diagrams.js'];
+  const files = ['lab/index.html', 'netsplit-lab-page.js', 'netsplit-worker.js', 'index.html', 'netsplit-front.js', 'netsplit-diagrams.js'];
   const built = () => files.filter((file) => existsSync(path(`target/site/${file}`)));
-  assert.deepEqual(callsOf('pages'), [COMPILE_GENERATOR, TERMS, PAGES]);
-  assert.deepEqual(built(), files.slice(0, 1));
-  for (const [stage, count] of [['start-page', 2], ['lab', 3]]) {
-    callsOf(stage);
+  for (const [stage, count, nativeCalls] of [
+    ['lab-page', 2, ['bindgen-tool', 'site-frame'].map((tool) => `cargo build --target-dir target/tools -p netsplit-${tool}`)],
+    ['lab', 3, []],
+    ['pages', 4, [COMPILE_GENERATOR, PAGES, TERMS]],
+    ['start-page', 5, []],
+  ]) {
+    assert.deepEqual(callsOf(stage).filter((call) => !call.includes('wasm32')).sort(), nativeCalls, stage);
     assert.deepEqual(built(), files.slice(0, count), stage);
   }
   assert.deepEqual(callsOf('site').filter((call) => !call.startsWith('cargo')), [VALIDATE_ALL]);
@@ -99,8 +113,8 @@ test('make check runs the formatter, the lints and the unit tests, and skips slo
   const callsOfCheck = (...words) => callsOf('check', ...words).filter((call) => !call.startsWith('seeds'));
   const calls = callsOfCheck();
   assert.deepEqual(calls.map((call) => call.split(' ', 2).join(' ')), ['cargo fmt', 'tsc', 'tsc', 'eslint', 'cargo clippy', 'cargo test']);
-  assert.match(calls.at(-1), /--lib .* -- --skip /);
-  assert.match(callsOfCheck('ONLY=literature').at(-1), / -- literature$/);
+  assert.match(calls.at(-1), /--lib (?!.*ignored)/);
+  assert.match(callsOfCheck('ONLY=literature').at(-1), / --include-ignored literature$/);
 });
 
 test('without Linux and root, make real-systems says so and changes nothing', () => {

@@ -6,7 +6,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { machineWithTools, root, writePrograms } from '../support/machine.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { test } from '../support/tiers.mjs';
 
 /** A checkout with two files of browser tests and one of release tests. Each test logs its name and its site in `calls`. */
 function checkoutWithTests({ fails = false } = {}) {
@@ -26,24 +26,36 @@ function checkoutWithTests({ fails = false } = {}) {
   for (const stamp of ['.tools/chromium', '.tools/cargo-deny', 'src/tools/site/previews.mjs']) writeFileSync(join(checkout, stamp), '');
   const calls = () => readFileSync(join(checkout, 'calls'), 'utf8').split('\n');
   const ci = () => spawnSync('.ci/run', { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: `${join(home, 'bin')}:${process.env.PATH}`, CI: 'true' } });
-  return { make, ci, calls };
+  return { checkout, make, ci, calls };
 }
 
 const starting = (calls, start) => calls.filter((call) => call.startsWith(start));
 /** The rows of the closing table, without their times. */
 const table = (output) => output.slice(output.lastIndexOf('\nstage ')).trim().split('\n').slice(1).map((row) => row.replace(/ +\d+:\d\d/, '').replace(/ +/g, ' '));
 
-journey('make test compiles natively once, runs a fifth of the seeds and the journeys, and ends with a table', () => {
+test('make test compiles natively once, runs the quick tests and the journeys, and says what it left out', () => {
   const { make, calls } = checkoutWithTests();
   const { status, stdout, stderr } = make(['test']);
   assert.equal(status, 0, stderr);
   assert.deepEqual(starting(calls(), 'ran '), ['ran a journey on dev']);
-  assert.deepEqual(starting(calls(), 'seeds '), ['seeds 20', 'seeds 20']);
-  assert.deepEqual(calls().filter((call) => call.includes('--bin netsplit-site')).map((call) => call.includes('--profile test')), [true]);
+  assert.deepEqual(starting(calls(), 'seeds '), ['seeds 20', 'seeds 20', 'seeds 20']);
+  assert.deepEqual(calls().filter((call) => call.includes('--bin netsplit-site')).map((call) => call.includes('--profile dev')), [true]);
+  assert.match(starting(calls(), 'cargo test')[1], / --ignored --exact a::script$/);
   assert.match(stdout, /^== native build: \d+ s$/m);
   const rows = table(stdout);
-  assert.deepEqual(rows.slice(0, 4), ['set up the script engine', 'native build', 'native tests 3', 'doc tests 3']);
-  assert.deepEqual(rows.slice(-4), ['browser journeys 1', 'total 7', '', '7 passed, 0 failed, 2 skipped']);
+  assert.deepEqual(rows.slice(0, 4), ['set up the script engine', 'native build', 'native tests 2', 'doc tests 3']);
+  assert.deepEqual(rows.slice(-6, -2), ['browser journeys 1', 'total 6', '', '6 passed, 0 failed, 1 skipped']);
+  assert.match(rows.slice(-2).join(' '), /^Left out: 1 slow native .* 3 browser tests\. .* make test ALL=1$/);
+});
+
+test('a failed native test fails make test, whether or not it needs Node', () => {
+  for (const failure of ['failing-test', 'failing-script']) {
+    const { checkout, make } = checkoutWithTests();
+    writeFileSync(join(checkout, failure), '');
+    const { status, stdout } = make(['test']);
+    assert.notEqual(status, 0, failure);
+    assert.match(stdout, /native tests \(failed\)/);
+  }
 });
 
 test('CI runs the lints, all seeds, and each browser test once, on the release build', () => {
@@ -55,14 +67,15 @@ test('CI runs the lints, all seeds, and each browser test once, on the release b
   assert.deepEqual(calls().filter((call) => call.includes('--target wasm32') && !call.includes('--release')), []);
   const rows = table(stdout);
   for (const row of ['formatting', 'clippy', 'rustdoc', 'pack the site']) assert.equal(rows.filter((one) => one === row).length, 1, row);
-  assert.equal(rows.at(-1), '10 passed, 0 failed, 2 skipped');
+  assert.equal(rows.at(-1), '10 passed, 0 failed');
+  assert.deepEqual(calls().filter((call) => call.includes('--profile dev')), [], 'the tests are compiled in one profile');
 });
 
 test('a failed stage fails the run, which still ends with the table', () => {
   const { make } = checkoutWithTests({ fails: true });
   const { status, stdout } = make(['test']);
   assert.notEqual(status, 0);
-  assert.deepEqual(table(stdout).slice(-4), ['browser journeys (failed) 1', 'total 7', '', '6 passed, 1 failed, 2 skipped']);
+  assert.deepEqual(table(stdout).slice(-4), ['browser journeys (failed) 1', 'total 6', '', '5 passed, 1 failed, 1 skipped']);
 });
 
 test('the set-up takes a recent wasm-opt from the PATH, else from conda-forge, else from npm', () => {

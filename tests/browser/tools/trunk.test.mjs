@@ -34,10 +34,12 @@ function builtCheckout() {
   const programs = dirname(process.env.NETSPLIT_CLI ?? join(root, 'target/debug/netsplit'));
   mkdirSync(join(cwd, 'target/debug'));
   cpSync(join(programs, 'netsplit-site'), join(cwd, 'target/debug/netsplit-site'));
-  writePrograms(cwd, { 'target/debug/netsplit-bindgen-tool': 'exit 1' });
+  writePrograms(cwd, { 'target/tools/debug/netsplit-bindgen-tool': 'exit 1' });
+  // The build that was copied has validated these scenes already.
+  cpSync(join(root, 'target/packs/scenes-validated'), join(cwd, 'target/packs/scenes-validated'));
   // Compiling here would take minutes, so it is an error.
   writePrograms(cwd, { 'bin/cargo': `[ "$1" != build ] || { echo "the test of Trunk must not compile" >&2; exit 1; }; PATH=\${PATH#*:} exec cargo "$@"` });
-  const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR)/.test(name));
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR|NETSPLIT_PROFILE)/.test(name));
   const env = { ...Object.fromEntries(inherited), PATH: `${join(cwd, 'bin')}:${process.env.PATH}`, NO_COLOR: 'true', TRUNK_SKIP_VERSION_CHECK: 'true' };
   return { cwd, env };
 }

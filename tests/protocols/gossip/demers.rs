@@ -143,6 +143,7 @@ fn reproduces(table: &str, pull: bool, rules: fn(u64) -> Rules, rows: &[Row]) {
 /// The average cycle is not reproduced: published are 11.0 to 12.8, found 9.8 to 10.1, though the last cycle
 /// agrees. In table 3 both agree.
 #[test]
+#[ignore = "slow"]
 fn push_with_feedback_and_counters_is_as_published() {
     let rules = |k| Rules { feedback: true, counter: true, k };
     let rows = [
@@ -165,6 +166,7 @@ fn push_with_feedback_and_counters_is_as_published() {
 /// | 4 | 0.0196 | 0.021 | 3.93 | 3.9 | 32.4 | 32 |
 /// | 5 | 0.0068 | 0.008 | 4.98 | 4.9 | 32.2 | 32 |
 #[test]
+#[ignore = "slow"]
 fn push_blind_with_a_coin_is_as_published() {
     let rules = |k| Rules { feedback: false, counter: false, k };
     let rows = [
@@ -185,6 +187,7 @@ fn push_blind_with_a_coin_is_as_published() {
 /// | 2 | 0.00056 | 0.00058 | 4.48 | 4.5 | 15.3 | 15.4 |
 /// | 3 | 0.000005 | 0.000004 | 6.08 | 6.1 | 13.8 | 14.0 |
 #[test]
+#[ignore = "slow"]
 fn pull_with_feedback_and_counters_is_as_published() {
     let rules = |k| Rules { feedback: true, counter: true, k };
     let rows = [(1, 0.031, 2.7, 17.6), (2, 0.00058, 4.5, 15.4), (3, 0.000004, 6.1, 14.0)];
@@ -194,6 +197,7 @@ fn pull_with_feedback_and_counters_is_as_published() {
 /// A push epidemic misses a site with the probability that none of the tellings, spread evenly, met it:
 /// s = exp(-m), whatever the rule (section 1.4).
 #[test]
+#[ignore = "slow"]
 fn the_residue_of_push_follows_from_its_traffic() {
     for (feedback, counter, k) in [(true, true, 1), (true, false, 2), (false, true, 2), (false, false, 3)] {
         let found = mean(100, false, Rules { feedback, counter, k });

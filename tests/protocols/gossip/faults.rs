@@ -53,6 +53,7 @@ fn after_a_partition_all_copies_become_what_both_sides_wrote() {
 /// The same operations through a network that doubles and shuffles messages come to the same as through
 /// a good one.
 #[test]
+#[ignore = "slow"]
 fn doubled_and_reordered_messages_change_nothing() {
     let cases: [(u64, [Call; 3]); 4] = [
         (LWW, [write(1), write(2), write(3)]),

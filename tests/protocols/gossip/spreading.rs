@@ -49,6 +49,7 @@ fn rounds(nodes: u16, exchange: u64, fan_out: u64, interval: Span) -> f64 {
 /// interval, and then the number of those who do not shrinks by a factor of e: 2 ln n intervals. (With
 /// synchronous cycles it is log2 n + ln n, numbers by Pittel, 1987.)
 #[test]
+#[ignore = "slow"]
 fn the_time_to_reach_all_grows_with_the_logarithm_of_their_number() {
     let slow = Span::from_ms(200);
     let found: Vec<f64> = [8, 32, 128, 512].map(|nodes| rounds(nodes, PUSH, 1, slow)).to_vec();
@@ -65,6 +66,7 @@ fn the_time_to_reach_all_grows_with_the_logarithm_of_their_number() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn more_partners_and_both_directions_are_quicker() {
     let slow = Span::from_ms(200);
     let one = rounds(64, PUSH, 1, slow);

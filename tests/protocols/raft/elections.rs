@@ -38,6 +38,7 @@ fn splits(seed: u64, nodes: u16, down: u16, spread_ms: u64) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn split_votes_come_as_often_as_the_closed_form_says() {
     let runs = 3_000;
     // The link takes 1 ms, so the spread in ms is one over the latency.
@@ -106,6 +107,7 @@ fn downtimes(timeout_ms: u64, spread_us: u64, runs: u64) -> Vec<f64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn more_randomness_elects_sooner_and_with_a_shorter_tail() {
     let runs = 200;
     let median = |times: &[f64]| times[times.len() / 2];

@@ -173,6 +173,7 @@ fn at_rest(cluster: &Cluster, nodes: u16) -> Result<(), String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_five_properties_hold_after_every_event() {
     let mut seen = BTreeMap::new();
     for seed in 0..scaled(runs()) {

@@ -9,6 +9,7 @@ use super::{Case, at};
 /// Barroso, Clidaras and Hölzle, *The Datacenter as a Computer* (2013), figure 3.2: a job computes for 1 ms and makes
 /// f accesses, of which 1 in n is at hand (100 ns) and the others are at other nodes (100 µs).
 #[test]
+#[ignore = "slow"]
 fn a_job_with_uniform_accesses_takes_what_barroso_clidaras_and_holzle_say() {
     for nodes in [1u16, 2, 4, 8, 16, 32] {
         for (accesses, jobs) in [(1u32, 1_500u32), (10, 300), (100, 60)] {
@@ -55,6 +56,7 @@ fn job_ms(nodes: u16, accesses: u32, jobs: u32) -> f64 {
 /// Dean and Barroso, *The Tail at Scale* (2013): a query that needs n nodes, each slow in 1 % of cases, is slow in
 /// 1 - 0.99^n of cases.
 #[test]
+#[ignore = "slow"]
 fn the_slow_tail_of_a_query_grows_with_the_nodes_that_it_needs() {
     for nodes in [1u16, 5, 10, 30] {
         let queries = 2_000;

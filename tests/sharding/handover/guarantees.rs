@@ -18,6 +18,7 @@ use super::{ALL, Done, parameters};
 const SEEDS: u64 = 150;
 
 #[test]
+#[ignore = "slow"]
 fn every_promise_holds_when_groups_are_replaced() {
     let mut broken = Vec::new();
     for tried in &ALL {

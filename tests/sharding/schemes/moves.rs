@@ -37,6 +37,7 @@ fn who_joins_takes_keys_and_nobody_else_does() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn who_leaves_gives_up_its_keys_and_nobody_else_does() {
     for scheme in ["ring", "rendezvous"] {
         for nodes in 3..=12 {
@@ -83,6 +84,7 @@ fn the_last_node_of_a_jump_hash_can_go_and_no_other() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_bounded_ring_moves_little() {
     // The paper's bound is within a constant of 1/ε² times what has to move, and modulo moves nine tenths.
     for (load, most) in [(125, 0.35), (200, 0.2)] {

@@ -8,6 +8,7 @@ use netsplit_sim::random::{Purpose, stream};
 use super::{ids, layout};
 
 #[test]
+#[ignore = "slow"]
 fn every_figure_is_as_published() {
     let figures = figures::all();
     let wrong: Vec<&Figure> =

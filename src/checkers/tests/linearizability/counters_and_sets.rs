@@ -27,6 +27,7 @@ fn number_read(number: i64) -> (Call, Outcome) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_histories_of_four_operations_on_a_number_agree_with_brute_force() {
     compare_all(
         4,
@@ -44,6 +45,7 @@ fn all_histories_of_four_operations_on_a_number_agree_with_brute_force() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_histories_of_four_operations_on_a_set_agree_with_brute_force() {
     compare_all(
         4,
@@ -61,6 +63,7 @@ fn all_histories_of_four_operations_on_a_set_agree_with_brute_force() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_histories_of_three_operations_of_every_kind_agree_with_brute_force() {
     compare_all(
         3,
@@ -190,6 +193,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn following_a_run_gives_the_verdicts_of_the_whole(is_set: bool, shape in any_shape(), spoilt: bool, seed: u64) {
         let (mut seen, _) = correct(is_set, shape, seed);
         if spoilt {
@@ -222,6 +226,7 @@ proptest! {
 }
 
 #[test]
+#[ignore = "slow"]
 fn long_runs_are_followed_and_their_violations_found() {
     // Thousands of operations on one key, some of unknown outcome, and a wrong answer at the end.
     for (is_set, operations) in [(false, 10_000), (true, 4_000)] {

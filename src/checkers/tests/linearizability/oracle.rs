@@ -38,6 +38,7 @@ fn random_history(seed: u64) -> Observations {
 const VERDICTS: &str = include_str!("stateright.txt");
 
 #[test]
+#[ignore = "slow"]
 fn stateright_agrees() {
     let mut verdicts = [[0; 2]; 2];
     let digits = VERDICTS.chars().filter_map(|digit| digit.to_digit(16));

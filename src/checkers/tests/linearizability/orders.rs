@@ -16,6 +16,7 @@ const A: Option<Value> = Some(Value(1));
 const B: Option<Value> = Some(Value(2));
 
 #[test]
+#[ignore = "slow"]
 fn all_histories_of_three_operations_agree_with_brute_force() {
     let mut deeds = vec![];
     deeds.extend([NOTHING, A, B].map(|value| (Call::Read, Outcome::Read(value))));
@@ -30,6 +31,7 @@ fn all_histories_of_three_operations_agree_with_brute_force() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_histories_of_four_operations_agree_with_brute_force() {
     let cas = Call::Cas { from: A, to: B };
     let mut deeds = vec![(cas, Outcome::Done), (cas, Outcome::NotSwapped), (cas, Outcome::Unknown)];

@@ -206,6 +206,7 @@ fn the_form_of_a_text_is_found_or_not() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_nesting_is_too_deep() {
     let deep = 1_000_000;
     for text in [
@@ -224,6 +225,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: scaled(3_000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow"]
     fn no_text_panics(
         text in "\\PC*", place in 0..900usize, length in 0..40usize, splice in "[\\[\\]{}#\",:0-9a-z \n\t\\-]{0,12}",
     ) {

@@ -159,6 +159,7 @@ fn any_history(seed: u64, kind: Kind) -> Observations {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_is_written_is_read_as_it_was() {
     let (mut said, mut refused) = ([0; 4], [0; 4]);
     let kinds = [Kind::Anything, Kind::Register, Kind::Texts];

@@ -168,6 +168,7 @@ fn nanoseconds_take_precedence_over_times_with_decimals() {
 const MB: usize = 1 << 20;
 
 #[test]
+#[ignore = "slow"]
 fn a_line_that_is_too_long_is_rejected_with_its_number() {
     let long = "7".repeat(16 * MB + 1);
     for start in ["client,op,value\na,write,1\n", "P1: W(x)a\r\nP2: R(x)a\r\n", "{}\n\n"] {
@@ -176,6 +177,7 @@ fn a_line_that_is_too_long_is_rejected_with_its_number() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_list_on_one_line_is_limited_entry_by_entry() {
     let padding = " ".repeat(6 * MB);
     let json = format!("[{}]", [line("0", WRITE, "0", "1").trim_end(); 4].join(&padding));

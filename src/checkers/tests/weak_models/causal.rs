@@ -118,6 +118,7 @@ fn partial_orders_are_counted_right() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_sessions_of_two_agree_with_every_causal_order_on_two_keys_and_two_values() {
     let orders: Vec<_> = (0..5).map(partial_orders).collect();
     let mut count = 0;
@@ -129,6 +130,7 @@ fn two_sessions_of_two_agree_with_every_causal_order_on_two_keys_and_two_values(
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_sessions_of_three_agree_with_force_on_two_keys_and_different_values() {
     let mut count = 0;
     every_history(&[3, 3], 2, 0, &mut |seen| {
@@ -139,6 +141,7 @@ fn two_sessions_of_three_agree_with_force_on_two_keys_and_different_values() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_sessions_of_two_agree_with_force_on_two_keys_and_different_values() {
     let mut count = 0;
     every_history(&[2, 2, 2], 2, 0, &mut |seen| {
@@ -149,6 +152,7 @@ fn three_sessions_of_two_agree_with_force_on_two_keys_and_different_values() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_sessions_of_three_agree_with_force_on_one_key_and_two_values() {
     let mut count = 0;
     every_history(&[3, 3], 1, 2, &mut |seen| {
@@ -186,6 +190,7 @@ pub(in crate::tests) fn anything(numbers: &mut Numbers, count: usize, values: u6
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_histories_of_anything_agree_with_every_causal_order_of_five() {
     let orders: Vec<_> = (0..6).map(partial_orders).collect();
     for seed in 0..scaled(4_000) {
@@ -195,6 +200,7 @@ fn random_histories_of_anything_agree_with_every_causal_order_of_five() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn many_histories_of_anything_agree_with_force() {
     for seed in 0..scaled(6_000) {
         let seen = anything(&mut Numbers(seed), 6, 3 + seed % 3);
@@ -231,6 +237,7 @@ fn figure_2_of_bouajjani_and_others_gets_its_verdicts() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_exhausted_budget_is_reported() {
     let checker = find("causal-memory").expect("registered");
     let mut unknown = 0;

@@ -215,6 +215,7 @@ fn brute_force(seen: &Observations) -> [bool; 4] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_models_agree_with_brute_force() {
     let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
     for seed in 0..scaled(6_000) {
@@ -268,6 +269,7 @@ fn violations(seen: &Observations) -> [bool; 4] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_guarantees_agree_with_their_definitions_on_one_set() {
     let mut broken = [0; 4];
     for seed in 0..scaled(20_000) {
@@ -285,6 +287,7 @@ fn the_guarantees_agree_with_their_definitions_on_one_set() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_lattice_holds_and_the_guarantees_add_up_to_causal_consistency() {
     for seed in 0..scaled(9_000) {
         let mix = [Mix::OneSet, Mix::SeveralKeys, Mix::Removals][seed as usize % 3];

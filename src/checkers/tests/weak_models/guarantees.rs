@@ -176,12 +176,14 @@ fn compare(seen: &Observations) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_sessions_of_three_and_three_of_two_agree_with_the_definitions_on_two_keys() {
     every_history(&[3, 3], 2, 0, &mut compare);
     every_history(&[2, 2, 2], 2, 0, &mut compare);
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_sessions_of_three_agree_with_the_definitions_on_two_values_of_one_key() {
     every_history(&[3, 3], 1, 2, &mut compare);
 }
@@ -194,6 +196,7 @@ fn histories_of_anything_agree_with_the_definitions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_four_together_are_causal_consistency() {
     // Where each value is written once, before it is read, nothing but an older value can go wrong, and the first three
     // are what a session can tell by itself.

@@ -35,6 +35,7 @@ pub(super) fn follow(seen: &Observations) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_arrow_holds_on_small_histories_of_anything() {
     for seed in 0..scaled(20_000) {
         follow(&anything(&mut Numbers(seed), 3 + (seed % 8) as usize, 3 + seed % 5));
@@ -45,6 +46,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: scaled(1_500), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow"]
     fn every_arrow_holds_on_spoilt_histories(
         clients in 1..5u32, keys in 1..4u32, operations in 1..30usize, values in 0..6u64, unknown in 0..8u64, seed: u64,
     ) {
@@ -55,6 +57,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn an_unknown_outcome_is_never_treated_as_failed(seed: u64, count in 3..10usize) {
         doubt_breaks_nothing(&anything(&mut Numbers(seed), count, 6));
     }

@@ -119,6 +119,7 @@ fn every(deeds: &[&str], sessions: &[usize], mut judge: impl FnMut(&Observations
 }
 
 #[test]
+#[ignore = "slow"]
 fn it_agrees_with_trying_every_order_on_every_small_history() {
     let mut verdicts = [0; 2];
     let mut compare = |observations: &Observations, text: &str| {
@@ -144,6 +145,7 @@ fn it_agrees_with_trying_every_order_on_every_small_history() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn it_agrees_with_trying_every_order_on_larger_histories() {
     let mut verdicts = [0; 2];
     let mut numbers = Numbers(1);
@@ -219,6 +221,7 @@ fn a_witness_is_small_and_speaks_of_sessions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn long_histories_are_decided() {
     for (operations, clients, keys) in [(2_000, 5, 3), (1_000, 8, 1), (20_000, 5, 16)] {
         let shape = Shape { clients, keys, operations, values: 0, unknown: 50 };

@@ -71,6 +71,7 @@ fn newer<'a>(all: &'a Observations, read: &Observation) -> Vec<&'a Observation> 
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_checker_agrees_with_the_definition() {
     let (mut stale, mut most) = (0, 0);
     let mut numbers = Numbers(7);

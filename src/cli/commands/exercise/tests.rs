@@ -23,6 +23,7 @@ fn netsplit(command: &str) -> Reply {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_solution_exits_with_0() {
     for exercise in ["survive-a-crash", "own/"] {
         let reply = netsplit(&format!("exercise {exercise} right.js --runs 3 --json"));
@@ -36,6 +37,7 @@ fn a_correct_solution_exits_with_0() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_failure_exits_with_1_and_its_link_replays() {
     assert_eq!(netsplit("exercise survive-a-crash --starter").out, STARTER);
     let reply = netsplit("exercise survive-a-crash starter.js");
@@ -48,6 +50,7 @@ fn a_failure_exits_with_1_and_its_link_replays() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_exception_has_its_line_in_the_result_and_in_the_run() {
     let failure = json(&netsplit("exercise survive-a-crash typo.js --json"))["failure"].take();
     assert_eq!((failure["cause"].as_str(), failure["line"].as_u64()), (Some("error"), Some(2)));

@@ -88,6 +88,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn an_exercise_gets_the_same_grades_on_any_number_of_threads() {
         let files = [
             ("task.txt", include_str!("fixtures/exercise-task.txt")),

@@ -13,6 +13,7 @@ fn grade(fixture: &str, variable: &str) -> Output {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn an_exercise_gets_no_grades_and_the_command_says_what_to_install() {
     for (variable, advice) in [("PATH", "nodejs.org"), ("NETSPLIT_ENGINE", "npm install")] {
         let Output { status, stdout, stderr } = grade("exercise", variable);

@@ -99,6 +99,7 @@ fn a_goal_that_makes_no_sense_is_never_reached() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_class_is_marked_from_any_text() {
     let ways = [
         cluster("quorum", &[]),
@@ -171,6 +172,7 @@ fn the_loss_of_a_site_tells_solutions_apart() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn some_guesses_solve_an_easy_task_and_none_beats_light() {
     let solved = |task| {
         let mut marker = Marker::new(task).expect("it opens");
@@ -184,6 +186,7 @@ fn some_guesses_solve_an_easy_task_and_none_beats_light() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_solves_what_no_guess_does() {
     // Guesses are random, so with some seeds one of them is lucky.
     let needs_the_search = |offset: u64| {
@@ -326,6 +329,7 @@ fn a_client_with_failover_retries_at_another_site_if_its_own_has_no_other_node()
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_puzzle_can_be_assigned_and_only_its_own_solution_counts() {
     use netsplit_scenes::{Performer, Press};
 

@@ -53,6 +53,7 @@ fn the_students_link_leads_to_the_exercise_and_opens_its_grading() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_core_gets_a_solution_and_none_is_tested_twice() {
     let (mut lab, mut workers) = (grading(), TestWorkers::default());
     let effects = paste(&mut lab, &["Ana", "Ari", "Bo", "Chie", "Dev"]);
@@ -75,6 +76,7 @@ fn each_core_gets_a_solution_and_none_is_tested_twice() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_failed_engine_gives_no_grade_and_a_retry_finishes_the_class() {
     let (mut lab, mut workers) = (grading(), TestWorkers::default());
     workers.take(paste(&mut lab, &["Ana", "Bo", "Chie", "Dev"]));

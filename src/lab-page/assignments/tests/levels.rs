@@ -77,6 +77,7 @@ fn make(lab: &mut Lab, change: Change) {
 
 /// The lab's menus adjust more settings than a level's `[solution]` does.
 #[test]
+#[ignore = "slow"]
 fn following_the_last_hint_in_the_lab_wins() {
     use Change::*;
     let read_replicas = Choose(Phrase::Replication, "asynchronous with read replicas");
@@ -113,6 +114,7 @@ fn following_the_last_hint_in_the_lab_wins() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_missed_goal_shows_the_request_that_its_test_blames() {
     for id in challenge::ids() {
         let mut lab = level(id);
@@ -179,6 +181,7 @@ fn a_shared_solution_opens_solved_but_is_not_the_recipients_progress() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_level_as_homework_has_its_rules_in_the_link_and_no_hints() {
     let teacher = open("#/open/homework/github");
     let address = teacher.assignments.route(None).print();

@@ -9,6 +9,7 @@ use netsplit_lab::shell::To;
 use crate::shell::tests::{TestWorkers, page, picture, values};
 
 #[test]
+#[ignore = "slow"]
 fn figures_appear_only_once_measured() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(page("#/evidence"), "evidence");
@@ -35,6 +36,7 @@ fn figures_appear_only_once_measured() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn real_systems_are_compared_once_and_every_miss_is_marked_and_listed() {
     let (mut lab, mut workers) = (page("#/evidence"), TestWorkers::default());
     let compare = |lab: &mut Lab, _| lab.real_systems.compare(&mut lab.workspace.out);

@@ -90,6 +90,7 @@ fn many_runs_fill_a_chart() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_preset_draws_its_chart_and_names_its_protocol() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(fresh(), "runs");

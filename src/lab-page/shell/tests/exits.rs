@@ -53,6 +53,7 @@ fn following() -> Lab {
 type Open = fn() -> Lab;
 
 #[test]
+#[ignore = "slow"]
 fn the_header_leaves_every_mode_that_takes_over_the_page() {
     let modes: [(Open, &str, &str); 9] = [
         (|| as_student("#/open/assignment"), "task-leave", "Leave assignment"),

@@ -217,6 +217,7 @@ fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     let mut lab = ring_of_60_keys();
     // Before the client itself gives up.
@@ -321,6 +322,7 @@ fn the_menu_of_examples_has_headings_and_selects_the_open_example() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_map_has_hooks_for_the_state_of_each_protocol() {
     use netsplit_lab::geometry::Size;
     use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};

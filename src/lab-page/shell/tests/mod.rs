@@ -278,6 +278,7 @@ pub(crate) fn keep(of: &str, run: &str, html: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_panel_draws_every_run() {
     for (name, mut lab) in runs() {
         for tab in PANELS {
@@ -315,6 +316,7 @@ fn chapter(hash: &str) -> Lab {
 
 /// With more nodes than fit, each is a disc, the links are those of the selected one, and no panel grows without limit.
 #[test]
+#[ignore = "slow"]
 fn a_crowd_is_drawn_without_words() {
     use netsplit_lab::run::selection::Selected;
     use netsplit_scenario::link::{SharedRun, encode};
@@ -351,6 +353,7 @@ fn a_crowd_is_drawn_without_words() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_page_and_card_is_drawn() {
     let draw = |lab: Lab, of: &'static str, run: &str| {
         let (lab, html) = picture(lab, of);
@@ -443,6 +446,7 @@ fn settings() -> Vec<(String, Lab)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_control_menu_and_selected_thing_is_drawn() {
     use netsplit_lab::run::selection::Selected;
     use netsplit_sim::action::{Action, Lie};

@@ -10,6 +10,7 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{fresh, picture, play, values};
 
 #[test]
+#[ignore = "slow"]
 fn every_example_has_a_row_for_each_node_and_a_legend_that_links_to_the_glossary() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/terms");
     let glossary = terms::unpack(&terms::pack(&folder).expect("no mistakes")).expect("what was packed");

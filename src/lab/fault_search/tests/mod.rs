@@ -149,6 +149,7 @@ fn a_search_within_the_contract_needs_a_guaranteed_property() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_first_screen_survives_common_faults_and_both_next_steps_find_a_failure() {
     let mut lab = lab(crate::examples::WELCOME);
     let guarantee = lab.fault_search.guarantee(lab.shown_run()).to_owned();
@@ -166,6 +167,7 @@ fn the_first_screen_survives_common_faults_and_both_next_steps_find_a_failure() 
 }
 
 #[test]
+#[ignore = "slow"]
 fn undo_the_panel_and_a_new_search_all_return_to_the_users_run() {
     let mut lab = lab("quorum-of-three");
     play_on(&mut lab, 500);

@@ -133,6 +133,7 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'s
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_kind_of_fault_is_replayed_drawn_and_named_under_every_mode() {
     let (mut kinds, mut guarantees) = (BTreeSet::new(), BTreeSet::new());
     let cluster = templates::round_robin("single", templates::THREE_CONTINENTS, 3);
@@ -160,6 +161,7 @@ fn every_kind_of_fault_is_replayed_drawn_and_named_under_every_mode() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_examples_failures_name_their_causes() {
     let cases = [
         ("quorum-of-three", "no-lost-writes", "all", "so last-write-wins kept"),

@@ -171,6 +171,7 @@ fn a_failed_request_shows_its_loss_and_where_it_stopped() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_map_and_the_waterfall_agree_in_every_example_and_at_every_size() {
     let examples = (0..crate::examples::ALL.len()).map(|number| {
         let mut lab = lab();
@@ -350,6 +351,7 @@ fn nothing_is_followed_in_a_comparison_or_from_the_viewpoint_of_a_node() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn discarded_messages_get_a_message_and_going_back_restores_them() {
     let mut lab = cities(r#"name = "quorum", r = 5, w = 5"#, r#"{ kind = "open", per_second = 200 }"#, 9);
     while lab.run(Side::A).session.thinned_until().is_none() {

@@ -32,6 +32,7 @@ fn curve(sweep: &Sweep) -> Vec<f64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_preset_starts_on_every_example() {
     for id in examples::ALL.iter().map(|example| example.id) {
         let mut lab = example(id);

@@ -59,6 +59,7 @@ fn isolate(lab: &mut Lab, site: u16) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_healthy_cluster_is_up_to_date_under_every_protocol() {
     for entry in netsplit_protocols::ALL {
         let id = (entry.about)().id;

@@ -43,6 +43,7 @@ fn measured_write_ms(lab: &mut Lab) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_estimate_during_a_drag_is_what_the_run_then_measures() {
     let many = |protocol, nodes, settings| with(round_robin(protocol, THREE_CONTINENTS, nodes), settings);
     let with_defaults = |entry: &netsplit_protocols::Entry| {

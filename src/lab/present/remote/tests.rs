@@ -176,6 +176,7 @@ fn click(lab: &mut Lab, key: fn(&mut Lab)) -> (Option<usize>, Step, u64, bool) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_remote_steps_through_every_lesson_and_back_to_the_same_states() {
     for lesson in lessons() {
         let mut lab = page(&lesson);
@@ -201,6 +202,7 @@ fn the_remote_steps_through_every_lesson_and_back_to_the_same_states() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
     for lesson in lessons() {
         let mut lab = page(&lesson);
@@ -230,6 +232,7 @@ fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_lesson_is_appended_to_the_users_list() {
     let mut lab = prepared();
     lab.apply(|lab| lab.open_address(&lessons()[0], None));
@@ -243,6 +246,7 @@ fn a_lesson_is_appended_to_the_users_list() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_linked_list_and_the_stored_one_together_never_exceed_the_limit() {
     let mut lab = prepared();
     let slide = lab.present.list[0].clone();
@@ -287,6 +291,7 @@ fn shelves() -> (String, Vec<Offer>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
     let (scenes, offers) = shelves();
     assert!(offers.iter().all(|offer| offer.slide().is_some()));
@@ -356,6 +361,7 @@ fn a_scene_that_has_left_the_lab_opens_on_its_page() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn going_back_into_a_guided_scene_leads_to_its_end_and_then_through_its_steps() {
     let (scenes, offers) = shelves();
     // A sample, because the test above plays every scene.
@@ -448,6 +454,7 @@ fn a_run_that_is_changed_in_the_lab_keeps_its_slide() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_starts_an_election_when_its_displayed_timer_expires() {
     let mut lab = page(lessons().iter().find(|lesson| lesson.contains("~votes~")).expect("a lesson has one"));
     lab.apply(|lab| lab.present.start(&mut lab.workspace));

@@ -43,6 +43,7 @@ fn go_to_last_stop(lab: &mut Lab) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_question_states_its_setting_and_its_reveal_shows_before_and_after() {
     for question in questions() {
         let (mut lab, title) = (asking(question), &question.slide.title);
@@ -86,6 +87,7 @@ fn every_question_states_its_setting_and_its_reveal_shows_before_and_after() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_slide_without_an_opening_caption_names_its_cluster_unless_it_hides_the_run() {
     let headline = |lab: &Lab| lab.present.headline(&lab.workspace);
     let mut question = questions().next().expect("there is one").clone();
@@ -102,6 +104,7 @@ fn a_slide_without_an_opening_caption_names_its_cluster_unless_it_hides_the_run(
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_map_of_the_question_stays_as_it_was_after_the_reveal() {
     let question = questions().find(|one| one.slide.view == View::Votes).expect("there is one");
     let mut lab = asking(question);

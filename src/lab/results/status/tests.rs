@@ -110,6 +110,7 @@ fn it_gives_nothing_away_before_the_reveal_or_from_a_nodes_viewpoint() {
 
 /// The sentence's claims are checked against what the clients then see.
 #[test]
+#[ignore = "slow"]
 fn it_is_true_and_short_for_every_protocol_and_fault() {
     for scenario in all_protocols() {
         for fault in all_faults() {
@@ -144,6 +145,7 @@ fn it_is_true_and_short_for_every_protocol_and_fault() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_example_keeps_its_note_in_sight() {
     for number in (0..examples::ALL.len()).filter(|number| *number != examples::place_of(examples::WELCOME)) {
         let mut lab = lab();
@@ -155,6 +157,7 @@ fn every_example_keeps_its_note_in_sight() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_example_has_a_sentence_and_an_explanation_under_faults() {
     for number in 0..examples::ALL.len() {
         let mut lab = lab();

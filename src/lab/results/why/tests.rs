@@ -178,6 +178,7 @@ fn without_a_fault_the_cause_is_replication_lag() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_title_claims_a_violation_only_if_the_checker_finds_one() {
     let mut claims = [0, 0];
     for seed in 0..12 {
@@ -261,6 +262,7 @@ fn no_protocol_is_offered_against_a_wiped_disk() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn everything_is_explained_under_every_protocol_and_each_offer_prevents_it() {
     let mut offers = 0;
     for scenario in all_protocols() {

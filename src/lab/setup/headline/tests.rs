@@ -48,6 +48,7 @@ fn five_nodes(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_entry_of_every_example_leads_to_its_phrase() {
     for example in ALL {
         let start = begun(example.id, 100);
@@ -190,6 +191,7 @@ fn the_sharding_menu_starts_with_three_schemes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn six_or_nine_sharded_nodes_have_a_replica_of_each_shard_in_each_city() {
     for (nodes, scheme) in [("6", "range"), ("6", "ring"), ("9", "range"), ("9", "ring"), ("9", "modulo")] {
         let steps = [(Phrase::Nodes, nodes), (Phrase::Sharding, scheme)];

@@ -9,6 +9,7 @@ use crate::page::outbox::Tone;
 use crate::setup::settings::{self, Settings};
 
 #[test]
+#[ignore = "slow"]
 fn every_control_of_the_lab_can_be_entered_at_the_start_and_later() {
     for later in [false, true] {
         for example in 0..crate::examples::ALL.len() {

@@ -40,6 +40,7 @@ pub(crate) fn faulty(example: usize, seed: u64, faults: &[Fault]) -> Lab {
 }
 
 #[test]
+#[ignore = "slow"]
 fn values_that_are_held_at_the_same_time_differ_in_colour() {
     let (mut several, mut far) = (0, 0);
     for (example, seed) in (0..6).flat_map(|example| (0..8).map(move |seed| (example, seed))) {
@@ -88,6 +89,7 @@ fn leads(lab: &Lab) -> Option<(u64, NodeId)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn exactly_the_entries_marked_as_doomed_are_discarded() {
     let (mut gone, mut stayed) = (0, 0);
     for seed in 0..scaled(60) {

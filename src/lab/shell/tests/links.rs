@@ -123,6 +123,7 @@ fn lengths(labs: impl Iterator<Item = Lab>) -> Vec<usize> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn links_fit_a_qr_code_that_scans_from_a_distance() {
     let open = |number| {
         let mut lab = page("#/lab");

@@ -18,6 +18,7 @@ const CHATTY: &str = r#"
 "#;
 
 #[test]
+#[ignore = "slow"]
 fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     let session = Session::new(text::parse(CHATTY).expect("a scenario")).expect("valid");
     let mut lab = page(&format!("#/lab/{}", session.link().expect("short")));

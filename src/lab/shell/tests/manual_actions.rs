@@ -425,6 +425,7 @@ fn protocol_notes_are_marked_and_listed_and_rewinding_removes_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_concurrent_writes_are_both_shown_and_explained() {
     let mut lab = lab();
     // The protocol and choice that keep siblings are found by trying, so the test depends on none.

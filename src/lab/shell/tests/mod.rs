@@ -52,7 +52,8 @@ pub(crate) const BASE: &str = "https://netsplit.example/";
 pub(crate) fn packed_scenes(stage: Stage) -> String {
     static PACKED: [OnceLock<String>; 4] = [const { OnceLock::new() }; 4];
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static");
-    let pack = || pack::for_stage(&pack::read_content(folder.as_ref()).expect("the scenes can be read"), stage);
+    let pack =
+        || pack::for_stage(&pack::read_content(folder.as_ref()).expect("the scenes can be read"), stage);
     PACKED[stage as usize].get_or_init(pack).clone()
 }
 

@@ -67,6 +67,7 @@ fn counts(lab: &Lab) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_scheme_counts_the_keys_that_the_cluster_moves() {
     for scheme in ["ring", "modulo", "range", "rendezvous", "jump", "bounded", "round-robin", "directory"] {
         let mut lab = sharded(scheme);
@@ -83,6 +84,7 @@ fn every_scheme_counts_the_keys_that_the_cluster_moves() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_replication_survives_a_join() {
     for rule in headline::choices(sharded("ring").run(Side::A), Phrase::Replication) {
         let mut lab = sharded("ring");

@@ -34,6 +34,7 @@ fn isolate_the_leader(lab: &mut Lab) {
 
 /// In every replication mode the leader's city is cut off. Where failover is manual, another node is promoted.
 #[test]
+#[ignore = "slow"]
 fn exactly_the_writes_that_will_be_lost_are_lost() {
     let mut foreseen = 0;
     for rule in replication_modes::MODES

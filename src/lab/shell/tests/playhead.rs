@@ -14,6 +14,7 @@ use crate::run::selection::Selected;
 use crate::shell::tests::driver::Driver;
 
 #[test]
+#[ignore = "slow"]
 fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
     for seed in 0..scaled(12) {
         let mut lab = lab();

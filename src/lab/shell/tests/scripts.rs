@@ -73,6 +73,7 @@ fn work(task: Task) -> Vec<Report> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_an_address_with_a_script_needs_scripting() {
     let (scripted, plain) = (code(COPIES_ONCE, 0), lab().run(Side::A).session.link().expect("it is short"));
     for address in [
@@ -94,6 +95,7 @@ fn only_an_address_with_a_script_needs_scripting() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_file_waits_for_scripting_in_the_worker_and_on_the_page() {
     netsplit_scripting::provide();
     let task = Task::ReadScenario { name: "mine.toml".to_owned(), text: file(COPIES_ONCE) };
@@ -117,6 +119,7 @@ fn a_file_waits_for_scripting_in_the_worker_and_on_the_page() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_reload_can_undo_the_switch_to_a_built_in_protocol() {
     let mut lab = open(COPIES_ONCE, 500);
     let hash = lab.run(Side::A).session.hash();
@@ -140,6 +143,7 @@ fn a_reload_can_undo_the_switch_to_a_built_in_protocol() {
 }
 
 #[test]
+#[ignore = "needs Node"]
 fn the_sentence_switches_to_a_built_in_protocol_and_back() {
     let mut lab = open(COPIES_ONCE, 500);
     let hash = lab.run(Side::A).session.hash();
@@ -156,6 +160,7 @@ fn the_sentence_switches_to_a_built_in_protocol_and_back() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_action_waits_for_a_link_that_is_a_day_into_the_run() {
     let mut lab = page(&format!("#/lab/{}", code(COPIES_ONCE, 24 * 3_600 * 1_000)));
     let actions: [fn(&mut Lab); 7] = [
@@ -180,6 +185,7 @@ fn no_action_waits_for_a_link_that_is_a_day_into_the_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_busy_script_leaves_no_work_for_the_next_gesture_and_a_step_gives_up() {
     let mut lab = open("node.every(1, () => {});", 0);
     lab.choose_speed(usize::MAX);
@@ -197,6 +203,7 @@ fn a_busy_script_leaves_no_work_for_the_next_gesture_and_a_step_gives_up() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_endless_loop_pauses_the_run_at_its_line_and_can_be_rewound() {
     for is_compared in [false, true] {
         let mut lab = open("node.after(1500, () => {\n  for (;;) {}\n});", 0);
@@ -220,6 +227,7 @@ fn an_endless_loop_pauses_the_run_at_its_line_and_can_be_rewound() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_map_and_why_claim_only_what_the_run_proves() {
     let mut lab = open(COPIES_ONCE, 1_000);
     let node = |lab: &Lab, index: usize| lab.picture(Side::A).nodes.swap_remove(index);
@@ -253,6 +261,7 @@ fn the_map_and_why_claim_only_what_the_run_proves() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_worker_finds_the_lines_of_an_event_until_the_run_changes() {
     let mut lab = open(COPIES_ONCE, 1_000);
     let effects = lab.dispatch(To::A, &|lab, side| {

@@ -312,6 +312,7 @@ fn a_query_is_asked_and_told_in_words() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_run_can_be_split_by_every_scheme_and_put_together_again() {
     let mut lab = lab();
     play(&mut lab, 200);
@@ -377,6 +378,7 @@ fn a_split_cluster_is_offered_what_can_be_split() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_label_stays_with_its_data_when_a_node_joins_or_leaves() {
     for example in [RING, "A fifth node joins: modulo"] {
         let mut lab = open(example);

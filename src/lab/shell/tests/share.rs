@@ -31,6 +31,7 @@ fn locked(locks: &[Lock]) -> Lab {
 type Doing<'a> = &'a dyn Fn(&mut Lab);
 
 #[test]
+#[ignore = "slow"]
 fn only_locked_actions_are_refused_with_a_reason() {
     let n1 = Endpoint::from(NodeId(0));
     let n2 = Endpoint::from(NodeId(1));

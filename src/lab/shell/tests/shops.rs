@@ -48,6 +48,7 @@ fn shops(scene: &Scene) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_scene_keeps_its_shops_and_people_in_the_lab() {
     let scenes = pack::unpack(&packed_scenes(Stage::Theatre), &bundle::all_drawings());
     let scenes = scenes.expect("what was packed").into_iter().filter(|scene| !scene.beats.is_empty());

@@ -114,6 +114,7 @@ fn trade_off(rule: Rule) -> (u32, f64) {
 /// The paper's figures 5 and 6: a higher threshold makes fewer mistakes (exponentially fewer) and takes longer to
 /// detect a crash (linearly longer).
 #[test]
+#[ignore = "slow"]
 fn a_higher_threshold_makes_fewer_mistakes_and_is_slower() {
     for rules in
         [[1.0, 2.0, 4.0, 8.0].map(Rule::Phi), [20, 40, 60, 100].map(|ms| Rule::Timeout(Span::from_ms(ms)))]

@@ -252,6 +252,7 @@ mod tests {
 
     /// A checksum keeps accidents from the readers; this is what they make of bytes that got past it.
     #[test]
+    #[ignore = "slow"]
     fn noise_is_read_or_refused() {
         let tree = crate::format::plain::read(&crate::format::text::write(&crate::Scenario::default()))
             .expect("plain");

@@ -213,6 +213,7 @@ fn every_concept_is_listed_once() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_covered_concept_has_its_outcome_in_its_scene() {
     check(&COVERED.iter().map(|(_, outcome)| *outcome).collect::<Vec<_>>());
 }

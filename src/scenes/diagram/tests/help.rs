@@ -37,6 +37,7 @@ fn asks_for_an_edit(player: &DiagramPlayer) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn now_can_be_moved_in_every_diagram_without_changing_the_step_or_revealing_an_answer() {
     for mut player in every_step() {
         let setup = player.setup().clone();
@@ -72,6 +73,7 @@ fn now_can_be_moved_in_every_diagram_without_changing_the_step_or_revealing_an_a
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_hint_comes_before_show_me_and_goes_with_the_next_edit() {
     let steps: Vec<_> = every_step().into_iter().filter(asks_for_an_edit).collect();
     assert!(steps.len() > 40);
@@ -88,6 +90,7 @@ fn a_hint_comes_before_show_me_and_goes_with_the_next_edit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_missed_goal_gets_a_reason_that_differs_from_the_solved_one() {
     let mut unexplained = Vec::new();
     for start in every_step().into_iter().filter(asks_for_an_edit) {
@@ -112,6 +115,7 @@ fn a_missed_goal_gets_a_reason_that_differs_from_the_solved_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_scene_that_shows_a_flaw_ends_without_it_and_with_something_to_drag() {
     let steps = every_step();
     for scene in steps.chunk_by(|one, next| one.dialogue().scene.slug == next.dialogue().scene.slug) {

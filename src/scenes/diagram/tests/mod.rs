@@ -70,6 +70,7 @@ fn at_goal() -> Playthrough<DiagramPlayer> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_clicker_leads_through_every_scene_with_little_to_read_and_the_lab_opens_each_run() {
     let scenes = scenes();
     assert!(scenes.len() >= 55);

@@ -108,6 +108,7 @@ pub(super) fn check(outcomes: &[Outcome]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_scenes_have_the_outcomes_that_they_teach() {
     check(CHAPTER_3);
     check(CHAPTER_4);

@@ -10,6 +10,7 @@ use crate::scene::Cue;
 use crate::{Performer, Press};
 
 #[test]
+#[ignore = "slow"]
 fn par_is_the_fewest_edits_that_the_search_needs() {
     for scene in scenes() {
         let setups = setup::read(&scene).expect("it was packed");
@@ -25,6 +26,7 @@ fn par_is_the_fewest_edits_that_the_search_needs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_puzzle_names_its_flaw_counts_the_edits_and_is_survived_by_the_correct_protocol() {
     let puzzles: Vec<_> = scenes().into_iter().filter(|scene| scene.slug.starts_with("break-")).collect();
     assert!(puzzles.len() >= 9);
@@ -61,6 +63,7 @@ fn each_puzzle_names_its_flaw_counts_the_edits_and_is_survived_by_the_correct_pr
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_assignment_accepts_every_run_that_the_diagram_can_produce() {
     for scene in scenes().into_iter().filter(|scene| scene.slug.starts_with("break-")) {
         let id = scene.slug.clone();

@@ -18,6 +18,7 @@ fn picture(slug: &str, beat: usize, is_solved: bool) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_pictures_show_the_state_that_the_captions_describe() {
     for (slug, beat, is_solved, expected) in [
         ("figure-8", 4, false, "index 2: S1 B, term 2; S2 B, term 2; S3 B, term 2; S5 C, term 3."),

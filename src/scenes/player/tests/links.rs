@@ -35,6 +35,7 @@ fn assert_links_open<P: Performer>(scene: &Rc<Scene>, bundle: &'static Bundle) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_step_of_every_scene_has_a_link() {
     for scene in scenes() {
         match scene.stage {

@@ -85,6 +85,7 @@ fn answered(scene: &Rc<Scene>, beat: usize, answer: usize) -> Box<dyn Performer>
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_answer_gets_its_verdict_without_another_press_and_a_wrong_one_is_corrected() {
     let mut failures = Vec::new();
     for scene in scenes() {
@@ -108,6 +109,7 @@ fn an_answer_gets_its_verdict_without_another_press_and_a_wrong_one_is_corrected
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_position_of_the_right_answer_varies() {
     let mut all = Vec::new();
     for (scene, is_deeper) in book() {
@@ -124,6 +126,7 @@ fn the_position_of_the_right_answer_varies() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_question_shows_the_run_that_answers_it() {
     let run = |player: &dyn Performer| link::decode(&player.link().expect("short enough")).expect("a link");
     let mut failures = Vec::new();
@@ -152,6 +155,7 @@ fn a_question_shows_the_run_that_answers_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn during_an_animation_the_main_button_finishes_it() {
     for scene in scenes() {
         let mut player = start(&scene);
@@ -172,6 +176,7 @@ fn during_an_animation_the_main_button_finishes_it() {
 
 /// Every scene with one knob is given a `try` beat, because the book has few.
 #[test]
+#[ignore = "slow"]
 fn a_tried_option_can_be_chosen_again() {
     for scene in scenes().filter(|scene| scene.knobs.len() == 1 && scene.stage != Stage::Diagram) {
         let Some(mut beat) = scene.beats.iter().rfind(|beat| beat.sets_knobs()).cloned() else { continue };

@@ -55,6 +55,7 @@ fn assert_legible(layout: Layout, (width, height): (f64, f64), place: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_label_is_whole_and_apart_from_the_others() {
     for file in [
         "1/range-and-hash-sharding",

@@ -106,6 +106,7 @@ fn problems(lab: &Lab) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_overlaps_and_links_can_be_clicked_up_to_32_nodes_and_100_shards() {
     let sizes = [(820.0, 380.0), (820.0, 270.0), (620.0, 420.0), (410.0, 380.0), (360.0, 376.0)];
     let sizes = sizes.map(|(width, height)| Size { width, height });

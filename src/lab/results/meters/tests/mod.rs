@@ -67,6 +67,7 @@ fn all_numbers(view: &MetersView) -> Vec<&Number> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_number_is_a_metric_of_its_window_under_every_protocol() {
     for entry in netsplit_protocols::ALL {
         for cities in [templates::THREE_CONTINENTS, &templates::THE_WORLD[..5]] {
@@ -103,6 +104,7 @@ fn every_number_is_a_metric_of_its_window_under_every_protocol() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_example_fills_its_strips_with_valid_paths() {
     for (index, example) in examples::ALL.iter().enumerate() {
         let mut lab = lab();

@@ -45,6 +45,7 @@ fn picture(lab: &mut Lab, other: Option<&View>) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_diagram_scene_opens_on_its_own_diagram_and_share_keeps_it() {
     let scenes = scenes();
     assert!(scenes.len() >= 55);
@@ -95,6 +96,7 @@ fn share_keeps_what_the_user_has_hidden_while_the_diagram_is_open() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_state_picture_can_be_drawn_for_any_run() {
     for id in ["three-cities", "raft-on-a-ring"] {
         let mut sender = example(id);

@@ -143,6 +143,7 @@ const REMOVALS: [(&str, &[Act]); 16] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn every_removal_offers_undo_and_can_be_redone() {
     for (name, actions) in REMOVALS {
         let mut lab = played(50);

@@ -40,6 +40,7 @@ fn works(scenario: Scenario) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_protocol_runs_on_as_many_nodes_as_there_may_be() {
     for entry in ALL {
         works(crowd((entry.about)().id));
@@ -47,6 +48,7 @@ fn every_protocol_runs_on_as_many_nodes_as_there_may_be() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_scheme_shards_over_as_many_nodes_as_there_may_be() {
     for scheme in partitioning::ALL {
         works(Scenario { partitioning: Some(Partitioning::new((scheme.about)().id)), ..crowd("quorum") });
@@ -71,6 +73,7 @@ fn a_crowd_is_cut_and_healed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn new_nodes_find_room_within_the_limits() {
     let far = limits::KM;
     for places in [

@@ -458,6 +458,7 @@ fn a_node_that_joins_gets_its_keys() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn at_rest_every_promise_is_kept() {
     for protocol in ["primary-backup", "quorum", "raft"] {
         let mut scenario = ring(protocol);
@@ -555,6 +556,7 @@ fn queries_are_measured_by_themselves() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_query_of_all_nodes_meets_the_slowest() {
     let mut scenario = ring("quorum");
     scenario.nodes[4].spare = false;

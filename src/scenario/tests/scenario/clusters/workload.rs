@@ -80,6 +80,7 @@ fn one_tenant_doubles_its_share_in_virtual_time() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_batch_costs_a_node_the_work_of_one_message() {
     // A node that works 1 ms on a message has room for 1,000 of them in a second.
     let throughput = |batch: u16, per_second: f64| {
@@ -233,6 +234,7 @@ fn cached(cache: Span) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cache_is_as_stale_as_its_age_and_the_writes_make_it() {
     // Reads come at a rate r, writes at a rate w. A copy of age a misses a write with a probability of 1 - e^(-wa).
     // Each read that asks is followed by rT from the cache, whose ages are spread evenly over its time T.

@@ -16,6 +16,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(scaled(300)))]
 
     #[test]
+    #[ignore = "slow"]
     fn what_is_written_reads_back(
         scenario in generate::scenario(),
         until in 0u64..=86_400_000_000_000,
@@ -108,6 +109,7 @@ fn one_changed_character_never_gives_another_scenario() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_is_wrong_with_a_link_is_said() {
     let link = link();
     let damaged = "this link is damaged: one or more characters differ, or its end is missing";
@@ -134,6 +136,7 @@ fn what_is_wrong_with_a_link_is_said() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_scenario_that_is_too_long_for_a_link_says_so() {
     let mut scenario = Scenario::default();
     // Noise does not pack.

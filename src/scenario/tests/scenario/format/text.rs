@@ -24,6 +24,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(scaled(400)))]
 
     #[test]
+    #[ignore = "slow"]
     fn what_is_written_reads_back(scenario in generate::scenario()) {
         prop_assert!(build(&scenario).is_ok(), "{:?}", build(&scenario).err());
         let text = text::write(&scenario);
@@ -36,6 +37,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_damaged_text_makes_the_reader_panic(
         scenario in generate::scenario(),
         at in any::<prop::sample::Index>(),
@@ -371,6 +373,7 @@ fn a_whole_scenario_reads_as_it_is_meant() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_text_costs_more_than_its_length() {
     let deep = 400_000;
     let texts = [

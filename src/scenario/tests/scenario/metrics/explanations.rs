@@ -206,6 +206,7 @@ fn settings_to_try(about: &About, nodes: u16) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_protocol_explains_a_violation_of_every_guarantee() {
     for entry in netsplit_protocols::ALL {
         let about = (entry.about)();

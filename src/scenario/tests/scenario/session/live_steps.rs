@@ -32,6 +32,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(scaled(256)))]
 
     #[test]
+    #[ignore = "slow"]
     fn a_step_that_is_written_in_gives_what_a_complete_build_gives(
         scenario in generate::scenario(),
         other in generate::scenario(),

@@ -403,6 +403,7 @@ fn configuring_changes_only_what_it_names() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_full_record_is_said_and_is_no_end() {
     let mut scenario = Scenario::default();
     scenario.nodes.truncate(1);

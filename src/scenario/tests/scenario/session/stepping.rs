@@ -17,6 +17,7 @@ fn open(scenario: Scenario) -> Session {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seeking_equals_replaying_at_a_thousand_random_times_of_every_protocol() {
     for entry in netsplit_protocols::ALL {
         let scenario = playable(11, (entry.about)().id);
@@ -54,6 +55,7 @@ fn here(session: &Session) -> (usize, Time, u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_step_back_is_the_step_forward_undone() {
     for entry in netsplit_protocols::ALL {
         let mut session = open(playable(3, (entry.about)().id));

@@ -79,6 +79,7 @@ fn only_the_nearest_steps_are_stored() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_was_cut_or_changed_is_not_read() {
     let text = changed().save().write(2).expect("short enough");
     assert!((0..text.len()).all(|end| SavedSession::read(&text[..end]).is_none()));

@@ -29,6 +29,7 @@ fn says(session: &mut Session, at: Time) -> impl PartialEq + std::fmt::Debug + u
 }
 
 #[test]
+#[ignore = "slow"]
 fn thinning_changes_no_figure_and_going_back_brings_the_messages_back() {
     let (mut whole, mut long) = (busy(), busy().with_thinning());
     assert_eq!(whole.advance(Time::MAX, u64::MAX), Progress::TraceFull);

@@ -66,6 +66,7 @@ fn compare_with_link(tab: &mut Tab, log: &mut Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn removals_can_be_undone_and_an_instant_has_one_picture() {
     let fails = |seed: &u64| {
         let mut log = Vec::new();

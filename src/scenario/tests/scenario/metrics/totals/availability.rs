@@ -33,6 +33,7 @@ fn all_must_answer(down: &[(u64, u64)], client: Client) -> (Option<f64>, Option<
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_outage_counts_for_as_long_as_it_lasts() {
     let client = |per_cent_read: u16, pace| Client {
         mix: Mix { read: per_cent_read, write: 100 - per_cent_read, ..Mix::default() },

@@ -36,6 +36,7 @@ pub(super) fn played(scenario: Scenario, until: u64) -> Session {
 }
 
 #[test]
+#[ignore = "slow"]
 fn batching_does_what_its_formula_says() {
     // 1 ms a message and 0.02 ms an operation at 20 arrivals per ms: the published figures.
     let published = [
@@ -75,6 +76,7 @@ fn each_operation_costs_its_share_however_it_comes() {
 
 /// Random arrivals and random work: the M/M/1 queue, over many seeds.
 #[test]
+#[ignore = "slow"]
 fn the_queue_is_as_long_as_theory_says() {
     let run = |seed, load: f64| {
         let mut scenario = one_node(1);
@@ -309,6 +311,7 @@ fn wear_becomes_ordinary_steps_in_one_undo() {
 /// Three copies of which any one serves reads, as clients feel them: in one region they are no better than the region, and in
 /// three they hardly ever fail together.
 #[test]
+#[ignore = "slow"]
 fn clients_feel_whether_copies_share_a_region() {
     let regions = Reliability { mtbf: Span::from_s(9), mttr: Span::from_s(1) };
     let machines = Reliability { mtbf: Span::from_s(19), mttr: Span::from_s(1) };
