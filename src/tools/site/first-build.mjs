@@ -13,11 +13,11 @@ const LAB = 'lab/';
  * module that no other stage names.
  */
 const STAGES = [
-  { name: 'The lab', address: LAB, target: 'lab-page', file: 'netsplit-lab-page.js', seconds: 300 },
-  { name: 'The lab’s worker', address: LAB, target: 'lab', file: 'netsplit-worker.js', seconds: 20, forLab: ['netsplit-worker.js'] },
-  { name: 'The site’s text', address: 'book/', target: 'pages', file: 'index.html', seconds: 190, forLab: ['lessons.txt', 'terms.txt'] },
+  { name: 'The lab', address: LAB, target: 'lab-page', file: 'netsplit-lab-page.js', seconds: 310 },
+  { name: 'The lab’s worker', address: LAB, target: 'lab', file: 'netsplit-worker.js', seconds: 15, forLab: ['netsplit-worker.js'] },
+  { name: 'The site’s text', address: 'book/', target: 'pages', file: 'index.html', seconds: 180, forLab: ['lessons.txt', 'terms.txt'] },
   { name: 'The start page’s scene', address: '', target: 'start-page', file: 'netsplit-front.js', seconds: 10 },
-  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 60 },
+  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 50 },
 ];
 const PAGES_STAGE = STAGES.findIndex(({ target }) => target === 'pages');
 const stageOfPage = (/** @type {string} */ file) => (file === fileOf(LAB) ? 0 : PAGES_STAGE);
