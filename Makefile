@@ -49,7 +49,7 @@ RUNS := $(call content,static/runs)
 LEVELS := $(call content,static/challenges)
 
 # With the folders themselves, so that a deleted file counts as a change too.
-CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools -o -path src/site \) -prune -o -not -name '*.md' -print)
+CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools/site -o -path src/site \) -prune -o -not -name '*.md' -print)
 # The lab's examples and levels are compiled in.
 CODE += static/examples.toml $(RUNS) $(LEVELS)
 # So are the exercises.
@@ -60,7 +60,7 @@ CODE += $(wildcard $(addprefix tests/real-systems/,cases.json measurements.json 
 # So are the puzzles, for grading.
 PUZZLES := $(wildcard static/chapters/*/break-*.toml)
 CODE += $(PUZZLES)
-GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim texts watch-macro protocols checkers scenario svg diagram diagram-page shards shards-page scenes scenes-page practice gradebook scripting exercises workbench site))
+GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim support protocols checkers scenario scripting pictures learning site))
 # The generator has the Node API built in.
 GENERATOR_CODE += static/exercises/node.d.ts
 
@@ -208,7 +208,7 @@ lint: lint-code $(DENY) ## Check the code without running it, and what it is bui
 lint-code: $(NODE_MODULES) $(CODEMIRROR) $(REAL_CLIENTS)
 	@$(STAGE) 'tsc' tests/browser/node_modules/.bin/tsc --project tests/browser
 	@$(STAGE) 'tsc, the recorder' tests/browser/node_modules/.bin/tsc --project tests/real-systems
-	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools src/bindgen-tool tests/browser tests/real-systems
+	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser tests/real-systems
 	@$(STAGE) 'clippy' cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
 
 # One build for the command, the generator and, unless only a browser's tests are wanted, the native tests.
@@ -242,7 +242,7 @@ engines: native-build site $(NODE_MODULES) ## Try the built site in Firefox and 
 PROGRAM := $(LOCKED) --release -p netsplit-tests --features programs --bin
 bench: $(BROWSER) build $(RELEASE_PROBE) ## Measure the simulator, natively and in WebAssembly, and the page
 	@$(STAGE) 'compile the benchmark' cargo build $(PROGRAM) bench
-	@RUSTFLAGS='--cfg madsim' $(STAGE) 'compile madsim' cargo build --release --manifest-path tests/madsim/Cargo.toml --target-dir target/madsim
+	@RUSTFLAGS='--cfg madsim' $(STAGE) 'compile madsim' cargo build --release --manifest-path tests/programs/madsim/Cargo.toml --target-dir target/madsim
 	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim $(STAGE) 'the simulator' node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(RELEASE_PROBE)
 	@$(STAGE) 'sharded runs' node tests/browser/bench/sharded.bench.mjs '$(NETSPLIT_CLI)' $(if $(NETSPLIT_BASELINE_CLI),'$(NETSPLIT_BASELINE_CLI)')
 	@$(ON_RELEASE) $(STAGE) 'the page' node tests/browser/bench/page.bench.mjs
@@ -268,9 +268,9 @@ real-systems: have-namespaces $(REAL_SYSTEMS)/installed $(REAL_CLIENTS) ## Recor
 SEE_PATHS := -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \
   -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares -Ccodegen-units=1
 fuzz: have-rust ## Look for scenarios, links and histories that break their readers (MINUTES=2 for each)
-	@cp Cargo.lock tests/fuzz/
+	@cp Cargo.lock tests/programs/fuzz/
 # With a target named, build scripts are built without the marks.
-	@RUSTFLAGS='$(SEE_PATHS)' cargo build --release --manifest-path tests/fuzz/Cargo.toml --target-dir target/fuzz --target $$(rustc --print host-tuple)
+	@RUSTFLAGS='$(SEE_PATHS)' cargo build --release --manifest-path tests/programs/fuzz/Cargo.toml --target-dir target/fuzz --target $$(rustc --print host-tuple)
 	@for way in scenario link history; do \
 	  echo; echo "== $$way"; mkdir -p target/fuzz/{seeds,found}/$$way; \
 	  NETSPLIT_WAY=$$way NETSPLIT_SEEDS=target/fuzz/seeds/$$way target/fuzz/*/release/netsplit-fuzz target/fuzz/{found,seeds}/$$way \
@@ -376,7 +376,7 @@ $(PACKED)/scene-headers: $(SCENES) | $(PACKED)
 	  xargs -0 awk 'FNR == 1 { print FILENAME; header = 1 } /^\[(run|\[beats\])\]$$/ { header = 0 } header' > $@.new
 	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 
-$(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust
+$(BINDGEN): Cargo.lock $(wildcard src/tools/bindgen-tool/*) | have-rust
 	@$(STAGE) 'compile wasm-bindgen' $(BUILD_BESIDE) netsplit-bindgen-tool
 	@touch "$@"
 

@@ -1,4 +1,4 @@
-// Starts the worker that runs an exercise's tests. It has the same module as the page (src/exercise-page/worker.rs).
+// Starts the worker that runs an exercise's tests. It has the same module as the page (src/learning/exercise-page/worker.rs).
 importScripts('../netsplit-exercise-page.js', 'engine.js');
 (() => {
   'use strict';

@@ -101,8 +101,11 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("bindgen-tool", &[]),
 ];
 
-pub(crate) fn source(crate_name: &str) -> std::path::PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../src").join(crate_name)
+/// The path of a crate or a file in `src`, or in one of its groups of crates.
+pub(crate) fn source(name: &str) -> std::path::PathBuf {
+    let top = Path::new(env!("CARGO_MANIFEST_DIR")).join("../src");
+    let paths = ["", "pictures", "learning", "support", "tools"].map(|group| top.join(group).join(name));
+    paths.into_iter().find(|path| path.exists()).unwrap_or_else(|| top.join(name))
 }
 
 fn manifest(crate_name: &str) -> String {

@@ -1,4 +1,4 @@
-//! An exercise's page: its task, the place where `src/exercise-page` runs, and the texts that this program shows later.
+//! An exercise's page: its task, the place where `src/learning/exercise-page` runs, and the texts that this program shows later.
 
 use netsplit_exercises::{Example, Exercise, address};
 use netsplit_site_frame::Area;

@@ -1,4 +1,4 @@
-//! The practice page: the place where `src/practice-page` asks its questions, the list of topics, and the written exercises.
+//! The practice page: the place where `src/learning/practice-page` asks its questions, the list of topics, and the written exercises.
 
 use netsplit_practice::Kind;
 use netsplit_practice::address::{MIXED, SECTIONS};

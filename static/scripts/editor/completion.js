@@ -1,4 +1,4 @@
-// Completes and explains the members of the Node API. src/workbench/api.rs reads them from node.d.ts.
+// Completes and explains the members of the Node API. src/learning/workbench/api.rs reads them from node.d.ts.
 
 import { syntaxTree } from '@codemirror/language';
 import { hoverTooltip } from '@codemirror/view';

@@ -1,4 +1,4 @@
-// Marks the lines that belong to the diagram's arrows. src/workbench/replay/marks.rs chooses them.
+// Marks the lines that belong to the diagram's arrows. src/learning/workbench/replay/marks.rs chooses them.
 
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';

@@ -1,4 +1,4 @@
-// Reads all of the reader's progress, and merges imported progress into it. site/progress.js, site/predictions.js and src/practice/scores.rs describe the keys.
+// Reads all of the reader's progress, and merges imported progress into it. site/progress.js, site/predictions.js and src/learning/practice/scores.rs describe the keys.
 
 /* exported progressStorage */
 const progressStorage = (() => {

@@ -17,7 +17,7 @@
     }
   }
 
-  // The player writes `right ANSWER` or `wrong ANSWER` (src/scenes-page/browser.rs).
+  // The player writes `right ANSWER` or `wrong ANSWER` (src/learning/scenes-page/browser.rs).
   new MutationObserver(() => {
     const id = document.querySelector('[data-this-card]:not(.deeper)')?.getAttribute('data-this-card').split('|')[0];
     const [result, ...answer] = page.dataset.prediction.split(' ');

@@ -13,7 +13,7 @@
   /** @param {HTMLElement} button */
   async function copy(button) {
     const isLink = button.dataset.copy === 'link';
-    // A scene's player writes the reader's step and edits into `data-fragment` (src/scenes-page/browser.rs).
+    // A scene's player writes the reader's step and edits into `data-fragment` (src/learning/scenes-page/browser.rs).
     const link = address() + (location.hash === '#deeper' ? location.hash : page.dataset.fragment ?? '');
     const text = isLink ? link : button.previousElementSibling.textContent;
     button.setAttribute('aria-live', 'polite');

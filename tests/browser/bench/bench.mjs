@@ -2,7 +2,7 @@
 // machine changes its speed while it works and only a ratio from one run means anything.
 //
 // Usage: node bench.mjs NATIVE_BINARY PROBE.wasm [FOLDER_OF_HISTORIES]
-// The folder may also be told by NETSPLIT_HISTORIES. NETSPLIT_MADSIM names the program of tests/madsim.
+// The folder may also be told by NETSPLIT_HISTORIES. NETSPLIT_MADSIM names the program of tests/programs/madsim.
 
 import { execFileSync } from 'node:child_process';
 import { readFile, readdir } from 'node:fs/promises';

@@ -9,7 +9,7 @@ import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
-const TASK = readFileSync(new URL('../../../src/gradebook/tests/exports/task.txt', import.meta.url), 'utf8').trim().replace(/^[^#]*/, '');
+const TASK = readFileSync(new URL('../../../src/learning/gradebook/tests/exports/task.txt', import.meta.url), 'utf8').trim().replace(/^[^#]*/, '');
 const SCENARIO = 'protocol = { name = "primary-backup" }\nnodes = [{ name = "n1" }, { name = "n2", x_km = 500 }]\nclients = [{ name = "Ada" }]';
 const SCREENS = { laptop: { viewport: { width: 1280, height: 720 } }, phone: { viewport: { width: 360, height: 640 }, touch: true } };
 

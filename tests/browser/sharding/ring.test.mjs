@@ -1,4 +1,4 @@
-// The hash ring, and the keys that a change moves. The counts are checked against the cluster natively (src/shards/moves/tests.rs).
+// The hash ring, and the keys that a change moves. The counts are checked against the cluster natively (src/pictures/shards/moves/tests.rs).
 
 import assert from 'node:assert/strict';
 

@@ -1,4 +1,4 @@
-// The exercise pages. src/workbench tests their logic, and tests/exercises the tests themselves.
+// The exercise pages. src/learning/workbench tests their logic, and tests/exercises the tests themselves.
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

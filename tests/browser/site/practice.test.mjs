@@ -1,4 +1,4 @@
-// The practice page. src/practice tests the questions and their answers.
+// The practice page. src/learning/practice tests the questions and their answers.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ const site = useSite({ page: 'practice/' });
 const PHONE = { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' };
 
 /** A quiz as native code generates it. An answer is a digit for each choice, or else the numbers to type. */
-const [QUIZ, ...lines] = readFileSync(new URL('../../../src/practice/tests/quizzes.txt', import.meta.url), 'utf8').split(/\r?\n/).slice(0, 11);
+const [QUIZ, ...lines] = readFileSync(new URL('../../../src/learning/practice/tests/quizzes.txt', import.meta.url), 'utf8').split(/\r?\n/).slice(0, 11);
 const QUESTIONS = lines.map((line) => ({ kind: line.split(' ')[0], answer: line.split(' => ')[1] }));
 
 journey('a shared quiz has the native answers, and can be finished by keyboard, reloaded and printed', async () => {

@@ -226,7 +226,7 @@ test('a puzzle is assigned, solved on its diagram, and graded from a folder', as
 });
 
 journey('a Moodle zip is read one upload at a time, and existing grades are replaced only on request', async () => {
-  const sample = (name) => fileURLToPath(new URL(`../../../src/gradebook/tests/exports/${name}`, import.meta.url));
+  const sample = (name) => fileURLToPath(new URL(`../../../src/learning/gradebook/tests/exports/${name}`, import.meta.url));
   const page = await fromTeach('Grade submissions');
   await control(page, 'grading-link').fill(readFileSync(sample('task.txt'), 'utf8').trim());
   await control(page, 'grading-open').click();

@@ -59,7 +59,7 @@ test('saving a file rebuilds only what uses it', () => {
   const afterLevel = afterSaving('static/challenges/99-draft.toml');
   assert.deepEqual(afterLevel.filter((call) => !call.startsWith('cargo')), ['validate static/challenges/99-draft.toml', PAGES]);
   assert.ok(afterLevel.some((call) => call.includes('--bin netsplit-lab-page')), 'the lab has the levels built in');
-  assert.ok(afterSaving('src/gradebook/lib.rs').includes(COMPILE_GENERATOR));
+  assert.ok(afterSaving('src/learning/gradebook/lib.rs').includes(COMPILE_GENERATOR));
   for (const file of ['src/site/main.rs', 'index.html']) assert.deepEqual(afterSaving(file), [COMPILE_GENERATOR, VALIDATE_ALL, TERMS, PAGES], file);
   assert.deepEqual(afterSaving('static/styles/drawings/year.css'), [PAGES], 'covers have their styles built in');
   for (const file of ['static/styles/lab/print.css', 'static/styles/site/base.css', 'static/scripts/site/search.js', 'src/tools/site/live.mjs']) {

@@ -111,8 +111,8 @@ mod tests {
 
     /// Grades one of the gradebook's sample exports.
     fn grade(flags: &[&str], export: &str) -> Reply {
-        let path = format!("{}/../gradebook/tests/exports/{export}", env!("CARGO_MANIFEST_DIR"));
-        let task = include_str!("../../../gradebook/tests/exports/task.txt").trim();
+        let path = format!("{}/../learning/gradebook/tests/exports/{export}", env!("CARGO_MANIFEST_DIR"));
+        let task = include_str!("../../../learning/gradebook/tests/exports/task.txt").trim();
         netsplit(&[&["grade", "--gradebook"], flags, &[task, &path]].concat())
     }
 

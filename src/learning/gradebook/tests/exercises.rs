@@ -1,0 +1,258 @@
+//! Assignments that are exercises: their links, their tokens, and the grades of real solutions.
+
+use base64::Engine;
+use netsplit_protocols::scripted::SOURCE_BYTES;
+use netsplit_scenario::{Session, link};
+
+use super::files::zip;
+use super::*;
+use crate::assignment::exercises::{self, FIRST, solution_link};
+use crate::assignment::marks::{self, Marker};
+use crate::assignment::solutions::{self, Results, Solution, Testing};
+use crate::assignment::{Assignment, link_of};
+use crate::files::documents;
+use crate::lines::Submissions;
+
+const CORRECT: &str = include_str!("../../../../tests/exercises/survive-a-crash/reference.js");
+const NO_SYNC: &str = include_str!("../../../../tests/exercises/survive-a-crash/mistakes/no-sync.js");
+
+fn submit(name: &str, source: &str) -> Token {
+    Token::new(name, &solution_link(FIRST, source))
+}
+
+fn marks_of(assignment: &Assignment, tokens: &[Token]) -> Vec<Mark> {
+    netsplit_scripting::provide();
+    let (solutions, mut results) = (Solution::all_in(assignment, tokens), Results::default());
+    for index in results.untested(&solutions) {
+        let mark = Testing::new(&solutions[index]).and_then(Testing::finish).expect("the engine works");
+        results.add(solutions[index].clone(), mark);
+    }
+    results.marks(assignment, tokens, &solutions)
+}
+
+/// The rows, the marks and the report of a pasted class, with 10 points for a solution.
+fn grade_class(assignment: &Assignment, tokens: &[Token]) -> (Vec<Row>, Vec<Mark>, String) {
+    let text: String = tokens.iter().map(|token| format!("{token}\n")).collect();
+    let (class, options) =
+        (Class::read(&[document("", &text)]), Options { points: Some(10.0), ..Options::default() });
+    let marks = marks_of(assignment, class.tokens());
+    let book = Gradebook::new(&class, &marks, &options).expect("every token has a mark");
+    (book.rows.clone(), marks, book.report())
+}
+
+#[test]
+fn an_assignment_is_read_from_the_students_link_and_only_on_its_own_page() {
+    for has_partial_credit in [true, false] {
+        let mut assignment = Assignment::of_exercise(FIRST);
+        assignment.terms.has_partial_credit = has_partial_credit;
+        let (code, address) =
+            (assignment.code(), exercises::student_address(&assignment).expect("an exercise"));
+        assert_eq!(address, format!("exercises/survive-a-crash/#assignment={code}"));
+        for link in [
+            format!("https://x/{address}\n"),
+            address.replace('!', "%21") + "&code=a",
+            format!("lab/#/task/{code}"),
+        ] {
+            assert_eq!(Assignment::read(&link).as_ref(), Ok(&assignment), "{link}");
+        }
+        assert_eq!(exercises::read(&code, FIRST), Ok(assignment));
+        assert!(exercises::read(&code, "paxos").is_err_and(|why| why.contains("different exercise")));
+        assert!(exercises::read(&code[..20], FIRST).is_err_and(|why| why.contains("incomplete")));
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise() {
+    let mut assignment = Assignment::of_exercise(FIRST);
+    // This passes the fixed tests, none of which has a fourth write between two crashes.
+    let rare =
+        format!("let writes = 0;\n{}", CORRECT.replace("node.sync();", "if (++writes < 4) node.sync();"));
+    let tokens = [submit("Ana", CORRECT), submit("Bo", NO_SYNC), submit("Eze", &rare), submit("Jun", "")];
+    let (rows, marks, _) = grade_class(&assignment, &tokens);
+    let all = solutions::open(FIRST).expect("it is built in").tests.len() + 1;
+    let passed = [all, 1, all - 1, 0];
+    assert_eq!(marks.iter().map(Mark::reached).collect::<Vec<_>>(), passed);
+    for (row, passed) in rows.iter().zip(passed) {
+        let grade = row.grade.expect("the token is intact");
+        assert!(
+            (grade - 10.0 * passed as f64 / all as f64).abs() <= 0.005 && row.final_grade().len() <= 4,
+            "{row:?}"
+        );
+        assert_eq!(row.status == Status::Solved, passed == all);
+    }
+    assert!(
+        rows[1].details.contains("“Crash and restart” failed. Not linearizable: "),
+        "{}",
+        rows[1].details
+    );
+    assert!(
+        rows[2].details.contains("The fault search found a failure. Not linearizable"),
+        "{}",
+        rows[2].details
+    );
+
+    assignment.terms.has_partial_credit = false;
+    let grades: Vec<_> = grade_class(&assignment, &tokens[1..]).0.iter().map(|row| row.grade).collect();
+    assert_eq!(grades, [Some(0.0); 3]);
+}
+
+#[test]
+#[ignore = "needs Node"]
+fn a_mark_links_to_the_solution_and_to_its_failing_run() {
+    let [mark] = &marks_of(&Assignment::of_exercise(FIRST), &[submit("Bo", NO_SYNC)])[..] else {
+        panic!("one mark")
+    };
+    assert_eq!(mark.link, netsplit_exercises::address::solution_address(FIRST, NO_SYNC));
+    let address = &mark.tested.as_ref().expect("it was tested").failing_run;
+    let shared = link::decode(address.strip_prefix("lab/#/lab/").expect("it opens the lab")).expect("a run");
+    assert_eq!(shared.scenario.protocol.script.as_ref().map(|script| &*script.source), Some(NO_SYNC));
+    let mut session = Session::new(shared.scenario).expect("it is valid");
+    session.advance(shared.until, u64::MAX);
+    assert_eq!(Some(session.hash()), shared.hash);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_runaway_script_fails_with_its_error_and_the_next_is_still_graded() {
+    let on_write = |body: &str| {
+        format!(
+            "node.serve('read', (request) => request.reply(null));\nnode.serve('write', () => {{ {body} }});"
+        )
+    };
+    let tokens = [
+        submit("Loop", &on_write("for (;;) {}")),
+        submit("Recursion", &on_write("const deeper = () => deeper() + 1; deeper();")),
+        submit(
+            "Flood",
+            &on_write("const again = () => { node.after(1, again); node.after(1, again); }; again();"),
+        ),
+        submit("Formula", &on_write("throw new Error('x;=1+1,@A1');")),
+        submit("Ana", CORRECT),
+    ];
+    let (rows, marks, report) = grade_class(&Assignment::of_exercise(FIRST), &tokens);
+    for row in &rows[..4] {
+        assert!(row.status == Status::NotSolved && row.details.contains("“No faults” failed"), "{row:?}");
+        assert!(
+            row.details.contains("n1 failed") || row.details.contains("Too many messages"),
+            "{}",
+            row.details
+        );
+    }
+    assert!(rows[0].details.contains("on line 2"), "{}", rows[0].details);
+    assert_eq!(rows[4].status, Status::Solved);
+    assert!([report, marks::csv(&marks)].iter().all(|table| table.contains("x;'=1+1,'@A1")));
+}
+
+#[test]
+#[ignore = "needs Node"]
+fn identical_code_is_tested_once_and_gets_a_remark() {
+    let (assignment, starter) =
+        (Assignment::of_exercise(FIRST), solutions::open(FIRST).expect("built in").starter);
+    let tokens =
+        [submit("Ana", NO_SYNC), submit("Bo", &starter), submit("Eze", NO_SYNC), submit("Jun", &starter)];
+    assert_eq!(Results::default().untested(&Solution::all_in(&assignment, &tokens)), [0, 1]);
+    let remarks: Vec<String> =
+        grade_class(&assignment, &tokens).0.into_iter().map(|row| row.remarks).collect();
+    let is_starter = "This is the unchanged starter.";
+    assert_eq!(remarks, ["Same code as Eze.", is_starter, "Same code as Ana.", is_starter]);
+}
+
+#[test]
+fn a_token_without_a_solution_to_this_exercise_is_not_tested() {
+    let whole = submit("Ana", CORRECT).to_string();
+    let read = |text: &str| Token::all_in(text).expect("a token").remove(0);
+    let own_cluster = link_of(solutions::open(FIRST).expect("built in").playground(CORRECT));
+    let tokens = [
+        read(&whole.replace("Ana", "Eve")),
+        read(&whole[..100]),
+        Token::new("Cut", &solution_link(FIRST, CORRECT)[..100]),
+        Token::new("Other", &solution_link("quorum-register", CORRECT)),
+        Token::new("Cluster", &own_cluster),
+        submit("Long", &format!("{CORRECT}{}", " ".repeat(SOURCE_BYTES))),
+    ];
+    let marks = marks_of(&Assignment::of_exercise(FIRST), &tokens);
+    assert!(marks.iter().all(|mark| mark.tested.is_none() && mark.grade(1.0) == 0.0));
+    assert_eq!(
+        marks.iter().map(Mark::is_damaged).collect::<Vec<_>>(),
+        [true, true, true, false, false, false]
+    );
+    assert!(
+        marks[3].how().contains("different assignment") && marks[5].how().contains("at most 16,384 bytes")
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_design_neither_starts_with_a_script_nor_accepts_one() {
+    netsplit_scripting::provide();
+    let scripted = link_of(solutions::open(FIRST).expect("built in").playground(CORRECT));
+    assert!(
+        Assignment::read(&Assignment::new(scripted.clone()).code())
+            .is_err_and(|why| why.contains("custom protocol"))
+    );
+    let mut marker = Marker::new(Assignment::new(ANAS_RUN.to_owned())).expect("it opens");
+    let mark = marker.mark(&Token::new("Eve", &scripted));
+    assert!(!mark.is_damaged() && mark.how().contains("custom protocol"), "{mark:?}");
+}
+
+/// The longest source, in printable characters that hardly compress.
+fn longest_source() -> String {
+    let mut state = 1_u64;
+    let mut letter = || {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        char::from(b' ' + ((state >> 33) % 95) as u8)
+    };
+    (0..SOURCE_BYTES).map(|_| letter()).collect()
+}
+
+#[test]
+fn the_longest_token_survives_every_route() {
+    const EXCEL_CELL: usize = 32_767;
+    let (assignment, source) = (Assignment::of_exercise(FIRST), longest_source());
+    let whole = submit(&"名".repeat(200), &source).explained(&"説".repeat(500));
+    let text = whole.to_string();
+    assert!(text.len() < EXCEL_CELL, "{}", text.len());
+    assert_eq!(exercises::unpack(&whole.link), Some((FIRST, source)));
+    let wrap = |text: &str, between: &str| {
+        text.as_bytes().chunks(72).map(String::from_utf8_lossy).collect::<Vec<_>>().join(between)
+    };
+    let encoded = wrap(&base64::engine::general_purpose::STANDARD.encode(&text), "\r\n");
+    let worksheet = include_str!("exports/moodle-plain.csv").lines().next().expect("a header").to_owned()
+        + &format!(
+            "\nParticipant 17,Ana,ana@example.edu,Submitted for grading,,10.00,Yes,-,\"<p>{}</p>\",-,\n",
+            wrap(&text, "<br>")
+        );
+    let cell = |text: &str| format!("<c t='inlineStr'><is><t>{text}</t></is></c>");
+    let sheet = format!(
+        "<worksheet><row>{}{}</row><row>{}{}</row></worksheet>",
+        cell("Email"),
+        cell("Token"),
+        cell("a@uni.example"),
+        cell(&text)
+    );
+    let table = format!("name,answer\nAna,\"{}\"\n", wrap(&text, "\n"));
+    let files: [(&str, Vec<u8>); 8] = [
+        ("worksheet.csv", worksheet.into()),
+        ("form.xlsx", zip(&[("xl/workbook.xml", b"<w/>"), ("xl/worksheets/sheet1.xml", sheet.as_bytes())])),
+        ("class.zip", zip(&[("ana/token.txt", text.as_bytes())])),
+        ("quoted.eml", format!("From: a@uni.example\r\n\r\n> {}", wrap(&text, "\r\n> ")).into()),
+        ("printable.eml", format!("From: a@uni.example\r\n\r\n{}", wrap(&text, "=\r\n")).into()),
+        (
+            "base64.eml",
+            format!("From: a@uni.example\r\nContent-Transfer-Encoding: base64\r\n\r\n{encoded}\r\n").into(),
+        ),
+        // Its formula guard has put apostrophes into the token.
+        ("graded.csv", grade(&[document("table.csv", &table)]).file.into()),
+        ("table.csv", table.into()),
+    ];
+    let expected = Solution::all_in(&assignment, &[whole]);
+    for (name, bytes) in files {
+        assert!(
+            Solution::all_in(&assignment, Class::read(&documents(name, &bytes)).tokens()) == expected,
+            "{name}"
+        );
+    }
+    let plain = Submissions::read(&wrap(&text, "\n> ")).expect("it has a token");
+    assert!(Solution::all_in(&assignment, &plain.tokens) == expected);
+}
