@@ -1,0 +1,136 @@
+# Runs the lints, the tests and the measurements. docs/develop/testing.md describes them.
+
+.PHONY: lint-code native-build
+
+# The percentage of their seeds that the random tests run.
+SEED_PERCENT ?= $(if $(ALL),100,20)
+export NETSPLIT_SEED_PERCENT := $(SEED_PERCENT)
+# The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
+export PROPTEST_RNG_SEED ?= 1
+export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/$(PROFILE_FOLDER)/netsplit
+export NETSPLIT_ENGINE := $(CURDIR)/$(QUICKJS)/quickjs.wasm
+
+# This one takes minutes even when it is optimised, so only `make levels` runs it.
+NOT_GUESSING := --skip at_most_one_guess_in_five_wins
+NATIVE_TESTS := cargo test $(WORKSPACE) --tests --no-fail-fast -- $(NOT_GUESSING)
+NATIVE_LOG := target/quick-tests.log
+# TAP's closing lines are what a CI can count. Forced exit: a test that failed before it closed its
+# browser must not keep the run waiting.
+NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1200000 --test-reporter=$(if $(CI),tap,spec)
+
+# These test the deployed site, and need `make build`.
+RELEASE_TESTS := $(wildcard tests/browser/release/*.test.mjs)
+BROWSER_TESTS := $(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs))
+# The files that declare a `journey` or a `test`: see tests/browser/support/tiers.mjs.
+declaring = $(shell grep -lE '^import [{]( [a-z]+,)* $(1)[ ,]' $(BROWSER_TESTS))
+# ONLY names a file of the browser tests without its ending, or a part of the names of native tests.
+ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs)
+
+# BUILD=release runs the browser tests on the deployed site, instead of the one that `make serve` shows.
+BUILD := $(if $(ALL),release,dev)
+$(if $(filter dev release,$(BUILD)),,$(error BUILD is '$(BUILD)'; expected dev or release))
+IS_RELEASE := $(filter release,$(BUILD))
+BROWSER := native-build $(NODE_MODULES) $(CHROMIUM)
+TESTED_SITE := $(if $(IS_RELEASE),build,site)
+PROBE := $(if $(IS_RELEASE),$(RELEASE_PROBE),$(DEV_PROBE))
+ON_RELEASE := NETSPLIT_SITE='$(CURDIR)/$(DIST)/' NETSPLIT_PROBE_WASM='$(CURDIR)/$(RELEASE_PROBE)'
+ON_TESTED_SITE := $(if $(IS_RELEASE),$(ON_RELEASE),NETSPLIT_PROBE_WASM='$(CURDIR)/$(DEV_PROBE)')
+# What a file of the browser tests needs besides the site.
+needed_by = $(if $(filter %/probe.test.mjs,$(1)),$(2)) $(if $(filter %/trunk.test.mjs,$(1)),$(TRUNK))
+chosen = $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(1))
+
+test-journeys test-browser test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
+
+TEST_ONLY := test-$(if $(ONLY_FILE),$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),release,browser),native)
+test: $(if $(ONLY),$(TEST_ONLY),test-native test-journeys $(if $(ALL),test-release))
+	$(SUMMARY)
+	@$(if $(ALL)$(ONLY),,.ci/left-out $(NATIVE_LOG) $(BROWSER_TESTS) $(RELEASE_TESTS))
+
+check: have-rust format lint-code $(ENGINE)
+	@$(STAGE) --tests 'unit tests' cargo test $(WORKSPACE) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(NOT_GUESSING) $(if $(ONLY),--include-ignored $(ONLY))
+	$(SUMMARY)
+
+format: have-rust
+	@$(STAGE) 'formatting' cargo fmt --all --check
+
+lint: lint-code $(DENY)
+	@deny=$$(cat $(DENY)); [ -z "$$deny" ] || $(STAGE) 'dependencies' "$$deny" $(LOCKED) check --hide-inclusion-graph bans licenses sources
+	@RUSTDOCFLAGS='-D warnings' $(STAGE) 'rustdoc' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items
+	$(SUMMARY)
+
+RELEASED := c3bd5a68
+LIBRARIES := sim protocols checkers scenario scripting exercises experiments gradebook
+api: $(SEMVER_CHECKS)
+	@$(STAGE) 'public API' $(SEMVER_CHECKS) semver-checks --baseline-rev $(RELEASED) --release-type minor $(LIBRARIES:%=-p netsplit-%)
+
+lint-code: $(NODE_MODULES) $(CODEMIRROR) $(REAL_CLIENTS)
+	@$(STAGE) 'tsc' tests/browser/node_modules/.bin/tsc --project tests/browser
+	@$(STAGE) 'tsc, the recorder' tests/browser/node_modules/.bin/tsc --project tests/real-systems
+	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser tests/real-systems
+	@$(STAGE) 'clippy' cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
+
+# One build for the command, the generator and, unless only a browser's tests are wanted, the native tests.
+native-build: have-rust $(ENGINE)
+	@$(STAGE) 'native build' $(BUILD_GENERATOR) --bin netsplit $(if $(filter test test-native,$(MAKECMDGOALS)),$(if $(ONLY_FILE),,--tests))
+# Cargo has found the generator up to date, so make must not ask it again.
+	@[ -z "$$(find $(GENERATOR_CODE) -prune -newer $(GENERATOR))" ] || touch $(GENERATOR)
+
+test-native: native-build
+	@$(STAGE) --tests 'native tests' $(if $(ALL)$(ONLY),$(NATIVE_TESTS) --include-ignored $(ONLY),.ci/quick-tests $(NATIVE_LOG) $(NATIVE_TESTS))
+	@$(if $(ONLY),,$(STAGE) --tests 'doc tests' cargo test $(WORKSPACE) --doc)
+	$(SUMMARY)
+
+test-journeys: $(BROWSER) $(TESTED_SITE)
+	@NETSPLIT_TIER=journeys $(ON_TESTED_SITE) $(STAGE) --tests 'browser journeys' $(NODE_TEST) $(call declaring,journey)
+	$(SUMMARY)
+
+test-browser: $(BROWSER) $(TESTED_SITE) $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(PROBE))
+	@$(ON_TESTED_SITE) $(STAGE) --tests 'browser tests' $(NODE_TEST) $(call chosen,$(BROWSER_TESTS))
+	$(SUMMARY)
+
+test-release: $(BROWSER) build $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(RELEASE_PROBE))
+	@echo "$(DIST)/ now names $$SITE_URL as its address. Run make build again before you deploy it elsewhere."
+	@$(if $(ONLY),,NETSPLIT_TIER=rest $(ON_RELEASE) $(STAGE) --tests 'other browser tests' $(NODE_TEST) $(call declaring,test))
+	@$(ON_RELEASE) $(STAGE) --tests 'release tests' $(NODE_TEST) $(call chosen,$(RELEASE_TESTS))
+	$(SUMMARY)
+
+engines: native-build site $(NODE_MODULES)
+	@node --experimental-websocket tests/browser/support/engines.mjs
+
+PROGRAM := $(LOCKED) --release -p netsplit-tests --features programs --bin
+bench: $(BROWSER) build $(RELEASE_PROBE)
+	@$(STAGE) 'compile the benchmark' cargo build $(PROGRAM) bench
+	@RUSTFLAGS='--cfg madsim' $(STAGE) 'compile madsim' cargo build --release --manifest-path tests/programs/madsim/Cargo.toml --target-dir target/madsim
+	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim $(STAGE) 'the simulator' node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(RELEASE_PROBE)
+	@$(STAGE) 'sharded runs' node tests/browser/bench/sharded.bench.mjs '$(NETSPLIT_CLI)' $(if $(NETSPLIT_BASELINE_CLI),'$(NETSPLIT_BASELINE_CLI)')
+	@$(ON_RELEASE) $(STAGE) 'the page' node tests/browser/bench/page.bench.mjs
+	@$(ON_RELEASE) $(STAGE) 'frames' node tests/browser/bench/frames.bench.mjs
+	@$(ON_RELEASE) $(STAGE) 'diagram scenes' node tests/browser/bench/diagram.bench.mjs
+	@$(ON_RELEASE) $(STAGE) 'design challenges' node tests/browser/bench/challenges.bench.mjs
+	@$(ON_RELEASE) $(STAGE) 'exercises' node tests/browser/bench/exercises.bench.mjs
+
+levels: have-rust
+	@cargo test --profile full -p netsplit-gradebook --lib level::tests -- --include-ignored --nocapture --test-threads=1
+
+swarm: have-rust
+	@$(STAGE) 'swarm' cargo run $(PROGRAM) swarm -- $(or $(SEEDS),10000)
+
+hunts: have-rust
+	@$(STAGE) 'fault search' cargo run $(PROGRAM) hunts
+
+real-systems: have-namespaces $(REAL_SYSTEMS)/installed $(REAL_CLIENTS)
+	@node tests/real-systems/record.mjs --programs=$(REAL_SYSTEMS) --round-trips='$(ROUND_TRIPS)' --only='$(ONLY)' --max-runs='$(MAX_RUNS)' \
+	  --jobs='$(JOBS)' --output='$(OUTPUT)'
+
+# Built with the marks by which libFuzzer sees where a text leads.
+SEE_PATHS := -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \
+  -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares -Ccodegen-units=1
+fuzz: have-rust
+	@cp Cargo.lock tests/programs/fuzz/
+# With a target named, build scripts are built without the marks.
+	@RUSTFLAGS='$(SEE_PATHS)' cargo build --release --manifest-path tests/programs/fuzz/Cargo.toml --target-dir target/fuzz --target $$(rustc --print host-tuple)
+	@for way in scenario link history; do \
+	  echo; echo "== $$way"; mkdir -p target/fuzz/{seeds,found}/$$way; \
+	  NETSPLIT_WAY=$$way NETSPLIT_SEEDS=target/fuzz/seeds/$$way target/fuzz/*/release/netsplit-fuzz target/fuzz/{found,seeds}/$$way \
+	    -max_total_time=$$(($(or $(MINUTES),2) * 60)) -timeout=20 -max_len=20000 -print_final_stats=1 -artifact_prefix=target/fuzz/$$way- || exit; \
+	done
