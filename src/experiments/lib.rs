@@ -28,3 +28,7 @@ pub mod wars;
 // Earlier paths, for programs outside this repository.
 #[doc(hidden)]
 pub use {fault_search as hunt, history_check as files, sweep_parameter as knob};
+
+#[cfg(feature = "assignment")]
+#[doc(hidden)]
+pub use netsplit_gradebook::assignment;

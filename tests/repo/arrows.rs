@@ -41,7 +41,8 @@ const ALLOWED: &[(&str, &[&str])] = &[
         ],
     ),
     ("site/frame", &[]),
-    ("experiments", &["sim", "texts", "protocols", "checkers", "scenario"]),
+    // It only re-exports a module of `gradebook` under its earlier path.
+    ("experiments", &["sim", "texts", "protocols", "checkers", "scenario", "gradebook"]),
     ("gradebook", &["sim", "texts", "protocols", "checkers", "scenario", "scenes", "scripting", "exercises"]),
     (
         "lab",

@@ -151,10 +151,6 @@ impl Window {
         self.from + (x - self.left) / self.width * self.span
     }
 
-    pub fn pixel_ns(&self) -> f64 {
-        self.span / self.width
-    }
-
     /// Positions in pixels, and milliseconds.
     pub fn ticks(&self) -> Vec<(f64, String)> {
         let step = nice_at_least(self.span / self.width * TICK_SPACING / 1e6);

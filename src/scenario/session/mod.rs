@@ -64,6 +64,25 @@ pub type CheckResults = Vec<(&'static str, Verdict)>;
 /// can take long has a budget of events; when it is spent the session says so and goes on at the next
 /// call. After [`Session::undo`], [`Session::redo`] and [`Session::edit`] the playhead may be before
 /// [`Session::seek_target`]; call [`Session::resume`] until it answers [`Progress::Reached`].
+///
+/// # Example
+///
+/// Crash one of three Raft nodes, and check what the clients saw:
+///
+/// ```
+/// use netsplit_scenario::{Session, edit::templates};
+/// use netsplit_sim::{action::Action, ids::NodeId, time::Span};
+///
+/// let scenario = templates::round_robin("raft", templates::ONE_REGION, 3);
+/// let mut session = Session::new(scenario).expect("the scenario is valid");
+/// session.advance(session.now() + Span::from_s(2), u64::MAX);
+/// session.act(Action::Crash(NodeId(0))).expect("the node exists");
+/// session.advance(session.now() + Span::from_s(3), u64::MAX);
+///
+/// assert!(session.metrics().value("throughput_per_s") > Some(0.0));
+/// let results = session.check_results();
+/// assert!(results.iter().any(|(check, result)| *check == "linearizable" && result.name() == "holds"));
+/// ```
 pub struct Session {
     runner: Runner,
     /// With sharding, it also describes the sharding layer.

@@ -29,6 +29,9 @@ use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
 pub use rules::Permission;
+// Its earlier name, for programs outside this repository.
+#[doc(hidden)]
+pub use rules::Permission as Part;
 
 /// The maximum number of goals. This limit and [`WORDS`] keep an assignment small enough for a link.
 pub const GOALS: usize = 6;
