@@ -40,23 +40,8 @@ pub(crate) fn heading(words: &str) -> String {
 
 /// Lines that fit into a terminal, indented unless that leaves too little room. A word that is too long has a line of its own.
 pub(crate) fn wrapped(text: &str, indent: usize) -> String {
-    let most = WIDTH.max(indent + 30);
-    let mut out = String::new();
-    let mut width = usize::MAX;
-    for word in text.split_whitespace() {
-        let length = word.chars().count();
-        if width.saturating_add(1 + length) > most {
-            out.push_str(if out.is_empty() { "" } else { "\n" });
-            out.extend(std::iter::repeat_n(' ', indent));
-            width = indent;
-        } else {
-            out.push(' ');
-            width += 1;
-        }
-        out.push_str(word);
-        width += length;
-    }
-    out + "\n"
+    let lines = netsplit_texts::wrapped(text, WIDTH.saturating_sub(indent).max(30));
+    lines.iter().map(|line| " ".repeat(indent) + line).collect::<Vec<_>>().join("\n") + "\n"
 }
 
 /// Rows of cells in aligned columns; the last one is wrapped.

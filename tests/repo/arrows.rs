@@ -6,6 +6,7 @@ use std::path::Path;
 const ALLOWED: &[(&str, &[&str])] = &[
     ("watch-macro", &[]),
     ("texts", &[]),
+    ("browser", &[]),
     ("sim", &[]),
     ("svg", &[]),
     ("protocols", &["sim", "texts", "watch-macro"]),
@@ -18,13 +19,23 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("shards", &["sim", "texts", "protocols", "scenario"]),
     ("shards-page", &["sim", "texts", "shards"]),
     ("scenes", &["sim", "texts", "protocols", "checkers", "scenario", "diagram", "shards"]),
-    ("scenes-page", &["texts", "diagram", "diagram-page", "shards-page", "scenes"]),
+    ("scenes-page", &["browser", "texts", "diagram", "diagram-page", "shards-page", "scenes"]),
     ("practice", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
-    ("practice-page", &["sim", "texts", "diagram", "diagram-page", "practice"]),
+    ("practice-page", &["browser", "sim", "texts", "diagram", "diagram-page", "practice"]),
     ("workbench", &["sim", "texts", "scenario", "scripting", "exercises", "diagram"]),
     (
         "exercise-page",
-        &["texts", "scenario", "scripting", "exercises", "diagram", "diagram-page", "workbench", "gradebook"],
+        &[
+            "browser",
+            "texts",
+            "scenario",
+            "scripting",
+            "exercises",
+            "diagram",
+            "diagram-page",
+            "workbench",
+            "gradebook",
+        ],
     ),
     (
         "site",
@@ -65,6 +76,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     (
         "lab-page",
         &[
+            "browser",
             "sim",
             "texts",
             "protocols",
@@ -87,6 +99,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     (
         "cli",
         &[
+            "texts",
             "sim",
             "protocols",
             "checkers",
@@ -132,6 +145,7 @@ fn no_arrow_points_up() {
 fn only_the_page_knows_the_web() {
     for (crate_name, _) in ALLOWED.iter().filter(|(name, _)| {
         ![
+            "browser",
             "site",
             "diagram-page",
             "shards-page",

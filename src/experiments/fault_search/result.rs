@@ -121,10 +121,7 @@ fn describe_step(session: &Session, step: &StepAction) -> String {
         StepAction::Do(Action::Partition(ref sides)) if sides.len() == 2 => {
             let side = |side: usize| {
                 let all: Vec<_> = sides[side].iter().map(|one| names.endpoint(*one)).collect();
-                match all.split_last() {
-                    Some((last, others @ [_, ..])) => texts::and(others.join(", "), last),
-                    _ => all.concat(),
-                }
+                netsplit_texts::listed(&all, "and")
             };
             texts::partitioned(side(0), side(1))
         }

@@ -11,7 +11,6 @@ texts! {
     THEN = ", then ";
     bookmark(done) = "The search {done}.";
     partitioned(some, others) = "partitioned {some} from {others}";
-    and(others, last) = "{others} and {last}";
     dropped(message) = "dropped {message}";
     duplicated(message) = "duplicated {message}";
     delayed(message) = "delayed {message}";

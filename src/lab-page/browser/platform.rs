@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use gloo::utils::{document, window};
 use js_sys::futures::spawn_local;
 use js_sys::{Function, Promise, Reflect};
+use netsplit_browser::Storage;
 use netsplit_lab::geometry::Size;
 use netsplit_lab::markup::escaped;
 use netsplit_lab::page::announcer::Verbosity;
@@ -69,8 +70,8 @@ fn matches(query: &str) -> bool {
 }
 
 /// Runs and students' answers are kept for this tab only, preferences for all tabs.
-fn storage(key: &str) -> Option<web_sys::Storage> {
-    let storage = if matches!(
+fn storage(key: &str) -> Storage {
+    if matches!(
         key,
         saved_runs::STORED
             | saved_runs::LAST
@@ -78,15 +79,14 @@ fn storage(key: &str) -> Option<web_sys::Storage> {
             | netsplit_lab::assignments::grading::ANSWERS
             | netsplit_lab::assignments::solving::DRAFT
     ) {
-        window().session_storage()
+        Storage::Session
     } else {
-        window().local_storage()
-    };
-    storage.ok().flatten()
+        Storage::Local
+    }
 }
 
 pub(crate) fn stored(key: &str) -> Option<String> {
-    storage(key)?.get_item(key).ok().flatten()
+    storage(key).get(key)
 }
 
 /// Returns false if the storage is full or blocked.
@@ -95,7 +95,7 @@ pub(crate) fn store(key: &str, value: &str) -> bool {
         ADDRESS.with_borrow_mut(|shown| shown.open = value.parse().unwrap_or_default());
         return true;
     }
-    storage(key).is_some_and(|storage| storage.set_item(key, value).is_ok())
+    storage(key).set(key, value)
 }
 
 pub(crate) fn preferences() -> Preferences {

@@ -5,6 +5,7 @@ pub(crate) mod texts;
 use netsplit_experiments::fault_search::{SearchOptions, SearchResult};
 use netsplit_lab::fault_search::{Search, fault_sets};
 use netsplit_sim::protocol::Promise;
+use netsplit_texts::capitalised;
 
 use crate::widgets::buttons::{Press, link, press};
 use crate::widgets::prelude::*;
@@ -68,7 +69,7 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
                 } else if fault_search.problem().is_empty() {
                     <p>{ texts::intro(units::grouped(SearchOptions::default().runs.into())) }</p>
                 } else {
-                    <p class="problem" role="alert">{ capitalized(fault_search.problem()) }</p>
+                    <p class="problem" role="alert">{ capitalised(fault_search.problem()) }</p>
                 }
             </div>
             <div class="hunt-notes">
@@ -98,7 +99,7 @@ fn progress(search: &Search) -> Html {
 }
 
 fn result(lab: &Lab, search: &Search, answer: &SearchResult, handle: &Handle) -> Html {
-    let step = |(at, words): &(u64, String)| html! { <li><span class="mono">{ units::playhead(Time(*at)) }</span>{ " " }{ capitalized(words) }</li> };
+    let step = |(at, words): &(u64, String)| html! { <li><span class="mono">{ units::playhead(Time(*at)) }</span>{ " " }{ capitalised(words) }</li> };
     let primary = |control: &'static str, label: &'static str, onclick: Press| html! { <button type="button" class="primary" data-control={control} {onclick}>{ label }</button> };
     let harder = lab.fault_search.harder_faults().map(|(faults, label)| {
         let search_again = handle.press(move |lab, side| {
@@ -128,12 +129,4 @@ fn result(lab: &Lab, search: &Search, answer: &SearchResult, handle: &Handle) ->
             </p>
         </div>
     }
-}
-
-fn capitalized(text: &str) -> String {
-    let mut text = text.to_owned();
-    if let Some(first) = text.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    text
 }

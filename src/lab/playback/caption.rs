@@ -3,6 +3,7 @@
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::EventKind;
+use netsplit_texts::capitalised;
 
 use super::texts;
 use crate::run::Run;
@@ -62,11 +63,9 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
         .take(2_000)
         .find(|(_, event)| is_notable(event.kind) && run.is_visible(event));
     let Some((id, event)) = event else { return texts::NOTHING_YET.to_owned() };
-    let mut text = run.describe_event(id);
+    let text = run.describe_event(id);
     // Other events start with the name of a node or client, which keeps its case.
-    if let (EventKind::Acted { .. }, Some(first)) = (event.kind, text.get_mut(..1)) {
-        first.make_ascii_uppercase();
-    }
+    let text = if matches!(event.kind, EventKind::Acted { .. }) { capitalised(&text) } else { text };
     text + "."
 }
 

@@ -1,5 +1,7 @@
 //! Adds a title and a caption below a saved picture.
 
+use netsplit_texts::wrapped;
+
 use crate::geometry::Size;
 use crate::markup::escaped;
 
@@ -34,15 +36,4 @@ pub(crate) fn captioned(
         escaped(title)
     );
     (whole, Size { width, height })
-}
-
-fn wrapped(text: &str, room: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + word.chars().count() < room => *line += &format!(" {word}"),
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }

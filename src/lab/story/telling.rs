@@ -1,6 +1,7 @@
 //! Puts the changes of a link into words, such as “Moved Tokyo to Delhi, then cut Ashburn–London.”
 
 use netsplit_sim::time::Time;
+use netsplit_texts::capitalised;
 
 use super::texts;
 use crate::run::changes::Change;
@@ -60,8 +61,5 @@ pub(super) fn summary(changes: &[Told]) -> String {
         text = longer;
     }
     // Every description starts with a verb.
-    if let Some(first) = text.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    text + "."
+    capitalised(&text) + "."
 }

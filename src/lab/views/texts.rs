@@ -14,7 +14,7 @@ texts! {
     had_enough(called, at, took) = "The client sent the request to every node at {called}, and had enough responses at {at}, after {took}.";
     was_cached(called, client, age) = "At {called}, {client} read from its own cache without contacting a node. The cached value had arrived {age} earlier.";
     gave_up(called, asked, at, took) = "The client sent the request to {asked} at {called}, and gave up at {at}, after {took}.";
-    unknown(first, rest) = "{first}{rest}. The client can’t know whether the operation took effect.";
+    unknown(why) = "{why}. The client can’t know whether the operation took effect.";
     was_refused(why) = "The request was rejected, so it had no effect: {why}.";
     WAS_ACKNOWLEDGED = "The write was acknowledged.";
     NOT_SWAPPED = "The compare-and-set didn’t find the expected value, so it wrote nothing.";

@@ -1,5 +1,6 @@
 //! The card of an assignment: the instructor's words, how the tests give a grade, and the token to submit.
 
+use netsplit_browser::Storage;
 use netsplit_gradebook::assignment::token::{EXPLANATION, Token};
 use netsplit_gradebook::assignment::{WORDS, exercises};
 use web_sys::{Element, HtmlInputElement};
@@ -85,12 +86,12 @@ fn result(passed: Option<(usize, usize)>) -> String {
 /// A field's text, which the browser keeps, and the listener for its input.
 #[hook]
 fn use_stored(key: String) -> (String, Callback<InputEvent>) {
-    let text = use_state(|| browser::stored(&key).unwrap_or_default());
+    let text = use_state(|| Storage::Local.get(&key).unwrap_or_default());
     let setter = text.setter();
     let oninput = Callback::from(move |event: InputEvent| {
         // A `<textarea>` isn't an `<input>`, but its value is read the same way.
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        browser::store(&key, &typed);
+        let _ = Storage::Local.set(&key, &typed);
         setter.set(typed);
     });
     ((*text).clone(), oninput)

@@ -118,17 +118,3 @@ pub(crate) fn close_task_details() {
         let _ = details.remove_attribute("open");
     }
 }
-
-/// `None` if nothing is stored, or storage is turned off.
-pub(crate) fn stored(key: &str) -> Option<String> {
-    window().local_storage().ok()??.get_item(key).ok()?
-}
-
-/// Returns whether it worked. Storage may be turned off or full.
-pub(crate) fn store(key: &str, text: &str) -> bool {
-    matches!(window().local_storage(), Ok(Some(storage)) if storage.set_item(key, text).is_ok())
-}
-
-pub(crate) fn forget(key: &str) -> bool {
-    matches!(window().local_storage(), Ok(Some(storage)) if storage.remove_item(key).is_ok())
-}

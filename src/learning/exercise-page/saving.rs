@@ -3,6 +3,7 @@
 //! The tab's history entry holds the code that storage doesn't: an edited shared solution, and the draft if storage is off or
 //! full. So both survive a reload.
 
+use netsplit_browser::Storage;
 use netsplit_exercises::{Exercise, address};
 use netsplit_workbench::draft::Draft;
 
@@ -27,7 +28,7 @@ pub(crate) fn open(exercise: &Exercise) -> (Draft, Option<String>) {
     let (own, shared) = unstored();
     let linked =
         browser::fragment_part(address::CODE).map(|packed| address::unpack_solution(&packed)).transpose();
-    let own = own.or_else(|| browser::stored(&draft_key(exercise)));
+    let own = own.or_else(|| Storage::Local.get(&draft_key(exercise)));
     let problem = linked.as_ref().err().cloned();
     (Draft::open(&exercise.starter, own, shared.or(linked.unwrap_or_default())), problem)
 }
@@ -35,7 +36,8 @@ pub(crate) fn open(exercise: &Exercise) -> (Draft, Option<String>) {
 /// Returns whether storage has the draft.
 pub(crate) fn save(exercise: &Exercise, draft: &Draft) -> bool {
     let key = draft_key(exercise);
-    let is_stored = draft.own().map_or_else(|| browser::forget(&key), |own| browser::store(&key, own));
+    let is_stored =
+        draft.own().map_or_else(|| Storage::Local.remove(&key), |own| Storage::Local.set(&key, own));
     remember(draft, draft.own().filter(|_| !is_stored));
     is_stored
 }
@@ -63,8 +65,8 @@ fn remember(draft: &Draft, own: Option<&str>) {
 }
 
 pub(crate) fn mark_solved(exercise: &Exercise) {
-    let (played, id) = (browser::stored(PLAYED).unwrap_or_default(), format!("exercise.{}", exercise.id));
+    let (played, id) = (Storage::Local.get(PLAYED).unwrap_or_default(), format!("exercise.{}", exercise.id));
     if played.split(' ').all(|done| done != id) {
-        browser::store(PLAYED, format!("{played} {id}").trim_start());
+        let _ = Storage::Local.set(PLAYED, format!("{played} {id}").trim_start());
     }
 }

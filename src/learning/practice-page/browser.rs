@@ -1,5 +1,6 @@
 //! The browser's APIs, and the parts of the page that lie outside the app. `src/site/pages/practice.rs` writes those parts.
 
+use netsplit_browser::Storage;
 use netsplit_practice::kinds::KINDS;
 use netsplit_practice::quiz::Quiz;
 use netsplit_practice::scores::Scores;
@@ -57,14 +58,12 @@ pub(crate) fn scroll_to_top() {
 
 /// `None` if nothing is stored, or storage is turned off.
 pub(crate) fn stored_scores() -> Option<Scores> {
-    Some(Scores::read(&window().local_storage().ok()??.get_item(SCORES).ok()??))
+    Some(Scores::read(&Storage::Local.get(SCORES)?))
 }
 
 pub(crate) fn store_scores(scores: &Scores) {
-    if let Ok(Some(storage)) = window().local_storage() {
-        // If storage is full, the scores last until the page closes.
-        let _ = storage.set_item(SCORES, &scores.text());
-    }
+    // If storage is full, the scores last until the page closes.
+    let _ = Storage::Local.set(SCORES, &scores.text());
 }
 
 /// Fills in the list of topics.
@@ -83,15 +82,12 @@ fn quiz_key(quiz: Quiz) -> String {
 
 /// Whether each answer so far was right, as this tab remembers it.
 pub(crate) fn stored_results(quiz: Quiz) -> Vec<bool> {
-    let stored =
-        window().session_storage().ok().flatten().and_then(|all| all.get_item(&quiz_key(quiz)).ok()?);
+    let stored = Storage::Session.get(&quiz_key(quiz));
     stored.unwrap_or_default().bytes().map(|digit| digit == b'1').collect()
 }
 
 pub(crate) fn store_results(quiz: Quiz, results: &[bool]) {
-    if let Ok(Some(storage)) = window().session_storage() {
-        let digits: String = results.iter().map(|is_right| if *is_right { '1' } else { '0' }).collect();
-        // If storage is full, a reload starts the quiz again.
-        let _ = storage.set_item(&quiz_key(quiz), &digits);
-    }
+    let digits: String = results.iter().map(|is_right| if *is_right { '1' } else { '0' }).collect();
+    // If storage is full, a reload starts the quiz again.
+    let _ = Storage::Session.set(&quiz_key(quiz), &digits);
 }

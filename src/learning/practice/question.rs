@@ -194,7 +194,5 @@ pub(crate) fn joined(items: impl IntoIterator<Item = impl ToString>, separator: 
 
 /// Such as “n1, n2 and n4”.
 pub(crate) fn listed(items: impl IntoIterator<Item = impl ToString>) -> String {
-    let mut items: Vec<_> = items.into_iter().map(|item| item.to_string()).collect();
-    let last = items.pop().unwrap_or_default();
-    if items.is_empty() { last } else { texts::and(items.join(", "), last) }
+    netsplit_texts::listed(&items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>(), "and")
 }

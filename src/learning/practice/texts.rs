@@ -26,7 +26,6 @@ texts! {
 
 // Entries and addresses.
 texts! {
-    and(first, last) = "{first} and {last}";
     named(name, value) = "{name}: {value}";
     SELECT_SOMETHING = "Select an answer first.";
     field_is_empty(field) = "Enter a number for “{field}” first.";

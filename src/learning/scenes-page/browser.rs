@@ -1,10 +1,11 @@
 //! The browser's APIs, and the parts of the page that lie outside the app. `src/site/pages/scene.rs` writes those parts.
 
 use js_sys::futures::JsFuture;
+use netsplit_browser::Storage;
 use netsplit_scenes::Press;
 use netsplit_scenes::player::playthrough::{LINK_PREFIX, Prediction};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlElement, KeyboardEvent, Response, Storage, Window};
+use web_sys::{Element, HtmlElement, KeyboardEvent, Response, Window};
 
 pub(crate) const ROOT: &str = "#front";
 pub(crate) const STEPS: &str = "#steps";
@@ -135,20 +136,18 @@ pub(crate) fn is_revisit() -> bool {
 
 /// A scene in a frame always starts at its beginning.
 fn storage() -> Option<Storage> {
-    window().session_storage().ok().flatten().filter(|_| !is_embed() && !is_slide())
+    (!is_embed() && !is_slide()).then_some(Storage::Session)
 }
 
 /// The reader's presses in a scene, as this tab remembers them.
 pub(crate) fn saved_presses(scene: &str) -> String {
-    storage()
-        .and_then(|storage| storage.get_item(&format!("netsplit.scene.{scene}")).ok()?)
-        .unwrap_or_default()
+    storage().and_then(|storage| storage.get(&format!("netsplit.scene.{scene}"))).unwrap_or_default()
 }
 
 pub(crate) fn save_presses(scene: &str, presses: &str) {
     if let Some(storage) = storage() {
         // Storage may be full. The scene then starts over.
-        let _ = storage.set_item(&format!("netsplit.scene.{scene}"), presses);
+        let _ = storage.set(&format!("netsplit.scene.{scene}"), presses);
     }
 }
 

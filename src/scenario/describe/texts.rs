@@ -53,7 +53,6 @@ texts! {
     DELETED = "deleted";
     FORGED_VALUE = "a forged value";
     NOTHING = "nothing";
-    and(first, last) = "{first} and {last}";
     and_more(first, more) = "{first} and {more} more";
 }
 

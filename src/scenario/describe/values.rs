@@ -39,10 +39,6 @@ pub fn values(values: &[Value]) -> String {
 }
 
 /// `a`, `a and b`, `a, b and c`.
-pub(super) fn list(mut words: Vec<String>) -> String {
-    match words.pop() {
-        None => texts::NO_CHANGE.to_owned(),
-        Some(last) if words.is_empty() => last,
-        Some(last) => texts::and(words.join(", "), last),
-    }
+pub(super) fn list(words: Vec<String>) -> String {
+    if words.is_empty() { texts::NO_CHANGE.to_owned() } else { netsplit_texts::listed(&words, "and") }
 }

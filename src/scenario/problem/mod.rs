@@ -68,9 +68,5 @@ pub fn did_you_mean_any<'a>(word: &str, names: impl IntoIterator<Item = &'a str>
 /// `a`, `a or b`, `a, b or c`.
 pub fn one_of<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<&str> = names.into_iter().collect();
-    match names.as_slice() {
-        [] => texts::NOTHING.to_owned(),
-        [only] => (*only).to_owned(),
-        [most @ .., last] => format!("{} or {last}", most.join(", ")),
-    }
+    if names.is_empty() { texts::NOTHING.to_owned() } else { netsplit_texts::listed(&names, "or") }
 }

@@ -10,6 +10,10 @@
 //! assert_eq!(is_cut_off("n1", "n2"), "n1 is cut off from n2.");
 //! ```
 
+mod words;
+
+pub use words::{capitalised, listed, wrapped};
+
 /// Declares texts: constants, and functions where a text has slots.
 #[macro_export]
 macro_rules! texts {

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use netsplit_scenario::format::csv::line;
+use netsplit_texts::wrapped;
 
 use super::drawing::{Drawing, Shape};
 use super::{Cell, Chart};
@@ -60,7 +61,8 @@ impl Chart {
             x += key_width;
         }
         y += 12.0;
-        for line in self.notes.iter().flat_map(|note| wrapped(note)) {
+        let columns = ((WIDTH - 24.0) / LETTER).ceil() as usize;
+        for line in self.notes.iter().flat_map(|note| wrapped(note, columns)) {
             y += 14.0;
             write_shape(&mut drawn, &Shape::Text("note".to_owned(), (8.0, y), line));
         }
@@ -95,21 +97,6 @@ impl Chart {
         }
         keys
     }
-}
-
-fn wrapped(text: &str) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for word in text.split(' ') {
-        if let Some(line) = lines.last_mut()
-            && (line.chars().count() + word.chars().count()) as f64 * LETTER < WIDTH - 24.0
-        {
-            line.push_str(if line.is_empty() { "" } else { " " });
-            line.push_str(word);
-        } else {
-            lines.push(word.to_owned());
-        }
-    }
-    lines
 }
 
 fn write_shape(text: &mut String, shape: &Shape) {

@@ -8,6 +8,7 @@ use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{EventId, Value};
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
+use netsplit_texts::capitalised;
 
 use crate::run::Run;
 use crate::views::texts;
@@ -69,11 +70,7 @@ fn describe_timing(run: &Run, operation: &Operation) -> String {
 fn result(run: &Run, operation: &Operation) -> Option<String> {
     Some(match operation.outcome {
         Outcome::Pending | Outcome::Read(Some(_)) => return None,
-        Outcome::Unknown(why) => {
-            let why = describe::wording::reason(why);
-            let (first, rest) = why.split_at(why.chars().next().map_or(0, char::len_utf8));
-            texts::unknown(first.to_uppercase(), rest)
-        }
+        Outcome::Unknown(why) => texts::unknown(capitalised(describe::wording::reason(why))),
         Outcome::Refused(why) => texts::was_refused(describe::wording::reason(why)),
         Outcome::Written | Outcome::Swapped => texts::WAS_ACKNOWLEDGED.to_owned(),
         Outcome::NotSwapped => texts::NOT_SWAPPED.to_owned(),

@@ -7,6 +7,7 @@ use netsplit_scenario::model::{Client, Coordinates, Node, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::Position;
+use netsplit_texts::listed;
 use serde::{Deserialize, Serialize};
 
 use super::outage::Outage;
@@ -133,13 +134,6 @@ impl Terms {
             }
         }
         own.clamp_counts();
-    }
-}
-
-pub(super) fn listed(names: &[&str], conjunction: &str) -> String {
-    match names {
-        [most @ .., last] if !most.is_empty() => format!("{} {conjunction} {last}", most.join(", ")),
-        _ => names.concat(),
     }
 }
 

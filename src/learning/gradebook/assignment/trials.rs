@@ -6,9 +6,9 @@ use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::time::Time;
+use netsplit_texts::listed;
 
 use super::outage::Outage;
-use super::rules::listed;
 use super::{Terms, Trial, texts};
 
 /// The schedule of every trial. Existing grades depend on these times, so they must not change.

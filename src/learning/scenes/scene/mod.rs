@@ -362,7 +362,4 @@ pub enum Place {
 }
 
 /// Capitalises a name for display: `london` becomes London.
-pub fn display_name(name: &str) -> String {
-    let mut letters = name.chars();
-    letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()
-}
+pub use netsplit_texts::capitalised as display_name;

@@ -198,7 +198,7 @@ fn named(branches: &[&Branch]) -> String {
     let labels = labels(branches.iter().copied());
     match labels.as_slice() {
         [only] => texts::shard(only),
-        [first @ .., last] if labels.len() < MOST_NAMES => texts::shards(texts::and(first.join(", "), last)),
+        [_, ..] if labels.len() < MOST_NAMES => texts::shards(netsplit_texts::listed(&labels, "and")),
         _ => units::count(labels.len() as u64, texts::SHARD),
     }
 }

@@ -391,10 +391,8 @@ fn compute_statistic(mut numbers: Vec<f64>, statistic: &str) -> Option<f64> {
 
 /// Adds a capital and a full stop.
 fn sentence(words: &str) -> String {
-    let mut letters = words.chars();
-    let first = letters.next().map(|first| first.to_uppercase().collect::<String>()).unwrap_or_default();
     let stop = if words.is_empty() || words.ends_with('.') { "" } else { "." };
-    format!("{first}{}{stop}", letters.as_str())
+    netsplit_texts::capitalised(words) + stop
 }
 
 #[cfg(test)]

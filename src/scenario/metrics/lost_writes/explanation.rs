@@ -61,7 +61,7 @@ impl LostWrites {
         let are_alike = each().all(|holders| holders.count() as usize == nodes.len());
         let listed = match nodes[..] {
             [only] => return texts::applied_only_on(only, them),
-            [ref most @ .., last] if nodes.len() <= NAMED => texts::and(most.join(", "), last),
+            [_, ..] if nodes.len() <= NAMED => netsplit_texts::listed(&nodes, "and"),
             _ => units::count(nodes.len() as u64, texts::HOLDER),
         };
         if are_alike { texts::applied_on(listed, them) } else { texts::each_applied_on_some(listed) }

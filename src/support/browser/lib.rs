@@ -1,0 +1,35 @@
+//! The browser's storage. It may be turned off or full, so every write reports whether it worked.
+
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub enum Storage {
+    /// Shared by all tabs, and kept after they close.
+    Local,
+    /// For this tab only.
+    Session,
+}
+
+impl Storage {
+    /// `None` if nothing is stored, or storage is turned off.
+    pub fn get(self, key: &str) -> Option<String> {
+        self.open()?.get_item(key).ok()?
+    }
+
+    #[must_use = "storage may be turned off or full"]
+    pub fn set(self, key: &str, value: &str) -> bool {
+        self.open().is_some_and(|storage| storage.set_item(key, value).is_ok())
+    }
+
+    #[must_use = "storage may be turned off"]
+    pub fn remove(self, key: &str) -> bool {
+        self.open().is_some_and(|storage| storage.remove_item(key).is_ok())
+    }
+
+    fn open(self) -> Option<web_sys::Storage> {
+        let window = web_sys::window()?;
+        match self {
+            Self::Local => window.local_storage().ok()?,
+            Self::Session => window.session_storage().ok()?,
+        }
+    }
+}
