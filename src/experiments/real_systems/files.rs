@@ -122,8 +122,8 @@ fn table<'a>(fields: &mut Fields<'a>, name: &'static str) -> Option<Fields<'a>> 
 }
 
 fn list<'a>(fields: &mut Fields<'a>, name: &'static str) -> Vec<(String, &'a Tree)> {
-    let tree = fields.require(name, texts::A_LIST);
-    tree.map(|tree| fields.reader().list(&fields.path(name), tree, MOST)).unwrap_or_default()
+    fields.require(name, texts::A_LIST);
+    fields.list(name, MOST)
 }
 
 fn tables<'a>(fields: &mut Fields<'a>, name: &'static str) -> Vec<Fields<'a>> {

@@ -36,7 +36,7 @@ impl Exercise {
         let exercise = Self {
             id: id.to_owned(),
             number: fields.require_integer("number", texts::A_NUMBER),
-            chapters: values(&mut fields, "chapters", texts::A_NUMBER, whole),
+            chapters: fields.values("chapters", MAX_ITEMS, texts::A_NUMBER, whole),
             title: required_text(&mut fields, "title"),
             question: fields.text("question"),
             task: required_text(&mut fields, "task"),
@@ -46,17 +46,17 @@ impl Exercise {
                 .map(paragraph)
                 .filter(|text| !text.is_empty())
                 .collect(),
-            examples: tables(&mut fields, "examples", |fields| Example {
+            examples: fields.tables("examples", MAX_ITEMS, |fields| Example {
                 code: required_text(fields, "code").trim().to_owned(),
                 says: required_text(fields, "says"),
             }),
-            hints: values(&mut fields, "hints", texts::A_TEXT, |value| text_of(value).map(paragraph)),
+            hints: fields.values("hints", MAX_ITEMS, texts::A_TEXT, |value| text_of(value).map(paragraph)),
             lesson: paragraph(&fields.text("lesson")),
             starter: starter.to_owned(),
             guarantees: required(&mut fields, "guarantees", |fields, name| choices(fields, name, &checkers)),
             reference: fields.get("reference").map(|tree| reference(reader.table("reference", tree))),
             tests: required(&mut fields, "tests", |fields, name| {
-                tables(fields, name, |fields| test(fields, &cluster))
+                fields.tables(name, MAX_ITEMS, |fields| test(fields, &cluster))
             }),
             search: (fields.require("search", texts::A_TABLE))
                 .map(|tree| search(reader.table("search", tree)))
@@ -124,7 +124,7 @@ fn search(mut fields: Fields<'_>) -> Search {
         operations: required(&mut fields, "operations", |fields, name| {
             choices(fields, name, &OPERATIONS.map(|kind| (kind.name(), kind)))
         }),
-        amounts: values(&mut fields, "amounts", &texts::an_amount(limits::AMOUNT), amount),
+        amounts: fields.values("amounts", MAX_ITEMS, &texts::an_amount(limits::AMOUNT), amount),
         faults: choices(&mut fields, "faults", &FaultKind::ALL.map(|kind| (kind.id(), kind))),
         hits_clients: fields.boolean("client_links").unwrap_or(false),
     };
@@ -225,36 +225,8 @@ fn required<T>(
     read(fields, name)
 }
 
-fn values<T>(
-    fields: &mut Fields<'_>,
-    name: &'static str,
-    expected: &str,
-    read: impl Fn(&Value) -> Option<T>,
-) -> Vec<T> {
-    let Some(list) = fields.get(name) else { return Vec::new() };
-    let item = |(_, tree): (String, &Tree)| {
-        read(&tree.value).or_else(|| {
-            fields.report_wrong(tree, name, expected);
-            None
-        })
-    };
-    fields.reader().list(&fields.path(name), list, MAX_ITEMS).into_iter().filter_map(item).collect()
-}
-
 fn choices<T: Copy>(fields: &mut Fields<'_>, name: &'static str, known: &[(&str, T)]) -> Vec<T> {
-    values(fields, name, &one_of(known.iter().map(|(id, _)| *id)), |value| {
+    fields.values(name, MAX_ITEMS, &one_of(known.iter().map(|(id, _)| *id)), |value| {
         known.iter().find(|(id, _)| Some(*id) == text_of(value)).map(|(_, choice)| *choice)
     })
-}
-
-fn tables<T>(fields: &mut Fields<'_>, name: &'static str, read: impl Fn(&mut Fields<'_>) -> T) -> Vec<T> {
-    let Some(list) = fields.get(name) else { return Vec::new() };
-    let reader = fields.reader();
-    let item = |(path, tree): (String, &Tree)| {
-        let mut fields = reader.table(&path, tree);
-        let item = read(&mut fields);
-        fields.finish();
-        item
-    };
-    reader.list(&fields.path(name), list, MAX_ITEMS).into_iter().map(item).collect()
 }

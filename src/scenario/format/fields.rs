@@ -92,6 +92,28 @@ impl Reader {
             }
         }
     }
+
+    /// Reads a table with `read`, and reports the fields that it left unread.
+    pub fn whole_table<T>(&self, path: &str, tree: &Tree, read: impl FnOnce(&mut Fields<'_>) -> T) -> T {
+        let mut fields = self.table(path, tree);
+        let value = read(&mut fields);
+        fields.finish();
+        value
+    }
+
+    /// The value that a text names.
+    pub fn choice<T: Copy>(&self, path: &str, tree: &Tree, known: &[(&str, T)]) -> Option<T> {
+        let name = self.text(path, tree)?;
+        let found = known.iter().find(|(other, _)| *other == name);
+        if found.is_none() {
+            self.add(
+                tree.line,
+                path,
+                texts::expected(one_of(known.iter().map(|(name, _)| *name)), tree.value.kind()),
+            );
+        }
+        found.map(|(_, value)| *value)
+    }
 }
 
 impl<'a> Fields<'a> {
@@ -275,6 +297,50 @@ impl<'a> Fields<'a> {
     /// A length of time in milliseconds.
     pub fn span(&mut self, name: &'static str) -> Option<Span> {
         self.value(name, texts::MILLISECONDS_OR_NONE, span)
+    }
+
+    pub fn table<T>(&mut self, name: &'static str, read: impl FnOnce(&mut Fields<'_>) -> T) -> Option<T> {
+        self.get(name).map(|tree| self.reader.whole_table(&self.path(name), tree, read))
+    }
+
+    /// Each item with its path. Like the other lists, it is empty if the field is missing.
+    pub fn list(&mut self, name: &'static str, most: usize) -> Vec<(String, &'a Tree)> {
+        self.get(name).map(|tree| self.reader.list(&self.path(name), tree, most)).unwrap_or_default()
+    }
+
+    pub fn tables<T>(
+        &mut self,
+        name: &'static str,
+        most: usize,
+        read: impl Fn(&mut Fields<'_>) -> T,
+    ) -> Vec<T> {
+        self.list(name, most).iter().map(|(path, tree)| self.reader.whole_table(path, tree, &read)).collect()
+    }
+
+    /// Like [`Fields::value`], for each item of a list.
+    pub fn values<T>(
+        &mut self,
+        name: &'static str,
+        most: usize,
+        what: &str,
+        read: impl Fn(&Value) -> Option<T>,
+    ) -> Vec<T> {
+        let mut values = Vec::new();
+        for (_, tree) in self.list(name, most) {
+            match read(&tree.value) {
+                Some(value) => values.push(value),
+                None => self.report_wrong(tree, name, what),
+            }
+        }
+        values
+    }
+
+    pub fn choice<T: Copy>(&mut self, name: &'static str, known: &[(&str, T)]) -> Option<T> {
+        self.get(name).and_then(|tree| self.reader.choice(&self.path(name), tree, known))
+    }
+
+    pub fn time(&mut self, name: &'static str) -> Option<Time> {
+        self.span(name).map(|span| Time::ZERO + span)
     }
 
     pub fn require_time(&mut self, name: &'static str) -> Time {

@@ -123,18 +123,18 @@ fn terms(fields: &mut Fields<'_>, start: Option<&Scenario>) -> Terms {
         |value: &Value| whole(value).filter(|count: &u8| (1..=goals.len()).contains(&(*count).into()));
     Terms {
         words: text(fields, "brief"),
-        free: free.iter().filter_map(|(path, tree)| choice(reader, path, tree, &permissions)).collect(),
+        free: free.iter().filter_map(|(path, tree)| reader.choice(path, tree, &permissions)).collect(),
         goals: goals.iter().filter_map(|(path, tree)| goal(reader.table(path, tree))).collect(),
         goals_needed: fields.value("goals_needed", &texts::up_to(goals.len()), needed).unwrap_or(0),
         site_distance_km: fields.value("site_distance_km", texts::A_DISTANCE, whole).unwrap_or(0),
-        fixed_nodes: fixed.iter().filter_map(|(path, tree)| choice(reader, path, tree, &nodes)).collect(),
+        fixed_nodes: fixed.iter().filter_map(|(path, tree)| reader.choice(path, tree, &nodes)).collect(),
         ..Terms::default()
     }
 }
 
 fn goal(mut fields: Fields<'_>) -> Option<Goal> {
     let reader = fields.reader();
-    let trial = fields.get("when").and_then(|tree| choice(reader, &fields.path("when"), tree, &TRIALS));
+    let trial = fields.get("when").and_then(|tree| reader.choice(&fields.path("when"), tree, &TRIALS));
     let trial = trial.unwrap_or_default();
     let goal = if let Some(tree) = fields.get("condition") {
         let condition = reader.text(&fields.path("condition"), tree)?;
@@ -145,7 +145,7 @@ fn goal(mut fields: Fields<'_>) -> Option<Goal> {
     } else {
         let kinds: Vec<_> = KINDS.iter().map(|kind| (kind.id, kind)).collect();
         let tree = fields.require("kind", &one_of(KINDS.iter().map(|kind| kind.id)))?;
-        let kind = choice(reader, &fields.path("kind"), tree, &kinds)?;
+        let kind = reader.choice(&fields.path("kind"), tree, &kinds)?;
         let limit = kind.limit.and_then(|limit| {
             let what = if limit.unit == "%" { texts::A_PERCENTAGE } else { texts::A_LIMIT };
             fields.require_value("limit", what, |value| {
@@ -201,17 +201,4 @@ fn list<'a>(fields: &mut Fields<'a>, name: &'static str, most: usize) -> Vec<(St
         fields.reader().add(tree.line, name, texts::expected(texts::A_LIST, "[]"));
     }
     fields.reader().list(name, tree, most)
-}
-
-fn choice<T: Copy>(reader: &Reader, path: &str, tree: &Tree, all: &[(&str, T)]) -> Option<T> {
-    let name = reader.text(path, tree)?;
-    let found = all.iter().find(|(known, _)| *known == name);
-    if found.is_none() {
-        reader.add(
-            tree.line,
-            path,
-            texts::expected(one_of(all.iter().map(|(name, _)| *name)), tree.value.kind()),
-        );
-    }
-    found.map(|(_, value)| *value)
 }

@@ -141,12 +141,8 @@ pub(super) fn read(scene: &Scene) -> Result<Vec<Setup>, Vec<Problem>> {
     scene.beats.iter().map(read_beat).collect()
 }
 
-fn time(fields: &mut Fields<'_>, name: &'static str) -> Option<Time> {
-    fields.span(name).map(|span| Time::ZERO + span)
-}
-
 fn setup(fields: &mut Fields<'_>, scene: &Scene) -> Setup {
-    let (names, from) = (&scene.names, time(fields, "from_ms").unwrap_or_default());
+    let (names, from) = (&scene.names, fields.time("from_ms").unwrap_or_default());
     let view = view(fields, names, from);
     let key = Key(fields.integer::<u32>("key", 1..=i64::from(u16::MAX)).map_or(0, |key| key - 1));
     let results = items(fields, "results", outcome);
@@ -165,7 +161,7 @@ fn setup(fields: &mut Fields<'_>, scene: &Scene) -> Setup {
     Setup {
         scope: Scope { from, key, has_details: view.state_picture.is_some() },
         view,
-        wait: time(fields, "wait_ms"),
+        wait: fields.time("wait_ms"),
         is_map: fields.boolean("map").unwrap_or_default(),
         chart: items(fields, "chart", chart::read).pop(),
         tree: ordinal(fields, "tree").map(|levels| levels as usize),
@@ -212,8 +208,8 @@ fn view(fields: &mut Fields<'_>, names: &Names, from: Time) -> View {
     let client = |name: &str| names.clients.iter().position(|own| own.eq_ignore_ascii_case(name));
     View {
         to,
-        now: time(fields, "now_ms").map_or(to, |now| now.min(to).max(from)),
-        zero: time(fields, "zero_ms").unwrap_or(from),
+        now: fields.time("now_ms").map_or(to, |now| now.min(to).max(from)),
+        zero: fields.time("zero_ms").unwrap_or(from),
         lanes: if lanes.is_empty() { names.endpoints() } else { lanes },
         hidden: list(fields, "hide"),
         routine: choice(
@@ -277,7 +273,7 @@ fn handle(fields: &mut Fields<'_>, names: &Names) -> HandleSetup {
     let drags = if fields.boolean("now").unwrap_or_default() {
         Drags::Now
     } else if let Some(step) = ordinal(fields, "step") {
-        match time(fields, "from_ms") {
+        match fields.time("from_ms") {
             Some(from) => {
                 Drags::Length(step as usize - 1, from, fields.require_text("label", texts::A_LABEL))
             }
@@ -297,7 +293,7 @@ fn handle(fields: &mut Fields<'_>, names: &Names) -> HandleSetup {
     HandleSetup {
         drags,
         lane: fields.get("lane").is_some().then(|| endpoint(fields, "lane", names)),
-        range: (time(fields, "min_ms").unwrap_or_default(), time(fields, "max_ms").unwrap_or(Time::MAX)),
+        range: (fields.time("min_ms").unwrap_or_default(), fields.time("max_ms").unwrap_or(Time::MAX)),
     }
 }
 
@@ -308,7 +304,7 @@ fn solution_move(fields: &mut Fields<'_>, scene: &Scene, choices: &[String]) -> 
         fields.get(name).and_then(|tree| one(fields.reader(), &fields.path(name), tree, known))
     };
     let (choice, option) = (pick("choice", choices), pick("option", &options));
-    match (ordinal(fields, "handle").zip(time(fields, "to_ms")), ordinal(fields, "arrow").zip(choice), option)
+    match (ordinal(fields, "handle").zip(fields.time("to_ms")), ordinal(fields, "arrow").zip(choice), option)
     {
         (Some((handle, to)), None, None) => Press::Move(handle as usize - 1, to),
         (None, Some((arrow, choice)), None) => Press::Edit(arrow as usize - 1, choice),

@@ -12,7 +12,7 @@ use netsplit_scenario::format::tree::{Table, Tree, Value, field, text_field};
 use netsplit_scenario::model::StepAction;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::names::Names;
-use netsplit_scenario::problem::{Problem, one_of};
+use netsplit_scenario::problem::Problem;
 use netsplit_sim::faults::random_failures::{RandomFailures, Reliability};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::Position;
@@ -481,13 +481,7 @@ impl SceneReader {
 
 /// The index of a name; reports an unknown one.
 pub(crate) fn one(reader: &Reader, path: &str, tree: &Tree, names: &[String]) -> Option<usize> {
-    let name = reader.text(path, tree)?;
-    let place = names.iter().position(|other| *other == name);
-    if place.is_none() {
-        let known = one_of(names.iter().map(String::as_str));
-        reader.add(tree.line, path, texts::expected(known, format_args!("{name:?}")));
-    }
-    place
+    reader.choice(path, tree, &names.iter().map(String::as_str).zip(0..).collect::<Vec<_>>())
 }
 
 /// One of several words; the default if it is missing.
@@ -496,18 +490,11 @@ pub(crate) fn choice<T: Copy + Default>(
     name: &'static str,
     known: &[(&str, T)],
 ) -> T {
-    let Some(tree) = fields.get(name) else { return T::default() };
-    let names: Vec<String> = known.iter().map(|(name, _)| (*name).to_owned()).collect();
-    one(fields.reader(), &fields.path(name), tree, &names).map_or_else(T::default, |place| known[place].1)
+    fields.choice(name, known).unwrap_or_default()
 }
 
 pub fn items<T>(fields: &mut Fields<'_>, name: &'static str, read: impl Fn(&mut Fields<'_>) -> T) -> Vec<T> {
-    items_of(fields, name, |reader, path, tree| {
-        let mut fields = reader.table(path, tree);
-        let item = read(&mut fields);
-        fields.finish();
-        item
-    })
+    items_of(fields, name, |reader, path, tree| reader.whole_table(path, tree, &read))
 }
 
 /// A single value counts as a list of one.

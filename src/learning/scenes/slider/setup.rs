@@ -141,13 +141,13 @@ impl Round {
             fields::span(value).filter(|span| Span::ZERO < *span && *span <= LONGEST_RUN)
         });
         let window =
-            (time(&mut fields, "from_ms").unwrap_or(Time::ZERO), Time::ZERO + lasts.unwrap_or(LONGEST_RUN));
+            (fields.time("from_ms").unwrap_or(Time::ZERO), Time::ZERO + lasts.unwrap_or(LONGEST_RUN));
         let whole = Loop { from: window.0, to: window.1, still: window.1, seconds: 10.0 };
         let (say, note, shared) = (fields.text("say"), fields.text("note"), claims(&mut fields));
         let stops = items(&mut fields, "stops", |fields| {
             let mut sides = vec![Side::read(fields, &note)];
             if scene.beside.is_some() {
-                sides.push(table(fields, "beside", |fields| Side::read(fields, "")).unwrap_or_default());
+                sides.push(fields.table("beside", |fields| Side::read(fields, "")).unwrap_or_default());
             }
             Stop {
                 name: fields.require_text("name", A_NAME),
@@ -164,9 +164,9 @@ impl Round {
             label: fields.require_text("label", texts::A_LABEL),
             stops,
             plots: items(&mut fields, "plots", |fields| Plot::read(fields, &scene.sides)),
-            bar: table(&mut fields, "bar", Bar::read),
-            shown: table(&mut fields, "shown", |fields| Loop::read(fields, whole)).unwrap_or(whole),
-            shards: table(&mut fields, "shards", shards::Options::read),
+            bar: fields.table("bar", Bar::read),
+            shown: fields.table("shown", |fields| Loop::read(fields, whole)).unwrap_or(whole),
+            shards: fields.table("shards", shards::Options::read),
             parts: parts.into_iter().flatten().map(|index| Part::ALL[index].1).collect(),
             button: text_or(&mut fields, "button", texts::TRY_STOP),
             window,
@@ -239,12 +239,12 @@ impl Round {
 
 impl Loop {
     fn read(fields: &mut Fields<'_>, whole: Self) -> Self {
-        let to = time(fields, "to_ms").unwrap_or(whole.to);
+        let to = fields.time("to_ms").unwrap_or(whole.to);
         let seconds = |value: &Value| fields::number(value).filter(|seconds| (0.5..=120.0).contains(seconds));
         Self {
-            from: time(fields, "from_ms").unwrap_or(whole.from),
+            from: fields.time("from_ms").unwrap_or(whole.from),
             to,
-            still: time(fields, "still_ms").unwrap_or(to),
+            still: fields.time("still_ms").unwrap_or(to),
             seconds: fields.value("seconds", texts::SECONDS, seconds).unwrap_or(whole.seconds),
         }
     }
@@ -275,18 +275,6 @@ fn keep_nodes(run: &mut Tree, count: usize) {
     let is_homeless = |client: &&Tree| text_field(client, "home").is_some_and(|home| nodes.contains(&home));
     let clients = list("clients").iter().filter(is_homeless).filter_map(|client| text_field(client, "name"));
     run.remove_endpoints(&clients.chain(nodes.iter().copied()).collect::<Vec<_>>());
-}
-
-fn table<T>(fields: &mut Fields<'_>, name: &'static str, read: impl Fn(&mut Fields<'_>) -> T) -> Option<T> {
-    let tree = fields.get(name)?;
-    let mut inner = fields.reader().table(&fields.path(name), tree);
-    let value = read(&mut inner);
-    inner.finish();
-    Some(value)
-}
-
-fn time(fields: &mut Fields<'_>, name: &'static str) -> Option<Time> {
-    fields.span(name).map(|span| Time::ZERO + span)
 }
 
 fn text_or(fields: &mut Fields<'_>, name: &'static str, default: &str) -> String {

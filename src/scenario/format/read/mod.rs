@@ -179,13 +179,7 @@ fn list<T>(
         reader.add(tree.line, &path, texts::is_a_list(&path));
         return Vec::new();
     }
-    let item = |(path, tree): (String, &Tree)| {
-        let mut fields = reader.table(&path, tree);
-        let item = read(&mut fields);
-        fields.finish();
-        item
-    };
-    reader.list(&path, tree, most).into_iter().map(item).collect()
+    fields.tables(name, most, read)
 }
 
 fn protocol(fields: &mut Fields<'_>, names: &Names, is_sharded: bool) -> ProtocolChoice {

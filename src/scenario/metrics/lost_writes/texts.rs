@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-pub(super) use crate::describe::texts::{ACKNOWLEDGED_WRITE, and, was, were};
+pub(super) use crate::describe::texts::{ACKNOWLEDGED_WRITE, was, were};
 
 texts! {
     writes_lost(count, of, holders, began, at, why) = "{count} of {of} lost. {holders}{began} {at}, {why}.";
