@@ -101,7 +101,9 @@ fn pages() -> Vec<Page> {
     let docs = groups.iter().flat_map(|group| fs::read_dir(group).expect("there are documents"));
     let mut paths: Vec<PathBuf> = docs.map(|entry| entry.expect("it can be listed").path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "md"));
-    paths.extend(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(|name| root().join(name)));
+    paths.extend(
+        ["README.md", "docs/README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(|name| root().join(name)),
+    );
     paths.sort();
     paths.into_iter().map(Page::read).collect()
 }
@@ -139,11 +141,13 @@ fn paths_exist() {
 }
 
 #[test]
-fn the_readme_links_to_every_page() {
-    let readme = Page::read(root().join("README.md"));
-    let linked: Vec<PathBuf> = readme.links().iter().map(|link| root().join(link)).collect();
-    for page in pages().iter().filter(|page| page.path != readme.path) {
-        assert!(linked.contains(&page.path), "add {} to the README's table", page.path.display());
+fn the_index_links_to_every_page() {
+    let index = Page::read(root().join("docs/README.md"));
+    let resolve = |link: &&str| index.path.with_file_name(link).canonicalize().ok();
+    let linked: Vec<PathBuf> = index.links().iter().filter_map(resolve).collect();
+    for page in pages().iter().filter(|page| !page.path.ends_with("README.md")) {
+        let path = page.path.canonicalize().expect("it exists");
+        assert!(linked.contains(&path), "add {} to docs/README.md", path.display());
     }
 }
 
