@@ -46,7 +46,6 @@ GENERATOR_CODE += static/exercises/node.d.ts
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
 # ALL=1 runs every test with all its seeds, which needs the optimised profile. So does the benchmark.
-ALL :=
 $(if $(filter-out 1,$(ALL)),$(error ALL is '$(ALL)'; expected 1))
 export NETSPLIT_PROFILE ?= $(if $(ALL)$(filter bench,$(MAKECMDGOALS)),full,dev)
 PROFILE_FOLDER := $(NETSPLIT_PROFILE:dev=debug)

@@ -39,7 +39,7 @@ function builtCheckout() {
   cpSync(join(root, 'target/packs/scenes-validated'), join(cwd, 'target/packs/scenes-validated'));
   // Compiling here would take minutes, so it is an error.
   writePrograms(cwd, { 'bin/cargo': `[ "$1" != build ] || { echo "the test of Trunk must not compile" >&2; exit 1; }; PATH=\${PATH#*:} exec cargo "$@"` });
-  const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR|NETSPLIT_PROFILE)/.test(name));
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR|ALL$|NETSPLIT_PROFILE)/.test(name));
   const env = { ...Object.fromEntries(inherited), PATH: `${join(cwd, 'bin')}:${process.env.PATH}`, NO_COLOR: 'true', TRUNK_SKIP_VERSION_CHECK: 'true' };
   return { cwd, env };
 }
