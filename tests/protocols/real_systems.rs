@@ -1,5 +1,5 @@
 //! Holds the examples of real systems to the recording in `tests/real-systems/`, and generates the figures of
-//! `docs/use/validation.md`. The files are read at run time. After a change, run this with `UPDATE=1`.
+//! `docs/use/validation.md`. The files are read at run time. After a change, run `UPDATE=1 make test ONLY=real_systems`.
 
 use std::fmt::Write;
 use std::path::Path;

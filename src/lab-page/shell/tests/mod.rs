@@ -268,7 +268,8 @@ fn runs() -> Vec<(String, Lab)> {
     runs
 }
 
-/// Saves the HTML, to compare it before and after a change: `PICTURES=$PWD/before cargo test -p netsplit-lab-page`.
+/// Saves the HTML, to compare it before and after a change:
+/// `PICTURES=$PWD/before cargo test -p netsplit-lab-page -- --include-ignored`.
 pub(crate) fn keep(of: &str, run: &str, html: &str) {
     if let Some(folder) = std::env::var_os("PICTURES") {
         let folder = PathBuf::from(folder).join(of);
