@@ -70,7 +70,7 @@ fn after_edits_a_filled_cache_gives_the_same_site_as_an_empty_one() {
     let before = &*SITE;
     let edited = [
         ("challenges/01-shop.toml", "longitude = -77.5", "longitude = -120.0"),
-        ("chapters/3/happened-before.toml", "delay_ms = 75", "delay_ms = 70"),
+        ("chapters/3/happened-before.toml", "Chie", "Cleo"),
         ("styles/diagram.css", "stroke-width: 2", "stroke-width: 7"),
     ]
     .map(|(file, old, new)| {
