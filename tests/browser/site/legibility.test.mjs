@@ -45,9 +45,12 @@ const stripProblems = (page) =>
     ].filter(Boolean);
   });
 
+/** One scene of each kind: drawn, with a slider, on a diagram, and on the cluster. */
+const SAMPLES = ['1/latency/index.html', '1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
+
 test('the site has its scenes', () => {
   assert.ok(having('id="front"').length >= 33 && having('slider-stage').length >= 15 && having('data-deeper=').length >= 9);
-  for (const path of JOURNEYS) assert.ok(files.includes(path.replace('#deeper', '')), path);
+  for (const path of SAMPLES) assert.ok(files.includes(path.replace('#deeper', '')), path);
 });
 
 for (const file of having('id="front"')) {
