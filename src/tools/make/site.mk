@@ -139,7 +139,7 @@ endef
 compile = @$(STAGE) 'compile $(1)' $(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(3) --target wasm32-unknown-unknown $(PAGES) $(2:%=--bin %)
 bind = @mkdir -p $(4) && $(STAGE) 'wasm-bindgen' $(3) $(1) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(2)" $(4)
 
-# This module stands for all of them, because no earlier stage builds it.
+# make tracks all the modules by this one, because no earlier stage builds it.
 $(SITE)/netsplit-search.js: $(CODE) | $(WASM32) $(BINDGEN)
 	$(call modules,the modules,$(MODULES),,debug,$(BINDGEN),$(@D))
 	@touch $@
@@ -171,7 +171,7 @@ unvalidated-assets: $(GENERATOR) $(TERMS) $(ENGINE) $(CODEMIRROR) $(if $(INTO),$
 	  --global-name=netsplitEditor --log-level=warning --outfile=$(OUT)/static/editor.js
 	@(cd $(EDITOR_TOOLS)/node_modules && tail -n +1 */LICENSE @*/*/LICENSE) > $(OUT)/static/editor-LICENSES.txt
 
-# index.html stands for all the generated pages. The covers among them have these style sheets built in.
+# make tracks all the generated pages by index.html. The covers among them have these style sheets built in.
 COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/servers.css static/styles/scene/cluster.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
 $(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(LEVELS) $(EXERCISES) $(call content,static/course static/algorithms) static/examples.toml $(RUNS) $(COVER_STYLES)
 	@$(STAGE) 'write the pages' $(GENERATE) --no-validate static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
