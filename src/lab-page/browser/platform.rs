@@ -7,6 +7,7 @@ use js_sys::futures::spawn_local;
 use js_sys::{Function, Promise, Reflect};
 use netsplit_browser::Storage;
 use netsplit_lab::geometry::Size;
+use netsplit_lab::guided::player::ADD_PLAYED;
 use netsplit_lab::markup::escaped;
 use netsplit_lab::page::announcer::Verbosity;
 use netsplit_lab::page::lab_base;
@@ -95,7 +96,7 @@ pub(crate) fn store(key: &str, value: &str) -> bool {
         ADDRESS.with_borrow_mut(|shown| shown.open = value.parse().unwrap_or_default());
         return true;
     }
-    storage(key).set(key, value)
+    if key == ADD_PLAYED { netsplit_browser::add_played(value) } else { storage(key).set(key, value) }
 }
 
 pub(crate) fn preferences() -> Preferences {

@@ -27,7 +27,7 @@ pub struct Guided {
     is_fetching: bool,
     /// Set once the scenes are fetched.
     player: Option<Player>,
-    /// The slugs of the scenes that were played to their end.
+    /// The slugs of the scenes that were played to their end during this visit.
     played: Vec<String>,
     measured_ms: f64,
 }

@@ -24,8 +24,8 @@ use crate::workspace::earlier_step::EarlierStep;
 use crate::workspace::saved_runs::SceneProgress;
 
 pub(crate) const SCENES: &str = "lessons.txt";
-/// The storage key of the finished scenes' ids, separated by spaces. `static/scripts/site/progress.js` owns it.
-const PLAYED: &str = "netsplit.played";
+/// Not a key of the browser's storage: the page adds an id that is stored under it to the reader's progress.
+pub const ADD_PLAYED: &str = "add-played";
 /// How often the measurements are updated while a run plays, in milliseconds.
 const MEASURE_EVERY_MS: f64 = 120.0;
 
@@ -190,20 +190,8 @@ impl Guided {
     /// Adds a scene or a level to the reader's progress.
     pub(crate) fn record_played(&mut self, out: &mut Outbox, name: String) {
         if !self.played.contains(&name) {
-            self.played.push(name);
-            out.push(Effect::Store(PLAYED, self.played.join(" ")));
-        }
-    }
-
-    /// Adds the scenes that the browser has stored as played. Other tabs add to that list too.
-    pub(crate) fn load_played(&mut self, stored: fn(&str) -> Option<String>) {
-        let mut names: Vec<String> =
-            stored(PLAYED).unwrap_or_default().split_whitespace().map(str::to_owned).collect();
-        names.append(&mut self.played);
-        for name in names {
-            if !self.played.contains(&name) {
-                self.played.push(name);
-            }
+            self.played.push(name.clone());
+            out.push(Effect::Store(ADD_PLAYED, name));
         }
     }
 

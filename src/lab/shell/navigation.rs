@@ -109,7 +109,6 @@ impl Lab {
 
     /// Loads what the browser has stored, which other tabs may have added to.
     pub fn load_storage(&mut self, stored: fn(&str) -> Option<String>) {
-        self.guided.load_played(stored);
         if let Some(list) = stored(present::STORED) {
             self.present.remember(&list);
         }

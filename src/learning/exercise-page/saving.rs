@@ -9,8 +9,6 @@ use netsplit_workbench::draft::Draft;
 
 use crate::browser;
 
-const PLAYED: &str = "netsplit.played";
-
 /// The draft and the shared solution.
 type Unstored = (Option<String>, Option<String>);
 
@@ -65,8 +63,5 @@ fn remember(draft: &Draft, own: Option<&str>) {
 }
 
 pub(crate) fn mark_solved(exercise: &Exercise) {
-    let (played, id) = (Storage::Local.get(PLAYED).unwrap_or_default(), format!("exercise.{}", exercise.id));
-    if played.split(' ').all(|done| done != id) {
-        let _ = Storage::Local.set(PLAYED, format!("{played} {id}").trim_start());
-    }
+    let _ = netsplit_browser::add_played(&format!("exercise.{}", exercise.id));
 }

@@ -33,3 +33,12 @@ impl Storage {
         }
     }
 }
+
+/// Adds a scene, `level.ID` or `exercise.ID` to the reader's progress.
+#[must_use = "storage may be turned off or full"]
+pub fn add_played(id: &str) -> bool {
+    const PLAYED: &str = "netsplit.played";
+    let played = Storage::Local.get(PLAYED).unwrap_or_default();
+    played.split(' ').any(|done| done == id)
+        || Storage::Local.set(PLAYED, format!("{played} {id}").trim_start())
+}

@@ -2,32 +2,15 @@
 (() => {
   'use strict';
 
-  /** @typedef {Record<string, { answer: string, isRight: boolean, rightAnswer?: string } | undefined>} Predictions by the id of the scene */
-
   const page = document.documentElement;
-  /** progress.js removes it when the reader resets their progress. */
-  const KEY = 'netsplit.predictions';
-
-  /** @returns {Predictions} */
-  function stored() {
-    try {
-      return { ...JSON.parse(localStorage.getItem(KEY)) };
-    } catch {
-      return {};
-    }
-  }
 
   // The player writes `right ANSWER` or `wrong ANSWER` (src/learning/scenes-page/browser.rs).
   new MutationObserver(() => {
     const id = document.querySelector('[data-this-card]:not(.deeper)')?.getAttribute('data-this-card').split('|')[0];
     const [result, ...answer] = page.dataset.prediction.split(' ');
-    if (!id || !result || page.dataset.wall || stored()[id]) return;
+    if (!id || !result || page.dataset.wall || browserStorage.predictions()[id]) return;
     const prediction = { answer: answer.join(' '), isRight: result === 'right', rightAnswer: page.dataset.rightAnswer };
-    try {
-      localStorage.setItem(KEY, JSON.stringify({ ...stored(), [id]: prediction }));
-    } catch {
-      // Storage may be switched off or full. The last page then has no predictions.
-    }
+    browserStorage.addPredictions({ [id]: prediction });
   }).observe(page, { attributeFilter: ['data-prediction'] });
 
   const score = /** @type {HTMLElement | null} */ (document.querySelector('[data-score]'));
@@ -35,7 +18,7 @@
   let [made, right] = [0, 0];
 
   function show() {
-    const predictions = stored();
+    const predictions = browserStorage.predictions();
     [made, right] = [0, 0];
     for (const item of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-predicted], [data-answer]'))) {
       const prediction = predictions[item.dataset.predicted ?? item.dataset.answer];

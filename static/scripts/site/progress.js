@@ -3,41 +3,14 @@
   'use strict';
 
   const page = document.documentElement;
-  /** The ids of finished scenes, and `level.ID` or `exercise.ID` for each solved one, separated by spaces. The lab adds to it too (src/lab/guided/player.rs). */
-  const PLAYED = 'netsplit.played';
-  /** The lab's earlier key. Its entries are `ID ANSWER done`, separated by semicolons. */
-  const EARLIER = 'netsplit.progress';
-  const PREDICTIONS = 'netsplit.predictions';
-  const PRACTICE = 'netsplit.practice';
-  const LAST_OPENED = 'netsplit.last-scene';
+  const { KEYS, local, session, played, addPlayed } = browserStorage;
   const SHORT_PATH = 'netsplit.short-path';
 
   /** @param {string} selector */
   const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
-  /**
-   * Storage may be switched off or full. The site then works without progress.
-   * @template T
-   * @param {() => T} use
-   */
-  function attempt(use) {
-    try {
-      return use();
-    } catch {
-      return undefined;
-    }
-  }
-
-  /** @param {string} key */
-  const stored = (key) => attempt(() => localStorage.getItem(key)) ?? '';
-
-  function played() {
-    const earlier = stored(EARLIER).split(';').filter((entry) => entry.endsWith(' done')).map((entry) => entry.split(' ')[0]);
-    return new Set([...stored(PLAYED).split(' '), ...earlier].filter(Boolean));
-  }
-
-  // The lab reads only the current key.
-  if (stored(EARLIER)) attempt(() => localStorage.setItem(PLAYED, [...played()].join(' ')));
+  // This copies the earlier list into the current one.
+  if (local.get(KEYS.earlier)) addPlayed([]);
 
   /** @param {string} ids the parts of one card, separated by `|` */
   const isDone = (ids, done = played()) => ids.split('|').some((id) => done.has(id));
@@ -45,7 +18,7 @@
   /** The card that was opened last, or the next unfinished one after it. */
   function nextCard() {
     const cards = all('[data-card]');
-    const last = Math.max(cards.findIndex(({ dataset }) => dataset.card.split('|')[0] === stored(LAST_OPENED).split('|')[0]), 0);
+    const last = Math.max(cards.findIndex(({ dataset }) => dataset.card.split('|')[0] === local.get(KEYS.lastOpened)?.split('|')[0]), 0);
     return [...cards.slice(last), ...cards.slice(0, last)].find((card) => !card.classList.contains('done'));
   }
 
@@ -59,8 +32,8 @@
       tally.querySelector('progress').value = count;
     }
     // The start page offers chapter 1 until the reader has finished a scene.
-    const isReturning = Boolean(stored(LAST_OPENED) && page.dataset.root) || [...done].some((id) => id !== 'start' && !/^(level|exercise)\./.test(id));
-    for (const item of all('[data-if-progress]')) item.hidden = !isReturning && !done.size && !stored(PREDICTIONS) && !stored(PRACTICE);
+    const isReturning = Boolean(local.get(KEYS.lastOpened) && page.dataset.root) || [...done].some((id) => id !== 'start' && !/^(level|exercise)\./.test(id));
+    for (const item of all('[data-if-progress]')) item.hidden = !isReturning && !done.size && !local.get(KEYS.predictions) && !local.get(KEYS.practice);
     for (const item of all('[data-if-returning]')) item.hidden = !isReturning;
     for (const item of all('[data-if-new]')) item.hidden = isReturning;
     const next = nextCard();
@@ -73,7 +46,7 @@
     if (stop) document.querySelector('[data-first-unfinished]').setAttribute('href', stop.getAttribute('href'));
     // An end card offers one next scene.
     const onward = all('#end-card [data-onward]');
-    const isOnShortPath = attempt(() => sessionStorage.getItem(SHORT_PATH)) === 'true';
+    const isOnShortPath = session.get(SHORT_PATH) === 'true';
     const short = onward.find((link) => isOnShortPath && link.dataset.onward === 'short-path' && !link.classList.contains('done'));
     for (const link of onward) link.hidden = link !== (short ?? onward[0]);
   }
@@ -82,24 +55,24 @@
   const isOwnPage = () => parent === window;
 
   function enter() {
-    if (thisCard && isOwnPage()) attempt(() => localStorage.setItem(LAST_OPENED, thisCard));
+    if (thisCard && isOwnPage()) local.set(KEYS.lastOpened, thisCard);
     show();
   }
 
   new MutationObserver(() => {
     if (!thisCard || !page.hasAttribute('data-end') || isDone(thisCard)) return;
-    attempt(() => localStorage.setItem(PLAYED, [...played(), thisCard.split('|')[0]].join(' ')));
+    addPlayed([thisCard.split('|')[0]]);
     show();
   }).observe(page, { attributeFilter: ['data-end'] });
 
   addEventListener('click', ({ target }) => {
     if (!(target instanceof Element)) return;
     if (target.closest('[data-short-path] a, [data-card], [data-continue]')) {
-      attempt(() => sessionStorage.setItem(SHORT_PATH, String(target.matches('[data-first-unfinished]'))));
+      session.set(SHORT_PATH, String(target.matches('[data-first-unfinished]')));
     }
     if (target.matches('[data-control="hide-preface"]')) target.parentElement.remove();
     if (target.closest('[data-control="reset-progress"]') && confirm('Forget your finished scenes, solved levels and exercises, predictions and practice scores?')) {
-      for (const key of [PLAYED, EARLIER, LAST_OPENED, PREDICTIONS, PRACTICE]) attempt(() => localStorage.removeItem(key));
+      for (const key of Object.values(KEYS)) local.set(key, null);
       // The browser sends this event only to other tabs.
       dispatchEvent(new Event('storage'));
     }

@@ -14,13 +14,9 @@
   function restore() {
     // On the start page, a reader expects each area's first page.
     if (!here) return;
-    try {
-      for (const link of links.filter((other) => other !== here && remembers(other))) {
-        const place = sessionStorage.getItem(keyOf(link));
-        if (place) link.href = place;
-      }
-    } catch {
-      // Without storage, the links lead to each area's first page.
+    for (const link of links.filter((other) => other !== here && remembers(other))) {
+      const place = browserStorage.session.get(keyOf(link));
+      if (place) link.href = place;
     }
   }
 
@@ -41,11 +37,7 @@
 
   addEventListener('pagehide', () => {
     if (!here || !remembers(here) || document.documentElement.dataset.leaving || location.hash === '#continue') return;
-    try {
-      sessionStorage.setItem(keyOf(here), inView?.href ?? location.href);
-    } catch {
-      // See above.
-    }
+    browserStorage.session.set(keyOf(here), inView?.href ?? location.href);
   });
   addEventListener('pageshow', restore);
   addEventListener('scroll', markSection, { passive: true });

@@ -22,7 +22,8 @@ const SAMPLE = {
 };
 const PRACTISED = { ...SAMPLE, practice: new Map([['merge', '101'], ['delivery', '0']]) };
 
-const scripts = ['code', 'storage'].map((name) => readFileSync(new URL(`../../../static/scripts/progress/${name}.js`, import.meta.url), 'utf8')).join('');
+const scripts = ['site/browser-storage', 'progress/code', 'progress/storage']
+  .map((name) => readFileSync(new URL(`../../../static/scripts/${name}.js`, import.meta.url), 'utf8')).join('');
 const load = (storage, globals = globalThis) => new Function('localStorage', 'globalThis', `${scripts} return { ...progressCode, ...progressStorage };`)(storage, globals);
 const { fromFile, fromText, toFile, toFragment } = load();
 

@@ -89,7 +89,7 @@ test('ticks from both earlier storage formats carry over, and the short path ski
   });
   await page.reload();
   assert.deepEqual(await done(page), ['Horizontal scaling', 'Minimum latency', 'Nines', 'Trade-offs']);
-  assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'start town year shoes leader light-floor', 'the lab reads only this key');
+  assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'start town year shoes leader light-floor');
   await page.getByRole('link', { name: 'Play 6 key scenes' }).click();
   await page.waitForURL(`${site.url}book/1/latency/`);
   await finish(page);
