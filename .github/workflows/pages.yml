@@ -38,6 +38,7 @@ jobs:
       # This comes first, so that the run fails immediately if Pages is switched off.
       - id: pages
         uses: actions/configure-pages@v6
+      - uses: ./.github/actions/tools
       - run: make build
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}

@@ -36,6 +36,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: ./.github/actions/tools
       - run: make package-site
       - uses: actions/upload-artifact@v7
         with:
@@ -56,6 +57,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: ./.github/actions/tools
+        with:
+          site: "false"
       - run: .ci/package-cli target/packages
       - uses: actions/upload-artifact@v7
         with:

@@ -25,16 +25,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # Not the image's newest Rust, because each release adds lints, and a warning fails the run.
-      - name: Install the Rust version that Cargo.toml names
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
-          rustup default "$version"
-      # The set-up takes cargo-deny, Trunk and wasm-opt from conda-forge. Node and Chromium are in the image.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - uses: ./.github/actions/tools
       # Caches the crates' sources and the compiled dependencies.
       - uses: Swatinem/rust-cache@v2
         with:
