@@ -1,96 +1,13 @@
 //! Map geometry: converts kilometres to pixels, fits the view, and places labels without overlaps. One map unit is one CSS
 //! pixel, so text keeps its size.
 
+pub use netsplit_geometry::{Point, Rect, Size};
 use netsplit_scenario::describe::round::{round_down, round_up};
 use netsplit_sim::setup::Position;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Point {
-    pub x: f64,
-    pub y: f64,
-}
-
-impl Point {
-    pub fn new(x: f64, y: f64) -> Self {
-        Self { x, y }
-    }
-
-    pub fn towards(self, other: Self, share: f64) -> Self {
-        Self { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
-    }
-
-    pub fn distance(self, other: Self) -> f64 {
-        libm::hypot(other.x - self.x, other.y - self.y)
-    }
-
-    /// The point this many pixels towards another, but never past the middle.
-    pub fn step(self, other: Self, pixels: f64) -> Self {
-        let distance = self.distance(other);
-        if distance <= 0.0 {
-            return self;
-        }
-        self.towards(other, (pixels / distance).min(0.5))
-    }
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Rect {
-    pub centre: Point,
-    pub half_width: f64,
-    pub half_height: f64,
-}
-
-impl Rect {
-    pub fn around(centre: Point, half_width: f64, half_height: f64) -> Self {
-        Self { centre, half_width, half_height }
-    }
-
-    pub fn overlap(&self, other: &Self) -> f64 {
-        let wide = self.half_width + other.half_width - (self.centre.x - other.centre.x).abs();
-        let high = self.half_height + other.half_height - (self.centre.y - other.centre.y).abs();
-        wide.max(0.0) * high.max(0.0)
-    }
-
-    pub fn inside(&self, size: Size) -> bool {
-        self.centre.x - self.half_width >= 0.0
-            && self.centre.y - self.half_height >= 0.0
-            && self.centre.x + self.half_width <= size.width
-            && self.centre.y + self.half_height <= size.height
-    }
-
-    /// The point where a line from the centre to an outside point crosses the edge.
-    pub fn edge(&self, towards: Point) -> Point {
-        let (x, y) = ((towards.x - self.centre.x).abs(), (towards.y - self.centre.y).abs());
-        let share = (self.half_width / x.max(1.0)).min(self.half_height / y.max(1.0));
-        self.centre.towards(towards, share.min(1.0))
-    }
-
-    pub fn meets(&self, from: Point, to: Point) -> bool {
-        // Clips the segment to the slab of each axis (Liang and Barsky).
-        let (mut enter, mut leave) = (0.0f64, 1.0f64);
-        let axes = [
-            (from.x, to.x - from.x, self.centre.x - self.half_width, self.centre.x + self.half_width),
-            (from.y, to.y - from.y, self.centre.y - self.half_height, self.centre.y + self.half_height),
-        ];
-        for (start, delta, low, high) in axes {
-            if delta.abs() < 1e-9 {
-                if start < low || start > high {
-                    return false;
-                }
-            } else {
-                let (a, b) = ((low - start) / delta, (high - start) / delta);
-                enter = enter.max(a.min(b));
-                leave = leave.min(a.max(b));
-            }
-        }
-        enter <= leave
-    }
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Size {
-    pub width: f64,
-    pub height: f64,
+/// The point this many pixels from one point towards another, but never past the middle.
+pub fn step(from: Point, to: Point, pixels: f64) -> Point {
+    if from == to { from } else { from.lerp(to, (pixels / from.distance(to)).min(0.5)) }
 }
 
 /// How far from the origin an endpoint may be, in kilometres: half way round the Earth.
@@ -206,10 +123,8 @@ pub struct Curve {
 impl Curve {
     pub fn at(self, share: f64) -> Point {
         match self.control {
-            Some(control) => {
-                self.from.towards(control, share).towards(control.towards(self.to, share), share)
-            }
-            None => self.from.towards(self.to, share),
+            Some(control) => self.from.lerp(control, share).lerp(control.lerp(self.to, share), share),
+            None => self.from.lerp(self.to, share),
         }
     }
 
@@ -275,7 +190,7 @@ pub fn place_labels(
             let covered: f64 = taken.iter().map(|rect| candidate.overlap(rect)).sum();
             let others = ways.iter().filter(|way| **way != (line.from, line.to));
             let (wide, high) = (line.half_width + LABEL_CLEARANCE, line.half_height + LABEL_CLEARANCE);
-            let surroundings = Rect::around(candidate.centre, wide, high);
+            let surroundings = Rect::around(candidate.centre(), wide, high);
             let crossed = others.filter(|(from, to)| surroundings.meets(*from, *to)).count();
             let cost = covered * 100.0 + crossed as f64;
             if best.is_none_or(|(least, _)| cost < least) {
@@ -289,7 +204,7 @@ pub fn place_labels(
         if let Some(rect) = chosen {
             taken.push(rect);
         }
-        places.push(chosen.map(|rect| rect.centre));
+        places.push(chosen.map(|rect| rect.centre()));
     }
     places
 }
@@ -302,8 +217,8 @@ fn candidates(line: &Line, middle: Point) -> impl Iterator<Item = Rect> + '_ {
     // Half the label's extent along the normal, plus some padding.
     let away = normal.x.abs() * line.half_width + normal.y.abs() * line.half_height + LABEL_GAP;
     [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].into_iter().flat_map(move |share| {
-        let on = line.from.towards(line.to, share);
-        let half = line.from.towards(line.to, 0.5);
+        let on = line.from.lerp(line.to, share);
+        let half = line.from.lerp(line.to, 0.5);
         let outwards = (half.x - middle.x) * normal.x + (half.y - middle.y) * normal.y;
         let out = if outwards >= 0.0 { 1.0 } else { -1.0 };
         [out, -out].into_iter().map(move |side| {

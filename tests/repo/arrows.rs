@@ -9,16 +9,17 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("browser", &[]),
     ("sim", &[]),
     ("svg", &[]),
+    ("geometry", &[]),
     ("protocols", &["sim", "texts", "watch-macro"]),
     ("checkers", &["sim", "texts"]),
     ("scenario", &["sim", "texts", "protocols", "checkers"]),
     ("scripting", &["sim", "texts", "protocols", "scenario"]),
     ("exercises", &["sim", "texts", "protocols", "checkers", "scenario", "scripting"]),
-    ("diagram", &["sim", "texts", "scenario"]),
+    ("diagram", &["geometry", "sim", "texts", "scenario"]),
     ("diagram-page", &["sim", "texts", "diagram"]),
-    ("shards", &["sim", "texts", "protocols", "scenario"]),
-    ("shards-page", &["sim", "texts", "shards"]),
-    ("scenes", &["sim", "texts", "protocols", "checkers", "scenario", "diagram", "shards"]),
+    ("shards", &["geometry", "sim", "texts", "protocols", "scenario"]),
+    ("shards-page", &["geometry", "sim", "texts", "shards"]),
+    ("scenes", &["geometry", "sim", "texts", "protocols", "checkers", "scenario", "diagram", "shards"]),
     ("scenes-page", &["browser", "texts", "diagram", "diagram-page", "shards-page", "scenes"]),
     ("practice", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
     ("practice-page", &["browser", "sim", "texts", "diagram", "diagram-page", "practice"]),
@@ -58,6 +59,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     (
         "lab",
         &[
+            "geometry",
             "sim",
             "texts",
             "protocols",
@@ -76,6 +78,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     (
         "lab-page",
         &[
+            "geometry",
             "browser",
             "sim",
             "texts",

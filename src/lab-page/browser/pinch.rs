@@ -63,6 +63,6 @@ impl Pinch {
     fn spread(&self) -> Option<(Point, f64)> {
         let mut fingers = self.fingers.values();
         let (one, other) = (fingers.next()?, fingers.next()?);
-        Some((one.towards(*other, 0.5), one.distance(*other)))
+        Some((one.lerp(*other, 0.5), one.distance(*other)))
     }
 }

@@ -49,12 +49,12 @@ fn shaft(Curve { from, control, to }: Curve) -> String {
 
 fn head(Curve { from, control, to }: Curve, length: f64) -> Html {
     let behind = control.unwrap_or(from);
-    let base = to.towards(behind, length / to.distance(behind).max(1.0));
+    let base = to.lerp(behind, length / to.distance(behind).max(1.0));
     let (x, y) = ((to.y - base.y) * 0.45, (base.x - to.x) * 0.45);
     let [left, right] = [1.0, -1.0].map(|side| coordinates(Point::new(base.x + side * x, base.y + side * y)));
     path("head", format!("M{}L{left} {right}z", coordinates(to)))
 }
 
 fn badge(words: &str, area: Rect) -> Html {
-    html! { <>{ rect("badge", area, area.half_height) }{ text("label", area.centre.x, area.centre.y + 5.0, words) }</> }
+    html! { <>{ rect("badge", area, area.half_height()) }{ text("label", area.centre().x, area.centre().y + 5.0, words) }</> }
 }

@@ -6,6 +6,7 @@ use netsplit_checkers::VerdictKind;
 use netsplit_checkers::formats::Format;
 use netsplit_experiments::history_check::CheckerResult;
 use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory, ColumnChoice, DrawnOperation};
+use netsplit_geometry::text_width;
 use netsplit_lab::history_check::{FILE_BYTES, History};
 use netsplit_sim::collections::sorting::InOrder;
 use web_sys::{DragEvent, File};
@@ -198,7 +199,7 @@ fn bar(timeline: &Timeline<'_>, drawn: &DrawnOperation, lit: bool) -> Html {
     let [from, to, y] = timeline.bar(drawn);
     let spoken = format!("{}: {} ({})", timeline.name(drawn.session), drawn.text, drawn.interval);
     // Text that does not fit is in the title.
-    let fits = |text: &&String| text.chars().count() as f64 * 5.6 < to - from - 6.0;
+    let fits = |text: &&String| text_width(text, 11.0) < to - from - 6.0;
     let label = [&drawn.text, &drawn.short].into_iter().find(fits);
     let point = drawn.point.map(|point| (timeline.place(point) + SCALE.column / 2.0).clamp(from, to));
     let width = (to - from).max(6.0);

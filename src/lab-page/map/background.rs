@@ -39,13 +39,12 @@ pub(crate) fn ground(picture: &MapPicture) -> Html {
 
 /// A white card with a dark header.
 pub(crate) fn card(area: Rect, title: &str) -> Html {
-    let Rect { centre, half_width, half_height } = area;
-    let top = centre.y - half_height;
+    let (centre, top) = (area.centre(), area.y);
     let header = format!(
         "M{} {}v-{side}q0-{CORNER} {CORNER}-{CORNER}h{}q{CORNER} 0 {CORNER} {CORNER}v{side}z",
-        px(centre.x - half_width),
+        px(area.x),
         px(top + SIGN),
-        px(2.0 * (half_width - CORNER)),
+        px(area.width - 2.0 * CORNER),
         side = SIGN - CORNER,
     );
     html! { <>{ rect("floor", area, CORNER) }{ path("board", header) }{ text("title", centre.x, top + 17.0, title) }</> }
@@ -53,8 +52,8 @@ pub(crate) fn card(area: Rect, title: &str) -> Html {
 
 /// A site card, drawn below its nodes. Its whole area receives pointer events.
 pub(crate) fn site_card(site: &SiteCard, prefix: &str) -> Html {
-    let Rect { centre, half_width, half_height } = site.ground;
-    let header = Point::new(centre.x, centre.y - half_height + SIGN / 2.0);
+    let (centre, half_width) = (site.ground.centre(), site.ground.half_width());
+    let header = Point::new(centre.x, site.ground.y + SIGN / 2.0);
     let id = prefix.to_owned() + &element_id(Target::Site(site.site));
     html! {
         <g key={id.clone()} class="plate">

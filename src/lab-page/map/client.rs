@@ -38,7 +38,7 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
     let (more, corner) = if mark.label.is_empty() { (0.0, first / 2.0) } else { (second / 2.0, 10.0) };
     let (body, corner, (heading, label, reach)) = match mark.area.zip(SHARDING.get()) {
         Some((area, code)) => {
-            (Rect { centre: Point::default(), ..area }, area.half_height.min(15.0), (code.client)(mark, area))
+            (area.centred_on(Point::default()), area.half_height().min(15.0), (code.client)(mark, area))
         }
         None => {
             let heading = html! {
@@ -53,9 +53,9 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
             (Rect::around(Point::new(0.0, more), side, first / 2.0 + more), corner, (heading, label, reach))
         }
     };
-    let area = |margin: f64| Rect::around(body.centre, body.half_width + margin, body.half_height + margin);
+    let area = |margin: f64| body.grown(margin);
     let button = if picture.is_tiled {
-        Point::new(body.half_width, -body.half_height)
+        Point::new(body.half_width(), -body.half_height())
     } else {
         Point::new(side + 16.0, -10.0)
     };

@@ -26,11 +26,11 @@ pub(super) fn tag(tag: &FaultTag) -> Html {
     html! {
         <g class="fault-tag" data-fault={kind} data-fault-on={tag.on.clone()}
             role={label.as_ref().map(|_| "img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>
-            if let Some(anchor) = tag.anchor { { line("", area.centre, anchor) } }
+            if let Some(anchor) = tag.anchor { { line("", area.centre(), anchor) } }
             { rect("", area, half) }
-            { symbol("", icon, Point::new(area.centre.x - area.half_width + half, area.centre.y), 1.0) }
+            { symbol("", icon, Point::new(area.x + half, area.centre().y), 1.0) }
             if tag.has_words {
-                <g transform={translate(Point::new(area.centre.x + half - 3.0, area.centre.y))}>{ fitted("", 4.5, &tag.text, TAG_FONT_SIZE, f64::MAX) }</g>
+                <g transform={translate(Point::new(area.centre().x + half - 3.0, area.centre().y))}>{ fitted("", 4.5, &tag.text, TAG_FONT_SIZE, f64::MAX) }</g>
             }
         </g>
     }

@@ -83,7 +83,8 @@ pub(super) fn labels(mark: &LinkMark, handle: Option<&Handle>) -> Option<Html> {
 }
 
 fn limit_label(limit: &LimitMark, opener: Option<&dyn Fn(bool, Html) -> Html>) -> Html {
-    let Some(Rect { centre, half_width, half_height }) = limit.area else { return Html::default() };
+    let Some(area) = limit.area else { return Html::default() };
+    let (centre, half_width, half_height) = (area.centre(), area.half_width(), area.half_height());
     let baseline = limit.font_size * 0.85 + 5.0 - half_height;
     let dots = Point::new(half_width - 10.0, baseline - limit.font_size * 0.33);
     let pointer = format!("M0 0L{:.1} {:.1}", limit.anchor.x - centre.x, limit.anchor.y - centre.y);

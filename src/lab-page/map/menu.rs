@@ -82,7 +82,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
         Target::Endpoint(endpoint) => (map.footprint(endpoint), map.cluster_areas()),
         Target::Site(site) => (map.card(site)?, map.cluster_areas()),
         // Links and messages are hard to tell apart, so their menus stay next to them.
-        Target::Link(a, b) => (dot(map.point_of(a).towards(map.point_of(b), 0.5)), Vec::new()),
+        Target::Link(a, b) => (dot(map.point_of(a).lerp(map.point_of(b), 0.5)), Vec::new()),
         Target::Message(message) => (dot(map.place_of_message(message)?), Vec::new()),
     };
     let places = lab.map(side).places_for(target);

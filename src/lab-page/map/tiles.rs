@@ -3,7 +3,7 @@
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::detail::text_width;
 use netsplit_lab::map::picture::{ClientMark, NodeMark, joined};
-use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::{Form, Tile};
 use netsplit_shards_page::tile::label;
 
@@ -45,18 +45,18 @@ pub(crate) fn carried_chip(lab: &Lab, side: Side) -> Option<Html> {
 
 /// The inside of a client's label, centred on the origin: its icon and name, and its trouble with the area of that text.
 pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
-    let (width, height) = (2.0 * area.half_width - 2.0 * MARGIN, 2.0 * area.half_height);
+    let (width, height) = (area.width - 2.0 * MARGIN, area.height);
     if width < ICON {
         return (symbol("person", PERSON, Point::default(), 0.75), Html::default(), Rect::default());
     }
-    let (has_two_lines, is_roomy) = (height > ONE_LINE, 2.0 * area.half_width >= ONLY_NAME);
+    let (has_two_lines, is_roomy) = (height > ONE_LINE, area.width >= ONLY_NAME);
     let (class, note) = match mark.label.as_str() {
         _ if !is_roomy => ("", ""),
         "" => (if mark.has_moved { "outcome" } else { "route" }, mark.route.as_str()),
         trouble => ("outcome", trouble),
     };
     // Without a second line, the first one is in the middle.
-    let first = Area::new(
+    let first = Rect::new(
         ICON - width / 2.0,
         if has_two_lines && !note.is_empty() { -19.0 } else { -10.0 },
         width - ICON,
@@ -72,11 +72,11 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
     let after = joined(&[latency, ending], " ");
     let after =
         if after.is_empty() { 0.0 } else { text_width(&after, whole.size) + text_width(" ", whole.size) };
-    let room = Area { width: (whole.area.width - after).max(0.2 * whole.area.width), ..whole.area };
+    let room = Rect { width: (whole.area.width - after).max(0.2 * whole.area.width), ..whole.area };
     let name = Label::new("", &mark.endpoint.name, whole.size, Align::Left, room);
     let latency = if latency.is_empty() { String::new() } else { [" ", latency].concat() };
     let note = if has_two_lines {
-        Label::new(class, note, 15.0, Align::Centre, Area::new(-width / 2.0, 0.0, width, 18.0))
+        Label::new(class, note, 15.0, Align::Centre, Rect::new(-width / 2.0, 0.0, width, 18.0))
     } else {
         let left = name.area.right() + text_width(&latency, whole.size) + 5.0;
         Label::new(
@@ -84,17 +84,16 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
             note,
             whole.size,
             Align::Left,
-            Area { x: left, width: first.right() + 4.0 - left, ..first },
+            Rect { x: left, width: first.right() + 4.0 - left, ..first },
         )
     };
     let heading = html! {
         <>
-            { symbol("person", PERSON, Point::new(whole.area.x - ICON + 7.0, first.centre().1), 0.9) }
+            { symbol("person", PERSON, Point::new(whole.area.x - ICON + 7.0, first.centre().y), 0.9) }
             <text class="at-start" x={px(name.area.x)} y={px(name.baseline())} font-size={px(name.size)}>
                 { name.text.clone() }<tspan class="latency">{ latency }</tspan>
             </text>
         </>
     };
-    let (x, y) = note.area.centre();
-    (heading, label(&note), Rect::around(Point::new(x, y), note.area.width / 2.0 + 4.0, 14.0))
+    (heading, label(&note), Rect::around(note.area.centre(), note.area.width / 2.0 + 4.0, 14.0))
 }

@@ -33,11 +33,8 @@ pub(crate) fn circle(class: &'static str, at: Point, radius: f64) -> Html {
     html! { <circle {class} cx={px(at.x)} cy={px(at.y)} r={px(radius)} /> }
 }
 
-pub(crate) fn rect(class: &'static str, Rect { centre, half_width, half_height }: Rect, corner: f64) -> Html {
-    html! {
-        <rect {class} x={px(centre.x - half_width)} y={px(centre.y - half_height)}
-            width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(corner)} />
-    }
+pub(crate) fn rect(class: &'static str, Rect { x, y, width, height }: Rect, corner: f64) -> Html {
+    html! { <rect {class} x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx={px(corner)} /> }
 }
 
 pub(crate) fn path(class: &'static str, d: String) -> Html {

@@ -70,8 +70,8 @@ fn every_chart_is_sound_at_any_width() {
             for width in [200.0, 340.0, 600.0] {
                 let drawing = Drawing::new(&figure, width);
                 for area in &drawing.areas {
-                    assert!(area.right > area.left && area.bottom > area.top && area.right <= width);
-                    assert!(area.bottom <= drawing.size.1);
+                    assert!(area.right() > area.x && area.bottom() > area.y && area.right() <= width);
+                    assert!(area.bottom() <= drawing.size.1);
                 }
             }
             for place in &figure.places {

@@ -71,7 +71,7 @@ fn cells_of(area: Rect) -> impl Iterator<Item = Point> {
         libm::round((centre - half) / CELL) as i32..libm::round((centre + half) / CELL) as i32
     };
     let middle = |cell: i32| (f64::from(cell) + 0.5) * CELL;
-    let columns = cells(area.centre.x, area.half_width);
-    cells(area.centre.y, area.half_height)
+    let columns = cells(area.centre().x, area.half_width());
+    cells(area.centre().y, area.half_height())
         .flat_map(move |row| columns.clone().map(move |column| Point::new(middle(column), middle(row))))
 }

@@ -59,20 +59,16 @@ fn paint(clutter: &mut Clutter, arrow: &Arrow, sign: f32) {
     clutter.paint_curve(arrow.curve, sign * SHAFT);
     clutter.paint(Rect::around(arrow.curve.to, 8.0, 8.0), sign * HEAD);
     if let Some((_, badge)) = arrow.badge {
-        clutter.paint(grown(badge, 2.0), sign * BADGE);
+        clutter.paint(badge.grown(2.0), sign * BADGE);
     }
 }
 
-fn grown(area: Rect, margin: f64) -> Rect {
-    Rect::around(area.centre, area.half_width + margin, area.half_height + margin)
-}
-
 fn mark_stop(clutter: &mut Clutter, endpoint: Endpoint, body: Rect) -> StopMark {
-    let outline = grown(body, GAP);
+    let outline = body.grown(GAP);
     let (half_width, half_height) = (text_width(texts::STOPPED_HERE, 14.0) / 2.0 + 7.0, 11.0);
-    let (right, down) = (outline.half_width + half_width, outline.half_height + half_height);
+    let (right, down) = (outline.half_width() + half_width, outline.half_height() + half_height);
     let places = [(0.0, -down), (0.0, down), (right, 0.0), (-right, 0.0)].map(|(x, y)| {
-        Rect::around(Point::new(body.centre.x + x, body.centre.y + y), half_width, half_height)
+        Rect::around(Point::new(body.centre().x + x, body.centre().y + y), half_width, half_height)
     });
     let label = places
         .into_iter()
@@ -110,7 +106,7 @@ fn place(clutter: &Clutter, route: &Route, [from, to]: [Rect; 2]) -> Option<Arro
             let badge =
                 Rect::around(beside(whole.at(place), whole.from, whole.to, offset), half_width, BADGE_RADIUS);
             let cost =
-                cost + if is_lost || !text.is_empty() { 2.0 * clutter.under(grown(badge, 2.0)) } else { 0.0 };
+                cost + if is_lost || !text.is_empty() { 2.0 * clutter.under(badge.grown(2.0)) } else { 0.0 };
             // The cross of a lost message takes the place of a badge, unless the message has a number.
             let end = match (is_lost, text.is_empty()) {
                 (true, true) => place,
@@ -128,7 +124,7 @@ fn place(clutter: &Clutter, route: &Route, [from, to]: [Rect; 2]) -> Option<Arro
 
 /// The curves that may join two areas, each with a cost for being less plain than the others.
 fn curves(from: Rect, to: Rect) -> Vec<(Curve, f64)> {
-    if from.centre.distance(to.centre) < 1.0 {
+    if from.centre().distance(to.centre()) < 1.0 {
         return Vec::new();
     }
     // Arrows prefer to bend to their right, which separates a message from its reply.
@@ -139,7 +135,7 @@ fn curves(from: Rect, to: Rect) -> Vec<(Curve, f64)> {
     for (start, leaves) in ports(from) {
         for &(end, enters) in &ends {
             for (bend, cost) in [(0.0, 0.0)].into_iter().chain(bends()) {
-                let control = beside(start.towards(end, 0.5), start, end, bend);
+                let control = beside(start.lerp(end, 0.5), start, end, bend);
                 let is_steep = |port: Point, normal: Point| {
                     (control.x - port.x) * normal.x + (control.y - port.y) * normal.y
                         > STEEPNESS * control.distance(port)
@@ -159,13 +155,13 @@ fn curves(from: Rect, to: Rect) -> Vec<(Curve, f64)> {
 fn ports(area: Rect) -> Vec<(Point, Point)> {
     let mut ports = Vec::new();
     for (x, y) in [(0.0, 1.0), (0.0, -1.0), (1.0, 0.0), (-1.0, 0.0)] {
-        let half_side = if x == 0.0 { area.half_width } else { area.half_height };
+        let half_side = if x == 0.0 { area.half_width() } else { area.half_height() };
         let shares: &[f64] = if half_side > 22.0 { &[0.0, -0.6, 0.6] } else { &[0.0] };
         for share in shares {
             let along = share * half_side;
             let (right, down) =
-                (x * (area.half_width + GAP) + y * along, y * (area.half_height + GAP) + x * along);
-            ports.push((Point::new(area.centre.x + right, area.centre.y + down), Point::new(x, y)));
+                (x * (area.half_width() + GAP) + y * along, y * (area.half_height() + GAP) + x * along);
+            ports.push((Point::new(area.centre().x + right, area.centre().y + down), Point::new(x, y)));
         }
     }
     ports
@@ -183,14 +179,14 @@ fn badge_text(numbers: &[usize]) -> String {
 }
 
 fn contains(area: &Rect, point: Point, margin: f64) -> bool {
-    (point.x - area.centre.x).abs() < area.half_width + margin
-        && (point.y - area.centre.y).abs() < area.half_height + margin
+    (point.x - area.centre().x).abs() < area.half_width() + margin
+        && (point.y - area.centre().y).abs() < area.half_height() + margin
 }
 
 /// The part of a curve between two centres that lies outside both areas. `None` if there is no such part.
 fn bent(from: Rect, to: Rect, bend: f64) -> Option<Curve> {
-    let (start, end) = (from.centre, to.centre);
-    let control = beside(start.towards(end, 0.5), start, end, bend);
+    let (start, end) = (from.centre(), to.centre());
+    let control = beside(start.lerp(end, 0.5), start, end, bend);
     let curve = Curve { from: start, control: Some(control), to: end };
     // Bisects between a position inside the area and one outside it.
     let edge = |area: &Rect, mut inside: f64, mut outside: f64| {
@@ -207,8 +203,7 @@ fn bent(from: Rect, to: Rect, bend: f64) -> Option<Curve> {
 
 /// The part of a quadratic curve between two positions, by de Casteljau's construction.
 fn part_of(curve: Curve, start: f64, end: f64) -> Curve {
-    let control = curve
-        .control
-        .map(|control| curve.from.towards(control, start).towards(control.towards(curve.to, start), end));
+    let control =
+        curve.control.map(|control| curve.from.lerp(control, start).lerp(control.lerp(curve.to, start), end));
     Curve { from: curve.at(start), control, to: curve.at(end) }
 }

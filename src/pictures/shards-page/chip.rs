@@ -1,6 +1,6 @@
 //! A replica as a chip, in SVG: filled for a leader or a sole replica, outlined for a follower, and dashed if it can't serve.
 
-use netsplit_shards::tile::label::Area;
+use netsplit_geometry::Rect;
 use netsplit_shards::tile::{Chip, Flag};
 use netsplit_sim::ids::NodeId;
 use yew::prelude::*;
@@ -18,16 +18,15 @@ pub fn chip(chip: &Chip, holder: NodeId) -> Html {
         replica.is_dimmed.then_some("faded"),
     );
     let corner = (area.width / 6.0).min(6.0);
-    let grown = |by: f64| Area::new(area.x - by, area.y - by, area.width + 2.0 * by, area.height + 2.0 * by);
     let copied = |fraction: f64| {
-        let (inner, height) = (grown(-2.0), (area.height - 4.0) * fraction);
-        rect("chip-copied", Area { y: inner.bottom() - height, height, ..inner }, 2.0)
+        let (inner, height) = (area.grown(-2.0), (area.height - 4.0) * fraction);
+        rect("chip-copied", Rect { y: inner.bottom() - height, height, ..inner }, 2.0)
     };
     html! {
         <g {class} data-chip={replica.label.clone()} data-key={replica.key.0.to_string()} data-holder={holder.index().to_string()}
             data-role={replica.role.id()} data-serves={replica.can_serve.to_string()}>
-            if replica.is_lit { { rect("chip-ring", grown(1.5), corner + 1.5) } }
-            { rect("chip-face", grown(-1.0), corner) }
+            if replica.is_lit { { rect("chip-ring", area.grown(1.5), corner + 1.5) } }
+            { rect("chip-face", area.grown(-1.0), corner) }
             { for replica.copied.map(copied) }
             { label(&chip.letter) }
         </g>

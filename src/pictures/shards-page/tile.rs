@@ -1,7 +1,8 @@
 //! A node's tile and the legend of the tiles, in SVG. A tile's origin is its upper left corner.
 
+use netsplit_geometry::Rect;
 use netsplit_shards::names::Colour;
-use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::legend::{Entry, Symbol};
 use netsplit_shards::tile::{Form, Mark, Tile};
 use netsplit_sim::frame::Status;
@@ -28,7 +29,7 @@ pub fn tile(tile: &Tile, node: NodeId) -> Html {
         tile.is_lit.then_some("is-lit"),
         tile.colour.map(|_| "is-coloured"),
     );
-    let badge = |area: Area| match shape.form {
+    let badge = |area: Rect| match shape.form {
         Form::Wide => {
             let (top, side) = (area.width - 2.0 * CORNER, area.height - CORNER);
             let d = format!(
@@ -41,7 +42,7 @@ pub fn tile(tile: &Tile, node: NodeId) -> Html {
     };
     html! {
         <g {class} data-tile={shape.form.id()}>
-            { rect("tile-face", Area::new(0.0, 0.0, shape.width, shape.height), CORNER.min(shape.height / 4.0)) }
+            { rect("tile-face", Rect::new(0.0, 0.0, shape.width, shape.height), CORNER.min(shape.height / 4.0)) }
             { for tile.badge.map(badge) }
             <g>{ for tile.chips.iter().map(|one| chip(one, node)) }</g>
             <g>{ for tile.labels.iter().map(label) }</g>
@@ -54,7 +55,7 @@ pub fn tile(tile: &Tile, node: NodeId) -> Html {
     }
 }
 
-fn mark((mark, area): (Mark, Area)) -> Html {
+fn mark((mark, area): (Mark, Rect)) -> Html {
     let (class, d) = match mark {
         Mark::Working => ("tile-mark working", "M-6 0l4 4.5 8-9"),
         Mark::AtRisk => ("tile-mark at-risk", "M0-6v7M0 5.5v.1"),
@@ -63,20 +64,20 @@ fn mark((mark, area): (Mark, Area)) -> Html {
         Mark::Paused => ("tile-mark failing", "M-3-5v10M3-5v10"),
         Mark::Unknown => ("tile-mark", "M-3.5-3a3.5 3.2 0 1 1 5 2.8q-1.5 .7-1.5 2M0 6v.1"),
     };
-    symbol(class, d, area.centre())
+    symbol(class, d, area.centre().into())
 }
 
 /// The requests above a wide tile. They are drawn apart from it, because they aren't part of its button.
 pub fn inflow(tile: &Tile) -> Html {
     let Some(inflow) = &tile.inflow else { return Html::default() };
-    let arrow = |shaft: Area| {
+    let arrow = |shaft: Rect| {
         let head = 4.5 + 0.7 * shaft.width;
         let (wing, length) = (head - shaft.width / 2.0, (shaft.height - 1.6 * head).max(0.0));
         let d = format!(
             "M{:.1} {:.1}v{length:.1}h-{wing:.1}L{:.1} {:.1}L{:.1} {:.1}h-{wing:.1}v-{length:.1}z",
             shaft.x,
             shaft.y,
-            shaft.centre().0,
+            shaft.centre().x,
             shaft.bottom(),
             shaft.right() + wing,
             shaft.y + length,
@@ -94,14 +95,14 @@ pub fn inflow(tile: &Tile) -> Html {
 }
 
 pub fn legend(entries: &[Entry]) -> Html {
-    let sample = |(kind, area): (Symbol, Area)| match kind {
+    let sample = |(kind, area): (Symbol, Rect)| match kind {
         Symbol::Filled => rect("legend-chip filled", area, 3.0),
         Symbol::Outlined => rect("legend-chip", area, 3.0),
         Symbol::Dashed => rect("legend-chip dashed", area, 3.0),
-        Symbol::Controller => symbol("tile-controller", DIAMOND, area.centre()),
+        Symbol::Controller => symbol("tile-controller", DIAMOND, area.centre().into()),
         Symbol::Load => {
-            let bar = Area::new(area.x - 1.0, area.y + 4.0, area.width + 2.0, 7.0);
-            html! { <>{ rect("load-track", bar, 2.0) }{ rect("legend-load", Area { width: 9.0, ..bar }, 2.0) }</> }
+            let bar = Rect::new(area.x - 1.0, area.y + 4.0, area.width + 2.0, 7.0);
+            html! { <>{ rect("load-track", bar, 2.0) }{ rect("legend-load", Rect { width: 9.0, ..bar }, 2.0) }</> }
         }
     };
     html! {
@@ -114,7 +115,7 @@ pub fn legend(entries: &[Entry]) -> Html {
 pub fn label(label: &Label) -> Html {
     let (anchor, x) = match label.align {
         Align::Left => ("at-start", label.area.x),
-        Align::Centre => ("at-middle", label.area.centre().0),
+        Align::Centre => ("at-middle", label.area.centre().x),
         Align::Right => ("at-end", label.area.right()),
     };
     html! {
@@ -122,7 +123,7 @@ pub fn label(label: &Label) -> Html {
     }
 }
 
-pub(crate) fn rect(class: &'static str, area: Area, corner: f64) -> Html {
+pub(crate) fn rect(class: &'static str, area: Rect, corner: f64) -> Html {
     html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(corner)} /> }
 }
 

@@ -1,6 +1,8 @@
 //! Lays out a chart in pixels for a given width, as paths and texts that both the page and saved files draw. Also finds the
 //! point under the pointer.
 
+pub use netsplit_geometry::Rect as Area;
+use netsplit_geometry::{Rect, text_width};
 use netsplit_sim::collections::sorting::InOrder;
 use std::fmt::Write;
 
@@ -8,18 +10,10 @@ use super::{Chart, Form, Place, Plot, Series};
 
 /// Charts at least this wide show their plots side by side.
 const NARROW: f64 = 460.0;
-const LETTER: f64 = 6.0;
+pub(super) const FONT_SIZE: f64 = 11.0;
 /// How near a pointer has to be to a mark, in pixels.
 const REACH: f64 = 14.0;
 const LINE: f64 = 13.0;
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Area {
-    pub left: f64,
-    pub right: f64,
-    pub top: f64,
-    pub bottom: f64,
-}
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
@@ -31,12 +25,12 @@ pub enum Shape {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawing {
     pub size: (f64, f64),
-    pub areas: Vec<Area>,
+    pub areas: Vec<Rect>,
     pub shapes: Vec<Shape>,
 }
 
 fn longest<'a>(texts: impl Iterator<Item = &'a str>) -> f64 {
-    texts.map(|text| text.chars().count()).max().unwrap_or(0) as f64 * LETTER
+    texts.map(|text| text_width(text, FONT_SIZE)).fold(0.0, f64::max)
 }
 
 impl Drawing {
@@ -59,7 +53,7 @@ impl Drawing {
         let bottom = if has(|plot| &plot.across.title) { 33.0 } else { 20.0 };
         let area = |place: usize| {
             let (x, y) = ((place % columns) as f64 * cell, (place / columns) as f64 * height);
-            Area { left: x + left, right: x + cell - right, top: y + top, bottom: y + height - bottom }
+            Rect::from_edges([x + left, y + top, x + cell - right, y + height - bottom])
         };
         let mut drawing = Self {
             size: (width, height * rows as f64),
@@ -82,17 +76,17 @@ impl Drawing {
         self.shapes.push(Shape::Text(class.into(), at, text.to_owned()));
     }
 
-    fn plot(&mut self, plot: &Plot, area: Area) {
-        let Area { left, right, top, bottom } = area;
+    fn plot(&mut self, plot: &Plot, area: Rect) {
+        let [left, top, right, bottom] = area.edges();
         for band in &plot.bands {
-            let (from, to) = (area.x(plot, band.from), area.x(plot, band.to));
+            let (from, to) = (plot.x(area, band.from), plot.x(area, band.to));
             let path = format!("M{from:.1} {top:.1}H{:.1}V{bottom:.1}H{from:.1}z", to.max(from + 1.0));
             self.shapes.push(Shape::Path(format!("tint {}", band.ink), path, band.text.clone()));
         }
         // Skips ticks whose texts would overlap.
         let mut last = f64::MAX;
         for (value, text) in &plot.up.ticks {
-            let y = area.y(plot, *value);
+            let y = plot.y(area, *value);
             if (last - y).abs() >= LINE - 1.0 {
                 self.path("grid", format!("M{left:.1} {y:.1}H{right:.1}"));
                 self.text("up", (left - 5.0, y + 3.5), text);
@@ -101,7 +95,7 @@ impl Drawing {
         }
         let mut free = f64::MIN;
         for (value, text) in &plot.across.ticks {
-            let (x, half) = (area.x(plot, *value), longest([text.as_str()].into_iter()) / 2.0);
+            let (x, half) = (plot.x(area, *value), longest([text.as_str()].into_iter()) / 2.0);
             if x - half >= free {
                 self.path("grid", format!("M{x:.1} {bottom:.1}v4"));
                 self.text("across", (x, bottom + 15.0), text);
@@ -117,16 +111,16 @@ impl Drawing {
         let upright = |values: &[f64]| {
             values
                 .iter()
-                .map(|x| format!("M{:.1} {top:.1}V{bottom:.1}", area.x(plot, *x)))
+                .map(|x| format!("M{:.1} {top:.1}V{bottom:.1}", plot.x(area, *x)))
                 .collect::<String>()
         };
         self.path("change", upright(&plot.changes));
         for series in &plot.series {
-            let points: Vec<_> = series.points.iter().map(|point| area.point(plot, point)).collect();
+            let points: Vec<_> = series.points.iter().map(|point| plot.point(area, point)).collect();
             match &series.form {
                 Form::Names(names) => self.names(series.ink, &points, names),
                 Form::Bars(bar_width) => {
-                    let bar_width = area.x(plot, plot.across.from + bar_width) - left - 0.6;
+                    let bar_width = plot.x(area, plot.across.from + bar_width) - left - 0.6;
                     self.path(series.class(), bars(&points, bar_width.max(0.4), area));
                 }
                 form => self.path(series.class(), path(form, &points)),
@@ -163,10 +157,10 @@ impl Drawing {
     }
 
     /// Labels the ends of the series, moving labels up until none overlap.
-    fn ends(&mut self, plot: &Plot, area: Area) {
+    fn ends(&mut self, plot: &Plot, area: Rect) {
         let end = |series: &&Series| {
             let last = series.points.iter().rev().find_map(|(_, value)| *value).unwrap_or(plot.up.from);
-            area.y(plot, last) + 3.5
+            plot.y(area, last) + 3.5
         };
         // Leaves room for the name of a series that has no values yet.
         let named = plot.series.iter().filter(|series| !series.end.is_empty() && !series.points.is_empty());
@@ -175,24 +169,18 @@ impl Drawing {
         let mut highest = f64::MAX;
         for (y, series) in ends {
             highest = y.min(highest - LINE);
-            self.text(format!("end {}", series.ink), (area.right + 6.0, highest), &series.end);
+            self.text(format!("end {}", series.ink), (area.right() + 6.0, highest), &series.end);
         }
     }
 
     /// The place under a pointer: a mark if it is near enough, otherwise the column or row.
     pub fn nearest(&self, chart: &Chart, x: f64, y: f64) -> Option<usize> {
-        let inside = |area: &Area| {
-            x >= area.left - REACH
-                && x <= area.right + REACH
-                && y >= area.top - REACH
-                && y <= area.bottom + REACH
-        };
-        let plot = self.areas.iter().position(inside)?;
+        let plot = self.areas.iter().position(|area| area.grown(REACH).contains(x, y))?;
         let (plot, area) = (&chart.plots[plot], self.areas[plot]);
         let only_marks = chart.places.first().is_some_and(|place| place.x.is_some() && place.y.is_some());
         let mut best: Option<(usize, f64)> = None;
         for (index, place) in chart.places.iter().enumerate() {
-            let (dx, dy) = (place.x.map(|at| area.x(plot, at) - x), place.y.map(|at| area.y(plot, at) - y));
+            let (dx, dy) = (place.x.map(|at| plot.x(area, at) - x), place.y.map(|at| plot.y(area, at) - y));
             let distance = match (dx, dy) {
                 (Some(dx), Some(dy)) => {
                     let distance = libm::sqrt(dx * dx + dy * dy);
@@ -216,23 +204,23 @@ impl Drawing {
     /// or a line beside a row.
     pub fn cursor(&self, chart: &Chart, place: &Place) -> String {
         let mut drawn = String::new();
-        for (plot, area) in chart.plots.iter().zip(&self.areas) {
+        for (plot, &area) in chart.plots.iter().zip(&self.areas) {
             match (place.x, place.y) {
                 (Some(x), Some(y)) => {
                     // Marks are in the first plot.
-                    return path(&Form::RINGS, &[area.point(plot, &(x, Some(y)))]);
+                    return path(&Form::RINGS, &[plot.point(area, &(x, Some(y)))]);
                 }
                 (Some(x), None) => {
                     let lines = plot.series.iter().filter(|series| series.form == Form::Line);
                     let crossings = lines.flat_map(|series| &series.points).filter(|(at, _)| *at == x);
-                    let crossings: Vec<_> = crossings.map(|point| area.point(plot, point)).collect();
-                    let x = area.x(plot, x);
-                    let _ = write!(drawn, "M{x:.1} {:.1}V{:.1}", area.top, area.bottom);
+                    let crossings: Vec<_> = crossings.map(|point| plot.point(area, point)).collect();
+                    let x = plot.x(area, x);
+                    let _ = write!(drawn, "M{x:.1} {:.1}V{:.1}", area.y, area.bottom());
                     drawn.push_str(&path(&Form::RINGS, &crossings));
                 }
                 (None, y) => {
-                    let y = area.y(plot, y.unwrap_or_default());
-                    let _ = write!(drawn, "M{:.1} {:.1}v15", area.left - 3.0, y - 7.5);
+                    let y = plot.y(area, y.unwrap_or_default());
+                    let _ = write!(drawn, "M{:.1} {:.1}v15", area.x - 3.0, y - 7.5);
                 }
             }
         }
@@ -240,21 +228,21 @@ impl Drawing {
     }
 }
 
-impl Area {
-    fn point(self, plot: &Plot, (x, y): &(f64, Option<f64>)) -> (f64, Option<f64>) {
-        (self.x(plot, *x), y.map(|y| self.y(plot, y)))
+impl Plot {
+    fn point(&self, area: Rect, (x, y): &(f64, Option<f64>)) -> (f64, Option<f64>) {
+        (self.x(area, *x), y.map(|y| self.y(area, y)))
     }
 
-    fn x(self, plot: &Plot, value: f64) -> f64 {
-        self.left + (self.right - self.left) * plot.across.share(value)
+    fn x(&self, area: Rect, value: f64) -> f64 {
+        area.x + area.width * self.across.share(value)
     }
 
     /// Infinity is drawn above the axis.
-    fn y(self, plot: &Plot, value: f64) -> f64 {
+    fn y(&self, area: Rect, value: f64) -> f64 {
         if value.is_infinite() {
-            return self.top - 7.0;
+            return area.y - 7.0;
         }
-        self.bottom + (self.top - self.bottom) * plot.up.share(value)
+        area.bottom() + (area.y - area.bottom()) * self.up.share(value)
     }
 }
 
@@ -283,10 +271,10 @@ impl Series {
     }
 }
 
-fn bars(points: &[(f64, Option<f64>)], wide: f64, area: Area) -> String {
-    let bottom = area.bottom;
+fn bars(points: &[(f64, Option<f64>)], wide: f64, area: Rect) -> String {
+    let bottom = area.bottom();
     let bar = |(x, y): &(f64, Option<f64>)| {
-        y.map(|y| format!("M{x:.1} {bottom:.1}V{y:.1}h{:.1}V{bottom:.1}z", wide.min(area.right - x)))
+        y.map(|y| format!("M{x:.1} {bottom:.1}V{y:.1}h{:.1}V{bottom:.1}z", wide.min(area.right() - x)))
     };
     points.iter().filter_map(bar).collect()
 }
@@ -363,10 +351,10 @@ mod tests {
         ]);
         let drawing = Drawing::new(&both, 276.0);
         let (plot, area) = (&both.plots[0], drawing.areas[0]);
-        let (x, y) = (area.x(plot, 55.0), area.y(plot, 3.0));
+        let (x, y) = (plot.x(area, 55.0), plot.y(area, 3.0));
         assert_eq!(drawing.nearest(&both, x + 2.0, y + 2.0), Some(4), "the one on top");
         assert_eq!(drawing.nearest(&both, x, y + 20.0), Some(1));
-        assert_eq!(drawing.nearest(&both, x, area.bottom + 60.0), None);
+        assert_eq!(drawing.nearest(&both, x, area.bottom() + 60.0), None);
         assert_eq!(both.steps(), 3);
         // From a mark, the arrow keys continue from its column.
         assert_eq!(

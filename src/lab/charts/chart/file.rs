@@ -2,10 +2,11 @@
 
 use std::fmt::Write;
 
+use netsplit_geometry::text_width;
 use netsplit_scenario::format::csv::line;
 use netsplit_texts::wrapped;
 
-use super::drawing::{Drawing, Shape};
+use super::drawing::{Drawing, FONT_SIZE, Shape};
 use super::{Cell, Chart};
 use crate::charts::texts;
 use crate::markup::escaped;
@@ -19,7 +20,7 @@ const STYLE: &str = "text{font-size:11px;font-family:Georgia,serif;fill:#55524b}
 .good,.formula{color:#00694d}.stale,.cut,.version-1{color:#e69f00}.paused,.version-3{color:#cc79a7}.odd,.version-4{color:#56b4e9}.other-0,.version-0{color:#0072b2}\
 .other-1,.version-5{color:#d55e00}.other-2,.version-2{color:#009e73}.other-3{color:#55524b}.version-6{color:#f0e442}";
 const WIDTH: f64 = 640.0;
-const LETTER: f64 = 5.4;
+const LETTERS_PER_LINE: usize = 115;
 
 impl Chart {
     /// The chart's data. Lines end with CR LF, and a missing measurement is empty, not zero.
@@ -49,7 +50,7 @@ impl Chart {
         }
         let (mut x, mut y) = (8.0, drawing.size.1 + 4.0);
         for (class, sample, name) in self.keys() {
-            let key_width = 34.0 + LETTER * name.chars().count() as f64;
+            let key_width = 34.0 + text_width(&name, FONT_SIZE);
             if x > 8.0 && x + key_width > WIDTH {
                 (x, y) = (8.0, y + 15.0);
             }
@@ -61,8 +62,7 @@ impl Chart {
             x += key_width;
         }
         y += 12.0;
-        let columns = ((WIDTH - 24.0) / LETTER).ceil() as usize;
-        for line in self.notes.iter().flat_map(|note| wrapped(note, columns)) {
+        for line in self.notes.iter().flat_map(|note| wrapped(note, LETTERS_PER_LINE)) {
             y += 14.0;
             write_shape(&mut drawn, &Shape::Text("note".to_owned(), (8.0, y), line));
         }

@@ -69,10 +69,10 @@ impl Map<'_> {
                 && self.is_drawn((**node).into())
         };
         let target = |node: &NodeId| {
-            let Rect { centre, half_width, half_height } = self.footprint((*node).into());
+            let Rect { x, y, width, height } = self.footprint((*node).into());
             DropTarget {
                 name: self.run.names.node(*node).to_owned(),
-                area: [centre.x - half_width, centre.y - half_height, 2.0 * half_width, 2.0 * half_height],
+                area: [x, y, width, height],
                 is_under_pointer: under == Some(*node),
             }
         };

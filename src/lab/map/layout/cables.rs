@@ -5,7 +5,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::Endpoint;
 
-use crate::geometry::{Curve, Point, Rect};
+use crate::geometry::{Curve, Point, Rect, step};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::CLIENT_LINES;
@@ -117,7 +117,7 @@ impl Map<'_> {
         let [(start, first), (end, second)] = [from, to].map(|end| {
             let card = self.card_of(end).filter(|_| !self.is_with(from, to));
             let card = card.and_then(|site| self.card(site));
-            (card.map_or_else(|| self.point_of(end), |card| card.centre), card)
+            (card.map_or_else(|| self.point_of(end), |card| card.centre()), card)
         });
         let control = first.and(second).and_then(|_| self.detour(start, end));
         let edge = |endpoint: Endpoint, at: Point, card: Option<Rect>, towards: Point| match card {
@@ -127,27 +127,27 @@ impl Map<'_> {
                 card.above += SIGN;
                 card.around(at).edge(towards)
             }
-            None if endpoint.client().is_some() => at.step(towards, CLIENT_LINES.0 / 2.0),
-            None => at.step(towards, self.radius_of(endpoint) + 2.0),
+            None if endpoint.client().is_some() => step(at, towards, CLIENT_LINES.0 / 2.0),
+            None => step(at, towards, self.radius_of(endpoint) + 2.0),
         };
         Curve { from: edge(from, start, first, end), control, to: edge(to, end, second, start) }
     }
 
     /// The control point that takes a cable around a site in its way. Otherwise the cable would seem to end there.
     fn detour(&self, start: Point, end: Point) -> Option<Point> {
-        let (layout, length, middle) = (self.layout(), start.distance(end).max(1.0), start.towards(end, 0.5));
+        let (layout, length, middle) = (self.layout(), start.distance(end).max(1.0), start.lerp(end, 0.5));
         let along = Point::new((end.x - start.x) / length, (end.y - start.y) / length);
         let up = if along.x < 0.0 { Point::new(-along.y, along.x) } else { Point::new(along.y, -along.x) };
         let cards = layout.cards.iter().filter(|_| self.shows_world() && layout.cards.len() <= BENT_CABLES);
         cards.map(|card| card.ground).find_map(|card| {
-            let (x, y) = (card.centre.x - middle.x, card.centre.y - middle.y);
+            let (x, y) = (card.centre().x - middle.x, card.centre().y - middle.y);
             let (share, aside) = (0.5 + (x * along.x + y * along.y) / length, x * up.x + y * up.y);
-            let room = up.x.abs() * card.half_width + up.y.abs() * card.half_height + 12.0;
+            let room = up.x.abs() * card.half_width() + up.y.abs() * card.half_height() + 12.0;
             if !(0.15..0.85).contains(&share) || aside.abs() >= room {
                 return None;
             }
             // Above the site if possible, because its clients are drawn below it.
-            let is_below = aside > room / 2.0 || card.centre.y - card.half_height < SIGN;
+            let is_below = aside > room / 2.0 || card.y < SIGN;
             let clear = if is_below { aside - room - CLIENT_LINES.0 } else { aside + room };
             let out = clear / (2.0 * share * (1.0 - share));
             Some(Point::new(middle.x + up.x * out, middle.y + up.y * out))

@@ -57,7 +57,7 @@ pub(crate) struct Layout {
 pub(crate) fn separate(rects: &mut [Rect], size: Size, corner: Size) {
     let wanted = rects.to_vec();
     let (top, bottom) = wanted.iter().fold((f64::MAX, f64::MIN), |(top, bottom), rect| {
-        (top.min(rect.centre.y), bottom.max(rect.centre.y))
+        (top.min(rect.centre().y), bottom.max(rect.centre().y))
     });
     // A phone has more room from north to south than the map uses, so the cards may spread by a fraction of that room.
     // Small fractions come first, or a card would jump to the edge while another is dragged.
@@ -71,8 +71,8 @@ pub(crate) fn separate(rects: &mut [Rect], size: Size, corner: Size) {
         (APART, 1.0),
     ] {
         for rect in &mut *rects {
-            let spread_y = size.height * (rect.centre.y - top) / (bottom - top).max(1.0);
-            rect.centre.y += spread * (spread_y - rect.centre.y);
+            let spread_y = size.height * (rect.centre().y - top) / (bottom - top).max(1.0);
+            rect.y += spread * (spread_y - rect.centre().y);
         }
         if push_apart(rects, size, corner, apart, false) {
             return;
@@ -94,32 +94,31 @@ pub(crate) fn separate(rects: &mut [Rect], size: Size, corner: Size) {
 fn push_apart(rects: &mut [Rect], size: Size, corner: Size, apart: f64, only_sideways: bool) -> bool {
     for _ in 0..STEPS {
         for rect in &mut *rects {
-            rect.centre.x = within(rect.centre.x, rect.half_width, size.width);
+            rect.x = within(rect.centre().x, rect.half_width(), size.width) - rect.half_width();
             let above_corner = size.height - corner.height;
-            let avoids_corner = rect.centre.x + rect.half_width > size.width - corner.width
-                && 2.0 * rect.half_height <= above_corner;
+            let avoids_corner = rect.right() > size.width - corner.width && rect.height <= above_corner;
             let height = if avoids_corner { above_corner } else { size.height };
-            rect.centre.y = within(rect.centre.y, rect.half_height, height);
+            rect.y = within(rect.centre().y, rect.half_height(), height) - rect.half_height();
         }
         let mut is_settled = true;
         for one in 1..rects.len() {
             for other in 0..one {
                 let (a, b) = (rects[other], rects[one]);
-                let (x, y) = (b.centre.x - a.centre.x, b.centre.y - a.centre.y);
-                let wide = a.half_width + b.half_width + apart - x.abs();
-                let high = a.half_height + b.half_height - y.abs();
+                let (x, y) = (b.centre().x - a.centre().x, b.centre().y - a.centre().y);
+                let wide = a.half_width() + b.half_width() + apart - x.abs();
+                let high = a.half_height() + b.half_height() - y.abs();
                 if wide <= 0.5 || high <= 0.0 {
                     continue;
                 }
                 is_settled = false;
                 if wide < high || only_sideways {
                     let by = wide / 2.0 * if x < 0.0 { -1.0 } else { 1.0 };
-                    rects[other].centre.x -= by;
-                    rects[one].centre.x += by;
+                    rects[other].x -= by;
+                    rects[one].x += by;
                 } else {
                     let by = (high + 1.0) / 2.0 * if y < 0.0 { -1.0 } else { 1.0 };
-                    rects[other].centre.y -= by;
-                    rects[one].centre.y += by;
+                    rects[other].y -= by;
+                    rects[one].y += by;
                 }
             }
         }
@@ -134,17 +133,25 @@ fn within(at: f64, half: f64, whole: f64) -> f64 {
     if 2.0 * (half + EDGE) >= whole { whole / 2.0 } else { at.clamp(half + EDGE, whole - half - EDGE) }
 }
 
-/// Arranges the rectangles from west to east, wrapping at the edge of the map.
-pub(crate) fn arrange_in_rows(rects: &mut [Rect], size: Size) {
+/// Arranges the rectangles from west to east, wrapping at the edge of the map. Returns whether they fit
+/// with the usual gaps.
+pub(crate) fn arrange_in_rows(rects: &mut [Rect], size: Size) -> bool {
     let mut order: Vec<usize> = (0..rects.len()).collect();
-    order.put_in_order_by(|&a, &b| rects[a].centre.x.total_cmp(&rects[b].centre.x));
-    let (mut left, mut top, mut high) = (EDGE, EDGE, 0.0f64);
-    for place in order {
-        let (wide, its) = (2.0 * rects[place].half_width, 2.0 * rects[place].half_height);
-        if left > EDGE && left + wide > size.width - EDGE {
-            (left, top, high) = (EDGE, top + high + APART, 0.0);
+    order.put_in_order_by(|&a, &b| rects[a].centre().x.total_cmp(&rects[b].centre().x));
+    // A crowded map gives up the gaps before it lets a row fall off the bottom.
+    for (edge, gap) in [(EDGE, APART), (0.0, 1.0)] {
+        let (mut left, mut top, mut high) = (edge, edge, 0.0f64);
+        for &place in &order {
+            let rect = &mut rects[place];
+            if left > edge && left + rect.width > size.width - edge {
+                (left, top, high) = (edge, top + high + gap, 0.0);
+            }
+            (rect.x, rect.y) = (left, top);
+            (left, high) = (rect.right() + gap, high.max(rect.height));
         }
-        rects[place].centre = Point::new(left + wide / 2.0, top + its / 2.0);
-        (left, high) = (left + wide + APART, high.max(its));
+        if rects.iter().all(|rect| rect.inside(size)) {
+            return edge > 0.0;
+        }
     }
+    false
 }

@@ -147,7 +147,7 @@ impl Map<'_> {
     /// The radius of a node's disc. A client's label is wider than this: see [`Map::footprint`].
     pub fn radius_of(&self, endpoint: Endpoint) -> f64 {
         if let Some(area) = self.tile_area(endpoint) {
-            return area.half_width.min(area.half_height);
+            return area.half_width().min(area.half_height());
         }
         if endpoint.node().is_some() { self.detail().radius() } else { CLIENT_RADIUS }
     }
@@ -165,7 +165,7 @@ impl Map<'_> {
     /// A node without its header, or a client.
     pub(crate) fn cell(&self, endpoint: Endpoint) -> Extent {
         if let Some(area) = self.tile_area(endpoint) {
-            return Extent { side: area.half_width, above: area.half_height, below: area.half_height };
+            return Extent { side: area.half_width(), above: area.half_height(), below: area.half_height() };
         }
         let (detail, name) = (self.detail(), self.run.names.endpoint(endpoint));
         if endpoint.client().is_some() {

@@ -51,8 +51,7 @@ impl Map<'_> {
             self.site_area(site, own.name.clone(), Point::new(own.place.longitude, 0.0)).room
         };
         let mut rooms: Vec<Rect> = self.run.occupied_sites().into_iter().map(room).collect();
-        arrange_in_rows(&mut rooms, self.state.size);
-        rooms.iter().all(|room| room.inside(self.state.size))
+        arrange_in_rows(&mut rooms, self.state.size)
     }
 
     pub(crate) fn layout(&self) -> Rc<Layout> {
@@ -69,7 +68,7 @@ impl Map<'_> {
         Rc::clone(known.get_or_insert_with(|| {
             if let Some((plan, code)) = plan.zip(SHARDING.get()) {
                 let (tiles, cards) = (code.place_tiles)(self, plan);
-                let points = tiles.areas.iter().map(|area| area.centre).collect();
+                let points = tiles.areas.iter().map(|area| area.centre()).collect();
                 return Rc::new(Layout { points, cards, tiles: Some(tiles), seen, places: places.collect() });
             }
             let mut points: Vec<Point> =
@@ -137,17 +136,18 @@ impl Map<'_> {
             for one in 0..rooms.len() {
                 for other in 0..one {
                     let (a, b) = (rooms[one], rooms[other]);
-                    let (x, y) = (a.centre.x - b.centre.x, a.centre.y - b.centre.y);
-                    let wide = a.half_width + b.half_width + ENDPOINT_GAP - x.abs();
-                    let high = a.half_height + b.half_height + ENDPOINT_GAP - y.abs();
+                    let (x, y) = (a.centre().x - b.centre().x, a.centre().y - b.centre().y);
+                    let wide = a.half_width() + b.half_width() + ENDPOINT_GAP - x.abs();
+                    let high = a.half_height() + b.half_height() + ENDPOINT_GAP - y.abs();
                     if wide.min(high) > 0.5 {
                         let is_alike = loose[one].node().is_some() == loose[other].node().is_some();
                         // A client that is stuck at the edge needs the nodes to make room after all.
                         let share = if is_alike || step > STEPS / 3 { 0.5 } else { 1.0 };
                         // Straight away from each other, so that the picture keeps its shape.
                         let by = wide.min(high) / libm::hypot(x, y).max(1e-6);
-                        rooms[one].centre = a.centre.towards(b.centre, -by * share);
-                        rooms[other].centre = b.centre.towards(a.centre, by * (share - 1.0));
+                        rooms[one] = rooms[one].centred_on(a.centre().lerp(b.centre(), -by * share));
+                        rooms[other] =
+                            rooms[other].centred_on(b.centre().lerp(a.centre(), by * (share - 1.0)));
                         is_settled = false;
                     }
                 }
@@ -156,8 +156,10 @@ impl Map<'_> {
                 // Nothing is pushed off the map.
                 let within =
                     |at: f64, was: f64, half: f64, whole: f64| at.clamp(was.min(half), was.max(whole - half));
-                room.centre.x = within(room.centre.x, was.centre.x, room.half_width, size.width);
-                room.centre.y = within(room.centre.y, was.centre.y, room.half_height, size.height);
+                room.x = within(room.centre().x, was.centre().x, room.half_width(), size.width)
+                    - room.half_width();
+                room.y = within(room.centre().y, was.centre().y, room.half_height(), size.height)
+                    - room.half_height();
             }
             if is_settled {
                 break;
@@ -165,8 +167,10 @@ impl Map<'_> {
         }
         for ((one, room), was) in loose.iter().zip(rooms).zip(wanted) {
             let point = &mut points[self.number_of(*one)];
-            *point =
-                Point::new(point.x + room.centre.x - was.centre.x, point.y + room.centre.y - was.centre.y);
+            *point = Point::new(
+                point.x + room.centre().x - was.centre().x,
+                point.y + room.centre().y - was.centre().y,
+            );
         }
     }
 
@@ -183,10 +187,10 @@ impl Map<'_> {
         let corner = if self.workspace.page.has_tools() { CONTROLS } else { Size::default() };
         separate(&mut rooms, self.state.size, corner);
         let card = |((site, site_area), room): ((SiteId, SiteArea), Rect)| {
-            let by = |point: Point| Point::new(point.x + room.centre.x, point.y + room.centre.y);
+            let by = |point: Point| Point::new(point.x + room.centre().x, point.y + room.centre().y);
             site_area.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));
-            let pin = Some(site_area.room.centre).filter(|at| inside.is_none() && !room.meets(*at, *at));
-            let ground = Rect { centre: by(site_area.ground.centre), ..site_area.ground };
+            let pin = Some(site_area.room.centre()).filter(|at| inside.is_none() && !room.meets(*at, *at));
+            let ground = site_area.ground.centred_on(by(site_area.ground.centre()));
             let name = self.run.session.scenario().sites[site.index()].name.clone();
             SiteCard { site, name, title: site_area.title, ground, pin, side: None, count: String::new() }
         };
@@ -202,7 +206,7 @@ impl Map<'_> {
         let members = self.run.placed().members(site).into_iter().map(|one| (one, Point::default()));
         SiteArea {
             title,
-            room: Rect::around(bounds.edge(at), ground.half_width, SIGN),
+            room: Rect::around(bounds.edge(at), ground.half_width(), SIGN),
             ground,
             members: members.collect(),
         }

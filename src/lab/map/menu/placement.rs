@@ -27,7 +27,7 @@ pub fn place(menu: Size, subject: Rect, cluster: &[Rect], map: Size, beside: Opt
         ((map.width - menu.width - EDGE).max(EDGE), (map.height - menu.height - EDGE).max(EDGE));
     let (half_width, half_height) = (menu.width / 2.0, menu.height / 2.0);
     // The grid starts at the subject, so the menu of a moving message follows it smoothly.
-    let origin = Point::new(subject.centre.x + subject.half_width, subject.centre.y - half_height);
+    let origin = Point::new(subject.right(), subject.centre().y - half_height);
     let (mut best, mut least) = (Point::new(EDGE, EDGE), (f64::MAX, f64::MAX));
     for row in -1..=(bottom / STEP) as i32 + 1 {
         for column in -1..=(right / STEP) as i32 + 1 {
@@ -38,7 +38,7 @@ pub fn place(menu: Size, subject: Rect, cluster: &[Rect], map: Size, beside: Opt
             // Hiding the subject is worse than hiding anything else.
             let covered =
                 100.0 * area.overlap(&subject) + cluster.iter().map(|one| area.overlap(one)).sum::<f64>();
-            let cost = (covered, centre.distance(subject.centre));
+            let cost = (covered, centre.distance(subject.centre()));
             if cost < least {
                 (best, least) = (Point::new(x, y), cost);
             }

@@ -209,23 +209,23 @@ fn position(map: Map<'_>, place: Place, half_width: f64, taken: &[Rect]) -> (Rec
     };
     let mut best = (f64::MAX, Rect::default());
     for gap in [3.0, 28.0, 55.0, 90.0] {
-        let (x, y) = (around.half_width + half_width + gap, around.half_height + half_height + gap);
+        let (x, y) = (around.half_width() + half_width + gap, around.half_height() + half_height + gap);
         let sides = [(0.0, -y), (x, 0.0), (-x, 0.0), (0.0, y), (x, -y), (-x, -y), (x, y), (-x, y)];
         // A tag is wider than a card, so it may have to slide a little to clear the next card.
         let slid = [(x / 6.0, -y), (-x / 6.0, -y), (x / 6.0, y), (-x / 6.0, y)];
         for &(x, y) in sides.iter().chain(&slid) {
             let within = |at: f64, half: f64, whole: f64| at.min(whole - half - 2.0).max(half + 2.0);
             let centre = Point::new(
-                within(around.centre.x + x, half_width, size.width),
-                within(around.centre.y + y, half_height, size.height),
+                within(around.centre().x + x, half_width, size.width),
+                within(around.centre().y + y, half_height, size.height),
             );
             let area = Rect::around(centre, half_width, half_height);
-            let detour = area.edge(around.centre).distance(around.edge(centre)) - NEAR;
+            let detour = area.edge(around.centre()).distance(around.edge(centre)) - NEAR;
             let cost = covered(&area, taken) + detour.max(0.0) * DETOUR_COST;
             if cost < best.0 {
                 best = (cost, area);
             }
         }
     }
-    (best.1, place.map(|_| target.edge(best.1.centre)))
+    (best.1, place.map(|_| target.edge(best.1.centre())))
 }

@@ -22,7 +22,7 @@ pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> PartitionRegions {
     let loose = loose.filter(|node| map.card_of(*node).is_none() && !map.is_crowded());
     let mut owners: Vec<_> =
         loose.filter_map(|node| Some((map.run.side_of(node)?, map.point_of(node)))).collect();
-    owners.extend(cards.iter().filter_map(|card| Some((card.side?, card.ground.centre))));
+    owners.extend(cards.iter().filter_map(|card| Some((card.side?, card.ground.centre()))));
     let mut lands = PartitionRegions::default();
     if owners.iter().all(|(side, _)| *side == owners[0].0) {
         return lands;
@@ -30,7 +30,7 @@ pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> PartitionRegions {
     for &(side, at) in &owners {
         let corners = voronoi_cell(at, owners.iter().map(|(_, at)| *at), map.state.size);
         for (&from, &to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
-            let middle = from.towards(to, 0.5);
+            let middle = from.lerp(to, 0.5);
             let is_as_near = |other: Point| (other.distance(middle) - at.distance(middle)).abs() < 0.01;
             if owners.iter().any(|(other, place)| *other > side && is_as_near(*place)) {
                 lands.borders.push([from, to]);
@@ -46,14 +46,14 @@ pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> PartitionRegions {
 fn voronoi_cell(at: Point, others: impl Iterator<Item = Point>, Size { width, height }: Size) -> Vec<Point> {
     let bounds = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point::new(x, y));
     others.fold(bounds.into(), |corners: Vec<Point>, other| {
-        let half = at.towards(other, 0.5);
+        let half = at.lerp(other, 0.5);
         let beyond =
             |point: Point| (point.x - half.x) * (other.x - at.x) + (point.y - half.y) * (other.y - at.y);
         let mut kept = Vec::new();
         for (&from, &to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
             let (first, second) = (beyond(from), beyond(to));
             kept.extend((first <= 0.0).then_some(from));
-            kept.extend((first * second < 0.0).then(|| from.towards(to, first / (first - second))));
+            kept.extend((first * second < 0.0).then(|| from.lerp(to, first / (first - second))));
         }
         kept
     })

@@ -94,7 +94,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
     for mark in marks.iter_mut().filter(|mark| mark.cut == Cut::Both && (!is_busy || mark.is_cable)) {
         let spots = SPOTS.map(|share| Rect::around(mark.curve.at(share), 12.0, 12.0));
         let free = spots.into_iter().find(|spot| covered(spot, &taken) == 0.0);
-        mark.cross = free.map(|spot| spot.centre);
+        mark.cross = free.map(|spot| spot.centre());
         taken.extend(free);
     }
     label(&mut marks, map, taken);
@@ -194,7 +194,7 @@ fn limit_mark(map: Map<'_>, trip: RoundTrip, marks: &[LinkMark], place: usize, t
     // Off its own link, a label must not be on another link or beyond one, or it would be read as that link's.
     let misleads = |area: &Rect, on: Point| {
         let mut others = marks.iter().map(|mark| mark.curve).filter(|other| *other != curve);
-        !curve.meets(area) && others.any(|other| other.meets(area) || other.crosses(on, area.centre))
+        !curve.meets(area) && others.any(|other| other.meets(area) || other.crosses(on, area.centre()))
     };
     let mut best = (f64::MAX, Rect::default(), 0.0, "", Point::default());
     let near = &[0.0, -1.0, 1.0, -2.5, 2.5, -4.0, 4.0, -5.5, 5.5][..];
@@ -226,7 +226,7 @@ fn limit_mark(map: Map<'_>, trip: RoundTrip, marks: &[LinkMark], place: usize, t
         }
     }
     let (cost, area, font_size, caption, anchor) = best;
-    let is_shown = is_estimate || cost < area.half_width * area.half_height;
+    let is_shown = is_estimate || cost < area.half_width() * area.half_height();
     LimitMark { area: is_shown.then_some(area), anchor, time, font_size, caption, wait: trip.wait }
 }
 
@@ -287,7 +287,7 @@ pub(crate) fn endpoint_areas(map: Map<'_>) -> Vec<Rect> {
     let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| map.footprint(one)).collect();
     for card in &map.layout().cards {
         let (ground, has_crown) = (card.ground, map.detail() == Detail::Cards);
-        let above = Point::new(ground.centre.x, ground.centre.y - ground.half_height);
+        let above = Point::new(ground.centre().x, ground.y);
         taken.extend([ground].into_iter().chain(has_crown.then(|| Rect::around(above, 16.0, CROWN))));
     }
     taken

@@ -6,7 +6,7 @@ use netsplit_sim::ids::Endpoint;
 
 use super::{LinkMark, texts};
 use crate::describe::{self, facts};
-use crate::geometry::{Curve, Point};
+use crate::geometry::{Curve, Point, step};
 use crate::map::Map;
 use crate::map::layout::detail::Detail;
 use crate::map::menu::model::Menu;
@@ -48,7 +48,7 @@ impl ChainArrow {
         let (end, back) = (self.curve.to, self.curve.control.unwrap_or(self.curve.from));
         // On a link it has to be wider than the thick line of the limiting round trip.
         let length = if self.has_line { 9.0_f64.min(end.distance(back)) } else { 17.0 };
-        let base = end.step(back, length);
+        let base = step(end, back, length);
         let (x, y) = ((end.y - base.y) / 2.0, (base.x - end.x) / 2.0);
         [end, Point::new(base.x + x, base.y + y), Point::new(base.x - x, base.y - y)]
     }

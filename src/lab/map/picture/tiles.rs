@@ -6,7 +6,6 @@ use netsplit_shards::Shards;
 use netsplit_shards::health::Health;
 use netsplit_shards::load::NodeLoad;
 use netsplit_shards::moves::Moves;
-use netsplit_shards::tile::label::Area;
 use netsplit_shards::tile::legend::{Entry, legend};
 use netsplit_shards::tile::{Content, Highlight, Mark, Replica, Surroundings, Tile};
 use netsplit_sim::frame::{ClientFrame, LinkFrame, NodeFrame, Status};
@@ -129,17 +128,12 @@ fn brief_state(state: ReplicaState) -> String {
     }
 }
 
-fn area(rect: Rect) -> Area {
-    let Rect { centre, half_width, half_height } = rect;
-    Area::new(centre.x - half_width, centre.y - half_height, 2.0 * half_width, 2.0 * half_height)
-}
-
 impl Map<'_> {
     /// The node whose chip is at a point, and one of the keys of the chip's shard.
     pub fn chip_at(&self, at: Point) -> Option<(NodeId, Key)> {
         let shape = self.tile_plan().filter(|_| self.run.shows_shards())?.shape;
         let (node, area) = self.run.frame.nodes.iter().find_map(|node| {
-            let area = area(self.tile_area(node.id.into()).filter(|_| self.is_drawn(node.id.into()))?);
+            let area = self.tile_area(node.id.into()).filter(|_| self.is_drawn(node.id.into()))?;
             area.contains(at.x, at.y).then_some((node, area))
         })?;
         let tile = Tile::new(shape, &TileSource::of(*self)?.content(node));
@@ -228,7 +222,7 @@ impl Map<'_> {
     pub(super) fn tile_legend(&self, nodes: &[NodeMark]) -> Vec<Entry> {
         let Some(plan) = self.tile_plan() else { return Vec::new() };
         let tiles: Vec<&Tile> = nodes.iter().filter_map(|mark| mark.tile.as_deref()).collect();
-        plan.legend.map_or_else(Vec::new, |room| legend(&tiles, !plan.shows_all_links, area(room)))
+        plan.legend.map_or_else(Vec::new, |room| legend(&tiles, !plan.shows_all_links, room))
     }
 }
 

@@ -32,10 +32,10 @@ pub(crate) fn badges(map: Map<'_>, size: Size, bars: &[Bar]) -> Vec<(usize, Poin
 
 /// To the left of a fault's tag, or to its right at the edge of the map.
 fn beside(tag: Rect) -> Point {
-    let offset = tag.half_width + RADIUS + 1.0;
+    let offset = tag.half_width() + RADIUS + 1.0;
     Point::new(
-        tag.centre.x + if tag.centre.x - offset < RADIUS { offset } else { -offset },
-        tag.centre.y.max(RADIUS),
+        tag.centre().x + if tag.centre().x - offset < RADIUS { offset } else { -offset },
+        tag.centre().y.max(RADIUS),
     )
 }
 
@@ -46,8 +46,11 @@ fn badge_point(map: Map<'_>, [a, b]: [Endpoint; 2], links: &[LinkMark]) -> Optio
     }
     if a == b {
         // A client's label is wider than its radius.
-        let side =
-            if a.client().is_some() { map.footprint(a).half_width } else { map.radius_of(a) + SPACING / 2.0 };
+        let side = if a.client().is_some() {
+            map.footprint(a).half_width()
+        } else {
+            map.radius_of(a) + SPACING / 2.0
+        };
         let at = map.point_of(a);
         return Some(Point::new((at.x - side - SPACING / 4.0).max(SPACING / 2.0), at.y));
     }

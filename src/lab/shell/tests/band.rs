@@ -75,11 +75,11 @@ fn chip(lab: &Lab, node: u16) -> Point {
         (0..205).flat_map(|x| (0..95).map(move |y| Point::new(f64::from(x) * 4.0, f64::from(y) * 4.0)));
     let hits: Vec<Point> =
         grid.filter(|at| map.chip_at(*at).is_some_and(|(holder, _)| holder == node)).collect();
-    hits[0].towards(hits[hits.len() - 1], 0.5)
+    hits[0].lerp(hits[hits.len() - 1], 0.5)
 }
 
 fn drag_chip(lab: &mut Lab, from: u16, to: u16) {
-    let (start, end) = (chip(lab, from), lab.map(Side::A).footprint(n(to)).centre);
+    let (start, end) = (chip(lab, from), lab.map(Side::A).footprint(n(to)).centre());
     drag(lab, Some(Target::Endpoint(n(from))), start, end);
 }
 
@@ -172,7 +172,7 @@ fn a_key_or_a_shard_is_found_by_its_name() {
 fn a_chip_is_dragged_to_a_node_that_can_take_it() {
     let mut lab = open(scenario(CALM));
     lab.act(Action::Crash(NodeId(3)));
-    let (start, end) = (chip(&lab, 1), lab.map(Side::A).footprint(n(3)).centre);
+    let (start, end) = (chip(&lab, 1), lab.map(Side::A).footprint(n(3)).centre());
     press(&mut lab, Some(Target::Endpoint(n(1))), start);
     lab.move_pointer(end);
     let carried = lab.map(Side::A).carried().expect("it is being dragged");

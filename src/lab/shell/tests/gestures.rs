@@ -93,7 +93,7 @@ fn a_node_crashes_and_restarts_from_its_menu() {
 fn a_click_cuts_a_link_and_heals_it() {
     let mut lab = lab();
     let link = Target::Link(n(1), n(2));
-    let at = place(&lab, n(1)).towards(place(&lab, n(2)), 0.5);
+    let at = place(&lab, n(1)).lerp(place(&lab, n(2)), 0.5);
     for state in [Cut::Both, Cut::No] {
         press(&mut lab, Some(link), at);
         lab.release(at);
@@ -106,8 +106,8 @@ fn a_swipe_cuts_every_link_that_it_crosses_and_is_one_undo() {
     let mut lab = lab();
     let (n1, n2, n3) = (place(&lab, n(1)), place(&lab, n(2)), place(&lab, n(3)));
     // Swipes past n3, across its links to n1 and n2.
-    let from = n1.towards(n3, 0.6);
-    let to = n2.towards(n3, 0.6);
+    let from = n1.lerp(n3, 0.6);
+    let to = n2.lerp(n3, 0.6);
     drag(&mut lab, None, beside(from, -40.0, 0.0), beside(to, 40.0, 0.0));
     assert_eq!([cut(&lab, n(1), n(3)), cut(&lab, n(2), n(3))], [Cut::Both, Cut::Both]);
     assert_eq!(cut(&lab, n(1), n(2)), Cut::No);

@@ -136,7 +136,7 @@ fn press(lab: &mut Lab, on: Option<Target>, at: Point) {
 fn drag(lab: &mut Lab, on: Option<Target>, from: Point, to: Point) {
     press(lab, on, from);
     for step in 1..=10 {
-        lab.move_pointer(from.towards(to, f64::from(step) / 10.0));
+        lab.move_pointer(from.lerp(to, f64::from(step) / 10.0));
     }
     lab.release(to);
 }

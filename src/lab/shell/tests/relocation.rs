@@ -137,7 +137,7 @@ fn two_drags_in_quick_succession_are_two_changes_also_in_a_link() {
         let to = Point::new(from.x - 90.0, from.y + 10.0);
         press(&mut lab, Some(Target::Endpoint(n(3))), from);
         for part in [0.5, 1.0] {
-            lab.move_pointer(from.towards(to, part));
+            lab.move_pointer(from.lerp(to, part));
             frames(&mut lab, 300);
         }
         lab.release(to);

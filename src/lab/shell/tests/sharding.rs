@@ -277,7 +277,7 @@ fn pointing_lights_the_stage_and_the_panel() {
     lab.run_mut(Side::A).pointed.shard = None;
     // Its upper edge, because a chip would highlight only its own shard.
     let node = lab.map(Side::A).footprint(n(2));
-    lab.move_pointer(super::beside(node.centre, 0.0, 2.0 - node.half_height));
+    lab.move_pointer(super::beside(node.centre(), 0.0, 2.0 - node.half_height()));
     let split = split(&lab);
     let lit: Vec<bool> = split.shards.iter().map(|shard| split.is_lit(shard)).collect();
     assert_eq!(lit, [false, true, true], "the shards of n2");

@@ -30,7 +30,7 @@ fn key(cell: &KeyCell) -> Html {
     let column = |bottom: f64, height: f64| {
         format!("M{:.1} {bottom:.1}v-{height:.1}H{:.1}V{bottom:.1}z", area.x + gap, area.right() - gap)
     };
-    let line = |(x, y): (f64, f64)| format!("M{:.1} {:.1}L{x:.1} {y:.1}", area.centre().0, area.bottom());
+    let line = |(x, y): (f64, f64)| format!("M{:.1} {:.1}L{x:.1} {y:.1}", area.centre().x, area.bottom());
     html! {
         <g class={classes!("key-cell", cell.colour.class(), cell.is_scanned.then_some("scanned"))}>
             { for cell.target.map(|target| path("key-line", line(target))) }

@@ -1,5 +1,6 @@
 //! Draws messages as arrows, and routine messages as ticks.
 
+use netsplit_geometry::distance_to_segment;
 use netsplit_scenario::describe::units;
 use netsplit_sim::observe::caption::Topic;
 use netsplit_sim::time::Time;
@@ -36,11 +37,11 @@ impl Arrow<'_> {
     pub(super) fn at(&self, fraction: f64) -> Point {
         let position = fraction * (self.points.len() - 1) as f64;
         let index = (position as usize).min(self.points.len() - 2);
-        self.points[index].towards(self.points[index + 1], position - index as f64)
+        self.points[index].lerp(self.points[index + 1], position - index as f64)
     }
 
     pub(super) fn distance(&self, point: Point) -> f64 {
-        segments(&self.points).map(|line| point.distance_to_line(line)).fold(f64::MAX, f64::min)
+        segments(&self.points).map(|line| distance_to_segment(point, line)).fold(f64::MAX, f64::min)
     }
 
     pub(super) fn crosses(&self, place: Rect) -> bool {
@@ -70,7 +71,7 @@ impl<'a> Drawing<'a> {
             let text = texts::too_many(count.min(MOST_ARROWS), all);
             let size = self.paper.measure(&text);
             let corner = Point { x: self.paper.size.0 / 2.0, y: size.1 / 2.0 };
-            if let Some(place) = self.paper.first_free(size, [corner, corner.moved(0.0, 50.0)]) {
+            if let Some(place) = self.paper.first_free(size, [corner, corner + (0.0, 50.0)]) {
                 self.paper.boxed_text("sd-bad", place, &text);
             }
         }
@@ -111,7 +112,7 @@ impl<'a> Drawing<'a> {
         if self.view.bands == Bands::Events {
             let ends = (axes.point(axes.along(message.sent), from), axes.point(axes.along(arrives), to));
             let inset = (super::events::RADIUS + 1.0) / ends.0.distance(ends.1);
-            return Some((ends.0.towards(ends.1, inset), ends.1.towards(ends.0, inset)));
+            return Some((ends.0.lerp(ends.1, inset), ends.1.lerp(ends.0, inset)));
         }
         let edge = (axes.band / 2.0).copysign(to - from);
         Some((axes.point(axes.along(message.sent), from + edge), axes.point(axes.along(arrives), to - edge)))
@@ -158,7 +159,7 @@ impl<'a> Drawing<'a> {
         self.paper.lines.extend(segments(&points));
         if lost.is_some() && is_whole {
             self.paper.icon(if is_faded { "sd-cross sd-faint" } else { "sd-cross" }, line.1, CROSS);
-            self.paper.reserved.push(Rect::around(line.1, (12.0, 12.0)));
+            self.paper.reserved.push(Rect::with_centre_and_size(line.1, (12.0, 12.0)));
         }
         self.targets.extend(segments(&points).map(|line| (Target::Message(message.id), line)));
         if message.sent >= self.axes.from {

@@ -24,7 +24,7 @@ impl Drawing<'_> {
             if let Some(node) = lane.node() {
                 let room = 2.0 * (axes.extents(self.paper.size).1 - across) - 4.0;
                 let size = if axes.is_vertical { (size.0.min(room), size.1) } else { size };
-                let card = Rect::around(axes.point(along, across), size);
+                let card = Rect::with_centre_and_size(axes.point(along, across), size);
                 if self.view.bands == Bands::Events {
                     self.clock_card(lane, card);
                 } else {
@@ -46,7 +46,7 @@ impl Drawing<'_> {
             first = Band { class: "sd-bad".to_owned(), ..self.view.band(self.recording, state) };
         }
         let has_two_rows = card.height >= 2.4 * self.paper.font;
-        let row = |shift: f64| card.centre().moved(0.0, shift * self.paper.font * 0.62);
+        let row = |shift: f64| card.centre() + (0.0, shift * self.paper.font * 0.62);
         let (upper, lower) = (row(-1.0), row(1.0));
         if has_two_rows && !value.texts.is_empty() {
             self.card_text(&first, upper, card.width);
@@ -64,7 +64,11 @@ impl Drawing<'_> {
         let size = |text: &String| (self.paper.measure(text).0 * 0.88, self.paper.font * 1.2);
         if let Some(text) = band.texts.iter().find(|text| size(text).0 <= width) {
             let class = band.class.replace("sd-leader", "sd-value");
-            self.paper.text(&format!("sd-small {class}"), Rect::around(centre, size(text)), text);
+            self.paper.text(
+                &format!("sd-small {class}"),
+                Rect::with_centre_and_size(centre, size(text)),
+                text,
+            );
         }
     }
 }

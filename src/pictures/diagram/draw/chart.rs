@@ -42,20 +42,15 @@ impl Chart {
         let widest =
             self.series.iter().map(|(name, _)| paper.measure(name).0 + 3.6 * paper.font).fold(0.0, f64::max);
         let width = (canvas.width - widest - 56.0).min(760.0);
-        let plot = Rect {
-            left: (canvas.width - width - widest + 36.0) / 2.0,
-            top: 34.0,
-            width,
-            height: paper.size.1 - 80.0,
-        };
+        let plot = Rect::new((canvas.width - width - widest + 36.0) / 2.0, 34.0, width, paper.size.1 - 80.0);
         let most =
             self.series.iter().flat_map(|(_, values)| values).fold(1e-9_f64, |most, value| most.max(*value));
         let steps = (-2..9).flat_map(|power| [1.0, 2.0, 5.0].map(|digit| digit * 10_f64.powi(power)));
         let step = steps.into_iter().find(|step| step * 5.0 >= most).unwrap_or(most);
         let (lines, first, last) = ((most / step).ceil(), self.x[0], self.x[self.x.len() - 1]);
         let point = |x: f64, y: f64| Point {
-            x: plot.left + plot.width * (x - first) / (last - first),
-            y: plot.top + plot.height * (1.0 - y / (lines * step)),
+            x: plot.x + plot.width * (x - first) / (last - first),
+            y: plot.y + plot.height * (1.0 - y / (lines * step)),
         };
         let write = |paper: &mut Paper, class: &str, text: &str, centres: &[Point]| {
             if let Some(place) = paper.first_free(paper.measure(text), centres.iter().copied()) {
@@ -64,13 +59,13 @@ impl Chart {
         };
         for y in (0..=lines as u32).map(|line| f64::from(line) * step) {
             paper.path("sd-lane", &[point(first, y), point(last, y)]);
-            write(&mut paper, "sd-quiet sd-small", &units::tick(y), &[point(first, y).moved(-22.0, 0.0)]);
+            write(&mut paper, "sd-quiet sd-small", &units::tick(y), &[point(first, y) + (-22.0, 0.0)]);
         }
         for &x in &self.x {
-            write(&mut paper, "sd-quiet sd-small", &units::tick(x), &[point(x, 0.0).moved(0.0, 15.0)]);
+            write(&mut paper, "sd-quiet sd-small", &units::tick(x), &[point(x, 0.0) + (0.0, 15.0)]);
         }
-        write(&mut paper, "sd-value", &self.titles.0, &[point((first + last) / 2.0, 0.0).moved(0.0, 35.0)]);
-        let corner = Point { x: plot.left - 30.0 + paper.measure(&self.titles.1).0 / 2.0, y: 12.0 };
+        write(&mut paper, "sd-value", &self.titles.0, &[point((first + last) / 2.0, 0.0) + (0.0, 35.0)]);
+        let corner = Point { x: plot.x - 30.0 + paper.measure(&self.titles.1).0 / 2.0, y: 12.0 };
         write(&mut paper, "sd-value", &self.titles.1, &[corner]);
         // A label that finds its place taken moves up, so the lowest line comes first.
         let mut series: Vec<_> = self.series.iter().zip(STYLES).collect();
@@ -80,8 +75,8 @@ impl Chart {
             let points: Vec<_> = self.x.iter().zip(values).take(shown).map(|(x, y)| point(*x, *y)).collect();
             paper.path(&format!("sd-arrow {style}"), &points);
             points.iter().for_each(|point| paper.circle(&format!("sd-head {style}"), *point, 4.0));
-            let end = points[points.len() - 1].moved(paper.measure(label).0 / 2.0 + 8.0, 0.0);
-            let centres = [0.0, -1.0, 1.0, -2.0, -3.0].map(|rows| end.moved(0.0, rows * paper.font * 1.25));
+            let end = points[points.len() - 1] + (paper.measure(label).0 / 2.0 + 8.0, 0.0);
+            let centres = [0.0, -1.0, 1.0, -2.0, -3.0].map(|rows| end + (0.0, rows * paper.font * 1.25));
             write(&mut paper, &format!("sd-label {style}"), label, &centres);
         }
         Picture::of(paper, Axes::default())

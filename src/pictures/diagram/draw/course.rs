@@ -1,5 +1,7 @@
 //! The course of an arrow. It is straight, unless it would hide a shorter arrow.
 
+use netsplit_geometry::distance_to_segment;
+
 use super::geometry::{Axes, Point};
 
 /// An arrow coincides with another if both of its ends are this close to the other's line.
@@ -26,11 +28,11 @@ impl Course {
         let (line, length) = ((self.from, self.to), self.from.distance(self.to));
         let is_hidden = |other: &(Point, Point)| {
             other.0.distance(other.1) < length - CLOSE
-                && [other.0, other.1].iter().all(|end| end.distance_to_line(line) < CLOSE)
+                && [other.0, other.1].iter().all(|end| distance_to_segment(*end, line) < CLOSE)
         };
         let Some(other) = others.into_iter().find(is_hidden) else { return self };
         let offset = |point: Point| axes.extents((point.x - self.from.x, point.y - self.from.y));
-        let ((along, across), middle) = (offset(self.to), offset(other.0.towards(other.1, 0.5)));
+        let ((along, across), middle) = (offset(self.to), offset(other.0.lerp(other.1, 0.5)));
         let side = across * middle.0 / along.max(1e-9) - middle.1;
         // With a larger bend, the arrow would turn back towards its sender's lane.
         let size = (BEND * length / along.max(1e-9)).min(across.abs() / 4.0);
@@ -40,7 +42,7 @@ impl Course {
     /// The point after a fraction of its time.
     pub(super) fn at(self, fraction: f64) -> Point {
         let bend = 4.0 * fraction * (1.0 - fraction);
-        self.from.towards(self.to, fraction).moved(self.bend.x * bend, self.bend.y * bend)
+        self.from.lerp(self.to, fraction) + (self.bend.x * bend, self.bend.y * bend)
     }
 
     /// The corners of the part between two fractions of its time.

@@ -54,9 +54,9 @@ impl Drawing<'_> {
             let colour = compared.iter().find(|(name, _)| *name == event.name).map(|(_, class)| class);
             let class = colour.map_or_else(|| "sd-bar".to_owned(), |colour| format!("sd-result {colour}"));
             self.paper.circle(&class, at, RADIUS);
-            let place = Rect::around(at, (RADIUS, RADIUS));
+            let place = Rect::with_centre_and_size(at, (RADIUS, RADIUS));
             self.paper.text(if colour.is_some() { "sd-result" } else { "sd-stamp" }, place, &event.name);
-            self.paper.reserved.push(Rect::around(at, (2.0 * RADIUS, 2.0 * RADIUS)));
+            self.paper.reserved.push(Rect::with_centre_and_size(at, (2.0 * RADIUS, 2.0 * RADIUS)));
         }
     }
 
@@ -101,7 +101,7 @@ impl Drawing<'_> {
                     (0.0, -2.4 * y),
                     (0.0, 2.4 * y),
                 ];
-                Some((self.paper.clearest(size, around.map(|(x, y)| at.moved(x, y)))?.1, text))
+                Some((self.paper.clearest(size, around.map(|(x, y)| at + (x, y)))?.1, text))
             };
             if let Some((place, text)) =
                 self.working(&event).filter(|_| is_explained).and_then(place).or_else(|| place(plain))
@@ -125,7 +125,7 @@ impl Drawing<'_> {
             None if is_vector => vector(&vec![0; self.view.lanes.len()]),
             None => "0".to_owned(),
         };
-        let (upper, lower) = (card.centre().moved(0.0, -11.0), card.centre().moved(0.0, 9.0));
+        let (upper, lower) = (card.centre() + (0.0, -11.0), card.centre() + (0.0, 9.0));
         self.paper.rect("sd-card", card, 5.0);
         let heading = if let [(first, first_class), (second, second_class)] = compared[..]
             && is_vector
@@ -136,17 +136,21 @@ impl Drawing<'_> {
                 Ordering::Greater => ">",
             };
             for (number, class, shift) in [(first, first_class, -22.0), (second, second_class, 22.0)] {
-                let cell = Rect::around(lower.moved(shift, 0.0), (20.0, 20.0));
+                let cell = Rect::with_centre_and_size(lower + (shift, 0.0), (20.0, 20.0));
                 self.paper.rect(&format!("sd-result {class}"), cell, 4.0);
                 self.paper.text("sd-result", cell, &number.to_string());
             }
-            self.paper.text("sd-stamp sd-large", Rect::around(lower, (14.0, 14.0)), sign);
+            self.paper.text("sd-stamp sd-large", Rect::with_centre_and_size(lower, (14.0, 14.0)), sign);
             texts::entry_of(name)
         } else {
-            self.paper.text("sd-stamp sd-large", Rect::around(lower, (card.width - 4.0, 18.0)), &reading);
+            self.paper.text(
+                "sd-stamp sd-large",
+                Rect::with_centre_and_size(lower, (card.width - 4.0, 18.0)),
+                &reading,
+            );
             if is_vector { texts::VECTOR } else { texts::COUNTER }.to_owned()
         };
-        self.paper.text("sd-small", Rect::around(upper, (card.width - 4.0, 14.0)), &heading);
+        self.paper.text("sd-small", Rect::with_centre_and_size(upper, (card.width - 4.0, 14.0)), &heading);
         self.paper.reserved.push(card);
     }
 }

@@ -1,11 +1,12 @@
 //! Lays out the axes, and draws the lanes' names, the time axis and the line for “now”.
 
+use netsplit_geometry::{shortened, text_width};
 use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::describe::units;
 use netsplit_sim::time::Time;
 
 use super::geometry::{Axes, Point, Rect};
-use super::paper::{Paper, number, text_width};
+use super::paper::{Paper, number};
 use super::{Canvas, Drawing, Overlay, state_picture};
 use crate::record::Recording;
 use crate::state_picture::StatePicture;
@@ -80,21 +81,21 @@ impl Drawing<'_> {
     /// Draws the title, the lanes' names, the time axis and the marked moments. Returns the elements of the time axis.
     pub(super) fn frame(&mut self) -> String {
         if !self.overlay.title.is_empty() {
-            let title = shortened(&self.overlay.title, (self.paper.size.0 - 20.0) / 1.25, self.paper.font);
+            let title = shortened(&self.overlay.title, self.paper.font * 1.25, self.paper.size.0 - 20.0);
             let size = (text_width(&title, self.paper.font * 1.25), 22.0);
             self.paper.text(
                 "sd-title",
-                Rect::around(Point { x: self.paper.size.0 / 2.0, y: TITLE / 2.0 }, size),
+                Rect::with_centre_and_size(Point { x: self.paper.size.0 / 2.0, y: TITLE / 2.0 }, size),
                 &title,
             );
         }
         if let Some(flaw) = self.overlay.flaw {
-            let text = shortened(&texts::flaw(flaw), (self.paper.size.0 - 8.0) / 0.88, self.paper.font);
+            let text = shortened(&texts::flaw(flaw), self.paper.font * 0.88, self.paper.size.0 - 8.0);
             let y = if self.overlay.title.is_empty() { 0.0 } else { TITLE } + FLAW / 2.0;
             let size = (text_width(&text, self.paper.font * 0.88), self.paper.font);
             self.paper.text(
                 "sd-bad sd-small",
-                Rect::around(Point { x: self.paper.size.0 / 2.0, y }, size),
+                Rect::with_centre_and_size(Point { x: self.paper.size.0 / 2.0, y }, size),
                 &text,
             );
         }
@@ -122,7 +123,7 @@ impl Drawing<'_> {
             let (width, height) = self.paper.measure(&text);
             self.paper.text(
                 "sd-label sd-small",
-                Rect::around(strip.centre(), axes.extents((height, width))),
+                Rect::with_centre_and_size(strip.centre(), axes.extents((height, width))),
                 &text,
             );
         }
@@ -155,7 +156,7 @@ impl Drawing<'_> {
             )
         };
         self.paper.path("sd-moment", &[axes.point(along, axes.ruler), axes.point(along, edge)]);
-        self.paper.text("sd-stamp sd-label", Rect::around(centre, size), label);
+        self.paper.text("sd-stamp sd-label", Rect::with_centre_and_size(centre, size), label);
     }
 
     fn names(&mut self) {
@@ -166,8 +167,8 @@ impl Drawing<'_> {
             } else {
                 (axes.point(axes.start / 2.0 - 2.0, across), (axes.start - 20.0, axes.band + 3.0))
             };
-            let name = shortened(&self.view.name(self.recording, lane), size.0, self.paper.font);
-            let place = Rect::around(centre, size);
+            let name = shortened(&self.view.name(self.recording, lane), self.paper.font, size.0);
+            let place = Rect::with_centre_and_size(centre, size);
             let colour = self.view.colour(lane.client());
             let class =
                 if lane.node().is_some() { "sd-node".to_owned() } else { format!("sd-client {colour}") };
@@ -200,7 +201,7 @@ impl Drawing<'_> {
         self.paper.path("sd-axis", &[line.0, line.1]);
         self.paper.arrowhead("", line);
         let word =
-            if axes.is_vertical { Point { x: 17.0, y: axes.start - 24.0 } } else { line.0.moved(-32.0, 0.0) };
+            if axes.is_vertical { Point { x: 17.0, y: axes.start - 24.0 } } else { line.0 + (-32.0, 0.0) };
         if let Some(place) = self.paper.first_free(self.paper.measure(texts::TIME), [word]) {
             self.paper.text("sd-quiet", place, texts::TIME);
         }
@@ -232,14 +233,4 @@ impl Drawing<'_> {
         }
         self.paper.reserved.push(axes.strip((axes.start, axes.end), axes.ruler, 2.0));
     }
-}
-
-/// Cuts a text off with an ellipsis if it is wider than `width`.
-pub(super) fn shortened(text: &str, width: f64, font: f64) -> String {
-    if text_width(text, font) <= width {
-        return text.to_owned();
-    }
-    let mut text = text.to_owned();
-    while text_width(&text, font) + font * 0.8 > width && text.pop().is_some() {}
-    text + "…"
 }

@@ -1,88 +1,10 @@
-//! Points and rectangles, and the axes that place a time and a lane in the picture.
+//! The axes that place a time and a lane in the picture.
 
+pub use netsplit_geometry::{Point, Rect};
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::time::Time;
 
 use crate::view::Fold;
-
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Point {
-    pub x: f64,
-    pub y: f64,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Rect {
-    pub left: f64,
-    pub top: f64,
-    pub width: f64,
-    pub height: f64,
-}
-
-impl Point {
-    pub fn distance(self, other: Self) -> f64 {
-        ((self.x - other.x).powi(2) + (self.y - other.y).powi(2)).sqrt()
-    }
-
-    /// The point that lies a fraction of the way to another.
-    pub(crate) fn towards(self, other: Self, fraction: f64) -> Self {
-        self.moved((other.x - self.x) * fraction, (other.y - self.y) * fraction)
-    }
-
-    pub(crate) fn moved(self, x: f64, y: f64) -> Self {
-        Self { x: self.x + x, y: self.y + y }
-    }
-
-    pub(crate) fn distance_to_line(self, (a, b): (Self, Self)) -> f64 {
-        let projected = (self.x - a.x) * (b.x - a.x) + (self.y - a.y) * (b.y - a.y);
-        self.distance(a.towards(b, (projected / a.distance(b).powi(2).max(1e-9)).clamp(0.0, 1.0)))
-    }
-}
-
-impl Rect {
-    pub(crate) fn around(centre: Point, (width, height): (f64, f64)) -> Self {
-        Self { left: centre.x - width / 2.0, top: centre.y - height / 2.0, width, height }
-    }
-
-    pub(crate) fn between(a: Point, b: Point) -> Self {
-        Self { left: a.x.min(b.x), top: a.y.min(b.y), width: (a.x - b.x).abs(), height: (a.y - b.y).abs() }
-    }
-
-    pub fn centre(self) -> Point {
-        Point { x: self.left + self.width / 2.0, y: self.top + self.height / 2.0 }
-    }
-
-    pub fn overlaps(self, other: Self) -> bool {
-        self.left < other.left + other.width
-            && other.left < self.left + self.width
-            && self.top < other.top + other.height
-            && other.top < self.top + self.height
-    }
-
-    pub(crate) fn contains(self, other: Self) -> bool {
-        self.left <= other.left
-            && other.left + other.width <= self.left + self.width
-            && self.top <= other.top
-            && other.top + other.height <= self.top + self.height
-    }
-
-    /// How far a point is outside it.
-    pub(crate) fn distance(self, point: Point) -> f64 {
-        let outside = |at: f64, from: f64, length: f64| (from - at).max(at - from - length).max(0.0);
-        Point::default().distance(Point {
-            x: outside(point.x, self.left, self.width),
-            y: outside(point.y, self.top, self.height),
-        })
-    }
-
-    pub(crate) fn is_crossed_by(self, (a, b): (Point, Point)) -> bool {
-        let side = |x: f64, y: f64| (b.x - a.x) * (y - a.y) > (b.y - a.y) * (x - a.x);
-        let (right, bottom) = (self.left + self.width, self.top + self.height);
-        let sides =
-            [side(self.left, self.top), side(right, self.top), side(self.left, bottom), side(right, bottom)];
-        self.overlaps(Self::between(a, b)) && sides.contains(&true) && sides.contains(&false)
-    }
-}
 
 /// “Along” is the direction of time, and “across” leads from lane to lane.
 #[derive(Clone, Debug, Default, PartialEq)]

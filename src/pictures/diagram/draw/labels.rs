@@ -1,5 +1,7 @@
 //! Labels the arrows, so that each label is nearer to its own arrow than to any other.
 
+use netsplit_geometry::distance_to_segment;
+
 use super::arrows::{Arrow, MOST_LABELLED};
 use super::geometry::Rect;
 use super::{Drawing, Target};
@@ -36,7 +38,7 @@ impl Drawing<'_> {
                 let (one, own) = (other.message, arrow.message);
                 (one.from, one.sent, &one.caption) == (own.from, own.sent, &own.caption)
                     && other.line.0 == arrow.line.0
-                    && other.line.1.distance_to_line(arrow.line) < 160.0
+                    && distance_to_segment(other.line.1, arrow.line) < 160.0
             };
             if (is_selected(arrow) || !labelled.iter().any(is_sibling)) && self.label(arrow, arrows, None) {
                 labelled.push(arrow);
@@ -91,10 +93,11 @@ impl Drawing<'_> {
             let size = self.paper.measure(&text);
             let reach = (normal.0.abs() * size.0 + normal.1.abs() * size.1) / 2.0 + 2.0;
             let centres = [0.5, 0.35, 0.65, 0.22, 0.78, 0.12, 0.88].into_iter().flat_map(|fraction| {
-                [reach, -reach, 0.0].map(|shift| arrow.at(fraction).moved(normal.0 * shift, normal.1 * shift))
+                [reach, -reach, 0.0].map(|shift| arrow.at(fraction) + (normal.0 * shift, normal.1 * shift))
             });
-            let places =
-                centres.map(|centre| Rect::around(centre, size)).filter(|place| self.paper.is_free(*place));
+            let places = centres
+                .map(|centre| Rect::with_centre_and_size(centre, size))
+                .filter(|place| self.paper.is_free(*place));
             let places = places.map(|place| (self.paper.covered(place), place));
             let places = places.filter(|(covered, _)| may_cover_more || *covered <= MOST_COVERED_IF_CRAMPED);
             let costs = places.map(|(covered, place)| {

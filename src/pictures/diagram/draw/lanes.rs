@@ -52,7 +52,9 @@ impl Drawing<'_> {
                 self.paper.areas.push(axes.strip(span, across, 1.5 * axes.band));
                 if span.0 > axes.start {
                     self.paper.icon("sd-bolt", axes.point(span.0, across), BOLT);
-                    self.paper.reserved.push(Rect::around(axes.point(span.0, across), (14.0, 18.0)));
+                    self.paper
+                        .reserved
+                        .push(Rect::with_centre_and_size(axes.point(span.0, across), (14.0, 18.0)));
                 }
             } else {
                 let rect = axes.strip((span.0, span.1.max(span.0 + 2.0) - 1.0), across, axes.band);

@@ -1,8 +1,9 @@
 //! Explains the marks that have no label of their own, in one line above the lanes.
 
+use netsplit_geometry::text_width;
+
 use super::Drawing;
 use super::geometry::Point;
-use super::paper::text_width;
 use crate::texts;
 
 impl Drawing<'_> {

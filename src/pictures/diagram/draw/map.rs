@@ -56,7 +56,7 @@ impl Drawing<'_> {
             let (size, (width, height)) = (self.paper.measure(&clock), self.paper.size);
             self.paper.text(
                 "sd-value",
-                Rect::around(Point { x: width - size.0 / 2.0 - 16.0, y: height - 20.0 }, size),
+                Rect::with_centre_and_size(Point { x: width - size.0 / 2.0 - 16.0, y: height - 20.0 }, size),
                 &clock,
             );
         }
@@ -68,7 +68,7 @@ impl Drawing<'_> {
         for &lane in &view.lanes {
             let Some(at) = point(lane) else { continue };
             let name = view.name(recording, lane);
-            let place = Rect::around(at, (self.paper.measure(&name).0 + 22.0, 28.0));
+            let place = Rect::with_centre_and_size(at, (self.paper.measure(&name).0 + 22.0, 28.0));
             let class = if lane.node().is_some() {
                 "sd-node".to_owned()
             } else {
@@ -79,28 +79,23 @@ impl Drawing<'_> {
             if let Some(node) = lane.node() {
                 // On a narrow screen, links lead down and to the right.
                 let is_beside = axes.is_vertical && at.x < self.paper.size.0 / 2.0;
-                let centre = if is_beside {
-                    at.moved(-place.width - 2.0, 0.0)
-                } else {
-                    at.moved(0.0, 16.0 + CARD.1 / 2.0)
-                };
-                self.card(node, Rect::around(centre, (place.width, CARD.1)));
+                let centre =
+                    if is_beside { at + (-place.width - 2.0, 0.0) } else { at + (0.0, 16.0 + CARD.1 / 2.0) };
+                self.card(node, Rect::with_centre_and_size(centre, (place.width, CARD.1)));
             }
         }
         for message in
             view.arrows(recording).filter(|message| message.end() > view.now && message.lost.is_none())
         {
             let Some((from, to)) = point(message.from).zip(point(message.to)) else { continue };
-            let at: Point = from.towards(
-                to,
-                view.now.since(message.sent).0 as f64 / message.end().since(message.sent).0 as f64,
-            );
+            let at: Point = from
+                .lerp(to, view.now.since(message.sent).0 as f64 / message.end().since(message.sent).0 as f64);
             let (class, text) =
                 (view.value_colour(recording, message.caption.value), view.say(&message.caption.short));
             self.paper.circle(&format!("sd-head {class}"), at, 8.0);
             let size = self.paper.measure(&text);
             let beside = [(0.0, -19.0), (size.0 / 2.0 + 11.0, 0.0), (0.0, 19.0), (-size.0 / 2.0 - 11.0, 0.0)];
-            if let Some(place) = self.paper.first_free(size, beside.map(|(x, y)| at.moved(x, y))) {
+            if let Some(place) = self.paper.first_free(size, beside.map(|(x, y)| at + (x, y))) {
                 self.paper.text(&format!("sd-label {class}"), place, &text);
             }
         }

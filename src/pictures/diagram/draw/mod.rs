@@ -21,6 +21,7 @@ mod state_picture;
 mod tears;
 pub mod tree;
 
+use netsplit_geometry::distance_to_segment;
 use netsplit_scenario::describe::markup::escaped;
 use netsplit_sim::ids::{Endpoint, EventId, MessageId, OpId};
 use netsplit_sim::time::Time;
@@ -234,7 +235,7 @@ impl Picture {
         let distance = |(target, line): &(Target, (Point, Point))| match target {
             Target::Event(_) => point.distance(line.0) - 4.0,
             Target::Operation(_) => Rect::between(line.0, line.1).distance(point) - 3.0,
-            Target::Message(_) => point.distance_to_line(*line),
+            Target::Message(_) => distance_to_segment(point, *line),
         };
         let near = self.targets.iter().filter(|target| distance(target) <= reach);
         near.min_by(|a, b| distance(a).total_cmp(&distance(b))).map(|(target, _)| *target)

@@ -95,7 +95,9 @@ impl Drawing<'_> {
             let inside =
                 inside.into_iter().flat_map(move |along| shifts.map(|shift| along - direction * shift));
             let inside = inside.filter(|along| {
-                is_witness || has_box || other_bars(*along, length).all(|(bar, label)| bar.contains(label))
+                is_witness
+                    || has_box
+                    || other_bars(*along, length).all(|(bar, label)| bar.contains_rect(label))
             });
             // A label on another bar would seem to belong to that bar.
             let outside = shifts.map(|shift| outside + direction * shift).into_iter();

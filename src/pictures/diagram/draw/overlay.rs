@@ -49,11 +49,13 @@ impl Drawing<'_> {
         for (_, at) in grips.iter_mut().filter(|(grip, _)| matches!(grip.handle, Handle::Step(..))).rev() {
             if steps.iter().any(|other| other.distance(*at) < HANDLE.1 / 2.0) {
                 let aside = self.axes.point(0.0, HANDLE.1);
-                *at = at.moved(aside.x, aside.y);
+                *at += (aside.x, aside.y);
             }
             steps.push(*at);
         }
-        self.paper.reserved.extend(grips.iter().map(|(_, at)| Rect::around(*at, self.axes.extents(HANDLE))));
+        self.paper
+            .reserved
+            .extend(grips.iter().map(|(_, at)| Rect::with_centre_and_size(*at, self.axes.extents(HANDLE))));
         grips
     }
 
@@ -90,7 +92,7 @@ impl Drawing<'_> {
             let place = self
                 .paper
                 .first_free((20.0, 20.0), [0.45, 0.3, 0.6, 0.2, 0.75].map(|fraction| arrow.at(fraction)));
-            let place = place.unwrap_or_else(|| Rect::around(arrow.at(0.45), (20.0, 20.0)));
+            let place = place.unwrap_or_else(|| Rect::with_centre_and_size(arrow.at(0.45), (20.0, 20.0)));
             self.paper.reserved.extend((self.overlay.menus.len() <= MOST_BUTTONS).then_some(place));
             menus.push((menu.clone(), place.centre()));
         }

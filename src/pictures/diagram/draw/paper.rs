@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use netsplit_geometry::text_width;
 use netsplit_scenario::describe::markup::escaped;
 
 use super::geometry::{Point, Rect};
@@ -87,7 +88,7 @@ impl Paper {
     pub(super) fn rect(&mut self, class: &str, rect: Rect, radius: f64) {
         if let Some(data) = self.crowd_path(class) {
             let corners = [(0.0, 0.0), (rect.width, 0.0), (rect.width, rect.height), (0.0, rect.height)];
-            push_points(data, &corners.map(|(x, y)| Point { x: rect.left + x, y: rect.top + y }));
+            push_points(data, &corners.map(|(x, y)| Point { x: rect.x + x, y: rect.y + y }));
             data.push('z');
         } else {
             self.shapes += &rect_element(class, rect, radius);
@@ -96,12 +97,12 @@ impl Paper {
 
     pub(super) fn circle(&mut self, class: &str, centre: Point, radius: f64) {
         if let Some(data) = self.crowd_path(class) {
-            push_points(data, &[centre.moved(-radius, 0.0)]);
+            push_points(data, &[centre + (-radius, 0.0)]);
             // The circle winds the same way as an arrowhead, because opposite outlines would leave a hole where they overlap.
             let [radius, width] = [radius, 2.0 * radius].map(number);
             *data += &format!("a{radius} {radius} 0 0 0 {width} 0a{radius} {radius} 0 0 0 -{width} 0");
         } else {
-            self.rect(class, Rect::around(centre, (2.0 * radius, 2.0 * radius)), radius);
+            self.rect(class, Rect::with_centre_and_size(centre, (2.0 * radius, 2.0 * radius)), radius);
         }
     }
 
@@ -126,9 +127,9 @@ impl Paper {
     }
 
     pub(super) fn arrowhead(&mut self, class: &str, (from, to): (Point, Point)) {
-        let back = to.towards(from, 10.0 / from.distance(to).max(1e-9));
+        let back = to.lerp(from, 10.0 / from.distance(to).max(1e-9));
         let (x, y) = ((to.y - back.y) * 0.42, (back.x - to.x) * 0.42);
-        self.path(&format!("sd-head {class}"), &[to, back.moved(x, y), back.moved(-x, -y)]);
+        self.path(&format!("sd-head {class}"), &[to, back + (x, y), back + (-x, -y)]);
     }
 
     /// The size of a label.
@@ -154,10 +155,10 @@ impl Paper {
     }
 
     pub(super) fn is_free(&self, place: Rect) -> bool {
-        let is_inside = place.left >= 0.0
-            && place.top >= 0.0
-            && place.left + place.width <= self.size.0
-            && place.top + place.height <= self.size.1;
+        let is_inside = place.x >= 0.0
+            && place.y >= 0.0
+            && place.x + place.width <= self.size.0
+            && place.y + place.height <= self.size.1;
         is_inside
             && !self
                 .labels
@@ -173,7 +174,10 @@ impl Paper {
         size: (f64, f64),
         centres: impl IntoIterator<Item = Point>,
     ) -> Option<Rect> {
-        centres.into_iter().map(|centre| Rect::around(centre, size)).find(|place| self.is_free(*place))
+        centres
+            .into_iter()
+            .map(|centre| Rect::with_centre_and_size(centre, size))
+            .find(|place| self.is_free(*place))
     }
 
     /// The free place that covers the fewest lines and areas, with that count. Of equal places, the first wins.
@@ -182,8 +186,10 @@ impl Paper {
         size: (f64, f64),
         centres: impl IntoIterator<Item = Point>,
     ) -> Option<(usize, Rect)> {
-        let places =
-            centres.into_iter().map(|centre| Rect::around(centre, size)).filter(|place| self.is_free(*place));
+        let places = centres
+            .into_iter()
+            .map(|centre| Rect::with_centre_and_size(centre, size))
+            .filter(|place| self.is_free(*place));
         places.map(|place| (self.covered(place), place)).min_by_key(|(covered, _)| *covered)
     }
 
@@ -195,7 +201,7 @@ impl Paper {
 }
 
 fn rect_element(class: &str, rect: Rect, radius: f64) -> String {
-    let [x, y, width, height, radius] = [rect.left, rect.top, rect.width, rect.height, radius].map(number);
+    let [x, y, width, height, radius] = [rect.x, rect.y, rect.width, rect.height, radius].map(number);
     format!(r#"<rect class="{class}" x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}"/>"#)
 }
 
@@ -210,23 +216,6 @@ fn push_points(data: &mut String, points: &[Point]) {
         data.push(' ');
         push_number(data, point.y);
     }
-}
-
-/// Estimates the width of a text in Source Serif, erring on the wide side. Layout has no browser to ask.
-pub(super) fn text_width(text: &str, font: f64) -> f64 {
-    let width = |letter: char| match letter {
-        ' ' | ',' | '.' | ':' | '’' => 0.27,
-        'i' | 'l' | 'j' | 't' | 'f' | 'I' | '[' | ']' | '-' => 0.36,
-        'r' | 's' | 'c' | '?' => 0.47,
-        'm' | 'M' | 'W' => 0.93,
-        'w' => 0.79,
-        'A'..='Z' => 0.7,
-        'n' | 'h' | 'u' | 'd' | 'b' | 'p' | 'k' => 0.6,
-        'a'..='z' | '0'..='9' => 0.54,
-        _ if letter.is_ascii() => 0.65,
-        _ => 1.0,
-    };
-    text.chars().map(width).sum::<f64>() * font
 }
 
 pub(super) fn number(value: f64) -> String {

@@ -25,9 +25,10 @@ impl Drawing<'_> {
                 let ends = [-reach, reach].map(|shift| axes.point(along, across + shift));
                 line.extend(ends);
                 self.paper.path("sd-snapshot sd-recorded", &ends);
-                self.paper
-                    .reserved
-                    .push(Rect::around(axes.point(along, across), axes.extents((3.0, axes.band))));
+                self.paper.reserved.push(Rect::with_centre_and_size(
+                    axes.point(along, across),
+                    axes.extents((3.0, axes.band)),
+                ));
                 let text = self.view.say(label);
                 let size = self.paper.measure(&text);
                 let (length, thickness) = axes.extents(size);

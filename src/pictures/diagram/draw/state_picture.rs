@@ -1,11 +1,11 @@
 //! Draws the table of the nodes' state at the end of the lanes. Each node's cells are in line with its lane, so the table is
 //! transposed when time runs down.
 
+use netsplit_geometry::text_width;
 use netsplit_sim::ids::NodeId;
 
 use super::Drawing;
 use super::geometry::{Point, Rect};
-use super::paper::text_width;
 use crate::state_picture::{Cell, Column, Look, StatePicture, Table};
 
 /// The distance from the end of the time axis, which leaves room for the handle of “now”.
@@ -151,8 +151,8 @@ impl Drawing<'_> {
             let (first, last, margin) =
                 (place(self, *first), place(self, *last), if is_vertical { 1.5 } else { 3.5 });
             let corners = [
-                (first.left - margin, first.top - margin),
-                (last.left + last.width + margin, last.top + last.height + margin),
+                (first.x - margin, first.y - margin),
+                (last.x + last.width + margin, last.y + last.height + margin),
             ];
             let [from, to] = corners.map(|(x, y)| Point { x, y });
             self.paper.rect(&format!("sd-set {}", column.class), Rect::between(from, to), 7.0);
@@ -174,16 +174,20 @@ impl Drawing<'_> {
         {
             self.small_text(&class, centre, width + 2.0, &[&cell.alone, &cell.text]);
         } else if cell.detail.is_empty() {
-            self.paper.text(&class, Rect::around(centre, size), &cell.text);
+            self.paper.text(&class, Rect::with_centre_and_size(centre, size), &cell.text);
         } else {
-            self.paper.text(&class, Rect::around(centre.moved(0.0, -LINE / 2.0), size), &cell.text);
-            self.small_text(&class, centre.moved(0.0, size.1 / 2.0), width + 2.0, &[&cell.detail]);
+            self.paper.text(
+                &class,
+                Rect::with_centre_and_size(centre + (0.0, -LINE / 2.0), size),
+                &cell.text,
+            );
+            self.small_text(&class, centre + (0.0, size.1 / 2.0), width + 2.0, &[&cell.detail]);
         }
         if cell.has_bar {
             let (length, thickness) = self.axes.extents((place.width, place.height));
             let after = length / 2.0 + if self.axes.is_vertical { 2.0 } else { 5.0 };
             let ends = [-1.0, 1.0].map(|side| self.axes.point(after, side * (thickness / 2.0 + 1.0)));
-            self.paper.path("sd-commit", &ends.map(|end| centre.moved(end.x, end.y)));
+            self.paper.path("sd-commit", &ends.map(|end| centre + (end.x, end.y)));
         }
     }
 
@@ -191,7 +195,7 @@ impl Drawing<'_> {
     fn small_text(&mut self, class: &str, centre: Point, width: f64, texts: &[&str]) {
         let length = |text: &str| text_width(text, self.paper.font * SMALL);
         if let Some(text) = texts.iter().find(|text| !text.is_empty() && length(text) <= width) {
-            let place = Rect::around(centre, (length(text).max(LINE), LINE - 0.5));
+            let place = Rect::with_centre_and_size(centre, (length(text).max(LINE), LINE - 0.5));
             self.paper.text(&format!("sd-small {class}"), place, text);
         }
     }

@@ -67,7 +67,7 @@ impl<'a> Trees<'a> {
         let legend = texts::hashes_of(&self.names[0], &self.names[1]);
         paper.text(
             "sd-quiet",
-            Rect::around(Point { x: canvas.width / 2.0, y: 12.0 }, paper.measure(&legend)),
+            Rect::with_centre_and_size(Point { x: canvas.width / 2.0, y: 12.0 }, paper.measure(&legend)),
             &legend,
         );
         let (depth, fan_out) = (depth.clamp(1, levels.len()), self.hashes[0][1].len());
@@ -79,13 +79,17 @@ impl<'a> Trees<'a> {
                     Some(centre(above, levels[above].iter().position(|own| *own == index / fan_out)?))
                 });
                 parent.iter().for_each(|parent| {
-                    paper.path("sd-arrow", &[parent.moved(0.0, 14.0), at.moved(0.0, -14.0)]);
+                    paper.path("sd-arrow", &[*parent + (0.0, 14.0), at + (0.0, -14.0)]);
                 });
                 let (class, sign) =
                     if self.differs(level, index) { ("sd-bad", '≠') } else { ("sd-good", '=') };
                 let [first, second] = self.hashes.map(|levels| levels[level][index] >> 52);
-                paper.rect(&format!("sd-band {class}"), Rect::around(at, size), 5.0);
-                paper.text(class, Rect::around(at, size), &format!("{first:03x} {sign} {second:03x}"));
+                paper.rect(&format!("sd-band {class}"), Rect::with_centre_and_size(at, size), 5.0);
+                paper.text(
+                    class,
+                    Rect::with_centre_and_size(at, size),
+                    &format!("{first:03x} {sign} {second:03x}"),
+                );
             }
         }
         let (leaves, y) = (self.hashes[0][levels.len() - 1].len(), paper.size.1 - 36.0);
@@ -96,16 +100,12 @@ impl<'a> Trees<'a> {
                 if is_suspect(&leaf) { "sd-strip sd-bad" } else { "sd-band sd-good" },
                 width / leaves as f64,
             );
-            paper.rect(
-                class,
-                Rect { left: left + step * leaf as f64, top: y - 8.0, width: step - 1.5, height: 16.0 },
-                1.5,
-            );
+            paper.rect(class, Rect::new(left + step * leaf as f64, y - 8.0, step - 1.5, 16.0), 1.5);
         }
         let note = texts::suspect_leaves((0..leaves).filter(is_suspect).count(), leaves);
         paper.text(
             "sd-value",
-            Rect::around(Point { x: canvas.width / 2.0, y: y + 22.0 }, paper.measure(&note)),
+            Rect::with_centre_and_size(Point { x: canvas.width / 2.0, y: y + 22.0 }, paper.measure(&note)),
             &note,
         );
         Picture::of(paper, Axes::default())

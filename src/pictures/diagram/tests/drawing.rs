@@ -1,5 +1,7 @@
 //! Tests the layout and the SVG.
 
+use netsplit_geometry::distance_to_segment;
+
 use super::*;
 use crate::draw::Target;
 use crate::draw::geometry::Rect;
@@ -35,10 +37,10 @@ fn labels_never_overlap_or_leave_the_picture() {
             shown.view = View { now: ms(now), bands, timestamps, ..shown.view };
             let Picture { labels, size, .. } = picture(&shown, canvas);
             for (index, (text, place)) in labels.iter().enumerate() {
-                let is_inside = place.left >= 0.0
-                    && place.top >= 0.0
-                    && place.left + place.width <= size.0
-                    && place.top + place.height <= size.1;
+                let is_inside = place.x >= 0.0
+                    && place.y >= 0.0
+                    && place.x + place.width <= size.0
+                    && place.y + place.height <= size.1;
                 assert!(is_inside, "{protocol}: {text} at {place:?}");
                 let other = labels[..index].iter().find(|(_, other)| other.overlaps(*place));
                 assert_eq!(other, None, "{protocol}: {text} at {place:?}");
@@ -61,8 +63,8 @@ fn an_arrow_bends_around_one_that_it_would_hide() {
     };
     let (near, far) = (segments(1), segments(2));
     let (tip, straight) = (near[0].1, (far[0].0, far[far.len() - 1].1));
-    assert!(near.len() == 1 && tip.distance_to_line(straight) < 10.0);
-    assert!(far.iter().all(|line| tip.distance_to_line(*line) > 15.0));
+    assert!(near.len() == 1 && distance_to_segment(tip, straight) < 10.0);
+    assert!(far.iter().all(|line| distance_to_segment(tip, *line) > 15.0));
 }
 
 #[test]
@@ -93,7 +95,7 @@ fn a_crowd_is_a_few_paths_in_which_each_arrow_can_be_selected() {
 
     let is_arrow = |target: &&(Target, _)| matches!(target.0, Target::Message(_));
     let &(arrow, (from, to)) = crowd.targets.iter().filter(is_arrow).nth(300).expect("an arrow");
-    assert_eq!(crowd.target_at(from.towards(to, 0.5), 14.0), Some(arrow));
+    assert_eq!(crowd.target_at(from.lerp(to, 0.5), 14.0), Some(arrow));
     let overlay = Overlay { selected: Some(arrow), ..Overlay::default() };
     let selected = draw(&shown.recording, &shown.view, &overlay, Canvas::SLIDE).svg();
     let on_top = selected.rsplit(r#"<path class="sd-arrow"#).next().and_then(|rest| rest.split('>').next());
@@ -109,7 +111,7 @@ fn between_cramped_lanes_no_label_lies_on_another_lane_or_on_the_end_of_another_
     assert!((21..=90).contains(&picture.arrows), "{} arrows", picture.arrows);
     let is_operation = |target: &&(Target, _)| matches!(target.0, Target::Operation(_));
     let bars = picture.targets.iter().filter(is_operation);
-    let ends: Vec<_> = bars.flat_map(|(_, (from, to))| [from.moved(0.0, 6.0), to.moved(0.0, -6.0)]).collect();
+    let ends: Vec<_> = bars.flat_map(|(_, (from, to))| [*from + (0.0, 6.0), *to + (0.0, -6.0)]).collect();
     let mut calls = 0;
     for (text, place) in picture.labels.iter().filter(|(_, place)| place.centre().y < axes.ruler - 1.0) {
         let lane = axes.lanes.iter().find(|(_, across)| (across - place.centre().y).abs() < 0.1);
@@ -117,7 +119,10 @@ fn between_cramped_lanes_no_label_lies_on_another_lane_or_on_the_end_of_another_
         if text.starts_with("read") || text.starts_with("write") {
             calls += 1;
             assert!(lane.client().is_some(), "{text} is on a node's lane");
-            assert!(!ends.iter().any(|end| place.overlaps(Rect::around(*end, (0.1, 0.1)))), "{text}");
+            assert!(
+                !ends.iter().any(|end| place.overlaps(Rect::with_centre_and_size(*end, (0.1, 0.1)))),
+                "{text}"
+            );
         }
     }
     assert!(calls > 0);
@@ -192,8 +197,8 @@ fn a_tap_finds_the_arrow_under_it() {
     let picture = picture(&Shown::new(scenario("single", &[WRITE])), Canvas::SLIDE);
     let &(arrow, (from, to)) =
         picture.targets.iter().find(|(target, _)| matches!(target, Target::Message(_))).expect("an arrow");
-    assert_eq!(picture.target_at(from.towards(to, 0.5), 14.0), Some(arrow));
-    assert_eq!(picture.target_at(from.moved(400.0, 0.0), 14.0), None);
+    assert_eq!(picture.target_at(from.lerp(to, 0.5), 14.0), Some(arrow));
+    assert_eq!(picture.target_at(from + (400.0, 0.0), 14.0), None);
 }
 
 #[test]

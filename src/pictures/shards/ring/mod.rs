@@ -14,6 +14,7 @@ mod texts;
 
 use std::f64::consts::TAU;
 
+pub use netsplit_geometry::Point;
 use netsplit_scenario::describe::{Names, units};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Key, NodeId};
@@ -53,12 +54,6 @@ pub struct Focus<'a> {
     pub node: Option<NodeId>,
     /// The indices of a followed request's shards. All other keys are dimmed.
     pub lit_shards: Option<&'a [usize]>,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Point {
-    pub x: f64,
-    pub y: f64,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -214,12 +209,6 @@ impl Plan<'_> {
 
     fn is_down(&self, node: NodeId) -> bool {
         self.source.shards.frame.nodes[node.index()].status != Status::Up
-    }
-}
-
-impl Point {
-    fn distance(self, other: Self) -> f64 {
-        libm::hypot(self.x - other.x, self.y - other.y)
     }
 }
 

@@ -1,9 +1,10 @@
 //! Fits a node's replicas, and the most important note about it, into their parts of a tile.
 
+use netsplit_geometry::Rect;
 use netsplit_scenario::describe::units;
 use netsplit_sim::frame::Status;
 
-use super::label::{Align, Area, Label, text_width};
+use super::label::{Align, Label, text_width};
 use super::{Chip, Content, Flag, Mark, Replica, Role, Tile, texts};
 
 const MOST_CHIPS: usize = 4;
@@ -57,7 +58,7 @@ impl Note {
 
 impl Tile {
     /// Call it after the chips are placed.
-    pub(super) fn put_note(&mut self, note: Note, align: Align, room: Area) {
+    pub(super) fn put_note(&mut self, note: Note, align: Align, room: Rect) {
         let (word, applies) = match note {
             Note::Node(class, text) => {
                 return self.labels.push(Label::new(class, &text, NOTE_FONT, align, room));
@@ -76,7 +77,7 @@ impl Tile {
         let span = if first.area.bottom() <= room.y { last.area.right() - first.area.x } else { 0.0 };
         let width = (text_width(word, 13.0) + 8.0).max(span).min(room.width);
         let x = f64::midpoint(first.area.x, last.area.right()) - width / 2.0;
-        let area = Area { x: x.min(room.right() - width).max(room.x), width, ..room };
+        let area = Rect { x: x.min(room.right() - width).max(room.x), width, ..room };
         let above = chips.iter().filter(|chip| chip.area.bottom() <= room.y);
         self.flag = Some(Flag {
             label: Label::new(
@@ -84,17 +85,17 @@ impl Tile {
                 word,
                 13.0,
                 Align::Centre,
-                Area { x: area.x + 2.0, width: width - 4.0, ..area },
+                Rect { x: area.x + 2.0, width: width - 4.0, ..area },
             ),
             area,
             is_failure,
             colour: first.replica.colour,
-            stems: above.map(|chip| (chip.area.centre().0, chip.area.bottom())).collect(),
+            stems: above.map(|chip| (chip.area.centre().x, chip.area.bottom())).collect(),
         });
     }
 
     /// Shows the node's data: its keys beside the ring, a count if there are many shards, and otherwise chips.
-    pub(super) fn put_holdings(&mut self, content: &Content, room: Area) {
+    pub(super) fn put_holdings(&mut self, content: &Content, room: Rect) {
         if let Some(keys) = &content.keys {
             let count = keys.now.to_string();
             let text = if text_width(&keys.label, 12.0) <= room.width { &keys.label } else { &count };
@@ -105,20 +106,20 @@ impl Tile {
         }
         let notable: Vec<&Replica> = content.replicas.iter().filter(|one| one.rank().is_some()).collect();
         let width = room.width - if notable.is_empty() { 0.0 } else { COUNTED_CHIP + 5.0 };
-        let lines = counts(&content.replicas, Area { width, ..room });
+        let lines = counts(&content.replicas, Rect { width, ..room });
         let height = room.height / lines.len().max(1) as f64;
         let mut left = room.x;
         for (index, line) in lines.iter().enumerate() {
-            let room = Area::new(room.x, room.y + index as f64 * height, width, height);
+            let room = Rect::new(room.x, room.y + index as f64 * height, width, height);
             let label = Label::new("count", line, COUNT_FONT, Align::Left, room);
             left = left.max(label.area.right() + 5.0);
             self.labels.push(label);
         }
-        self.put_chips(&notable, Area { x: left, width: room.right() - left, ..room });
+        self.put_chips(&notable, Rect { x: left, width: room.right() - left, ..room });
     }
 
     /// Chips get narrower until they no longer fit. Then the most notable ones stay, and the rest are counted.
-    pub(super) fn put_chips(&mut self, replicas: &[&Replica], room: Area) {
+    pub(super) fn put_chips(&mut self, replicas: &[&Replica], room: Rect) {
         let longest = replicas.iter().map(|replica| replica.label.len()).max().unwrap_or(1);
         let slot = if longest > 1 { COUNTED_CHIP + 2.0 } else { SLOT };
         let slots = ((room.width + 2.0) / slot) as usize;
@@ -135,7 +136,7 @@ impl Tile {
         let order = |index: usize| (replicas[index].rank().unwrap_or(usize::MAX), index);
         let is_kept =
             |index: &usize| (0..replicas.len()).filter(|other| order(*other) < order(*index)).count() < shown;
-        let mut area = Area::new(room.x, room.centre().1 - height / 2.0, width, height);
+        let mut area = Rect::new(room.x, room.centre().y - height / 2.0, width, height);
         for replica in (0..replicas.len()).filter(is_kept).map(|index| replicas[index]) {
             let size =
                 (0.72 * height).max(15.0).min((width - 2.0) / text_width(&replica.label, 1.0)).min(width);
@@ -144,7 +145,7 @@ impl Tile {
             area.x += width + gap;
         }
         if has_count {
-            let room = Area { x: area.x - 1.0, width: room.right() - area.x + 5.0, ..area };
+            let room = Rect { x: area.x - 1.0, width: room.right() - area.x + 5.0, ..area };
             self.labels.push(Label::new(
                 "count",
                 &texts::more(replicas.len() - shown),
@@ -157,7 +158,7 @@ impl Tile {
 }
 
 /// The most detailed count of replicas that fits, line by line.
-fn counts(replicas: &[Replica], room: Area) -> Vec<String> {
+fn counts(replicas: &[Replica], room: Rect) -> Vec<String> {
     let with_role = |role: Role| replicas.iter().filter(|replica| replica.role == role).count();
     let (leads, follows) = (with_role(Role::Leader), with_role(Role::Follower));
     let by_role = vec![texts::leads(leads), texts::follows(replicas.len() - leads)];

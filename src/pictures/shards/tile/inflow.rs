@@ -1,8 +1,9 @@
 //! Above a wide tile: an arrow for the requests that arrive, their queue, and the requests that the node refuses.
 
+use netsplit_geometry::Rect;
 use netsplit_scenario::describe::units;
 
-use super::label::{Align, Area, Label};
+use super::label::{Align, Label};
 use super::{Content, Tile, texts};
 
 /// The least height of the arrow above a queue, which leaves room for the rate beside it.
@@ -14,8 +15,8 @@ const LABEL: f64 = 46.0;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Inflow {
     /// The shaft of the arrow, down to its tip. It gets wider with the load. `None` while no requests arrive.
-    pub arrow: Option<Area>,
-    pub queue: Option<Area>,
+    pub arrow: Option<Rect>,
+    pub queue: Option<Rect>,
     /// Where the arrow for refused requests begins, if there is room for it.
     pub spill: Option<(f64, f64)>,
     pub labels: Vec<Label>,
@@ -28,14 +29,14 @@ impl Tile {
         let Some(busy) = content.busy().filter(|_| shape.above > 0.0) else { return false };
         let (middle, half_room) = (shape.width / 2.0, shape.width / 2.0 + shape.beside);
         let (width, height) = ((2.0 * half_room - 130.0).clamp(34.0, 80.0), (shape.above - ARROW).min(84.0));
-        let queue = Area::new(middle - width / 2.0, -height - 2.0, width, height);
+        let queue = Rect::new(middle - width / 2.0, -height - 2.0, width, height);
         let offered = load.served + load.refused;
         let thickness = (1.5 + 3.0 * busy * offered / load.served.max(1.0)).min(9.0);
         let tip = if load.has_queue() { queue.y } else { -2.0 };
-        let arrow = Area::new(middle - thickness / 2.0, -shape.above, thickness, tip + shape.above);
+        let arrow = Rect::new(middle - thickness / 2.0, -shape.above, thickness, tip + shape.above);
         let (has_arrow, mut labels) = (offered >= 1.0, Vec::new());
         if has_arrow {
-            let room = Area::new(middle + 13.0, -shape.above, half_room - 13.0, 20.0);
+            let room = Rect::new(middle + 13.0, -shape.above, half_room - 13.0, 20.0);
             labels.push(Label::new(
                 "rate",
                 &texts::per_second(units::grouped(offered)),
@@ -55,7 +56,7 @@ impl Tile {
             for (class, text, align, x) in sides {
                 // The number goes above its word, so that the labels of neighbouring queues stay apart.
                 for (line, part) in text.splitn(2, ' ').enumerate() {
-                    let room = Area::new(x, queue.bottom() - (2 - line) as f64 * LINE, label_width, LINE);
+                    let room = Rect::new(x, queue.bottom() - (2 - line) as f64 * LINE, label_width, LINE);
                     labels.push(Label::new(class, part, [17.0, 15.0][line], align, room));
                 }
             }

@@ -1,6 +1,8 @@
 //! The legend of the tiles. It lists only the symbols that the tiles have, and explains them as far as there is room.
 
-use super::label::{Align, Area, Label, text_width};
+use netsplit_geometry::Rect;
+
+use super::label::{Align, Label, text_width};
 use super::{Role, Tile, texts};
 
 pub const LINE_HEIGHT: f64 = 19.0;
@@ -20,7 +22,7 @@ pub enum Symbol {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    pub symbol: Option<(Symbol, Area)>,
+    pub symbol: Option<(Symbol, Rect)>,
     pub label: Label,
 }
 
@@ -28,7 +30,7 @@ pub struct Entry {
 type Meaning = (Option<Symbol>, [&'static str; 3]);
 
 /// `hides_links` adds a hint on how to see the links.
-pub fn legend(tiles: &[&Tile], hides_links: bool, room: Area) -> Vec<Entry> {
+pub fn legend(tiles: &[&Tile], hides_links: bool, room: Rect) -> Vec<Entry> {
     let chips = || tiles.iter().flat_map(|tile| &tile.chips).map(|chip| &chip.replica);
     let has = |role: Role| chips().any(|replica| replica.role == role);
     let has_leaders = has(Role::Leader) || has(Role::Follower);
@@ -60,7 +62,7 @@ pub fn legend(tiles: &[&Tile], hides_links: bool, room: Area) -> Vec<Entry> {
 }
 
 /// The entries that fit, line by line. They sit at the bottom of `room`.
-fn flow(meanings: &[Meaning], wording: usize, room: Area) -> Vec<Entry> {
+fn flow(meanings: &[Meaning], wording: usize, room: Rect) -> Vec<Entry> {
     let (mut entries, mut x, mut y) = (Vec::new(), room.x, room.y);
     for (symbol, wordings) in meanings {
         let indent = if symbol.is_some() { SYMBOL } else { 0.0 };
@@ -71,15 +73,15 @@ fn flow(meanings: &[Meaning], wording: usize, room: Area) -> Vec<Entry> {
         if indent + width > room.width || y + LINE_HEIGHT > room.bottom() {
             break;
         }
-        let text = Area::new(x + indent, y, width, LINE_HEIGHT);
+        let text = Rect::new(x + indent, y, width, LINE_HEIGHT);
         entries.push(Entry {
-            symbol: symbol.map(|symbol| (symbol, Area::new(x, y + 2.0, 15.0, 15.0))),
+            symbol: symbol.map(|symbol| (symbol, Rect::new(x, y + 2.0, 15.0, 15.0))),
             label: Label::new("", wordings[wording], FONT, Align::Left, text),
         });
         x = text.right() + GAP;
     }
     let lower =
-        entries.last().map_or(0.0, |last| room.bottom() - last.label.area.centre().1 - LINE_HEIGHT / 2.0);
+        entries.last().map_or(0.0, |last| room.bottom() - last.label.area.centre().y - LINE_HEIGHT / 2.0);
     for entry in &mut entries {
         entry.label.area.y += lower;
         entry.symbol.iter_mut().for_each(|(_, area)| area.y += lower);

@@ -13,6 +13,7 @@ mod replica;
 mod tests;
 mod texts;
 
+use netsplit_geometry::Rect;
 use netsplit_sim::frame::Status;
 use netsplit_sim::sharding::ControllerRole;
 
@@ -20,7 +21,7 @@ use crate::load::NodeLoad;
 use crate::moves::NodeKeys;
 use crate::names::Colour;
 pub use inflow::Inflow;
-use label::{Area, Label};
+use label::Label;
 pub use replica::{Highlight, Replica, Role, Surroundings};
 
 /// From the most detailed to the least.
@@ -150,21 +151,21 @@ pub struct Tile {
     /// The node's own colour, beside the ring.
     pub colour: Option<Colour>,
     /// The header or the disc behind the name.
-    pub badge: Option<Area>,
+    pub badge: Option<Rect>,
     pub labels: Vec<Label>,
-    pub mark: Option<(Mark, Area)>,
+    pub mark: Option<(Mark, Rect)>,
     pub chips: Vec<Chip>,
     pub flag: Option<Flag>,
-    pub load_bar: Option<Area>,
+    pub load_bar: Option<Rect>,
     pub inflow: Option<Inflow>,
     pub load: NodeLoad,
-    pub keys: Option<(NodeKeys, Area)>,
+    pub keys: Option<(NodeKeys, Rect)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
     pub replica: Replica,
-    pub area: Area,
+    pub area: Rect,
     pub letter: Label,
 }
 
@@ -172,7 +173,7 @@ pub struct Chip {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flag {
     pub label: Label,
-    pub area: Area,
+    pub area: Rect,
     pub is_failure: bool,
     pub colour: Colour,
     /// Where it touches each of its chips, if they are above it.

@@ -47,7 +47,7 @@ fn letters(tile: &Tile) -> String {
     tile.chips.iter().map(|chip| chip.letter.text.as_str()).collect()
 }
 
-fn overlap(a: Area, b: Area) -> bool {
+fn overlap(a: Rect, b: Rect) -> bool {
     a.right().min(b.right()) - a.x.max(b.x) > 0.1 && a.bottom().min(b.bottom()) - a.y.max(b.y) > 0.1
 }
 
@@ -89,14 +89,14 @@ fn the_parts_of_a_tile_never_overlap() {
                 let mut content = node(count, has_many_shards);
                 change(&mut content);
                 let tile = Tile::new(shape, &content);
-                let mut parts: Vec<Area> = tile.labels.iter().map(|label| label.area).collect();
+                let mut parts: Vec<Rect> = tile.labels.iter().map(|label| label.area).collect();
                 parts.extend(tile.chips.iter().map(|chip| chip.area));
                 parts.extend(tile.flag.iter().map(|flag| flag.area).chain(tile.load_bar));
                 parts.extend(tile.mark.map(|(_, area)| area));
                 if let Some(inflow) = &tile.inflow {
                     parts.extend(inflow.labels.iter().map(|label| label.area).chain(inflow.queue));
                 }
-                let whole = Area::new(
+                let whole = Rect::new(
                     -shape.beside,
                     -shape.above,
                     shape.width + 2.0 * shape.beside,
@@ -148,14 +148,14 @@ fn an_obstacle_is_attached_to_its_chip_and_takes_the_tick_away() {
     let tile = full(&content);
     let flag = tile.flag.as_ref().expect("it has a flag");
     assert_eq!((flag.label.text.as_str(), flag.is_failure), ("no leader", true));
-    assert_eq!(flag.stems, [(tile.chips[1].area.centre().0, tile.chips[1].area.bottom())]);
+    assert_eq!(flag.stems, [(tile.chips[1].area.centre().x, tile.chips[1].area.bottom())]);
     assert_eq!(tile.mark.map(|(mark, _)| mark), Some(Mark::AtRisk));
 }
 
 #[test]
 fn the_legend_explains_only_what_the_tiles_show() {
     let listed = |content: &Content, width: f64| -> Vec<String> {
-        let entries = legend(&[&full(content)], false, Area::new(0.0, 0.0, width, 20.0));
+        let entries = legend(&[&full(content)], false, Rect::new(0.0, 0.0, width, 20.0));
         entries.into_iter().map(|entry| entry.label.text).collect()
     };
     let mut content = node(2, false);

@@ -168,8 +168,8 @@ impl Request {
         // The legend fits into a corner without taking room only if the cities form a triangle.
         in_corner
             .filter(|found| {
-                found.groups[0].nodes.first().map(|n| n.centre.y)
-                    < found.groups[1].nodes.first().map(|n| n.centre.y)
+                found.groups[0].nodes.first().map(|n| n.centre().y)
+                    < found.groups[1].nodes.first().map(|n| n.centre().y)
             })
             .or_else(|| arrange(Attempt { bottom: whole.bottom - lines, ..whole }, Some(row)))
     }
@@ -288,8 +288,8 @@ impl Attempt {
                 self.top + y * (self.bottom - self.top - size.height)
             };
             for area in group.card.iter_mut().chain(&mut group.nodes).chain(&mut group.clients) {
-                area.centre.x += left + inset + x * (spare - 2.0 * inset) + size.width / 2.0;
-                area.centre.y += top;
+                area.x += left + inset + x * (spare - 2.0 * inset) + size.width / 2.0;
+                area.y += top;
             }
             group
         };
@@ -320,7 +320,7 @@ impl Attempt {
             nodes: grid(nodes, columns, tile, (gap, gap), Point::new(0.0, first)),
             clients: grid(clients, across, client, (PADDING, PADDING), below),
         };
-        let height = group.clients.last().map_or(card.height, |last| last.centre.y + last.half_height);
+        let height = group.clients.last().map_or(card.height, |last| last.bottom());
         let width = if clients > 0 { card.width.max(client.width) } else { card.width };
         (group, Size { width, height })
     }
@@ -329,11 +329,10 @@ impl Attempt {
         let parts = found.groups.iter().flat_map(|group| group.card.iter().chain(&group.clients));
         let parts: Vec<Rect> = parts.copied().collect();
         let is_within = |area: &Rect| {
-            area.inside(Size { width: self.width, height: self.bottom + 0.5 })
-                && area.centre.y - area.half_height > self.top - 0.5
+            area.inside(Size { width: self.width, height: self.bottom + 0.5 }) && area.y > self.top - 0.5
         };
         let is_free = |(index, area): (usize, &Rect)| {
-            let padded = Rect::around(area.centre, area.half_width + 3.0, area.half_height + 3.0);
+            let padded = area.grown(3.0);
             parts[..index].iter().chain(&legend).all(|other| other.overlap(&padded) == 0.0)
         };
         if !parts.iter().all(is_within) || !parts.iter().enumerate().all(is_free) {
@@ -346,16 +345,16 @@ impl Attempt {
             cards[..index].iter().all(|b| router.is_clickable(router.between(*a, *b)))
         };
         // A second row that begins too high would hide the links of the first.
-        let top = |card: Rect| card.centre.y - card.half_height;
+        let top = |card: Rect| card.y;
         let is_wedged =
-            matches!(cards[..], [a, b, ..] if top(b) > top(a) + 1.0 && top(b) < a.centre.y + SIGN);
+            matches!(cards[..], [a, b, ..] if top(b) > top(a) + 1.0 && top(b) < a.centre().y + SIGN);
         !is_wedged && (cards.len() > MOST_CHECKED || cards.iter().enumerate().all(is_linked))
     }
 }
 
 /// A rectangle by its upper left corner.
 pub(super) fn at(x: f64, y: f64, Size { width, height }: Size) -> Rect {
-    Rect::around(Point::new(x + width / 2.0, y + height / 2.0), width / 2.0, height / 2.0)
+    Rect::new(x, y, width, height)
 }
 
 /// Rectangles in rows, below the middle of their top edge.

@@ -204,7 +204,8 @@ impl Map<'_> {
                 displace(&mut areas, &parts, by, is_held, plan.legend, size);
             }
             if let Some((held, place)) = self.state.moving.filter(|_| !self.state.carries_site) {
-                areas[self.number_of(held)].centre = self.state.view.point(place);
+                areas[self.number_of(held)] =
+                    areas[self.number_of(held)].centred_on(self.state.view.point(place));
             }
         } else {
             for &one in endpoints.iter().filter(|one| self.is_drawn(**one)) {
@@ -216,7 +217,7 @@ impl Map<'_> {
         let card = |site: SiteId| {
             let ground = areas[card_number(site)];
             let title = self.run.site_title(site, self.site_shown_at(site));
-            let title = shortened(&title, 16.0, 2.0 * ground.half_width - 8.0);
+            let title = shortened(&title, 16.0, ground.width - 8.0);
             SiteCard {
                 site,
                 name: scenario.sites[site.index()].name.clone(),
@@ -233,8 +234,8 @@ impl Map<'_> {
         for one in endpoints.into_iter().filter(|one| self.is_drawn(*one)) {
             let (area, above) = (areas[self.number_of(one)], plan.shape.above / 2.0);
             obstacles.extend((one.client().is_some() || self.card_of(one).is_none()).then_some(area));
-            let queue = Point::new(area.centre.x, area.centre.y - area.half_height - above);
-            let queue = Rect::around(queue, area.half_width + plan.shape.beside, above);
+            let queue = Point::new(area.centre().x, area.y - above);
+            let queue = Rect::around(queue, area.half_width() + plan.shape.beside, above);
             obstacles.extend((one.node().is_some() && above > 0.0).then_some(queue));
         }
         areas.truncate(plan.areas.len());
@@ -277,12 +278,16 @@ fn displace(
         return;
     }
     for area in parts.iter().map(|part| areas[*part]) {
-        by.x = by.x.min(size.width - area.half_width - area.centre.x).max(area.half_width - area.centre.x);
-        by.y = by.y.min(size.height - area.half_height - area.centre.y).max(area.half_height - area.centre.y);
+        by.x =
+            by.x.min(size.width - area.half_width() - area.centre().x)
+                .max(area.half_width() - area.centre().x);
+        by.y =
+            by.y.min(size.height - area.half_height() - area.centre().y)
+                .max(area.half_height() - area.centre().y);
     }
     let moved = |area: Rect, step: u32| {
         let fraction = f64::from(step) / f64::from(RETREATS);
-        Rect { centre: Point::new(area.centre.x + by.x * fraction, area.centre.y + by.y * fraction), ..area }
+        area.centred_on(Point::new(area.centre().x + by.x * fraction, area.centre().y + by.y * fraction))
     };
     let others =
         || (0..areas.len()).filter(|other| !parts.contains(other)).map(|other| areas[other]).chain(legend);

@@ -30,13 +30,16 @@ pub(super) fn reversed(curve: Curve) -> Curve {
 
 /// The point of the top edge (`side` is −1) or the bottom edge (1) that is nearest to `x`, away from the round corners.
 fn on_edge(area: Rect, x: f64, side: f64) -> Point {
-    let reach = (area.half_width - 16.0).max(0.0);
-    Point::new(x.clamp(area.centre.x - reach, area.centre.x + reach), area.centre.y + side * area.half_height)
+    let reach = (area.half_width() - 16.0).max(0.0);
+    Point::new(
+        x.clamp(area.centre().x - reach, area.centre().x + reach),
+        area.centre().y + side * area.half_height(),
+    )
 }
 
 /// Mirrors a rectangle in the diagonal, so that the code for rows works for columns too.
 fn transposed(area: Rect) -> Rect {
-    Rect::around(Point::new(area.centre.y, area.centre.x), area.half_height, area.half_width)
+    Rect::around(Point::new(area.centre().y, area.centre().x), area.half_height(), area.half_width())
 }
 
 fn transposed_curve(curve: Curve) -> Curve {
@@ -47,8 +50,8 @@ fn transposed_curve(curve: Curve) -> Curve {
 impl Router<'_> {
     /// A line from a node down to a client. If other tiles are in the way, it begins at the node's card.
     pub(super) fn to_client(&self, node: Rect, card: Option<Rect>, client: Rect) -> Curve {
-        let start = on_edge(node, node.centre.x, 1.0);
-        let from_card = card.map(|card| Point::new(start.x, card.centre.y + card.half_height));
+        let start = on_edge(node, node.centre().x, 1.0);
+        let from_card = card.map(|card| Point::new(start.x, card.bottom()));
         let direct = straight(from_card.unwrap_or(start), on_edge(client, start.x, -1.0));
         if direct.from.y < direct.to.y && self.hidden(direct) == 0 {
             return direct;
@@ -57,10 +60,10 @@ impl Router<'_> {
     }
 
     pub(super) fn between(&self, a: Rect, b: Rect) -> Curve {
-        if a.centre.y > b.centre.y + 0.5 {
+        if a.centre().y > b.centre().y + 0.5 {
             return reversed(self.between(b, a));
         }
-        let mut best = (f64::MAX, straight(a.centre, b.centre));
+        let mut best = (f64::MAX, straight(a.centre(), b.centre()));
         for curve in self.candidates(a, b) {
             let cost = 100.0 * self.hidden(curve) as f64 + 10.0 * (SHORTEST - length(curve)).max(0.0);
             if cost < best.0 {
@@ -75,18 +78,18 @@ impl Router<'_> {
 
     /// The simplest come first. `a` isn't below `b`.
     fn candidates(&self, a: Rect, b: Rect) -> Vec<Curve> {
-        let (right, down) = (b.centre.x - a.centre.x, b.centre.y - a.centre.y);
+        let (right, down) = (b.centre().x - a.centre().x, b.centre().y - a.centre().y);
         let (gap_x, gap_y) =
-            (right.abs() - a.half_width - b.half_width, down - a.half_height - b.half_height);
+            (right.abs() - a.half_width() - b.half_width(), down - a.half_height() - b.half_height());
         let (way, mut curves) = (if right < 0.0 { -1.0 } else { 1.0 }, Vec::new());
-        let (a_side, b_side) = (a.centre.x + way * a.half_width, b.centre.x - way * b.half_width);
-        let is_row = gap_x > 0.0 && down < a.half_height.max(b.half_height);
+        let (a_side, b_side) = (a.centre().x + way * a.half_width(), b.centre().x - way * b.half_width());
+        let is_row = gap_x > 0.0 && down < a.half_height().max(b.half_height());
         if is_row {
-            let y = if a.half_height < b.half_height { a.centre.y } else { b.centre.y };
+            let y = if a.half_height() < b.half_height() { a.centre().y } else { b.centre().y };
             curves.push(straight(Point::new(a_side, y), Point::new(b_side, y)));
-        } else if gap_y > 0.0 && right.abs() < a.half_width.max(b.half_width) / 2.0 {
-            let inwards = if a.centre.x > self.size.width / 2.0 + 1.0 { -1.0 } else { 1.0 };
-            for x in [0.0, inwards, -inwards].map(|side| a.centre.x + side * a.half_width * 0.75) {
+        } else if gap_y > 0.0 && right.abs() < a.half_width().max(b.half_width()) / 2.0 {
+            let inwards = if a.centre().x > self.size.width / 2.0 + 1.0 { -1.0 } else { 1.0 };
+            for x in [0.0, inwards, -inwards].map(|side| a.centre().x + side * a.half_width() * 0.75) {
                 curves.push(straight(on_edge(a, x, 1.0), on_edge(b, x, -1.0)));
             }
         } else {
@@ -98,14 +101,14 @@ impl Router<'_> {
                 ));
             }
             let from = on_edge(a, b_side - way * 36.0, 1.0);
-            let to = Point::new(b_side, b.centre.y.max(from.y + 30.0).min(b.centre.y + b.half_height - 10.0));
+            let to = Point::new(b_side, b.centre().y.max(from.y + 30.0).min(b.bottom() - 10.0));
             curves.push(Curve { from, control: Some(Point::new(from.x, to.y)), to });
-            curves.push(straight(a.edge(b.centre), b.edge(a.centre)));
+            curves.push(straight(a.edge(b.centre()), b.edge(a.centre())));
         }
         let passed = self
             .obstacles
             .iter()
-            .filter(|one| ![a, b].contains(one) && one.meets(a.centre, b.centre))
+            .filter(|one| ![a, b].contains(one) && one.meets(a.centre(), b.centre()))
             .count();
         // Neighbours that have room for a straight link leave the lowest arc to the next pair.
         let is_spaced =
@@ -126,7 +129,7 @@ impl Router<'_> {
     }
 
     fn has_gap_after(&self, area: Rect, way: f64) -> bool {
-        let beyond = |by: f64| Point::new(area.centre.x + way * (area.half_width + by), area.centre.y);
+        let beyond = |by: f64| Point::new(area.centre().x + way * (area.half_width() + by), area.centre().y);
         !self.obstacles.iter().any(|one| one.meets(beyond(1.0), beyond(LINK - 4.0)))
     }
 
@@ -150,10 +153,10 @@ impl Router<'_> {
 /// An arc above two rectangles (`side` is −1) or below them (1), which stays between 0 and `limit`.
 fn arc(a: Rect, b: Rect, side: f64, depth: f64, limit: Option<f64>) -> Curve {
     // Longer arcs begin further out, so that they enclose the shorter ones.
-    let inwards = (0.6 - depth / 80.0).max(0.0) * if a.centre.x < b.centre.x { 1.0 } else { -1.0 };
-    let from = on_edge(a, a.centre.x + inwards * a.half_width, side);
-    let to = on_edge(b, b.centre.x - inwards * b.half_width, side);
-    let middle = from.towards(to, 0.5);
+    let inwards = (0.6 - depth / 80.0).max(0.0) * if a.centre().x < b.centre().x { 1.0 } else { -1.0 };
+    let from = on_edge(a, a.centre().x + inwards * a.half_width(), side);
+    let to = on_edge(b, b.centre().x - inwards * b.half_width(), side);
+    let middle = from.lerp(to, 0.5);
     let peak = middle.y + side * (depth + (from.y - to.y).abs() / 2.0);
     let peak = limit.map_or(peak, |limit| peak.min(limit - 3.0).max(3.0));
     Curve { from, control: Some(Point::new(middle.x, 2.0 * peak - middle.y)), to }

@@ -102,7 +102,7 @@ fn links_follow_a_dragged_endpoint() {
 fn a_swipe_crosses_the_links_between_its_ends() {
     let picture = lay_out(&run());
     let (n1, n2) = (picture.nodes[0].endpoint.at, picture.nodes[1].endpoint.at);
-    let middle = n1.towards(n2, 0.5);
+    let middle = n1.lerp(n2, 0.5);
     let above = Point::new(middle.x, middle.y - 40.0);
     let below = Point::new(middle.x, middle.y + 40.0);
     assert_eq!(crossed(&picture.links, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
@@ -194,7 +194,7 @@ fn a_cable_bends_around_a_site_in_its_way() {
     let lab = crate::map::health::tests::running(round_robin("raft", &["ashburn", "london", "singapore"], 3));
     let picture = lab.picture(Side::A);
     let (curve, london) = (picture.links[1].curve, picture.cards[1].ground);
-    assert!(london.meets(picture.cards[0].ground.centre, picture.cards[2].ground.centre));
+    assert!(london.meets(picture.cards[0].ground.centre(), picture.cards[2].ground.centre()));
     assert!((0..=20).map(|step| curve.at(f64::from(step) / 20.0)).all(|at| !london.meets(at, at)));
     let top = curve.at(0.5);
     let swiped = crossed(&picture.links, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));
@@ -263,12 +263,12 @@ fn the_label_of_the_limiting_round_trip_is_not_moved_onto_another_link() {
                 continue;
             };
             labels += 1;
-            let grown = Rect::around(area.centre, area.half_width + 1.0, area.half_height + 1.0);
+            let grown = area.grown(1.0);
             let on = |link: &LinkMark, area: Rect| {
                 (0..=100).map(|step| link.curve.at(f64::from(step) / 100.0)).any(|at| area.meets(at, at))
             };
             let anchor = own.limit.as_ref().expect("it has the label").anchor;
-            let is_in_the_way = |link: &LinkMark| on(link, area) || link.curve.crosses(anchor, area.centre);
+            let is_in_the_way = |link: &LinkMark| on(link, area) || link.curve.crosses(anchor, area.centre());
             let mut others = links.iter().filter(|link| link.id != own.id);
             assert!(on(own, grown) || !others.any(is_in_the_way), "{nodes} nodes at {width}");
         }

@@ -56,26 +56,21 @@ fn drag(lab: &mut Lab, target: Target, from: Point, by: (f64, f64)) {
 
 /// The point of a tile where its name is, clear of its chips.
 fn grip(area: Rect) -> Point {
-    Point::new(area.centre.x - area.half_width + 12.0, area.centre.y - area.half_height + 10.0)
+    Point::new(area.x + 12.0, area.y + 10.0)
 }
 
 /// The defects of a picture: parts that overlap or leave the map, and links that can't be clicked.
 fn problems(lab: &Lab) -> Vec<String> {
     let (picture, map) = (lab.picture(Side::A), lab.map(Side::A));
-    let around = |area: netsplit_shards::tile::label::Area| {
-        Rect::around(Point::new(area.centre().0, area.centre().1), area.width / 2.0, area.height / 2.0)
-    };
     let mut parts: Vec<(String, Rect)> = Vec::new();
     for one in lab.run(Side::A).names.endpoints().into_iter().filter(|one| map.is_drawn(*one)) {
         parts.push((lab.run(Side::A).names.endpoint(one).to_owned(), map.footprint(one)));
     }
     for card in &picture.cards {
-        let Rect { centre, half_width, half_height } = card.ground;
-        let header = Point::new(centre.x, centre.y - half_height + 12.0);
-        parts.push((card.name.clone(), Rect::around(header, half_width, 12.0)));
+        parts.push((card.name.clone(), Rect { height: 24.0, ..card.ground }));
     }
     let bodies = parts.len();
-    parts.extend(picture.legend.iter().map(|entry| (entry.label.text.clone(), around(entry.label.area))));
+    parts.extend(picture.legend.iter().map(|entry| (entry.label.text.clone(), entry.label.area)));
     for (at, text) in picture.links.iter().filter_map(|link| link.label.clone()) {
         let half_width = crate::map::layout::detail::text_width(&text, 14.0) / 2.0;
         parts.push((text, Rect::around(at, half_width, 7.0)));
@@ -96,7 +91,7 @@ fn problems(lab: &Lab) -> Vec<String> {
         };
         let piece =
             |step: u32| (link.curve.at(f64::from(step) / 40.0), link.curve.at(f64::from(step + 1) / 40.0));
-        let free = (0..40).map(piece).filter(|(from, to)| is_free(from.towards(*to, 0.5)));
+        let free = (0..40).map(piece).filter(|(from, to)| is_free(from.lerp(*to, 0.5)));
         let length: f64 = free.map(|(from, to)| from.distance(to)).sum();
         problems
             .extend((length < 36.0).then(|| format!("only {length:.0} px of {} can be clicked", link.id)));
@@ -152,7 +147,7 @@ fn on_a_phone_a_large_city_counts_its_nodes_and_opens_on_a_tap() {
     lab.act(Action::Crash(NodeId(0)));
     let card = lab.picture(Side::A).cards[0].clone();
     assert_eq!(card.count, "10 of 11 up");
-    drag(&mut lab, Target::Site(card.site), card.ground.centre, (0.0, 0.0));
+    drag(&mut lab, Target::Site(card.site), card.ground.centre(), (0.0, 0.0));
     assert_eq!(lab.picture(Side::A).nodes.len(), 11);
     assert!(tile(&lab, 0).shape.form <= Form::Line);
     assert_eq!(problems(&lab), [""; 0]);
@@ -221,10 +216,7 @@ fn a_leader_is_new_for_a_while_after_an_election() {
 fn a_selected_key_lights_its_replicas_without_moving_anything() {
     let mut lab = open("six-shards", LAPTOP);
     let (before, chip) = (area(&lab, 0), tile(&lab, 0).chips[1].area);
-    let at = Point::new(
-        before.centre.x - before.half_width + chip.centre().0,
-        before.centre.y - before.half_height + chip.centre().1,
-    );
+    let at = Point::new(before.x + chip.centre().x, before.y + chip.centre().y);
     assert_eq!(lab.map(Side::A).chip_at(at), Some((NodeId(0), Key(10))));
     assert_eq!(lab.map(Side::A).chip_at(grip(before)), None);
     lab.run_mut(Side::A).pointed.chosen = Some(Key(15));
@@ -243,10 +235,10 @@ fn from_a_nodes_viewpoint_the_other_tiles_are_blank() {
 #[test]
 fn a_dragged_city_stays_where_it_is_dropped_and_covers_nothing() {
     let mut lab = open("six-shards", LAPTOP);
-    let (tokyo, card) = (SiteId(2), |lab: &Lab| lab.picture(Side::A).cards[2].ground.centre);
+    let (tokyo, card) = (SiteId(2), |lab: &Lab| lab.picture(Side::A).cards[2].ground.centre());
     let to_london = |lab: &Lab| lab.run(Side::A).frame.sites[2].distance_km(lab.run(Side::A).frame.sites[1]);
     let (start, km) = (card(&lab), to_london(&lab));
-    let header = Point::new(start.x, area(&lab, 2).centre.y - 60.0);
+    let header = Point::new(start.x, area(&lab, 2).centre().y - 60.0);
     drag(&mut lab, Target::Site(tokyo), header, (-60.0, 0.0));
     assert!(card(&lab).distance(Point::new(start.x - 60.0, start.y)) < 2.0, "{:?}", card(&lab));
     assert!(to_london(&lab) < km - 500.0);
@@ -257,7 +249,7 @@ fn a_dragged_city_stays_where_it_is_dropped_and_covers_nothing() {
 #[test]
 fn a_node_can_be_dragged_to_another_city_or_within_its_own() {
     let mut lab = open("six-shards", LAPTOP);
-    let (from, to) = (grip(area(&lab, 0)), area(&lab, 5).centre);
+    let (from, to) = (grip(area(&lab, 0)), area(&lab, 5).centre());
     drag(&mut lab, Target::Endpoint(NodeId(0).into()), from, (to.x - from.x, to.y - from.y));
     assert_eq!(lab.run(Side::A).site_of(NodeId(0).into()), Some(SiteId(2)));
     assert_eq!(problems(&lab), [""; 0]);
@@ -268,14 +260,14 @@ fn a_node_can_be_dragged_to_another_city_or_within_its_own() {
     });
     let lengths = km(&lab);
     drag(&mut lab, Target::Endpoint(NodeId(1).into()), grip(before), (0.0, -50.0));
-    assert!(area(&lab, 1).centre.distance(Point::new(before.centre.x, before.centre.y - 50.0)) < 2.0);
+    assert!(area(&lab, 1).centre().distance(Point::new(before.centre().x, before.centre().y - 50.0)) < 2.0);
     assert_ne!(km(&lab), lengths);
 }
 
 #[test]
 fn a_swipe_cuts_the_link_between_two_wide_tiles() {
     let mut lab = open("hot-shard", LAPTOP);
-    let middle = area(&lab, 0).centre.towards(area(&lab, 1).centre, 0.5);
+    let middle = area(&lab, 0).centre().lerp(area(&lab, 1).centre(), 0.5);
     lab.apply(|lab| lab.press_map(Side::A, None, Point::new(middle.x, middle.y - 20.0), false));
     lab.release(Point::new(middle.x, middle.y + 20.0));
     let links = lab.picture(Side::A).links;

@@ -1,8 +1,9 @@
 //! Any number of servers in rows, with the clients above them.
 
+use netsplit_geometry::Rect;
 use netsplit_sim::frame::{NodeFrame, Status};
 
-use super::figures::{Area, client, cross, disk, server, squares};
+use super::figures::{block, client, cross, disk, server, squares};
 use super::values::Writes;
 use super::{Moment, Part, Point, Ports};
 use crate::scene::display_name;
@@ -27,14 +28,14 @@ pub(super) fn draw(moment: &Moment<'_>, size: Point) -> (Vec<Shape>, Ports) {
             Status::Up => node.lie.map(|_| texts::LIES),
         };
         let class = if fault.is_some() { "sv-server sv-faulty" } else { "sv-server" };
-        let (outline, inside) = server(class, *area, (area.size.1 * 0.2).min(10.0));
+        let (outline, inside) = server(class, *area, (area.height * 0.2).min(10.0));
         shapes.push(outline);
         if node.status == Status::Down {
-            shapes.push(cross(inside.middle, inside.size.1 * 0.35));
+            shapes.push(cross(inside.centre().into(), inside.height * 0.35));
         } else {
             shapes.extend(contents(moment, node, inside, writes.as_ref()));
         }
-        let (x, below) = (area.middle.0, area.edges(0.0)[3] + LINE - 1.0);
+        let (x, below) = (area.centre().x, area.bottom() + LINE - 1.0);
         if is_labelled && moment.shows(Part::Names) {
             let class = if fault.is_some() { "sv-bad" } else { "sv-state" };
             shapes.push(text(class, (x, below), display_name(moment.session.name_of(node.id.into()))));
@@ -44,23 +45,24 @@ pub(super) fn draw(moment: &Moment<'_>, size: Point) -> (Vec<Shape>, Ports) {
     }
     shapes.extend(cuts(moment, &areas));
     let clients = clients(moment, size.0, writes.as_ref(), &mut shapes);
-    (shapes, Ports { nodes: areas.iter().map(|area| (area.middle.0, area.edges(0.0)[1])).collect(), clients })
+    (shapes, Ports { nodes: areas.iter().map(|area| (area.centre().x, area.y)).collect(), clients })
 }
 
 /// One row at the bottom, with a line of text under it.
-fn row(count: usize, (width, height): Point) -> Vec<Area> {
+fn row(count: usize, (width, height): Point) -> Vec<Rect> {
     let step = ((width - 8.0) / count as f64).min(100.0);
     let size = (step * 0.7, (step * 0.8).min(height * 0.36));
     let y = (height - LINE - 4.0 - size.1 / 2.0).min(height * 0.7);
     let x = |index: usize| width / 2.0 + step * (index as f64 - (count - 1) as f64 / 2.0);
-    (0..count).map(|index| Area { middle: (x(index), y), size }).collect()
+    (0..count).map(|index| Rect::with_centre_and_size((x(index), y).into(), size)).collect()
 }
 
 /// A grid. A server with more cores or records may take more room, so that a bigger machine looks bigger.
-fn rows(moment: &Moment<'_>, (width, height): Point) -> Vec<Area> {
+fn rows(moment: &Moment<'_>, (width, height): Point) -> Vec<Rect> {
     // A first server without data only forwards requests, so it is drawn beside the clients.
     let has_front = moment.frame.nodes.len() > 1 && records(moment, &moment.frame.nodes[0]) == 0;
-    let front = has_front.then_some(Area { middle: (width / 2.0 - 50.0, 18.0), size: (28.0, 22.0) });
+    let front =
+        has_front.then_some(Rect::with_centre_and_size((width / 2.0 - 50.0, 18.0).into(), (28.0, 22.0)));
     let nodes = &moment.frame.nodes[usize::from(has_front)..];
     let places = grid(nodes.len(), (1.3, 1.1), [6.0, (height * 0.28).max(32.0), width - 6.0, height - 2.0]);
     let area = |(node, place): (&NodeFrame, At)| {
@@ -70,21 +72,21 @@ fn rows(moment: &Moment<'_>, (width, height): Point) -> Vec<Area> {
             () => 9,
         };
         let scale = place.scale.min(24.0 + 12.0 * (cells as f64).sqrt());
-        Area { middle: (place.x, place.y), size: (scale * 1.08, scale * 0.88) }
+        Rect::with_centre_and_size((place.x, place.y).into(), (scale * 1.08, scale * 0.88))
     };
     front.into_iter().chain(nodes.iter().zip(places).map(area)).collect()
 }
 
 /// The parts that the scene shows inside a server, side by side.
-fn contents(moment: &Moment<'_>, node: &NodeFrame, inside: Area, writes: Option<&Writes<'_>>) -> Vec<Shape> {
+fn contents(moment: &Moment<'_>, node: &NodeFrame, inside: Rect, writes: Option<&Writes<'_>>) -> Vec<Shape> {
     let (setup, work) =
         (&moment.session.setup().nodes[node.id.index()], &moment.work.servers[node.id.index()]);
     let parts = moment.round.parts.iter().filter(|part| !matches!(part, Part::Names | Part::Batch));
-    let [left, top, _, bottom] = inside.edges(0.0);
-    let width = inside.size.0 / parts.clone().count() as f64;
+    let [left, top, _, bottom] = inside.edges();
+    let width = inside.width / parts.clone().count() as f64;
     let draw = |(index, part): (usize, &Part)| {
         let left = left + width * index as f64;
-        let area = Area::between([left, top, left + width, bottom]);
+        let area = Rect::from_edges([left, top, left + width, bottom]);
         match (part, writes) {
             (Part::Queue, _) => squares("sv-overhead", work.waiting, work.waiting.max(6), area),
             (Part::Cores, _) => {
@@ -110,13 +112,16 @@ fn contents(moment: &Moment<'_>, node: &NodeFrame, inside: Area, writes: Option<
             (Part::Work, _) => {
                 let all = f64::from((work.from_clients + work.from_servers).max(1));
                 let divide = left + width * (1.0 - f64::from(work.from_servers) / all);
-                vec![area.rect("sv-overhead"), Area::between([left, top, divide, bottom]).rect("sv-useful")]
+                vec![
+                    block("sv-overhead", area),
+                    block("sv-useful", Rect::from_edges([left, top, divide, bottom])),
+                ]
             }
             (Part::Value, _)
                 if node.lie.is_some() || node.replica.keys.iter().any(|key| key.value.is_forged()) =>
             {
                 let (cylinder, side) = disk("sv-disk", area);
-                vec![cylinder, text("sv-bad", (side.middle.0, side.middle.1 + 4.5), texts::FAKE)]
+                vec![cylinder, text("sv-bad", (side.centre().x, side.centre().y + 4.5), texts::FAKE)]
             }
             (Part::Value, Some(writes)) => {
                 let latest = writes.latest_at(node);
@@ -124,7 +129,7 @@ fn contents(moment: &Moment<'_>, node: &NodeFrame, inside: Area, writes: Option<
                 let (cylinder, side) =
                     disk(if is_current && latest > 0 { "sv-disk sv-current" } else { "sv-disk" }, area);
                 let label = if latest > 0 && width >= 24.0 { texts::version(latest) } else { String::new() };
-                vec![cylinder, text("sv-name", (side.middle.0, side.middle.1 + 4.5), label)]
+                vec![cylinder, text("sv-name", (side.centre().x, side.centre().y + 4.5), label)]
             }
             _ => Vec::new(),
         }
@@ -147,12 +152,12 @@ fn records(moment: &Moment<'_>, node: &NodeFrame) -> usize {
 }
 
 /// A line between neighbours whose link is cut. Other cuts show only by the messages that they drop.
-fn cuts(moment: &Moment<'_>, areas: &[Area]) -> Vec<Shape> {
+fn cuts(moment: &Moment<'_>, areas: &[Rect]) -> Vec<Shape> {
     let links = moment.frame.links.iter().filter(|link| link.cut_forward || link.cut_back);
     let pairs = links.filter_map(|link| Some((link.a.node()?.index(), link.b.node()?.index())));
-    let neighbours = pairs.filter(|(a, b)| a + 1 == *b && areas[*a].middle.0 < areas[*b].middle.0);
+    let neighbours = pairs.filter(|(a, b)| a + 1 == *b && areas[*a].centre().x < areas[*b].centre().x);
     let line = |(a, b): (usize, usize)| {
-        let (x, [_, top, _, bottom]) = ((areas[a].middle.0 + areas[b].middle.0) / 2.0, areas[a].edges(0.0));
+        let (x, [_, top, _, bottom]) = ((areas[a].centre().x + areas[b].centre().x) / 2.0, areas[a].edges());
         [
             path("sv-cut", format!("M{x:.1} {:.1}V{bottom:.1}", top - 4.0)),
             text("sv-bad", (x, top - 7.0), texts::CUT),

@@ -1,8 +1,9 @@
 //! A close-up of one server, from left to right: the client, its batch, the queue, and the disk or the cores.
 
+use netsplit_geometry::Rect;
 use netsplit_sim::frame::Status;
 
-use super::figures::{Area, client, cross, disk, dots, server, squares};
+use super::figures::{block, client, cross, disk, dots, server, squares};
 use super::{Moment, Part, Point, Ports};
 use crate::slider::texts;
 use crate::theatre::shape::{Shape, path, text};
@@ -14,27 +15,27 @@ const PLACES: usize = 20;
 pub(super) fn draw(moment: &Moment<'_>, (width, height): Point) -> (Vec<Shape>, Ports) {
     let (setup, work) = (&moment.session.setup().nodes[0], &moment.work.servers[0]);
     let half = (height / 2.0 - 4.0).min(80.0);
-    let case = Area::between([width * 0.42, height / 2.0 - half, width - 8.0, height / 2.0 + half]);
+    let case = Rect::from_edges([width * 0.42, height / 2.0 - half, width - 8.0, height / 2.0 + half]);
     let (outline, inside) = server("sv-server", case, 17.0);
-    let [left, top, right, bottom] = inside.edges(0.0);
-    let y = inside.middle.1;
-    let column = |from: f64, to: f64| Area::between([from, top + 16.0, to, bottom - 16.0]);
+    let [left, top, right, bottom] = inside.edges();
+    let y = inside.centre().y;
+    let column = |from: f64, to: f64| Rect::from_edges([from, top + 16.0, to, bottom - 16.0]);
     let labels = |x: f64, name: &str, state: String| {
         [text("sv-name", (x, top + 10.0), name), text("sv-state", (x, bottom - 1.0), state)]
     };
     let mut shapes = vec![
         path("sv-link", format!("M46 {y:.1}H{left:.1}")),
         outline,
-        text("sv-on-panel", (case.middle.0, case.edges(0.0)[1] + 13.0), texts::SERVER),
+        text("sv-on-panel", (case.centre().x, case.y + 13.0), texts::SERVER),
         client((28.0, y)),
         text("sv-name", (28.0, top + 10.0), texts::CLIENTS),
     ];
     let mut port = (48.0, y);
     if let Some(first) = moment.session.setup().clients.first().filter(|_| moment.shows(Part::Batch)) {
         let (area, count) = (column(width * 0.19, width * 0.32), unsent(moment));
-        shapes.push(area.rect("sv-batch"));
-        shapes.extend(dots(count, first.batch.into(), Area::between(area.edges(2.0))));
-        shapes.extend(labels(area.middle.0, texts::BATCH, texts::filled(count, first.batch)));
+        shapes.push(block("sv-batch", area));
+        shapes.extend(dots(count, first.batch.into(), area.grown(-2.0)));
+        shapes.extend(labels(area.centre().x, texts::BATCH, texts::filled(count, first.batch)));
         port.0 = width * 0.32;
     }
     let divide = left + (right - left) * 0.6;
@@ -42,7 +43,7 @@ pub(super) fn draw(moment: &Moment<'_>, (width, height): Point) -> (Vec<Shape>, 
     let places = if setup.queue == 0 { PLACES } else { PLACES.min(setup.queue as usize) };
     shapes.extend(queue(work.waiting, places, line));
     let state = if work.waiting == 0 { texts::EMPTY.to_owned() } else { texts::waiting(work.waiting) };
-    shapes.extend(labels(line.middle.0, texts::QUEUE, state));
+    shapes.extend(labels(line.centre().x, texts::QUEUE, state));
     let (name, state) = if moment.shows(Part::Disk) {
         let (cylinder, side) = disk("sv-disk", worker);
         let count = if work.is_flushing { work.operations } else { 0 };
@@ -53,22 +54,23 @@ pub(super) fn draw(moment: &Moment<'_>, (width, height): Point) -> (Vec<Shape>, 
         shapes.extend(squares("sv-useful", work.started.len(), setup.workers.into(), worker));
         (texts::CPU, if work.started.is_empty() { texts::IDLE } else { texts::BUSY })
     };
-    shapes.extend(labels(worker.middle.0, name, state.to_owned()));
-    shapes.extend((moment.frame.nodes[0].status == Status::Down).then(|| cross(inside.middle, 16.0)));
+    shapes.extend(labels(worker.centre().x, name, state.to_owned()));
+    shapes
+        .extend((moment.frame.nodes[0].status == Status::Down).then(|| cross(inside.centre().into(), 16.0)));
     (shapes, Ports { nodes: vec![(left - 5.0, y)], clients: vec![port; moment.frame.clients.len()] })
 }
 
 /// A lane that is open on the left, and fills from the right.
-fn queue(waiting: usize, places: usize, area: Area) -> Vec<Shape> {
-    let [left, top, right, bottom] = Area { size: (area.size.0, area.size.1.min(44.0)), ..area }.edges(0.0);
+fn queue(waiting: usize, places: usize, area: Rect) -> Vec<Shape> {
+    let [left, top, right, bottom] =
+        Rect { height: area.height.min(44.0), ..area }.centred_on(area.centre()).edges();
     let width = (right - left - 3.0) / places as f64;
     let place = |index: usize| {
         let end = right - 3.0 - width * index as f64;
-        Area::between([end - width * 0.75, top + 4.0, end, bottom - 4.0]).rect(if index < waiting {
-            "sv-overhead"
-        } else {
-            "sv-free"
-        })
+        block(
+            if index < waiting { "sv-overhead" } else { "sv-free" },
+            Rect::from_edges([end - width * 0.75, top + 4.0, end, bottom - 4.0]),
+        )
     };
     (0..places)
         .map(place)

@@ -1,11 +1,12 @@
 //! The keys in order, each with its hash and a line to its node.
 
+use netsplit_geometry::Rect;
 use netsplit_protocols::partitioning::modulo;
 use netsplit_scenario::describe;
 use netsplit_shards::Shards;
 use netsplit_shards::moves::node_colour;
 use netsplit_shards::names::{Colour, key_range};
-use netsplit_shards::tile::label::{Align, Area, Label, text_width};
+use netsplit_shards::tile::label::{Align, Label, text_width};
 use netsplit_shards::tile::{Form, Shape};
 use netsplit_sim::ids::Key;
 
@@ -17,7 +18,7 @@ const LABELLED_CELL: f64 = 22.0;
 const SHORT_TILE: (f64, f64) = (74.0, 200.0);
 
 pub struct KeyCell {
-    pub area: Area,
+    pub area: Rect,
     pub colour: Colour,
     /// The height of the column of requests above it.
     pub demand: f64,
@@ -37,7 +38,7 @@ impl ShardsPicture {
         let is_labelled = cell >= LABELLED_CELL;
         let rows = if is_labelled { self.rows(shards) } else { vec![(texts::KEY.to_owned(), Vec::new())] };
         let top = if self.demand.is_some() { (0.19 * height).max(line) } else { line } + 3.0;
-        let strip = Area::new(margin, top, width - margin, line * rows.len() as f64 + 4.0);
+        let strip = Rect::new(margin, top, width - margin, line * rows.len() as f64 + 4.0);
 
         let room = self.tile_width(width);
         let has_load = self.load.nodes.iter().any(|node| node.busy.is_some());
@@ -60,7 +61,7 @@ impl ShardsPicture {
                 self.scan.is_some_and(|(first, last)| (first..=last).contains(&Key(index as u32)));
             owner.tile.is_lit |= is_scanned;
             layout.keys.push(KeyCell {
-                area: Area { x: strip.x + cell * index as f64, width: cell, ..strip },
+                area: Rect { x: strip.x + cell * index as f64, width: cell, ..strip },
                 colour: node_colour(owner.node),
                 demand: rates.get(index).map_or(0.0, |rate| rate / highest * (top - 3.0)),
                 target: (is_labelled || is_scanned).then_some((owner.x + shape.width / 2.0, y)),
@@ -68,10 +69,10 @@ impl ShardsPicture {
             });
         }
         for (index, (heading, cells)) in rows.iter().enumerate() {
-            let room = Area::new(0.0, top + 2.0 + line * index as f64, margin - 3.0, line);
+            let room = Rect::new(0.0, top + 2.0 + line * index as f64, margin - 3.0, line);
             layout.labels.push(Label::new("quiet", heading, font, Align::Right, room));
             for (text, key) in cells.iter().zip(&layout.keys) {
-                let room = Area { x: key.area.x + 1.0, width: cell - 2.0, ..room };
+                let room = Rect { x: key.area.x + 1.0, width: cell - 2.0, ..room };
                 layout.labels.push(Label::new(
                     if index == 0 { "note" } else { "" },
                     text,
@@ -81,7 +82,7 @@ impl ShardsPicture {
                 ));
             }
         }
-        layout.labels.extend(self.heading(Area { y: 0.0, height: line, ..strip }, cell, font));
+        layout.labels.extend(self.heading(Rect { y: 0.0, height: line, ..strip }, cell, font));
         layout
     }
 
@@ -104,7 +105,7 @@ impl ShardsPicture {
     }
 
     /// Names the columns of requests, or else the scan.
-    fn heading(&self, room: Area, cell: f64, font: f64) -> Option<Label> {
+    fn heading(&self, room: Rect, cell: f64, font: f64) -> Option<Label> {
         if self.demand.is_some() {
             // Every skewed distribution has its popular keys on the left.
             return Some(Label::new("quiet", texts::PER_KEY, font, Align::Right, room));
@@ -114,6 +115,6 @@ impl ShardsPicture {
         let (middle, width) =
             (room.x + cell * f64::from(first.0 + last.0 + 1) / 2.0, text_width(&text, font));
         let x = (middle - width / 2.0).min(room.right() - width).max(0.0);
-        Some(Label::new("note", &text, font, Align::Centre, Area { x, width, ..room }))
+        Some(Label::new("note", &text, font, Align::Centre, Rect { x, width, ..room }))
     }
 }

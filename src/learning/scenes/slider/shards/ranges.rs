@@ -1,9 +1,10 @@
 //! The key-space bar above the nodes' tiles, with the phase of a move.
 
+use netsplit_geometry::Rect;
 use netsplit_shards::Shards;
 use netsplit_shards::bar::{Bar, Source};
 use netsplit_shards::health::Health;
-use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::{Content, Form, Highlight, Replica, Shape, Surroundings};
 
 use super::tiles::GAP;
@@ -42,7 +43,7 @@ impl ShardsPicture {
         let surroundings = Surroundings { shards, health, highlight, session: None };
         let content = |node| Content { replicas: Replica::all_on(node, &surroundings), ..self.content(node) };
         let phase = || {
-            Label::new("note", &self.phase(shards), font, Align::Left, Area::new(0.0, top, width, heading))
+            Label::new("note", &self.phase(shards), font, Align::Left, Rect::new(0.0, top, width, heading))
         };
         Layout {
             tiles: self.tile_row(shape, top + above_tiles, width, &content),

@@ -1,10 +1,11 @@
 //! The hash ring beside each node's keys. A scheme without a ring has only the keys.
 
+use netsplit_geometry::Rect;
 use netsplit_scenario::describe;
 use netsplit_shards::Shards;
 use netsplit_shards::health::Health;
 use netsplit_shards::ring::{Focus, Ring, Source};
-use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::{Form, Shape, Tile};
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::time::Span;
@@ -50,7 +51,7 @@ impl ShardsPicture {
             tile: Tile::new(shape, &self.content_with_keys(*node)),
         };
         let label = |(index, text): (usize, &String)| {
-            let room = Area::new(left, top + 1.3 * font * index as f64, width - left, 1.3 * font);
+            let room = Rect::new(left, top + 1.3 * font * index as f64, width - left, 1.3 * font);
             Label::new("", text, font, Align::Centre, room)
         };
         Layout {

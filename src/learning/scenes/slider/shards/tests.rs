@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
+use netsplit_geometry::Rect;
 use netsplit_protocols::partitioning::hash;
 use netsplit_scenario::format::toml_tree;
-use netsplit_shards::tile::label::Area;
 use netsplit_sim::time::Time;
 
 use super::*;
@@ -42,7 +42,7 @@ fn assert_legible(layout: Layout, (width, height): (f64, f64), place: &str) {
     let mut labels = layout.labels;
     for PlacedTile { x, y, tile, .. } in layout.tiles {
         assert!(x + tile.shape.width < width + 0.1 && y + tile.shape.height < height + 0.1, "{place}");
-        let shift = |area: Area| Area { x: area.x + x, y: area.y + y, ..area };
+        let shift = |area: Rect| Rect { x: area.x + x, y: area.y + y, ..area };
         labels.extend(tile.labels.into_iter().map(|label| Label { area: shift(label.area), ..label }));
     }
     for (index, Label { text, size, area, .. }) in labels.iter().enumerate() {

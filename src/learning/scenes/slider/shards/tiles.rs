@@ -1,7 +1,8 @@
 //! The nodes' tiles, which every picture of shards has.
 
+use netsplit_geometry::Rect;
 use netsplit_scenario::describe::units;
-use netsplit_shards::tile::label::{Align, Area, Label};
+use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::{Content, Form, Shape, Tile};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::NodeId;
@@ -77,7 +78,7 @@ impl ShardsPicture {
 fn label_count(tile: &mut Tile, content: &Content) {
     let keys = content.keys.as_ref().filter(|_| tile.shape.form == Form::Square);
     if let Some((keys, label)) = keys.zip(tile.labels.iter_mut().find(|label| label.class == "count")) {
-        let room = Area { x: 2.0, width: tile.shape.width - 4.0, ..label.area };
+        let room = Rect { x: 2.0, width: tile.shape.width - 4.0, ..label.area };
         *label = Label::new("count", &units::count(keys.now as u64, texts::KEY), 13.0, Align::Centre, room);
     }
 }
@@ -87,7 +88,7 @@ fn label_load(tile: &mut Tile) {
     let Some(bar) = tile.load_bar.filter(|_| matches!(tile.shape.form, Form::Short | Form::Full)) else {
         return;
     };
-    let room = Area::new(3.0, bar.y - 17.5, tile.shape.width - 6.0, 15.5);
+    let room = Rect::new(3.0, bar.y - 17.5, tile.shape.width - 6.0, 15.5);
     if tile.flag.is_none() && tile.labels.iter().all(|label| label.area.bottom() <= room.y) {
         tile.labels.push(Label::new("quiet", &texts::busy(tile.load.percent()), 14.0, Align::Centre, room));
     }
