@@ -45,12 +45,23 @@ impl Replicas {
     pub fn from_frame(frame: &Frame, settled: bool) -> Self {
         let map = current_shard_map(frame);
         let leader = frame.leader();
+        let version = |node: &NodeFrame| node.replica.keys.iter().map(|view| view.version.counter).max();
+        let has_non_members = frame.nodes.iter().any(|node| !node.replica.non_members.is_empty());
+        let mut most_current: Vec<&NodeFrame> = Vec::new();
+        if leader.is_none() && has_non_members {
+            let newest = frame.nodes.iter().filter_map(version).max();
+            most_current.extend(frame.nodes.iter().filter(|node| version(node) == newest));
+        }
         // A removed node that doesn't know of its removal keeps deposing leaders, so there may be no leader to ask.
         let is_removed = |id: NodeId| {
             let says_so = |node: &&NodeFrame| node.replica.non_members.contains(&id);
             match leader {
                 Some(leader) => says_so(&&frame.nodes[leader.index()]),
-                None => 2 * frame.nodes.iter().filter(says_so).count() > frame.nodes.len(),
+                // The remaining members can be a minority of all nodes, but they have the newest data.
+                None => {
+                    2 * frame.nodes.iter().filter(says_so).count() > frame.nodes.len()
+                        || 2 * most_current.iter().copied().filter(says_so).count() > most_current.len()
+                }
             }
         };
         let last_key = |node: &NodeFrame| {
