@@ -97,4 +97,10 @@ pub trait Portable: Protocol {
     fn standing(&self) -> Standing {
         Standing::default()
     }
+
+    /// The newest epoch that this replica has heard of, and its leader. After a promotion by force, it is newer
+    /// than the controller's.
+    fn newest_leader(&self) -> Option<(u64, NodeId)> {
+        None
+    }
 }

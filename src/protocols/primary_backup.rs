@@ -144,6 +144,8 @@ pub struct PrimaryBackup {
     membership: Membership,
     /// The change that this node is asking the controller for.
     proposal: Option<Proposal>,
+    /// Whether it was promoted by force, and the controller hasn't adopted its epoch yet.
+    is_forced: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -233,6 +235,7 @@ impl Protocol for PrimaryBackup {
             heartbeat_timer: None,
             membership: Membership::first(nodes),
             proposal: None,
+            is_forced: false,
             settings,
             disk,
         };

@@ -593,6 +593,10 @@ impl Protocol for Sharded {
             let place = target.map(|node| place(node).map(|place| NodeId(place as u16)));
             // A shard ignores a command whose target isn't one of its members.
             let Some(target) = place.map_or(Some(None), |place| place.map(Some)) else { continue };
+            if self.would_escape_seal(command, id, context) {
+                context.explain(crate::texts::IS_HANDED_OVER);
+                continue;
+            }
             self.with_member(id, context, |member, around| member.command(command, target, around));
         }
         self.finish_handler(context);

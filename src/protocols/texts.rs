@@ -102,6 +102,8 @@ texts! {
     LOST_MAJORITY = "it has lost contact with a majority";
     NEEDS_CONTROLLER = "the controller has to agree first";
     NOT_IN_SYNC = "it isn’t in the in-sync set";
+    IS_REMOVED = "it has been removed from the cluster";
+    IS_HANDED_OVER = "its shard is being handed over";
     NEEDS_VOTES = "a majority has to vote for it first";
     NO_HEARTBEAT_YET = "it hasn’t received a heartbeat from its primary yet";
 }

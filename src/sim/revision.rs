@@ -1,8 +1,8 @@
 //! Bug fixes that change how runs unfold. A link must replay exactly as it did when it was shared, so each scenario
 //! says which fixes apply to it.
 //!
-//! [`Fix`] lists every place where the simulator branches on the revision. To add one, add a variant, give it the next
-//! revision in [`Revision::has`], and raise [`Revision::CURRENT`].
+//! [`Fix`] and [`LaterFix`] list every place where the simulator branches on the revision. To add one, add a
+//! variant to [`LaterFix`], give it the next revision in [`Revision::includes`], and raise [`Revision::CURRENT`].
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Revision(pub u8);
@@ -63,10 +63,34 @@ pub enum Fix {
     ReadRoundsSurviveRestart,
 }
 
+/// The fixes since revision 10. A new variant of [`Fix`] would break other programs that match on it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LaterFix {
+    /// A backup that is promoted by force leads immediately, and the controller adopts its epoch later. Without
+    /// this fix, it waits for the controller, so nothing happens while the controller has no majority.
+    ForceNeedsNoController,
+    /// A node that has lost the controller checks on the replicas that it routes to. Without this fix, it
+    /// avoids a crashed replica only after it has sent a request there.
+    RoutesAreProbed,
+    /// A spare Raft node forwards a request even if the members redirect. Without this fix, it redirects to
+    /// each member in turn, including one that is down.
+    SpareNeverRedirects,
+}
+
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(9);
+    pub const CURRENT: Self = Self(10);
+
+    pub fn includes(self, fix: LaterFix) -> bool {
+        let since = match fix {
+            LaterFix::ForceNeedsNoController | LaterFix::RoutesAreProbed | LaterFix::SpareNeverRedirects => {
+                Self(10)
+            }
+        };
+        self >= since
+    }
 
     pub fn has(self, fix: Fix) -> bool {
         let since = match fix {

@@ -25,7 +25,8 @@ fn every_shard_with_a_quorum_serves_again_whichever_node_stays_down() {
 fn every_protocol_serves_again_with_the_nodes_that_its_contract_needs() {
     let mut all = Vec::new();
     for entry in ALL {
-        let (failures, _) = failures(&Subject::from(entry), 0..scaled(10));
+        let (failures, served) = failures(&Subject::from(entry), 0..scaled(10));
+        assert!(served > 0, "{}: no operation was checked", (entry.about)().id);
         all.extend(failures.iter().map(|failure| format!("{}, {failure}", (entry.about)().id)));
     }
     assert!(all.is_empty(), "{all:#?}");
@@ -43,4 +44,10 @@ fn a_controller_that_never_aborts_a_handover_is_caught() {
     let is_caught = |seed: &u64| !failures(&subject, *seed..seed + 1).0.is_empty();
     let seed = (0..30).find(is_caught).expect("a seed catches it");
     assert_eq!(failures(&correct, seed..seed + 1).0, [""; 0]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn clients_of_a_spare_raft_node_are_served_while_a_member_is_down() {
+    assert_eq!(failures(&Subject::from(&netsplit_protocols::RAFT), 60_075..60_076).0, [""; 0]);
 }

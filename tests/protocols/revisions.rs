@@ -267,3 +267,17 @@ fn a_restarted_primary_ignores_confirmations_from_before_its_crash() {
     };
     assert_eq!(["revision = 8", ""].map(is_answered), [true, false]);
 }
+
+#[test]
+fn a_spare_raft_node_sends_no_client_to_a_crashed_member() {
+    let [before, after] = before_and_after(
+        r#"protocol = { name = "raft", members = 3, routing = "redirect" }
+        nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }, { name = "spare" }]
+        clients = [{ name = "app", home = "spare", pace = { kind = "silent" } }]
+        script = [{ at = "1s", action = "crash", node = "n1" }, { at = "3s", action = "write", client = "app" }]"#,
+        4,
+    );
+    let outcome = |session: &Session| session.cluster().history().operations[0].outcome;
+    assert_ne!(outcome(&before), Outcome::Written);
+    assert_eq!(outcome(&after), Outcome::Written);
+}

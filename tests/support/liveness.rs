@@ -27,7 +27,12 @@ pub fn failures(subject: &Subject, seeds: impl Iterator<Item = u64>) -> (Vec<Str
         let nodes = Trial::new(subject, seed).setup.nodes.len() as u16;
         let first = (seed % u64::from(nodes)) as u16;
         let pair = (nodes >= 5).then(|| vec![NodeId(first), NodeId((first + 1) % nodes)]);
-        for victims in (0..nodes).map(|node| vec![NodeId(node)]).chain(pair) {
+        let served_before = served;
+        for victims in (0..nodes).map(|node| vec![NodeId(node)]).chain(pair).chain([Vec::new()]) {
+            // A protocol that needs every node, such as two-phase commit, must still serve once all are back.
+            if victims.is_empty() && served > served_before {
+                continue;
+            }
             match check(subject, seed, &victims) {
                 Ok(count) => served += count,
                 Err(why) => failures.push(format!("seed {seed}, {victims:?} down: {why}")),
@@ -49,11 +54,13 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         .retain(|(_, step)| !matches!(step, TrialStep::Act(Action::Command(..) | Action::SetPace(..))));
     let all = (0..trial.setup.nodes.len() as u16).map(NodeId);
     let survivors: Vec<NodeId> = all.clone().filter(|node| !victims.contains(node)).collect();
+    let about = (subject.about)();
+    // The lock's workers take turns, so the usual load would overload them even without a fault.
+    let per_second = if about.id == "lock" { 2.0 } else { 25.0 };
     for (client, home) in trial.setup.clients.iter_mut().zip(survivors.iter().cycle()) {
         (client.home, client.retries) = (Home::Node(*home), 0);
-        (client.pace, client.timeout) = (Pace::Open { per_second: 25.0 }, Span::from_ms(700));
+        (client.pace, client.timeout) = (Pace::Open { per_second }, Span::from_ms(700));
     }
-    let about = (subject.about)();
     // Manual demotion needs an operator, and writes that wait for a slow apply can't keep up with this load.
     for (parameter, value) in about.parameters.iter().zip(&mut trial.parameters) {
         if ["demotion", "ack_after"].contains(&parameter.id) {
@@ -99,6 +106,8 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         };
         let Contract { reads, writes, .. } = trial.contract;
         let has_nodes = match (operation.call, reads) {
+            // The first two nodes are the storage node and the lock service. Any worker may fail.
+            _ if about.id == "lock" => victims.iter().all(|victim| victim.0 > 1),
             // A restarted primary has to commit its log before it serves a read, and that takes the nodes of a write.
             (Call::Read { .. }, Needs::Primary(_)) if !can_serve(reads, &ever_down) => {
                 can_serve(reads, victims) && can_serve(writes, victims)
@@ -118,7 +127,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         operation.invoked > recovered
             && !has_old_route
             && operation.returned.is_some()
-            && operation.query.is_none()
+            && (operation.query.is_none() || about.transactions)
             && has_nodes
     };
     let required: Vec<&Operation> = cluster.history().operations.iter().filter(is_required).collect();

@@ -13,8 +13,9 @@ pub(super) fn why(
     carries: &dyn Fn(NodeId, NodeId) -> bool,
 ) -> Option<Leaderless> {
     let working = || nodes.iter().copied().flatten();
-    if let Some(newest) =
-        working().max_by_key(|node| node.membership.epoch).filter(|node| node.settings.is_supervised)
+    if let Some(newest) = working()
+        .max_by_key(|node| (node.membership.leader_since, node.membership.epoch))
+        .filter(|node| node.settings.is_supervised)
     {
         return with_controller(newest, nodes, carries);
     }
@@ -94,6 +95,10 @@ fn with_controller(
             (true, false) => Leaderless::NoneInSync,
         });
     };
+    // It has stepped down for a forced primary that the controller doesn't know of.
+    if !is_working(&primary.leader()) {
+        return Some(Leaderless::Reconfiguring);
+    }
     let is_reached = |node: &NodeId| is_working(node) && carries(leader, *node) && carries(*node, leader);
     if !settings.has_in_sync_set {
         let (reached, needed) = (primary.others().filter(is_reached).count() as u32, settings.acks as u32);

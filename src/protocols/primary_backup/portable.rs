@@ -7,7 +7,8 @@
 //! a write, and every acknowledged write is on a sealed node. The rest can't serve reads either, because that
 //! needs a majority.
 //!
-//! With a controller, only the primary is sealed, because no other node can be promoted during the handover.
+//! With a controller, only the primary is sealed, because no other node can be promoted during the handover. The
+//! exception is a promotion by force on a node that hasn't heard of the sealing, and its writes are lost.
 //!
 //! With any other settings, a node may serve a request without contacting another, so all nodes are sealed.
 //!
@@ -23,6 +24,7 @@ use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
+use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sharding::Membership;
 
 use super::about::{ReadAt, Settings};
@@ -134,8 +136,19 @@ impl Portable for PrimaryBackup {
         self.obey_controller(context);
     }
 
+    fn newest_leader(&self) -> Option<(u64, NodeId)> {
+        let Epoch { number, node } = self.newest_epoch();
+        self.revision.includes(LaterFix::ForceNeedsNoController).then_some((number, node))
+    }
+
     fn standing(&self) -> Standing {
         let (epoch, is_demoted) = (self.membership.epoch, self.disk.resigned.get());
-        Standing { epoch, proposal: self.proposal.filter(|_| !is_demoted), rank: self.rank(), is_demoted }
+        let forced = (self.is_forced && self.leads()).then_some(Proposal::Lead { by_force: true });
+        Standing {
+            epoch,
+            proposal: forced.or(self.proposal).filter(|_| !is_demoted),
+            rank: self.rank(),
+            is_demoted,
+        }
     }
 }

@@ -4,7 +4,7 @@
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Answer, Request};
-use netsplit_sim::revision::Fix;
+use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_watch_macro::watched;
 
 use super::about::{ReadMode, Routing};
@@ -37,7 +37,11 @@ impl Raft {
         if self.role == Role::Leader {
             return self.accept(request, hops, context);
         }
-        match (self.leader.or_else(|| self.member_to_ask(request, 0)), self.settings.routing) {
+        // A redirect names only one member, and a spare node can't tell whether that one is running.
+        let must_forward =
+            self.leader.is_none() && context.revision().includes(LaterFix::SpareNeverRedirects);
+        let routing = if must_forward { Routing::Forward } else { self.settings.routing };
+        match (self.leader.or_else(|| self.member_to_ask(request, 0)), routing) {
             (Some(leader), Routing::Redirect) => context.reply(request, Answer::Redirect(leader)),
             (Some(leader), Routing::Forward) if hops < MAX_HOPS => {
                 context.send(leader, Message::Forward { request, hops: hops + 1 });

@@ -2,13 +2,14 @@
 //!
 //! Routing must work without the controller, and heartbeats between all pairs of nodes wouldn't scale. So a node only checks on
 //! the nodes that it sends requests to: it pings one that it hasn't heard from since, and avoids it if the pings get no response.
+//! The controller tells it about the other nodes. Without the controller, it also pings the nodes that it would send requests to.
 
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::Fix;
+use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_sim::sharding::Move;
 use netsplit_watch_macro::watched;
 
@@ -20,6 +21,8 @@ use super::{SILENT, Sharded};
 const FIRST_PING: u32 = 2;
 /// A node is unresponsive after this many intervals.
 const UNRESPONSIVE: u32 = FIRST_PING + SILENT;
+/// After this many intervals, the controller has been silent for longer than an election takes.
+const CONTROLLER_LOST: u32 = 3 * SILENT;
 
 #[derive(Clone, Default)]
 pub(super) struct Health {
@@ -27,6 +30,8 @@ pub(super) struct Health {
     silent: OrderedMap<NodeId, u32>,
     /// Unresponsive nodes are pinged in turn, one per interval.
     turn: usize,
+    /// The report intervals since the controller last said which nodes are running.
+    without_controller: u32,
 }
 
 impl Health {
@@ -59,6 +64,9 @@ impl Health {
 impl Sharded {
     pub(super) fn on_report_timer(&mut self, context: &mut Context<'_, Self>) {
         self.send_report(true, context);
+        if context.revision().includes(LaterFix::RoutesAreProbed) {
+            self.probe_routes(context);
+        }
         if context.revision().has(Fix::NodesRouteByThemselves) {
             for node in self.health.tick() {
                 self.send_control(node, Control::Ping, context);
@@ -66,6 +74,18 @@ impl Sharded {
         }
         if context.revision().has(Fix::HandoverCanBeAborted) {
             self.request_missed_data(context);
+        }
+    }
+
+    fn probe_routes(&mut self, context: &Context<'_, Self>) {
+        self.health.without_controller =
+            if self.is_leader() { 0 } else { self.health.without_controller + 1 };
+        if self.health.without_controller > CONTROLLER_LOST {
+            let (map, me) = (Rc::clone(&self.disk.records.map), self.me);
+            for shard in map.shards.iter().filter(|shard| !shard.members.contains(&me)) {
+                // This expects a response from the chosen replica, so the replica gets pings.
+                self.target(shard, context);
+            }
         }
     }
 
@@ -111,6 +131,7 @@ impl Sharded {
     ) {
         if from == self.leader.1 {
             self.silent[from.index()] = 0;
+            self.health.without_controller = 0;
             self.learn_health(up);
         }
         if version > self.disk.records.map.version {

@@ -122,6 +122,8 @@ pub trait Member: Any {
     /// See [`Portable::on_membership`].
     fn on_membership(&mut self, environment: &mut Environment<'_>) -> MemberEffects;
     fn standing(&self) -> Standing;
+    /// See [`Portable::newest_leader`].
+    fn newest_leader(&self) -> Option<(u64, NodeId)>;
     fn lane(&self, key: Key) -> Lane;
     fn pack(&self, part: Part) -> Option<Parcel>;
     /// See [`Portable::rank`].
@@ -268,6 +270,10 @@ impl<P: Portable> Member for Live<P> {
 
     fn standing(&self) -> Standing {
         self.replica.standing()
+    }
+
+    fn newest_leader(&self) -> Option<(u64, NodeId)> {
+        self.replica.newest_leader()
     }
 
     fn lane(&self, key: Key) -> Lane {

@@ -6,23 +6,24 @@
 use std::rc::Rc;
 
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
+use netsplit_sim::protocol::{Context, Promotion};
+use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sharding::{Membership, Shard, ShardId, ShardMap};
 use netsplit_watch_macro::watched;
 
 use super::about::later_note;
-use super::message::Control;
+use super::message::{Control, ReplicaReport};
 use super::next_membership::{Liveness, Replica, next_membership};
 use super::shard_map::ControllerState;
 use super::{Flaw, Sharded, Timer};
-use crate::supervision::{Standing, Supervision};
+use crate::supervision::Supervision;
 
 /// A node's last heartbeat, on the controller's leader.
 #[derive(Clone, Default)]
 pub(super) struct Heartbeat {
     /// The heartbeat intervals since it arrived, or since this node became the leader.
     age: u64,
-    standings: Vec<(ShardId, Standing)>,
+    standings: Vec<ReplicaReport>,
 }
 
 fn set_membership(map: &mut ShardMap, shard: ShardId, membership: Membership) {
@@ -45,7 +46,13 @@ impl Sharded {
     pub(super) fn on_heartbeat_timer(&mut self, context: &mut Context<'_, Self>) {
         self.schedule_heartbeat(context);
         let serving = self.disk.members.iter().filter(|(id, _)| self.serves(**id));
-        let standings: Vec<_> = serving.map(|(id, member)| (*id, member.standing())).collect();
+        let standings: Vec<_> = serving
+            .map(|(&shard, member)| ReplicaReport {
+                shard,
+                standing: member.standing(),
+                newest_leader: member.newest_leader(),
+            })
+            .collect();
         let (_, leader) = self.leader;
         if self.is_leader() {
             self.observed.heartbeats.resize(self.silent.len(), Heartbeat::default());
@@ -63,10 +70,10 @@ impl Sharded {
     pub(super) fn on_heartbeat(
         &mut self,
         from: NodeId,
-        standings: Vec<(ShardId, Standing)>,
+        standings: Vec<ReplicaReport>,
         context: &mut Context<'_, Self>,
     ) {
-        let has_proposal = standings.iter().any(|(_, standing)| standing.proposal.is_some());
+        let has_proposal = standings.iter().any(|report| report.standing.proposal.is_some());
         let Some(heartbeat) = self.observed.heartbeats.get_mut(from.index()) else { return };
         *heartbeat = Heartbeat { age: 0, standings };
         if has_proposal {
@@ -121,12 +128,15 @@ impl Sharded {
         // With sharding, a node that leaves keeps serving until its shards have moved, unless it has failed.
         let is_removed = !state.layout.nodes.contains(&node)
             && (self.is_single_group() || liveness == Liveness::Suspected);
-        let standing = heartbeat.standings.iter().find(|(id, _)| *id == shard).map(|(_, standing)| *standing);
-        Replica { liveness, is_removed, standing }
+        let report = heartbeat.standings.iter().find(|report| report.shard == shard);
+        let newest_leader = report.and_then(|report| report.newest_leader);
+        Replica { liveness, is_removed, standing: report.map(|report| report.standing), newest_leader }
     }
 
     /// Records how a committed map changes the memberships.
     pub(super) fn note_epochs(&self, map: &ShardMap, context: &mut Context<'_, Self>) {
+        // A forced epoch can have the same number as the one before it.
+        let may_be_forced = context.revision().includes(LaterFix::ForceNeedsNoController);
         for (id, new) in &map.memberships.0 {
             let Some(old) = map.shard(*id).map(|shard| self.disk.records.map.membership(shard)) else {
                 continue;
@@ -137,13 +147,26 @@ impl Sharded {
             for (has_happened, note) in [
                 (has_more(&old, new), later_note::DROPPED),
                 (has_more(new, &old), later_note::ADDED),
-                (new.leader_since != old.leader_since, later_note::PROMOTED),
+                (
+                    new.leader_since != old.leader_since || may_be_forced && new.leader() != old.leader(),
+                    later_note::PROMOTED,
+                ),
             ] {
                 if has_happened {
                     context.note(self.later.notes + note);
                 }
             }
         }
+    }
+
+    /// Whether a command would make a primary that a handover doesn't seal, and whose writes it would lose.
+    pub(super) fn would_escape_seal(&self, command: u8, id: ShardId, context: &Context<'_, Self>) -> bool {
+        let promotion =
+            (self.family.about)().commands.get(usize::from(command)).and_then(|one| one.promotion);
+        promotion == Some(Promotion::Forced)
+            && self.supervision().is_some()
+            && context.revision().includes(LaterFix::ForceNeedsNoController)
+            && self.disk.records.map.moves.iter().any(|moved| moved.sealing && moved.from.contains(&id))
     }
 
     /// Gives a supervised replica the membership in this node's map.

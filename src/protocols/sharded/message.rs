@@ -134,7 +134,23 @@ pub enum Control {
     /// The sender is a member of this shard, but lacks its initial data.
     WantData(ShardId),
     /// The sender is alive, and serves these supervised shards.
-    Heartbeat(Vec<(ShardId, Standing)>),
+    Heartbeat(Vec<ReplicaReport>),
+}
+
+/// One replica's part of a heartbeat.
+#[derive(Clone, Copy, Debug)]
+pub struct ReplicaReport {
+    pub shard: ShardId,
+    pub standing: Standing,
+    /// See [`crate::portable::Portable::newest_leader`].
+    pub newest_leader: Option<(u64, NodeId)>,
+}
+
+/// Messages are part of a run's hash, and the runs of stored links had no `newest_leader`.
+impl std::hash::Hash for ReplicaReport {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        (self.shard, self.standing).hash(state);
+    }
 }
 
 impl Control {

@@ -22,6 +22,8 @@ pub(super) struct Replica {
     pub is_removed: bool,
     /// `None` if it hasn't reported to this leader, or doesn't serve the shard yet.
     pub standing: Option<Standing>,
+    /// See [`crate::portable::Portable::newest_leader`].
+    pub newest_leader: Option<(u64, NodeId)>,
 }
 
 struct Group<'a> {
@@ -48,9 +50,20 @@ pub(super) fn next_membership(
             next.leader_since = epoch;
         }
     } else {
-        if let Some(primary) = group.new_primary() {
+        let (newest_epoch, newest_primary) = group.newest_leader();
+        // A handover also raises the primary's epoch, so the same primary has to say that it was forced.
+        let is_forced_again = newest_epoch > current.leader_since
+            && group.proposal(current.leader()) == Some(Proposal::Lead { by_force: true });
+        if newest_primary != current.leader() || is_forced_again {
+            // It was promoted by force, and may have committed writes alone, so no other replica is in sync.
+            next.members = match supervision.rule {
+                Rule::AnyBackup => group.members_under(newest_primary),
+                _ => vec![newest_primary],
+            };
+            next.leader_since = newest_epoch;
+        } else if let Some(primary) = group.new_primary() {
             next.members = group.members_under(primary);
-            next.leader_since = epoch;
+            next.leader_since = epoch.max(newest_epoch + 1);
         } else if let Some(Proposal::Members(wanted)) = group.proposal(current.leader()) {
             next.members.truncate(1);
             next.members
@@ -70,6 +83,11 @@ impl Group<'_> {
         (0..self.replicas.len() as u16).map(NodeId)
     }
 
+    fn newest_leader(&self) -> (u64, NodeId) {
+        let reported = self.replicas.iter().filter_map(|replica| replica.newest_leader);
+        reported.fold((self.current.leader_since, self.current.leader()), Ord::max)
+    }
+
     fn is_member(&self, node: NodeId) -> bool {
         self.current.members.contains(&node)
     }
@@ -86,7 +104,15 @@ impl Group<'_> {
     }
 
     fn proposal(&self, node: NodeId) -> Option<Proposal> {
-        self.reliable(node).filter(|standing| standing.epoch == self.current.epoch)?.proposal
+        let replica = &self.replicas[node.index()];
+        // A removed node that was promoted by force has no successor until it has added one to its in-sync set.
+        let is_last = self.current.members == [node]
+            && replica.newest_leader.is_some()
+            && replica.liveness == Liveness::Alive;
+        self.reliable(node)
+            .or(replica.standing.filter(|_| is_last))
+            .filter(|standing| standing.epoch == self.current.epoch)?
+            .proposal
     }
 
     /// The replica that an operator has promoted, or else the successor of a primary that has failed or was demoted.

@@ -22,7 +22,7 @@ use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE, Trace}
 use crate::export::timeline::{Tick, TickKind};
 pub use crate::model::names::Names;
 pub use step::{Phrasing, step};
-pub(crate) use step::{Skipped, skipped_step, with_leader};
+pub(crate) use step::{Skipped, skipped_step, waiting_command, with_leader};
 use values::list;
 pub use values::{key, stored_value, value, values};
 

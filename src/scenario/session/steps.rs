@@ -1,5 +1,7 @@
 //! Adds script steps to a session, and describes the steps played so far, including those that had no effect.
 
+use netsplit_sim::ids::EventId;
+use netsplit_sim::revision::LaterFix;
 use netsplit_sim::trace::EventKind;
 
 use super::Session;
@@ -27,12 +29,14 @@ impl Session {
 
     /// The steps so far that had no effect, for example because the node was already running.
     pub fn no_op_steps(&self) -> impl Iterator<Item = usize> {
-        self.runner.cluster.idle().iter().filter_map(|event| {
-            match self.runner.cluster.trace()[event.index()].kind {
-                EventKind::Acted { index } => self.step_of(index),
-                _ => None,
-            }
-        })
+        self.runner.cluster.idle().iter().filter_map(|event| self.step_of_event(*event))
+    }
+
+    pub(super) fn step_of_event(&self, event: EventId) -> Option<usize> {
+        match self.runner.cluster.trace().get(event.index())?.kind {
+            EventKind::Acted { index } => self.step_of(index),
+            _ => None,
+        }
     }
 
     /// Describes a step of the script, such as `cut n1–n2`.
@@ -43,15 +47,24 @@ impl Session {
 
     fn describe_played(&self, step: usize, action: &StepAction, had_effect: bool) -> String {
         let (names, phrasing) = (self.names(), Phrasing::of_played(had_effect));
+        let waits =
+            self.runner.cluster.waiting_commands().any(|event| self.step_of_event(event) == Some(step));
+        // In earlier revisions, `force` only asks the controller, which may or may not grant it later.
+        let may_be_granted = !had_effect
+            && self.runner.built.has_controller
+            && matches!(action, StepAction::Command { command, .. } if command == "force")
+            && !self.scenario().revision.includes(LaterFix::ForceNeedsNoController);
+        let describe = |names: &describe::Names, action: &StepAction| {
+            let waiting = describe::waiting_command(names, &self.about, action, waits)
+                .filter(|_| waits || may_be_granted);
+            waiting.unwrap_or_else(|| describe::step(names, &self.about, action, phrasing))
+        };
         let Some(resolved) = self.runner.resolved.iter().find(|resolved| resolved.step == step) else {
-            return describe::step(names, &self.about, action, phrasing);
+            return describe(names, action);
         };
         match resolved.skipped {
             Some(why) => describe::skipped_step(names, self.scenario(), &self.about, action, why),
-            None => {
-                let names = describe::with_leader(names, resolved.leader);
-                describe::step(&names, &self.about, &resolved.played(action), phrasing)
-            }
+            None => describe(&describe::with_leader(names, resolved.leader), &resolved.played(action)),
         }
     }
 }

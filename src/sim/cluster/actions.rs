@@ -217,10 +217,19 @@ impl Cluster {
         self.run_handler(id, cause, None, Task::Command(command, target));
         let Effects { sends, replies, tells, visible, notes, timers, cancelled, synced, .. } = &self.effects;
         let lengths = [sends.len(), replies.len(), tells.len(), visible.len(), notes.len()];
-        if !synced && lengths == [0; 5] && timers.is_empty() && cancelled.is_empty() {
+        let has_no_effects = !synced && lengths == [0; 5] && timers.is_empty() && cancelled.is_empty();
+        // A node that begins to lead makes a note of it. One that has only stored the request doesn't lead.
+        let promotion = || self.about().commands.get(usize::from(command))?.promotion;
+        if has_no_effects || notes.is_empty() && promotion() == Some(crate::protocol::Promotion::Forced) {
             self.idle.push(cause);
         }
         self.drain(id, cause);
+    }
+
+    /// The commands that wait for a paused node.
+    pub fn waiting_commands(&self) -> impl Iterator<Item = EventId> {
+        let waiting = self.state.nodes.iter().filter(|node| node.paused).flat_map(|node| &node.line);
+        waiting.filter_map(|work| if let Work::Command { cause, .. } = work { Some(*cause) } else { None })
     }
 
     fn configure(&mut self, only: Option<NodeId>, parameters: &[u64], cause: EventId) {

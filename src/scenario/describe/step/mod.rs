@@ -39,6 +39,19 @@ pub fn step(names: &Names, about: &About, action: &StepAction, phrasing: Phrasin
     Describer { names, phrasing }.step(about, action)
 }
 
+/// Describes a command without claiming that it was executed. `None` for any other kind of step.
+pub(crate) fn waiting_command(
+    names: &Names,
+    about: &About,
+    action: &StepAction,
+    is_paused: bool,
+) -> Option<String> {
+    let StepAction::Command { node, command, .. } = action else { return None };
+    let title = about.commands.iter().find(|known| known.id == command)?.title;
+    let given = texts::gave_command(names.node(*node), title);
+    Some(if is_paused { texts::while_paused(given) } else { given })
+}
+
 /// Why a step that names a role couldn't be applied.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Skipped {
@@ -101,11 +114,13 @@ impl Describer<'_> {
                 let known = about.commands.iter().find(|known| known.id == command);
                 let past = known.map_or(texts::GAVE_A_COMMAND, |known| known.done);
                 let promotes = known.is_some_and(|known| known.promotion.is_some());
-                phrase!(
-                    self,
-                    past.replace("{node}", node).replace("{target}", target),
-                    if promotes { label::promote(node) } else { label::command(node) }
-                )
+                let past = past.replace("{node}", node).replace("{target}", target);
+                // “Asked” stays true if nothing happened, but “made n3 primary” doesn't.
+                let claimed = known.filter(|_| !past.starts_with("asked "));
+                let attempt =
+                    claimed.map_or_else(|| past.clone(), |known| texts::gave_command(node, known.title));
+                let label = if promotes { label::promote(node) } else { label::command(node) };
+                phrase!(self, past, label, texts::without_effect(attempt))
             }
             StepAction::EditMessage { from, to, kind, nth, edit } => {
                 let message = texts::message(which(*nth), kind, self.endpoint(*from), self.endpoint(*to));

@@ -72,6 +72,8 @@ texts! {
     already_stopped(node) = "tried to pause {node}, which was already paused or down";
     not_paused(node) = "tried to resume {node}, which wasn’t paused";
     no_message(what, message) = "tried to {what} message {message}, which wasn’t in flight";
+    gave_command(node, title) = "gave {node} the command “{title}”";
+    while_paused(step) = "{step} while it was paused";
     without_effect(step) = "{step}, which changed nothing";
 }
 
