@@ -24,8 +24,8 @@ pub(super) fn link(mark: &LinkMark, prefix: &str) -> Html {
         mark.limit.as_ref().map(|_| "limiting"),
         mark.lit.then_some("lit"),
     );
-    // A one-way cut has an arrow head where messages still arrive.
-    let mut arrows = [(Cut::Forward, "url(#one-way-start)"), (Cut::Back, "url(#one-way-end)")]
+    // A one-way cut has a red arrowhead in the direction that is cut.
+    let mut arrows = [(Cut::Back, "url(#one-way-start)"), (Cut::Forward, "url(#one-way-end)")]
         .map(|(side, marker)| (mark.cut == side).then_some(marker));
     if mark.is_in_use && !cut {
         arrows[0] = Some("url(#in-use)");

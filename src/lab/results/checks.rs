@@ -1,9 +1,12 @@
 //! The checkers' results, and the table of metrics.
 
 use netsplit_checkers::{Verdict, VerdictKind};
+use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::model::StepAction;
 use netsplit_scenario::{Metric, Session};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::OpId;
+use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::texts;
@@ -85,9 +88,26 @@ pub(crate) fn check_results(session: &mut Session, open: Option<&'static str>) -
     };
     let mut results: Vec<CheckResult> = session.check_results().iter().filter_map(check).collect();
     for violated in results.iter_mut().filter(|result| result.kind == VerdictKind::Broken) {
-        violated.expectation = session.expectation(violated.name);
+        let verdict = session.check_results().iter().find(|(name, _)| *name == violated.name).cloned();
+        let Some((name, Verdict::Broken(witness))) = verdict else { continue };
+        violated.expectation = session.expectation_of(name, &witness);
+        let is_about_reads = [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]
+            .map(Promise::checker)
+            .contains(&name);
+        if is_about_reads && witness.at.is_some_and(|at| are_fresh_since_a_change(session, at)) {
+            violated.expectation += texts::FRESH_SINCE_THE_CHANGE;
+        }
     }
     results
+}
+
+/// Whether the settings changed after a moment, and there have been reads since then, none of them stale.
+fn are_fresh_since_a_change(session: &mut Session, after: Time) -> bool {
+    let now = session.now();
+    let mut later = session.scenario().script.iter().filter(|step| (after..=now).contains(&step.at));
+    let change = later.rfind(|step| matches!(step.action, StepAction::Configure { .. }));
+    let Some(from) = change.map(|step| step.at) else { return false };
+    session.requests(Window { from, to: now }).iter().filter_map(|read| read.versions_behind).max() == Some(0)
 }
 
 #[derive(Clone, Debug, PartialEq)]

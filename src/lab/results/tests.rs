@@ -31,11 +31,20 @@ use crate::shell::tests::play_on;
 #[derive(Clone, Copy, Debug)]
 enum Fault {
     Cut(u16, u16),
+    CutOneWay(u16, u16),
     Crash(u16),
 }
 
-const FAULTS: [Fault; 6] =
-    [Fault::Cut(0, 1), Fault::Cut(0, 2), Fault::Cut(1, 2), Fault::Crash(0), Fault::Crash(1), Fault::Crash(2)];
+const FAULTS: [Fault; 8] = [
+    Fault::Cut(0, 1),
+    Fault::Cut(0, 2),
+    Fault::Cut(1, 2),
+    Fault::CutOneWay(0, 2),
+    Fault::CutOneWay(2, 0),
+    Fault::Crash(0),
+    Fault::Crash(1),
+    Fault::Crash(2),
+];
 
 /// How often each kind of claim was checked.
 #[derive(Debug, Default)]
@@ -70,11 +79,12 @@ fn drag_break_and_repair(scenario: &Scenario, fault: Fault, checked: &mut Checke
     play_and_check(&mut lab, 1, checked, &about);
     match fault {
         Fault::Cut(a, b) => lab.toggle_link(NodeId(a).into(), NodeId(b).into()),
+        Fault::CutOneWay(a, b) => assert!(lab.act(Action::CutOneWay(NodeId(a).into(), NodeId(b).into()))),
         Fault::Crash(node) => assert!(lab.act(Action::Crash(NodeId(node)))),
     }
     play_and_check(&mut lab, 4, checked, &about);
     assert!(lab.act(match fault {
-        Fault::Cut(..) => Action::HealAll,
+        Fault::Cut(..) | Fault::CutOneWay(..) => Action::HealAll,
         Fault::Crash(node) => Action::Restart(NodeId(node)),
     }));
     play_and_check(&mut lab, 2, checked, &about);
@@ -174,8 +184,28 @@ fn assert_status_is_true(lab: &mut Lab, start: Time, about: &str) {
         commits || !text.contains("can still commit") && !text.contains("succeed again"),
         "{about}: {text}"
     );
+    assert_no_working_direction_is_blamed(run, &text, about);
     let has_failed = requests().any(|one| is_unserved(one, now));
     assert!(!(has_failed && text.contains("no request is failing")), "{about}: {text}");
+}
+
+fn assert_no_working_direction_is_blamed(run: &Run, text: &str, about: &str) {
+    for link in run.cut_links().filter(|link| link.cut_forward != link.cut_back) {
+        let names = |end: Endpoint| {
+            let role = run.leader_word().filter(|_| run.leader() == end.node());
+            [Some(run.place_name(end).to_lowercase()), role.map(|role| format!("the {role}"))]
+                .into_iter()
+                .flatten()
+        };
+        let (from, to) = if link.cut_back { (link.a, link.b) } else { (link.b, link.a) };
+        let text = text.to_lowercase().replace("waits for every backup and ", "");
+        for from in names(from) {
+            assert!(
+                names(to).all(|to| !text.contains(&format!("{from} can’t reach {to}"))),
+                "{about}: {text}"
+            );
+        }
+    }
 }
 
 /// The status line's subject, and the latest stale read and unserved request.
@@ -208,6 +238,7 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
     let why = lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject);
     let (why, run) = (why.unwrap_or_else(|| panic!("{about}: no explanation")), lab.run(Side::A));
     assert_carried(run, &why.waits, checked, about);
+    assert_no_working_direction_is_blamed(run, &plain(&why.says), about);
     let script = &run.session.scenario().script;
     let shown: Vec<Time> =
         why.bars.iter().filter(|bar| bar.look == Look::Fault).map(|bar| bar.from).collect();

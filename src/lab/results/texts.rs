@@ -6,5 +6,6 @@ texts! {
     HOLDS = "holds";
     VIOLATED = "violated";
     UNKNOWN = "unknown";
+    FRESH_SINCE_THE_CHANGE = " No read has been stale since the last change of settings.";
     SOME_OVERWRITTEN = "some overwritten";
 }

@@ -107,6 +107,24 @@ pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     spans
 }
 
+/// The first cut of a link, in either direction, that is in force during a period: the index of the step that
+/// began it, and when it ends.
+pub fn cut_during(scenario: &Scenario, [a, b]: [Endpoint; 2], from: Time, to: Time) -> Option<(usize, Time)> {
+    let endpoints = Names::of(scenario).endpoints();
+    let (mut tracker, mut began) = (CutTracker::new(scenario, &endpoints), None);
+    for (index, step) in scenario.script.iter().enumerate() {
+        tracker.apply(&step.action.with_roles(&|_| Some(Role::Leader.id())));
+        match (tracker.cuts.contains(&(a.min(b), a.max(b))), began) {
+            (_, None) if step.at > to => break,
+            (true, None) => began = Some(index),
+            (false, Some(began)) if step.at > from => return Some((began, step.at)),
+            (false, _) => began = None,
+            (true, Some(_)) => {}
+        }
+    }
+    began.map(|began| (began, Time::MAX))
+}
+
 fn cut_span(from: Time, to: Time) -> FaultSpan {
     let (trouble, what) = Fault::Cut.category_and_text();
     FaultSpan { from, to, category: trouble, fault: Fault::Cut, endpoint: None, text: what.to_owned() }
@@ -145,7 +163,7 @@ impl<'a> CutTracker<'a> {
 }
 
 /// Brings the cuts among these endpoints up to date with an action: see [`Scenario::expand_sites`].
-fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
+pub fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
     let StepAction::Do(action) = action else { return };
     let pair = |a: &Endpoint, b: &Endpoint| (*a.min(b), *a.max(b));
     match action {

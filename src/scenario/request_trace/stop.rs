@@ -1,12 +1,14 @@
 //! Finds the place where an unsuccessful request stopped, and the messages whose loss may have stopped it.
 
+use netsplit_sim::cluster::Cluster;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Endpoint, EventId};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, RESPONSE};
 
-use super::{Fate, Hop, Loss, Request, Stop, hops};
+use super::{Fate, Hop, Loss, Request, RequestTrace, Stop, hops};
+use crate::metrics::meters::DEADLINE;
 
 pub(super) fn find(request: &Request<'_>, hops: &[Hop], end: Time, response: Option<EventId>) -> Stop {
     let cluster = request.cluster;
@@ -31,7 +33,9 @@ pub(super) fn find(request: &Request<'_>, hops: &[Hop], end: Time, response: Opt
             add(&mut lost, Loss { from: hop.from, to: hop.to, label: hop.label, at, why });
         }
     }
-    let lost_nearby = since.map(|since| lost_nearby(request, place, since, end, &lost)).unwrap_or_default();
+    let first = request.operation.invoked_event.index();
+    let lost_nearby =
+        since.map(|since| lost_nearby(cluster, place, first, (since, end), &lost)).unwrap_or_default();
     Stop {
         place,
         crashed: crashed.map(|(at, ..)| *at),
@@ -81,9 +85,28 @@ fn queued_hop(hops: &[Hop], holder: Endpoint, end: Time) -> Option<&Hop> {
     (is_alone && is_queued).then_some(last)
 }
 
-fn lost_nearby(request: &Request<'_>, place: Endpoint, since: Time, end: Time, own: &[Loss]) -> Vec<Loss> {
-    let (cluster, mut lost) = (request.cluster, own.to_vec());
-    let events = cluster.trace().since(request.operation.invoked_event.index()).iter();
+/// How many events before a request's end [`RequestTrace::recent_losses`] searches.
+const LOOK_BACK: usize = 2_000;
+
+impl RequestTrace {
+    /// Like [`Stop::lost_nearby`], for the last second before the request ended. A node that knows no leader may
+    /// refuse a request immediately, so the messages that explain it were lost before it began.
+    pub fn recent_losses(&self, cluster: &Cluster) -> Vec<Loss> {
+        let Some(stop) = &self.stop else { return Vec::new() };
+        let first = cluster.trace().partition_point(|event| event.at <= self.end).saturating_sub(LOOK_BACK);
+        lost_nearby(cluster, stop.place, first, (Time(self.end.0.saturating_sub(DEADLINE.0)), self.end), &[])
+    }
+}
+
+/// The search begins at the event with the index `first`.
+fn lost_nearby(
+    cluster: &Cluster,
+    place: Endpoint,
+    first: usize,
+    (since, end): (Time, Time),
+    own: &[Loss],
+) -> Vec<Loss> {
+    let (events, mut lost) = (cluster.trace().since(first).iter(), own.to_vec());
     for event in events.skip_while(|event| event.at < since).take_while(|event| event.at <= end) {
         if let EventKind::Dropped { from, to, why, .. } = event.kind
             && [from, to].contains(&place)

@@ -4,6 +4,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Contract, Fault, Promise, Survives, Tolerance};
+use netsplit_sim::time::Time;
 
 use super::Session;
 use super::texts;
@@ -21,8 +22,14 @@ impl Session {
         }
     }
 
-    /// Each guarantee that a fault so far endangers, with the reason. That includes guarantees that the contract lacks.
-    pub(super) fn ended_by_faults(&self, contract: &Contract) -> Vec<(Promise, &'static str)> {
+    /// Each guarantee that a fault up to a moment endangers, with the reason. That includes guarantees that the contract
+    /// lacks. `is_ignored` takes the index of a step of the script.
+    pub(super) fn ended_by_faults(
+        &self,
+        contract: &Contract,
+        until: Time,
+        is_ignored: &dyn Fn(usize) -> bool,
+    ) -> Vec<(Promise, &'static str)> {
         let mut ended = Vec::new();
         let cluster = &self.runner.cluster;
         let lacks_persistence = cluster.wipes().iter().any(|(node, _)| !cluster.is_persistent(*node));
@@ -43,13 +50,15 @@ impl Session {
                 _ => unreachable!("no contract limits {}, so it isn't counted", fault.id()),
             };
             let allowed_skew = if let Survives::Within(error) = survives { error.0 } else { 0 };
-            if self.affected_by(fault, allowed_skew) > u32::from(tolerated) {
+            if self.affected_by(fault, allowed_skew, until, is_ignored) > u32::from(tolerated) {
                 let affected = Promise::ALL.into_iter().filter(|promise| endangers(fault, *promise));
                 ended.extend(affected.map(|promise| (promise, why)));
             }
         }
         // A contract without durability has no reason to limit wipes, but a wipe still explains a lost write.
-        if !contract.promises.contains(&Promise::NoLostWrites) && self.affected_by(Fault::Wipe, 0) > 0 {
+        if !contract.promises.contains(&Promise::NoLostWrites)
+            && self.affected_by(Fault::Wipe, 0, until, is_ignored) > 0
+        {
             ended.push((Promise::NoLostWrites, after_a_wipe));
         }
         ended
@@ -57,7 +66,13 @@ impl Session {
 
     /// How many nodes have suffered a fault so far. For retries, how many writes were retried, and for duplication, whether
     /// there was any.
-    fn affected_by(&self, fault: Fault, allowed_skew_ns: u64) -> u32 {
+    fn affected_by(
+        &self,
+        fault: Fault,
+        allowed_skew_ns: u64,
+        until: Time,
+        is_ignored: &dyn Fn(usize) -> bool,
+    ) -> u32 {
         if fault == Fault::Retry {
             return self.runner.cluster.retried_writes();
         }
@@ -65,7 +80,13 @@ impl Session {
             return self.runner.cluster.has_duplicated().into();
         }
         if fault == Fault::Wipe {
-            return self.runner.cluster.wipes().iter().map(|(node, _)| *node).collect::<Nodes>().count();
+            let counts = |step: usize| self.scenario().script[step].at <= until && !is_ignored(step);
+            let wipes = self.runner.cluster.wipes().iter();
+            return wipes
+                .filter(|(_, event)| self.step_of_event(*event).is_none_or(counts))
+                .map(|(node, _)| *node)
+                .collect::<Nodes>()
+                .count();
         }
         let built = &self.runner.built;
         let first_clocks = (0..)
@@ -86,7 +107,10 @@ impl Session {
             nodes.insert(*node);
         };
         first_clocks.for_each(|action| count(&action));
-        built.script[..self.runner.applied].iter().for_each(|timed| count(&timed.action));
+        self.applied_until(until)
+            .iter()
+            .filter(|timed| !is_ignored(timed.step))
+            .for_each(|timed| count(&timed.action));
         nodes.count()
     }
 }

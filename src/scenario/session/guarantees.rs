@@ -5,10 +5,11 @@ use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Choice, Consistency, Contract, Level, Promise};
-use netsplit_sim::time::Span;
+use netsplit_sim::time::{Span, Time};
 
 use super::Session;
 use super::texts;
+use crate::build::TimedAction;
 use crate::build::contract::weakest;
 use crate::build::levels::refusal;
 use crate::model::Home;
@@ -17,13 +18,27 @@ impl Session {
     /// The contract with the current parameters and after the commands so far. If nodes have different parameters, it has
     /// only the guarantees that hold for all of them.
     pub fn contract(&self) -> Contract {
-        self.contract_and_reasons().0
+        self.contract_and_reasons(self.parameters_now(), Time::MAX).0
     }
 
-    /// The contract after the commands so far, and the reason for each guarantee that has ended.
-    fn contract_and_reasons(&self) -> (Contract, Vec<(Promise, &'static str)>) {
+    pub(super) fn parameters_now(&self) -> &[Vec<u64>] {
+        self.runner.script_state.parameters_by_node()
+    }
+
+    /// The actions that have been applied, up to and including a moment.
+    pub(super) fn applied_until(&self, until: Time) -> &[TimedAction] {
+        let applied = &self.runner.built.script[..self.runner.applied];
+        &applied[..applied.partition_point(|timed| timed.at <= until)]
+    }
+
+    /// The contract after the commands up to a moment, and the reason for each guarantee that has ended.
+    pub(super) fn contract_and_reasons(
+        &self,
+        parameters: &[Vec<u64>],
+        until: Time,
+    ) -> (Contract, Vec<(Promise, &'static str)>) {
         let script_state = &self.runner.script_state;
-        let mut contract = self.contract_of(script_state.parameters_by_node(), script_state.group_size());
+        let mut contract = self.contract_of(parameters, script_state.group_size());
         self.count_crashes_as_wipes(&mut contract);
         let mut ended = Vec::new();
         // Clients that read from a cache learn late of what others write.
@@ -38,7 +53,7 @@ impl Session {
         {
             ended.push((contract.promises.remove(place), texts::CHANGES_SITES));
         }
-        let applied = &self.runner.built.script[..self.runner.applied];
+        let applied = self.applied_until(until);
         // Broadcast never compares replicas, so it can't repair a difference that earlier settings caused.
         if let Some(place) = contract.promises.iter().position(|one| *one == Promise::Converges)
             && self.purpose() == Purpose::Broadcast
@@ -91,8 +106,18 @@ impl Session {
     /// A lookup by checker name: whether this run guarantees the property, given its settings and its faults so far, and
     /// a sentence that explains it.
     pub fn guarantee_status(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
-        let (of_settings, ended) =
-            (self.guarantee_status_without_faults(), self.ended_by_faults(&self.contract()));
+        let (of_settings, contract) = (self.guarantee_status_without_faults(), self.contract());
+        let mut ended = self.ended_by_faults(&contract, Time::MAX, &|_| false);
+        // The checks cover the whole history. Only convergence is about the present state.
+        for (_, earlier) in self.earlier_settings() {
+            let kept = self.contract_and_reasons(&earlier, Time::MAX).0.promises;
+            let is_new = |promise: &&Promise| {
+                **promise != Promise::Converges && kept.iter().all(|one| one.checker() != promise.checker())
+            };
+            ended.extend(
+                contract.promises.iter().filter(is_new).map(|promise| (*promise, texts::EARLIER_SETTINGS)),
+            );
+        }
         move |checker| match (of_settings(checker), reason_for(&ended, checker)) {
             ((true, _), Some(why)) => (false, why),
             (terms, _) => terms,
@@ -101,8 +126,16 @@ impl Session {
 
     /// Like [`Session::guarantee_status`], whatever the faults.
     pub fn guarantee_status_without_faults(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
-        let (contract, mut reasons) = self.contract_and_reasons();
-        reasons.extend(self.missing_guarantees());
+        self.status_with(self.parameters_now(), Time::MAX)
+    }
+
+    pub(super) fn status_with(
+        &self,
+        parameters: &[Vec<u64>],
+        until: Time,
+    ) -> impl Fn(&str) -> (bool, &'static str) + use<> {
+        let (contract, mut reasons) = self.contract_and_reasons(parameters, until);
+        reasons.extend(self.missing_guarantees(parameters));
         let (has_flaw, is_scripted) = (self.flaw_so_far().is_some(), self.runner.built.program.is_some());
         move |checker| {
             if contract.overwrites && checker == Promise::NoLostWrites.checker() {
@@ -122,37 +155,14 @@ impl Session {
         }
     }
 
-    /// Whether a violation of this checker's guarantee is expected in this run, and why. It begins with “This is expected”
-    /// or “This is not expected”.
-    pub fn expectation(&self, checker: &str) -> String {
-        let fault = reason_for(&self.ended_by_faults(&self.contract()), checker);
-        let (protocol, guarantee, flaw) = (self.about().title, guarantee_name(checker), self.flaw_so_far());
-        let reason = match (self.guarantee_status_without_faults()(checker), fault) {
-            ((true, _), None) => {
-                return match flaw {
-                    Some(flaw) => texts::has_a_flaw(guarantee, flaw.title),
-                    None if self.runner.built.program.is_some() => texts::script_misses_goal(guarantee),
-                    None => texts::a_bug(protocol, guarantee),
-                };
-            }
-            ((true, _), Some(reason)) | ((false, reason), None) => reason.to_owned(),
-            ((false, reason), Some(fault)) => texts::two_reasons(fault, mid_sentence(reason)),
-        };
-        let expectation = texts::expected(mid_sentence(&reason));
-        match flaw {
-            Some(flaw) => texts::also_has_a_flaw(expectation, flaw.title),
-            None => expectation,
-        }
-    }
-
-    /// The guarantees that the protocol lacks with the current parameters of some node, each with the protocol's reason.
-    fn missing_guarantees(&self) -> Vec<(Promise, &'static str)> {
+    /// The guarantees that the protocol lacks with the parameters of some node, each with the protocol's reason.
+    fn missing_guarantees(&self, parameters: &[Vec<u64>]) -> Vec<(Promise, &'static str)> {
         let (entry, script_state) = (self.runner.built.entry, &self.runner.script_state);
         let members = script_state.group_size();
-        let own = self.placed_parameters(script_state.parameters_by_node(), members);
+        let own = self.placed_parameters(parameters, members);
         let at_default_levels = weakest(&own, |values| (entry.contract)(values, members)).promises;
         let mut missing = Vec::new();
-        for values in self.group_parameters(script_state.parameters_by_node(), members) {
+        for values in self.group_parameters(parameters, members) {
             let made = (entry.contract)(&values, members).promises;
             let applies = |promise: &Promise| {
                 !promise.needs_milestones() || entry.purpose().properties().contains(promise)
@@ -232,36 +242,6 @@ impl Session {
     }
 }
 
-fn reason_for(reasons: &[(Promise, &'static str)], checker: &str) -> Option<&'static str> {
+pub(super) fn reason_for(reasons: &[(Promise, &'static str)], checker: &str) -> Option<&'static str> {
     reasons.iter().find(|(promise, _)| promise.checker() == checker).map(|(_, reason)| *reason)
-}
-
-fn guarantee_name(checker: &str) -> &str {
-    match Promise::ALL.into_iter().find(|promise| promise.checker() == checker) {
-        Some(Promise::Linearizable) => texts::LINEARIZABILITY,
-        Some(Promise::ReadYourWrites | Promise::ReadLocalWrites) => texts::READ_YOUR_WRITES,
-        Some(Promise::MonotonicReads) => texts::MONOTONIC_READS,
-        Some(Promise::NoLostWrites) => texts::DURABILITY,
-        Some(Promise::Converges) => texts::CONVERGENCE,
-        Some(Promise::ReadAtomic) => texts::READ_ATOMICITY,
-        Some(Promise::Agreement) => texts::AGREEMENT,
-        Some(Promise::Fencing) => texts::FENCING,
-        Some(Promise::MutualExclusion) => texts::MUTUAL_EXCLUSION,
-        Some(Promise::DeliveryOrder) => texts::DELIVERY_ORDER,
-        Some(Promise::ConsistentSnapshot) => texts::CONSISTENT_SNAPSHOT,
-        Some(Promise::NoRetraction) => texts::NO_RETRACTION,
-        Some(Promise::ClockCondition) => texts::CLOCK_CONDITION,
-        None => checker,
-    }
-}
-
-/// Puts a sentence's first letter in lower case, unless it begins a symbol such as `R` or `LOCAL_QUORUM`.
-fn mid_sentence(sentence: &str) -> String {
-    let is_word =
-        sentence.starts_with("A ") || sentence.as_bytes().get(1).is_some_and(u8::is_ascii_lowercase);
-    let mut text = sentence.to_owned();
-    if let Some(first) = text.get_mut(..1).filter(|_| is_word) {
-        first.make_ascii_lowercase();
-    }
-    text
 }

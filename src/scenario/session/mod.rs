@@ -6,6 +6,7 @@
 pub(crate) mod checkpoints;
 pub mod code_trace;
 mod excess_faults;
+mod expectation;
 mod guarantees;
 pub(crate) mod quiescence;
 mod registers;

@@ -6,6 +6,8 @@ use netsplit_texts::texts;
 
 texts! {
     expected(reason) = "This is expected: {reason}";
+    CHANGED_SINCE = " The settings have changed since then.";
+    EARLIER_SETTINGS = "The current settings guarantee this, but earlier settings in this run didn’t.";
     two_reasons(fault, reason) = "{fault} A separate weakness is that {reason}";
     a_bug(protocol, guarantee) = "This is not expected: {protocol} should guarantee {guarantee} with these settings and faults, so this is a bug.";
     script_misses_goal(guarantee) = "This is not expected: the script aims for {guarantee}, so look for a mistake in it.";

@@ -237,8 +237,8 @@ impl Played {
             } else {
                 out.push_str(&verdict::text(name, verdict, verdict.sentence()));
             }
-            if matches!(verdict, Verdict::Broken(_)) {
-                out.push_str(&wrapped(&self.session.expectation(name), 6));
+            if let Verdict::Broken(witness) = verdict {
+                out.push_str(&wrapped(&self.session.expectation_of(name, witness), 6));
             }
         }
         out.push_str(&heading(if all { "Metrics" } else { "Metrics (--metrics prints them all)" }));

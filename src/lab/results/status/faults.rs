@@ -1,6 +1,9 @@
 //! Describes a fault that is active while most requests are still served.
 
+use std::cmp::Reverse;
+
 use netsplit_scenario::metrics::lost_writes::is_acknowledged;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Status as NodeStatus;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{NodeId, OpId};
@@ -40,8 +43,18 @@ pub(super) fn under_fault(
     let leader = run.leader().zip(run.leader_word());
     let missing = leader.map(|(leader, _)| unreachable_from(run, leader)).unwrap_or_default();
     let is_partitioned = run.sides.of_node(NodeId(0)).is_some();
-    let mut reads = stale.iter().rev().take(EXAMINED.0).filter_map(|op| run.operation(*op));
-    let across = reads.clone().find(|read| is_partitioned && missed_across_partition(run, read));
+    let reads = stale.iter().rev().take(EXAMINED.0).filter_map(|op| run.operation(*op));
+    // Ordinary replication lag is short, so the read that missed the oldest write is the likeliest victim of the fault.
+    let age = |read: &Operation| {
+        missed_writes(run, read).filter_map(|write| Some(read.invoked.since(write.returned?))).max()
+    };
+    let mut by_age: Vec<_> = reads.map(|read| (Reverse(age(read)), read)).collect();
+    by_age.put_in_order_by_key(|(age, _)| *age);
+    let mut reads = by_age.iter().map(|(_, read)| *read);
+    let side = |request: &Operation| request.node.and_then(|node| run.sides.of_node(node));
+    let across = reads
+        .clone()
+        .find(|read| is_partitioned && missed_writes(run, read).any(|write| side(write) != side(read)));
     let cut_off = reads
         .clone()
         .find(|read| read.node.is_some_and(|node| missing.contains(&node) && !down.contains(&node)));
@@ -54,17 +67,27 @@ pub(super) fn under_fault(
             stale(texts::STALE_IN_PARTITION.to_owned(), read)
         }
         (Some(read), ..) => stale(texts::STALE_BUT_AVAILABLE.to_owned(), read),
-        (_, Some((read, (_, role))), ..) => {
-            stale(texts::stale_without_leader(run.place_names(&missing), role), read)
-        }
+        (_, Some((read, (leader, role))), ..) => stale(
+            texts::stale_without_leader(
+                run.place_names(&missing),
+                run.lost_contact(&missing, &[leader]),
+                role,
+            ),
+            read,
+        ),
         (_, _, Some(read), _) => stale(texts::fault_and_stale(name), read),
         _ if is_failing => Status::new(Tone::Failed, texts::fault_and_unserved(name)),
         (.., Some((leader, role))) if commits && took_over(run, faults).is_some() => {
             Status::new(Tone::Plain, texts::failed_over(name, run.place_name(leader.into()), role))
         }
-        (.., Some((_, role))) if commits && !missing.is_empty() => {
-            Status::new(Tone::Failed, texts::leader_commits_without(role, run.place_names(&missing)))
-        }
+        (.., Some((leader, role))) if commits && !missing.is_empty() => Status::new(
+            Tone::Failed,
+            texts::leader_commits_without(
+                role,
+                run.lost_contact(&[leader], &missing),
+                run.place_names(&missing),
+            ),
+        ),
         _ if harmed.is_some() => Status::new(Tone::Plain, texts::fault_and_past_failures(name)),
         _ if stalled.is_some() => Status::new(Tone::Plain, texts::fault_and_stalled(name)),
         (.., Some((_, role)))
@@ -96,15 +119,12 @@ pub(super) fn unreachable_from(run: &Run, node: NodeId) -> Vec<NodeId> {
     missing.map(|other| other.id).collect()
 }
 
-/// Whether a read missed a write that was sent to the other side of the partition.
-fn missed_across_partition(run: &Run, read: &Operation) -> bool {
-    let side = |request: &Operation| request.node.and_then(|node| run.sides.of_node(node));
+fn missed_writes<'a>(run: &'a Run, read: &'a Operation) -> impl Iterator<Item = &'a Operation> {
     let earlier = run.session.cluster().history().operations[..read.id.index()].iter().rev();
-    earlier.take(EXAMINED.1).any(|write| {
+    earlier.take(EXAMINED.1).filter(|write| {
         is_acknowledged(write)
             && write.call.key() == read.call.key()
             && write.returned_event < read.invoked_event
             && run.is_newer(write, read)
-            && side(write) != side(read)
     })
 }

@@ -24,11 +24,11 @@ texts! {
     were_overwritten(writes) = "«{writes} were overwritten» by concurrent writes⟦, because the last write wins⟧.";
 
     // No write can commit
-    no_write_commits(backups, missing) = "«No write can commit»⟦, because⟧⦃:⦄ the primary ⟦waits for {backups} and ⟧can’t reach {missing}.";
+    no_write_commits(backups, verb, missing) = "«No write can commit»⟦, because⟧⦃:⦄ the primary ⟦waits for {backups} and ⟧{verb} {missing}.";
     no_majority(role, needed, members) = "«There’s no working {role}»: no node can reach a majority⟦ ({needed} of {members})⟧.";
     old_log(node, newer) = "«There’s no leader»: {node}⟦ can reach a majority, but it⟧ has an older log than {newer}.";
     holds_on(leader) = "«{leader} has no majority», but it doesn’t step down⟦, so its followers elect no new leader⟧.";
-    leader_is_cut_off(leader) = "«The leader, {leader}, can’t reach a majority.»⟦ The other nodes can elect a new leader.⟧";
+    leader_is_cut_off(leader, verb) = "«The leader, {leader}, {verb} a majority.»⟦ The other nodes can elect a new leader.⟧";
     split_vote(one, other) = "«There’s no leader yet»: {one} and {other} both want votes⟦ in the same term⟧.";
     ELECTION = "«There’s no leader yet», so writes wait for an election.";
     taking_over(node) = "«There’s no working primary yet»: {node} is taking over.";
@@ -38,7 +38,7 @@ texts! {
     NONE_IN_SYNC = "«There’s no working primary», and no backup is in sync⟦ to replace it⟧.";
     too_few_in_sync(in_sync, needed) = "«Writes are refused», because too few replicas are in sync⟦ ({in_sync}, and the minimum is {needed})⟧.";
     PROMOTE_A_BACKUP = "«There’s no working primary.» Promote a backup to continue.";
-    in_doubt(nodes, coordinator) = "«Keys stay locked»: {nodes} ⟦voted yes and ⟧can’t reach the coordinator⟦, {coordinator}, to learn the decision⟧.";
+    in_doubt(nodes, verb, coordinator) = "«Keys stay locked»: {nodes} ⟦voted yes and ⟧{verb} the coordinator⟦, {coordinator}, to learn the decision⟧.";
 
     // Two leaders
     two_primaries(old, new) = "«There are two primaries», {old} and {new}⟦, because neither has stepped down⟧.";
@@ -63,9 +63,9 @@ texts! {
     // Faults that let writes commit
     STALE_BUT_AVAILABLE = "⟦Every replica keeps responding, but writes⟧⦃Writes⦄ can’t cross the partition, so «reads are stale».";
     STALE_IN_PARTITION = "Writes can’t cross the partition, so «reads are stale».";
-    stale_without_leader(nodes, role) = "«Reads are stale», because {nodes} can’t reach the {role}.";
+    stale_without_leader(nodes, verb, role) = "«Reads are stale», because {nodes} {verb} the {role}.";
     fault_and_stale(fault) = "{fault}, and «some reads are stale».";
-    leader_commits_without(role, nodes) = "«The {role} can’t reach {nodes}», but it can still commit⟦ writes⟧.";
+    leader_commits_without(role, verb, nodes) = "«The {role} {verb} {nodes}», but it can still commit⟦ writes⟧.";
     link_is_unused(fault, role) = "{fault}, but the {role} doesn’t need that link.";
     PARTITIONED = "«The network is partitioned», so writes can’t reach every replica.";
     failed_over(fault, node, role) = "{fault}. «{node} has taken over»⟦ as {role}, and writes succeed again⟧.";

@@ -151,6 +151,7 @@ pub(super) fn overwritten(run: &mut Run) -> Option<Status> {
 fn without_leader(run: &Run, why: Leaderless) -> String {
     let (name, role) =
         (|node: NodeId| run.place_name(node.into()), run.leader_word().unwrap_or(texts::PRIMARY));
+    let verb = |leader| run.lost_contact(&[leader], &unreachable_from(run, leader));
     match why {
         Leaderless::Waits { leader, needed, .. } => {
             let missing = run.place_names(&unreachable_from(run, leader));
@@ -160,12 +161,12 @@ fn without_leader(run: &Run, why: Leaderless) -> String {
             } else {
                 units::count(needed.into(), texts::BACKUP)
             };
-            texts::no_write_commits(backups, missing)
+            texts::no_write_commits(backups, verb(leader), missing)
         }
         Leaderless::NoMajority { needed, members, .. } => texts::no_majority(role, needed, members),
         Leaderless::OldLog { node, newer } => texts::old_log(name(node), name(newer)),
         Leaderless::Held(leader) => texts::holds_on(name(leader)),
-        Leaderless::CutOff { leader, .. } => texts::leader_is_cut_off(name(leader)),
+        Leaderless::CutOff { leader, .. } => texts::leader_is_cut_off(name(leader), verb(leader)),
         Leaderless::Split(one, other) => texts::split_vote(name(one), name(other)),
         Leaderless::Election => texts::ELECTION.to_owned(),
         Leaderless::Next(node) => texts::taking_over(name(node)),
@@ -177,7 +178,11 @@ fn without_leader(run: &Run, why: Leaderless) -> String {
         Leaderless::TooFewInSync { in_sync, needed } => texts::too_few_in_sync(in_sync, needed),
         Leaderless::InDoubt { node, other, coordinator } => {
             let nodes: Vec<NodeId> = [Some(node), other].into_iter().flatten().collect();
-            texts::in_doubt(run.place_names(&nodes), name(coordinator))
+            texts::in_doubt(
+                run.place_names(&nodes),
+                run.lost_contact(&nodes, &[coordinator]),
+                name(coordinator),
+            )
         }
     }
 }

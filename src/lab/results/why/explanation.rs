@@ -1,5 +1,6 @@
 //! The content of the “Why?” panel: the fault and the operations as bars, a title and a sentence.
 
+use netsplit_checkers::Witness;
 use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite, is_acknowledged};
 use netsplit_scenario::metrics::meters::is_forged;
 use netsplit_scenario::model::StepAction;
@@ -8,6 +9,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::protocol::Promise;
+use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
 
 use super::bars::{Bar, Look};
@@ -18,7 +20,7 @@ use super::symptom::Symptom;
 use super::timestamps::explain_inversion;
 use super::unserved::explain_unserved;
 use super::violation::{explain_violation, source_of};
-use super::{Why, question, texts};
+use super::{Why, question, texts, witness};
 use crate::run::Run;
 use crate::run::causes::faults::{Fault, Faults};
 use crate::run::causes::losses::Failover;
@@ -88,6 +90,9 @@ impl Why {
             Subject::Violation(checker) => explain_violation(run, checker, necessity),
             Subject::Shard(key) => explain_shard(run, key),
         }?;
+        if let Some(guarantee) = explanation.guarantee.filter(|_| explanation.terms.is_empty()) {
+            explanation.terms = expectation(run, subject, question.1, guarantee, necessity)?;
+        }
         blame(run, subject, &mut explanation, necessity);
         super::bars::arrange(&mut explanation.bars, run.session.now());
         Some(explanation)
@@ -102,7 +107,7 @@ pub(super) fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
     let winner = lost.and_then(|lost| overwrites.find(|one| (one.op, one.event) == (op, lost.event)));
     if let Some((bars, says)) = winner.and_then(|one| explain_inversion(run, run.operation(one.by)?, write)) {
         let title = texts::write_is_lost(client);
-        return Some(Explanation { title, bars, says, ..violation_of(run, Promise::NoLostWrites) });
+        return Some(Explanation { title, bars, says, ..violation_of(Promise::NoLostWrites) });
     }
     let end = lost.map_or(run.session.now(), |lost| run.time_of(lost.event));
     let mut bars = vec![Bar::of_operation(run, write, Look::Plain)];
@@ -143,12 +148,13 @@ pub(super) fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
             texts::write_will_be_lost(client, run.will_or_may())
         }
     };
-    Some(Explanation { title, bars, says, ..violation_of(run, Promise::NoLostWrites) })
+    Some(Explanation { title, bars, says, ..violation_of(Promise::NoLostWrites) })
 }
 
 /// The crash or the wipe that destroyed a write, or the Byzantine node that never stored it.
 fn fault_behind(run: &Run, lost: &LostWrite) -> Option<Fault> {
-    let (node, end) = (run.wiped_node(lost).unwrap_or(lost.node), run.time_of(lost.event));
+    let (node, end) =
+        (lost.wiped_holder(run.session.cluster()).unwrap_or(lost.node), run.time_of(lost.event));
     let begin = run.operation(lost.op)?.invoked;
     let played = run.session.played_scenario();
     let step = played.script.iter().rfind(|step| match step.action {
@@ -164,10 +170,31 @@ fn fault_behind(run: &Run, lost: &LostWrite) -> Option<Fault> {
     run.fault_of_step(step)
 }
 
-/// Says whether these settings provide a guarantee.
-pub(super) fn violation_of(run: &Run, guarantee: Promise) -> Explanation {
-    let terms = run.session.expectation(guarantee.checker());
-    Explanation { terms, guarantee: Some(guarantee), ..Explanation::default() }
+/// [`Why::explain`] adds whether the settings provided the guarantee.
+pub(super) fn violation_of(guarantee: Promise) -> Explanation {
+    Explanation { guarantee: Some(guarantee), ..Explanation::default() }
+}
+
+/// Whether the anomaly was to be expected when it happened. It names no fault that the replays have cleared.
+fn expectation(
+    run: &mut Run,
+    subject: Subject,
+    known: Time,
+    guarantee: Promise,
+    necessity: &Necessity,
+) -> Option<String> {
+    let witness = match subject {
+        Subject::StaleRead(op) | Subject::LostWrite(op) => Witness {
+            operations: vec![op],
+            nodes: Vec::new(),
+            event: None,
+            at: Some(known),
+            sentence: String::new(),
+        },
+        _ => witness(run, guarantee.checker())?.clone(),
+    };
+    let is_cleared = |step| *necessity != Necessity::Unknown && !necessity.blamed().contains(&step);
+    Some(run.session.expectation_without(guarantee.checker(), &witness, &is_cleared))
 }
 
 /// The newer writes of its key that were acknowledged before a read began, in the order of their calls.
@@ -193,7 +220,7 @@ fn explain_stale_read(run: &Run, op: OpId, necessity: &Necessity) -> Option<Expl
             title: texts::is_violated(texts::LINEARIZABILITY_TITLE, texts::read_made_up(client)),
             bars: vec![Bar::of_operation(run, read, Look::Stale)],
             says: texts::MADE_UP.to_owned(),
-            ..violation_of(run, Promise::Linearizable)
+            ..violation_of(Promise::Linearizable)
         });
     }
     // Linearizability leaves the order of overlapping writes open. So the read violates it only if it misses a write
@@ -225,7 +252,7 @@ fn explain_stale_read(run: &Run, op: OpId, necessity: &Necessity) -> Option<Expl
         ),
     };
     bars.push(stale);
-    let violation = Explanation { bars, says, ..violation_of(run, Promise::Linearizable) };
+    let violation = Explanation { bars, says, ..violation_of(Promise::Linearizable) };
     Some(match proof {
         Some(_) => Explanation { title: texts::stale_and_violated(client), ..violation },
         None => Explanation { title: texts::stale(client), terms: texts::NO_PROOF.to_owned(), ..violation },

@@ -103,7 +103,7 @@ fn explained(lab: &mut Lab, subject: Subject) -> Explanation {
         .unwrap_or_else(|| panic!("{subject:?} has no explanation"))
 }
 
-fn bars(explanation: &Explanation) -> Vec<String> {
+pub(super) fn bars(explanation: &Explanation) -> Vec<String> {
     explanation.bars.iter().map(|bar| format!("{}: {}", bar.row(), plain(&bar.text))).collect()
 }
 
@@ -112,7 +112,7 @@ fn stale_reads(lab: &mut Lab) -> Vec<(OpId, u32)> {
     points.filter_map(|point| Some((point.op, point.versions_behind.filter(|behind| *behind > 0)?))).collect()
 }
 
-fn latest_unserved(lab: &Lab, client: &str) -> OpId {
+pub(super) fn latest_unserved(lab: &Lab, client: &str) -> OpId {
     let mut operations = lab.run(Side::A).session.cluster().history().operations.iter();
     let is_it = |one: &&netsplit_sim::history::Operation| {
         lab.run(Side::A).names.client(one.client) == client

@@ -44,7 +44,7 @@ pub(super) fn explain_violation(run: &mut Run, checker: &str, necessity: &Necess
                     .or_else(|| siblings(run, &witness)),
             }
             .unwrap_or_else(|| as_witnessed(run, &witness));
-            Explanation { title: texts::is_violated(name, what), bars, says, ..violation_of(run, guarantee) }
+            Explanation { title: texts::is_violated(name, what), bars, says, ..violation_of(guarantee) }
         }
     })
 }

@@ -1,13 +1,11 @@
 //! Looks up the faults that were active during an operation, the leader at a given time, and where a write was first applied.
 
 use netsplit_protocols::profile::Coordinator;
-use netsplit_scenario::Scenario;
-use netsplit_scenario::describe::fault_spans::{self, CutTracker, FaultSpan, fault_spans};
+use netsplit_scenario::describe::fault_spans::{self, FaultSpan, cut_during, fault_spans};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId, SiteId};
-use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
@@ -99,21 +97,14 @@ impl<'a> Faults<'a> {
     }
 
     pub(crate) fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
-        let (mut since, mut until) = (None, Time::MAX);
         let played = self.run.session.played_scenario();
-        for (index, step) in played.script.iter().enumerate().filter(|_| a != b) {
-            match (cuts(&played, index, a, b), since) {
-                (Some(true), None) if step.at <= self.to => since = Some(step),
-                (Some(false), Some(_)) if step.at <= self.from => since = None,
-                (Some(false), Some(_)) => {
-                    until = step.at;
-                    break;
-                }
-                _ => {}
-            }
-        }
-        let (step, [one, other]) = (since?, [a.min(b), a.max(b)].map(|end| self.run.place_name(end)));
+        let (step, until) = cut_during(&played, [a, b], self.from, self.to)?;
+        let (step, [one, other]) =
+            (&played.script[step], [a.min(b), a.max(b)].map(|end| self.run.place_name(end)));
         let text = match step.action {
+            StepAction::Do(Action::CutOneWay(from, to)) if self.run.carries(to, from) => {
+                texts::is_cut_one_way(self.run.place_name(from), self.run.place_name(to))
+            }
             StepAction::Do(Action::Isolate(endpoint)) => texts::is_isolated(self.run.place_name(endpoint)),
             StepAction::Do(Action::Site(site, _)) => texts::is_isolated(self.run.names.site(site)),
             StepAction::Do(Action::Partition(ref groups)) => {
@@ -138,37 +129,6 @@ impl<'a> Faults<'a> {
             _ => texts::link_is_cut(one, other),
         };
         Some(Fault { from: step.at, to: until, text, place: Some([a, b]) })
-    }
-}
-
-/// Whether the step with this index cuts a link or heals it. `None` if it does neither.
-fn cuts(played: &Scenario, index: usize, a: Endpoint, b: Endpoint) -> Option<bool> {
-    let StepAction::Do(action) = &played.script[index].action else { return None };
-    let is_link = |one: Endpoint, other: Endpoint| [(a, b), (b, a)].contains(&(one, other));
-    match *action {
-        Action::Cut(one, other) | Action::CutOneWay(one, other) => is_link(one, other).then_some(true),
-        Action::Heal(one, other) => is_link(one, other).then_some(false),
-        Action::HealAll => Some(false),
-        Action::Isolate(one) => (one == a || one == b).then_some(true),
-        Action::Partition(ref groups) => {
-            let group = |end| groups.iter().position(|group| group.contains(&end));
-            Some(group(a)? != group(b)?)
-        }
-        Action::Site(site, what @ (SiteAction::CutOff | SiteAction::Rejoin)) => {
-            let placed = played.placed_after(index);
-            let is_there = |end| placed.site_of(end) == Some(site);
-            (is_there(a) != is_there(b)).then_some(what == SiteAction::CutOff)
-        }
-        // An endpoint gets the cuts of its new site.
-        Action::Relocate(one, _) if one == a || one == b => {
-            let endpoints = Names::of(played).endpoints();
-            let mut tracker = CutTracker::new(played, &endpoints);
-            for step in &played.script[..=index] {
-                tracker.apply(&step.action);
-            }
-            Some(tracker.cuts.contains(&(a.min(b), a.max(b))))
-        }
-        _ => None,
     }
 }
 
@@ -197,7 +157,7 @@ impl Run {
     }
 
     /// The site that consists of exactly these nodes.
-    fn whole_site(&self, nodes: &[NodeId]) -> Option<SiteId> {
+    pub(super) fn whole_site(&self, nodes: &[NodeId]) -> Option<SiteId> {
         let site = self.site_of((*nodes.first()?).into())?;
         self.placed().nodes_at(site).eq(nodes.iter().copied()).then_some(site)
     }
@@ -212,6 +172,16 @@ impl Run {
             }
             _ => units::count(nodes.len() as u64, texts::NODE),
         }
+    }
+
+    /// The verb for nodes that have lost contact with others: `can’t hear from` if only the way back is cut, and
+    /// otherwise `can’t reach`.
+    pub(crate) fn lost_contact(&self, nodes: &[NodeId], others: &[NodeId]) -> &'static str {
+        let is_deaf =
+            |node: Endpoint, other: Endpoint| self.carries(node, other) && !self.carries(other, node);
+        let is_any_deaf =
+            nodes.iter().any(|node| others.iter().any(|other| is_deaf((*node).into(), (*other).into())));
+        if is_any_deaf { texts::CANT_HEAR } else { texts::CANT_REACH }
     }
 
     /// Such as `n1 and n2 are down`.

@@ -31,7 +31,8 @@ impl Run {
         takeovers: &[(Time, NodeId)],
     ) -> Option<Failover> {
         if lost.is_some_and(|lost| {
-            lost.cause != LossCause::Gone(LossKind::Replaced) || self.wiped_node(lost).is_some()
+            lost.cause != LossCause::Gone(LossKind::Replaced)
+                || lost.wiped_holder(self.session.cluster()).is_some()
         }) {
             return None;
         }
@@ -42,17 +43,11 @@ impl Run {
         Some(Failover { old, new, at, accepted_afterwards: applied > at })
     }
 
-    /// A node whose disk was wiped between a write and its loss.
-    pub(crate) fn wiped_node(&self, lost: &LostWrite) -> Option<NodeId> {
-        let period = self.operation(lost.op)?.invoked_event..=lost.event;
-        self.session.cluster().wipes().iter().find(|(_, at)| period.contains(at)).map(|(node, _)| *node)
-    }
-
     /// The event that destroyed the last replica of a write, as a clause.
     pub(crate) fn loss_reason(&self, lost: &LostWrite) -> String {
         let node = self.place_name(lost.node.into());
         let is_persistent = |node| self.session.cluster().is_persistent(node);
-        match (lost.cause, self.wiped_node(lost)) {
+        match (lost.cause, lost.wiped_holder(self.session.cluster())) {
             (LossCause::Gone(LossKind::Unsynced | LossKind::Wiped), _) if !is_persistent(lost.node) => {
                 texts::crashed_without_persistence(node)
             }

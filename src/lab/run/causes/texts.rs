@@ -37,7 +37,7 @@ texts! {
     DUPLICATES_MESSAGES = "Messages are being duplicated";
     REORDERS_MESSAGES = "Messages are being reordered";
 
-    is_cut_one_way(from, to) = "The link from {from} to {to} is cut⟦ one way⟧";
+    is_cut_one_way(from, to) = "⟦The link from ⟧{from} to {to} is cut⟦ one way⟧";
     partition_separates(one, other) = "A partition separates {one} from {other}";
     loses_unflushed(node) = "{node} loses its unflushed writes and is down";
     crashes_without_persistence(node) = "{node} crashes and loses its data⟦, because it has no persistence⟧";
@@ -76,8 +76,11 @@ texts! {
     reordering_flag(percent) = "Reordering {percent}";
 
     // Why a request isn't served
-    cant_reach(from, to) = "{from} can’t reach {to}";
-    cant_reach_the(from, role) = "{from} can’t reach the {role}";
+    CANT_REACH = "can’t reach";
+    CANT_HEAR = "can’t hear from";
+    cant_reach(from, verb, to) = "{from} {verb} {to}";
+    cant_reach_the(from, verb, role) = "{from} {verb} the {role}";
+    lacks_quorum(place, has, all, needed) = "{place}’s side has {has} of {all} nodes and needs {needed}";
     responses_cant_reach(node, client) = "{node}’s responses can’t reach {client}";
     is_overloaded(node) = "{node} is overloaded";
     NETWORK_DROPS_MESSAGES = "the network drops messages";
@@ -87,7 +90,7 @@ texts! {
 
     // These follow the name of the node that has the request.
     waits_for(nodes) = "waits for {nodes}";
-    is_cut_off_from(nodes) = "can’t reach {nodes}";
+    is_cut_off_from(verb, nodes) = "{verb} {nodes}";
     DOESNT_GET_IT = "doesn’t get the request";
     RESPONSE_IS_LOST = "responds, but the response is lost";
     RESPONDS_WITH_ERROR = "responds with an error";

@@ -3,18 +3,17 @@
 use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
 use netsplit_scenario::request_trace::{Fate, Hop, RequestTrace};
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::history::{Operation, Outcome};
+use netsplit_sim::frame::Status;
+use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
+use netsplit_sim::protocol::Needs;
 use netsplit_sim::time::Time;
-use netsplit_sim::trace::{DropCause, EventKind};
+use netsplit_sim::trace::DropCause;
 
 use super::faults::{Fault, Faults};
 use super::{Wait, texts};
 use crate::describe::wording;
 use crate::run::Run;
-
-/// How many events before a request's end are searched for other lost messages.
-const LOOK_BACK: usize = 2_000;
 
 /// How much a trace says about the cause, from the most to the least.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,6 +60,11 @@ pub(crate) fn is_stalled(trace: &RequestTrace) -> bool {
         && trace.hops.iter().all(|hop| matches!(hop.fate, Fate::Lost { .. } | Fate::Handled { .. }))
 }
 
+/// Whether a message goes back to the node that holds the request, so that its receiver is the one that waits.
+fn is_for_holder(trace: &RequestTrace, to: Endpoint) -> bool {
+    trace.stop.as_ref().is_some_and(|stop| stop.place == to) && trace.hops.iter().any(|hop| hop.from == to)
+}
+
 impl Run {
     /// `None` if the request has no trace, or if it was merely slow.
     pub(crate) fn obstacle(&self, op: OpId) -> Option<Obstacle> {
@@ -71,6 +75,33 @@ impl Run {
             .or_else(|| self.lost_own(&trace, &faults))
             .or_else(|| self.lost_nearby(&trace, &faults))
             .or_else(|| self.ended_at(&trace))
+            .map(|obstacle| match self.missing_quorum(&trace, &obstacle) {
+                Some(reason) => Obstacle { reason, evidence: Evidence::Own, ..obstacle },
+                None => obstacle,
+            })
+    }
+
+    /// Says how many nodes a side has and needs, if the request is stuck on a side of a partition that is too small.
+    fn missing_quorum(&self, trace: &RequestTrace, obstacle: &Obstacle) -> Option<String> {
+        let (node, nodes) = (trace.stop.as_ref()?.place.node()?, &self.frame.nodes);
+        let (side, fault) = (self.sides.of_node(node)?, obstacle.fault.as_ref()?);
+        let is_between_nodes = fault.is_cut() && fault.place?.iter().all(|end| end.node().is_some());
+        // Otherwise the quorum is counted among only some of the nodes.
+        let all_count = !self.session.is_sharded()
+            && nodes
+                .iter()
+                .all(|one| one.replica.non_members.is_empty() && one.replica.foreign_keys.is_empty());
+        let (contract, is_read) = (self.session.contract(), trace.operation.call.kind() == CallKind::Read);
+        let Needs::Any(needed) = (if is_read { contract.reads } else { contract.writes }) else {
+            return None;
+        };
+        let here =
+            nodes.iter().filter(|one| one.status == Status::Up && self.sides.of_node(one.id) == Some(side));
+        let here: Vec<NodeId> = here.map(|one| one.id).collect();
+        let is_too_small = (here.len() + 1..=nodes.len() / 2 + 1).contains(&needed.into());
+        let place = self.whole_site(&here).map_or(self.place_name(node.into()), |site| self.names.site(site));
+        (is_between_nodes && fault.to > self.session.now() && all_count && is_too_small)
+            .then(|| texts::lacks_quorum(place, here.len(), nodes.len(), needed))
     }
 
     /// One of its messages spent much of the request's time at a node that was paused or busy.
@@ -120,6 +151,9 @@ impl Run {
         let main = *lost.iter().min_by_key(|one| (one.to.client().is_none(), Some(one.from) != place))?;
         let (obstacle, peers) = self.lost(trace, faults, main, &lost);
         let stuck = match (main.from.node(), main.to.node()) {
+            (Some(_), Some(node)) if main.why != DropCause::NodeDown && is_for_holder(trace, main.to) => {
+                Some((node, texts::waits_for(self.place_name(main.from))))
+            }
             (Some(node), Some(_)) => Some((node, texts::waits_for(self.place_names(&peers)))),
             (Some(node), None) => Some((node, texts::RESPONSE_IS_LOST.to_owned())),
             (None, node) => node.map(|node| (node, texts::DOESNT_GET_IT.to_owned())),
@@ -129,23 +163,20 @@ impl Run {
         Some(Obstacle { stuck, waits, ..obstacle })
     }
 
-    /// A node that knows no leader may refuse a request immediately, so messages from just before the request count too.
     fn lost_nearby(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {
         let node = trace.stop.as_ref()?.place.node()?;
-        let (events, from) = (self.session.cluster().trace(), Endpoint::from(node));
-        let earlier = events.before(events.partition_point(|event| event.at <= trace.end)).take(LOOK_BACK);
-        let recent = earlier.take_while(|(_, event)| trace.end.since(event.at) <= DEADLINE);
-        let lost = recent.filter_map(|(_, event)| match event.kind {
-            EventKind::Dropped {
-                from: a, to: b, why: why @ (DropCause::Cut | DropCause::NodeDown), ..
-            } if a.node().and(b.node()).is_some() && (a == from || b == from && why == DropCause::Cut) => {
-                Some(Dropped { from, to: if a == from { b } else { a }, why })
-            }
-            _ => None,
+        let from = Endpoint::from(node);
+        let lost = trace.recent_losses(self.session.cluster()).into_iter().filter_map(|loss| {
+            let to = if loss.from == from { loss.to } else { loss.from };
+            let counts = loss.why == DropCause::Cut || loss.why == DropCause::NodeDown && loss.from == from;
+            counts.then_some(Dropped { from, to, why: loss.why })
         });
         let lost: Vec<Dropped> = lost.collect();
         let (obstacle, peers) = self.lost(trace, faults, *lost.iter().min_by_key(|one| one.to)?, &lost);
-        let stuck = Some((node, texts::is_cut_off_from(self.place_names(&peers))));
+        let stuck = Some((
+            node,
+            texts::is_cut_off_from(self.lost_contact(&[node], &peers), self.place_names(&peers)),
+        ));
         // The fault may have ended before the request began.
         obstacle.fault.is_some().then_some(Obstacle { evidence: Evidence::Nearby, stuck, ..obstacle })
     }
@@ -168,10 +199,13 @@ impl Run {
         let (fault, reason) = match why {
             DropCause::NodeDown => (faults.stopped(to), self.are_down(&peers)),
             DropCause::Cut => {
+                let verb = self.lost_contact(from.node().as_slice(), &peers);
                 let reason = match role {
-                    _ if peers.is_empty() => texts::responses_cant_reach(sender, self.place_name(to)),
-                    Some(role) => texts::cant_reach_the(sender, role),
-                    None => texts::cant_reach(sender, self.place_names(&peers)),
+                    _ if peers.is_empty() || is_for_holder(trace, to) => {
+                        texts::responses_cant_reach(sender, self.place_name(to))
+                    }
+                    Some(role) => texts::cant_reach_the(sender, verb, role),
+                    None => texts::cant_reach(sender, verb, self.place_names(&peers)),
                 };
                 (faults.cut(from, to), reason)
             }

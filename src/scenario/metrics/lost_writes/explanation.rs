@@ -13,6 +13,7 @@ use super::texts;
 use super::{LossCause, LostWrite, LostWrites};
 use crate::describe::units;
 use crate::model::names::Names;
+use crate::request_trace::{Fate, spread};
 
 impl LostWrites {
     /// Records which nodes had applied the writes that were lost since the last call.
@@ -107,10 +108,28 @@ impl LostWrite {
         }
     }
 
-    /// When a node's disk was wiped between this write and its loss.
+    /// The first node that had received this write, and lost its disk before the write was lost.
+    pub fn wiped_holder(&self, cluster: &Cluster) -> Option<NodeId> {
+        cluster.wipes().iter().map(|(node, _)| *node).find(|node| self.wipe_of(*node, cluster).is_some())
+    }
+
+    /// When a node's disk was wiped with this write on it. The wipe of a node that never had it explains nothing.
     fn wipe_of(&self, node: NodeId, cluster: &Cluster) -> Option<Time> {
-        let between = cluster.history().operations[self.op.index()].invoked_event..self.event;
-        let (_, wipe) = cluster.wipes().iter().find(|(wiped, at)| *wiped == node && between.contains(at))?;
-        Some(time_of(*wipe, cluster))
+        let invoked = cluster.history().operations.get(self.op.index())?.invoked_event;
+        let had_it = |wipe: EventId| {
+            let mut events = cluster.trace().numbered(invoked.index()).take_while(|(id, _)| *id < wipe);
+            // A long run discards the events that would show it.
+            cluster.trace().get(invoked.index()).is_none()
+                || events.any(|(_, event)| matches!(event.kind, EventKind::Visible { node: at, op, .. } if (at, op) == (node, self.op)))
+                // A backup can store a write long before it applies it.
+                || spread(cluster, self.op, time_of(wipe, cluster)).unwrap_or_default().iter().any(|hop| {
+                    hop.to == node.into() && matches!(hop.fate, Fate::Handled { at, .. } if at <= time_of(wipe, cluster))
+                })
+        };
+        let mut wipes = cluster
+            .wipes()
+            .iter()
+            .filter(|(wiped, at)| *wiped == node && (invoked..=self.event).contains(at));
+        wipes.find(|(_, at)| had_it(*at)).map(|(_, at)| time_of(*at, cluster))
     }
 }
