@@ -33,6 +33,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
         (picture.detail == Detail::Dots).then_some("disc"),
         mark.state.map(ReplicaState::id),
         mark.leads.then_some("leads"),
+        owner_class(mark),
         endpoint.selected.then_some("selected"),
         endpoint.moving.then_some("moving"),
         mark.standing_by.then_some("standing-by"),
@@ -78,6 +79,18 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                 { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, corner, handle) }
             }
         </g>
+    }
+}
+
+/// A shop's disc names the character who has the seat, and takes that character's colour from the scene.
+/// Otherwise the amber of a shop that is behind would look like Chie's colour.
+fn owner_class(mark: &NodeMark) -> Option<&'static str> {
+    match mark.value.as_deref()? {
+        _ if matches!(mark.state, Some(ReplicaState::Down | ReplicaState::Paused)) => None,
+        "Ada" => Some("owned by-ada"),
+        "Bo" => Some("owned by-bo"),
+        "Chie" => Some("owned by-chie"),
+        _ => None,
     }
 }
 

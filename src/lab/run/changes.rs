@@ -30,6 +30,22 @@ pub struct Change {
     pub first_step: usize,
 }
 
+/// False for a step that affects a single request or message.
+pub(crate) fn is_change(action: &StepAction) -> bool {
+    !matches!(
+        action,
+        StepAction::Do(
+            Action::Operate(..)
+                | Action::Ask(..)
+                | Action::DropMessage(_)
+                | Action::DuplicateMessage(_)
+                | Action::HoldMessage(_)
+                | Action::ReleaseMessage(_)
+        ) | StepAction::EditMessage { nth: Some(_), .. }
+            | StepAction::SetTimeout { nth: Some(_), .. }
+    )
+}
+
 impl Run {
     /// The changes of the whole script, in order, including those after the playhead.
     pub fn changes(&self) -> Vec<Change> {

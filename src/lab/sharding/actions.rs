@@ -336,9 +336,10 @@ fn crowded_receiver(run: &Run, at: Key) -> Option<(NodeId, Vec<NodeId>)> {
     let receiver = *half.owners.first().filter(|node| !shard.shard.members.contains(node))?;
     // A node without shards always has room for the new half.
     let has_shards = shards.shards.iter().any(|other| other.shard.members.contains(&receiver));
-    let load = run.load.nodes.get(receiver.index()).filter(|load| has_shards && load.served > 0.0)?;
+    let load = run.load.nodes.get(receiver.index()).filter(|load| has_shards && load.handled() > 0.0)?;
     let added = demand(run, &shards).between(at, Key(shard.first.0 + shard.keys));
-    (load.busy? * (load.served + added) / load.served > 1.0).then(|| (receiver, shard.shard.members.clone()))
+    (load.busy? * (load.handled() + added) / load.handled() > 1.0)
+        .then(|| (receiver, shard.shard.members.clone()))
 }
 
 /// The current layout, with only the parts updated that decide whether a change is valid.

@@ -80,7 +80,8 @@ pub fn hot_split(workspace: &Workspace, side: Side) -> Option<Split> {
 }
 
 pub(super) fn demand(run: &Run, shards: &Shards<'_>) -> Demand {
-    Demand::steady(run.session.cluster().history(), shards.map, run.frame.now)
+    let history = run.session.cluster().history();
+    Demand::steady(history, shards.map, run.frame.now).quoted_for(history, shards.map, run.load.window)
 }
 
 /// Whether the band offers changes to the shards.

@@ -11,7 +11,7 @@ use crate::page::Page;
 use crate::page::panels::Panel;
 use crate::playback::caption;
 use crate::present::list::{self, View};
-use crate::results::meters::MetersView;
+use crate::results::meters::{MapProblems, MetersView};
 use crate::results::status::{self, Status};
 use crate::results::why::badges::badges;
 use crate::run::Run;
@@ -142,14 +142,15 @@ impl Lab {
     /// The meters for a saved picture, which says nothing about playback.
     pub(crate) fn still_meters(&mut self) -> MetersView {
         let estimate_ms = self.map(Side::A).estimated_write_ms();
-        let mut unserved = PerSide::default();
+        let mut problems = PerSide::default();
         for &side in self.workspace.runs.sides() {
             let troubles =
                 self.run(side).frame.clients.iter().filter_map(|one| self.map(side).client_trouble(one.id));
-            unserved[side] = troubles.filter(|trouble| trouble.is_unserved()).count();
+            let unserved_clients = troubles.filter(|trouble| trouble.is_unserved()).count();
+            problems[side] = MapProblems { unserved_clients, conflicts: self.map(side).conflicts() };
         }
         let shows_load = self.workspace.shows_load();
-        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms, &unserved, shows_load)
+        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms, &problems, shows_load)
     }
 
     /// A title for each run of a comparison. A guided scene has its own. `None` without a comparison.

@@ -23,6 +23,14 @@ impl Lab {
         self.follow.open(workspace, choice);
     }
 
+    /// Follows a request of the kind whose latency the client's label shows, or else its latest request.
+    pub(crate) fn follow_client(&mut self, client: ClientId) {
+        let marks = self.picture(Side::A).clients;
+        let has_latency = marks.iter().any(|mark| mark.client == client && !mark.latency.is_empty());
+        let measured = self.meters.measured_request(Side::A, client).filter(|_| has_latency);
+        self.follow_request(measured.map_or(Choice::Latest(client), Choice::Operation));
+    }
+
     /// The calls that a client's menu offers to send and follow: a write and a read, if the protocol has them.
     pub fn calls_to_follow(&self) -> Vec<Call> {
         self.calls_for(self.workspace.watched())

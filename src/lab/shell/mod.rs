@@ -32,7 +32,7 @@ use crate::assignments::Assignments;
 use crate::charts::percentiles::Percentiles;
 use crate::compare::titles::Titles;
 use crate::fault_search::FaultSearch;
-use crate::follow::{Choice, Follow};
+use crate::follow::Follow;
 use crate::guided::Guided;
 use crate::history_check::History;
 use crate::jobs::Jobs;
@@ -295,7 +295,7 @@ impl Lab {
                             (tools.open_assignment)(self, code, None, true);
                         }
                     }
-                    Event::ClientClicked(client) => self.follow_request(Choice::Latest(*client)),
+                    Event::ClientClicked(client) => self.follow_client(*client),
                     &Event::ReplicaDropped { side, key, from, to } => {
                         if let Some(code) = SHARDING.get() {
                             (code.drop_replica)(&mut self.sharding, &mut self.workspace, side, key, from, to);

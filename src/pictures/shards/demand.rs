@@ -1,5 +1,6 @@
 //! The requests per second that clients ask of each key and each shard, and the split that would divide a hot shard evenly.
 
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_sim::history::History;
 use netsplit_sim::ids::Key;
 use netsplit_sim::sharding::ShardMap;
@@ -20,7 +21,8 @@ const SIGNIFICANT: f64 = 5.0;
 /// With fewer requests than this, a shard may look hot by chance.
 const LEAST_SAMPLE: usize = 40;
 
-/// The operations per second that clients have recently asked for.
+/// The requests per second that clients have recently sent. A query is one request to each shard that it
+/// contacts, divided among its keys there.
 #[derive(Default)]
 pub struct Demand {
     pub by_key: Vec<f64>,
@@ -28,8 +30,10 @@ pub struct Demand {
     pub by_shard: Vec<f64>,
     /// The rate of the busiest shard.
     pub most: f64,
-    /// The number of operations that were counted.
+    /// The number of requests that were counted.
     sample: usize,
+    /// By shard: the rate that the halves of a split add up to, if that is not the one in `by_shard`.
+    quoted: Vec<f64>,
 }
 
 /// The split that divides a shard's requests most evenly.
@@ -54,6 +58,12 @@ impl Demand {
         Self::until(history, map, end, STEADY_WINDOW)
     }
 
+    /// Gives a split's rates for the window of the nodes' rates, so that the halves add up to the whole.
+    #[must_use]
+    pub fn quoted_for(self, history: &History, map: &ShardMap, window: Window) -> Self {
+        Self { quoted: Self::until(history, map, window.to.0, window.to.since(window.from)).by_shard, ..self }
+    }
+
     fn until(history: &History, map: &ShardMap, end: u64, window: Span) -> Self {
         let all = &history.operations;
         let all = &all[..all.partition_point(|operation| operation.invoked.0 <= end)];
@@ -64,16 +74,22 @@ impl Demand {
             start = recent[0].invoked.0;
         }
         let (mut by_key, mut by_shard) = (vec![0.0; map.owners.len()], vec![0.0; map.shards.len()]);
-        for operation in recent {
-            if let Some(rate) = by_key.get_mut(operation.call.key().0 as usize) {
-                *rate += 1e9 / (end - start).max(1) as f64;
+        let (mut sample, mut parts) = (0, vec![0.0; map.shards.len()]);
+        for request in recent.chunk_by(|a, b| a.query.is_some() && a.query == b.query) {
+            let keys = request.iter().map(|part| part.call.key().0 as usize);
+            let keys = keys.filter_map(|key| Some((key, usize::from(*map.owners.get(key)?))));
+            keys.clone().for_each(|(_, shard)| parts[shard] = 0.0);
+            keys.clone().for_each(|(_, shard)| parts[shard] += 1.0);
+            for (key, shard) in keys {
+                by_key[key] += 1e9 / (end - start).max(1) as f64 / parts[shard];
             }
+            sample += 1;
         }
         for (rate, owner) in by_key.iter().zip(map.owners.iter()) {
             by_shard[usize::from(*owner)] += rate;
         }
         let most = by_shard.iter().copied().fold(0.0, f64::max);
-        Self { by_key, by_shard, most, sample: recent.len() }
+        Self { by_key, by_shard, most, sample, quoted: Vec::new() }
     }
 
     /// The rate of a range of keys.
@@ -105,6 +121,9 @@ impl Demand {
             }
         }
         let (at, before) = best?;
-        Some(Split { label: shard.label.clone(), at: Key(at), halves: [before, (rate - before).max(0.0)] })
+        let scale =
+            self.quoted.get(shard.place).filter(|quoted| **quoted > 0.0).map_or(1.0, |quoted| quoted / rate);
+        let halves = [before, (rate - before).max(0.0)].map(|half| half * scale);
+        Some(Split { label: shard.label.clone(), at: Key(at), halves })
     }
 }

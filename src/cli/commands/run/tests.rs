@@ -360,7 +360,7 @@ fn explain_tells_a_query_shard_by_shard() {
     let text = explain(&[]).out;
     assert!(
         text.contains("6 keys from 2 shards in ")
-            && text.contains("The query succeeded. Its result is empty"),
+            && text.contains("The query read all 6 keys. None has a value"),
         "{text}"
     );
     assert!(text.lines().any(|line| line.contains("shard B on n2") && line.ends_with("slowest")), "{text}");

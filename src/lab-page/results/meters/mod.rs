@@ -8,6 +8,7 @@ mod texts;
 
 use std::rc::Rc;
 
+use netsplit_geometry::text_width;
 use netsplit_lab::follow::Choice;
 use netsplit_lab::page::effect::Effect;
 use netsplit_lab::page::route::{Embedded, Route};
@@ -98,7 +99,7 @@ fn percent(value: f64) -> String {
 
 fn flag(Flag { x, title, label, is_election, is_raised }: Flag, crowding: Option<&'static str>) -> Html {
     let em = |value: f64| format!("{value:.2}em");
-    let (width, top) = (0.53 * label.chars().count() as f64 + 0.8, if is_raised { 0.0 } else { 1.45 });
+    let (width, top) = (text_width(&label, 1.0) + 0.8, if is_raised { 0.0 } else { 1.45 });
     let left = -width * x / 100.0;
     html! {
         <svg class={classes!(if is_election { "election" } else { "gesture" }, crowding)} x={percent(x)} role="img" data-flag={title.clone()}>
@@ -132,13 +133,13 @@ fn number(number: &Number, role: &'static str) -> Html {
 /// `rows` is the markup for shards, and whether it replaces the strip.
 fn meter(
     rows: Option<(Html, bool)>,
-    Meter { kind, subtitle, headline, strip }: Meter,
+    Meter { kind, title, subtitle, headline, strip }: Meter,
     axis: Window,
     counts: &[Count],
     is_comparing: bool,
     handle: &Handle,
 ) -> Html {
-    let [name, title, _] = kind.words();
+    let [name, ..] = kind.words();
     let Headline { number: now, other, status, is_measuring, warning, why, .. } = headline;
     let count = |count: &Count| {
         let why = (count.side, count.why);
@@ -150,14 +151,13 @@ fn meter(
         }
     };
     let counts = if kind == Kind::Consistency { counts } else { &[] };
-    let has_losses = counts.iter().any(|count| matches!(count.why, Subject::LostWrite(_)));
     let warns = !(warning.is_empty() && counts.is_empty());
     let is_uneventful = kind == Kind::Consistency && !strip.has_marks();
     let (rows, replaces_strip) = rows.unwrap_or_default();
     let is_long =
         now.text.chars().count() + other.as_ref().map_or(0, |(other, _)| other.text.chars().count()) > 7;
     html! {
-        <div class={classes!("meter", is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), has_losses.then_some("has-losses"), is_uneventful.then_some("uneventful"))} data-meter={name}>
+        <div class={classes!("meter", is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), is_uneventful.then_some("uneventful"))} data-meter={name}>
             <h2>{ title }</h2>
             <p class="meter-subtitle">
                 if let Kind::Latency { .. } = kind {

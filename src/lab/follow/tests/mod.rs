@@ -112,7 +112,8 @@ fn a_click_follows_a_client_a_second_opens_its_menu_and_done_resumes() {
     let mut lab = busy();
     lab.toggle_play();
     click(&mut lab, BO);
-    let latest = operations(&lab).iter().rfind(|one| one.client == BO && one.returned.is_some());
+    let mut writes = operations(&lab).iter().filter(|one| one.call.kind() == CallKind::Write);
+    let latest = writes.rfind(|one| one.client == BO && one.returned.is_some());
     assert_eq!(Some(&trace(&lab).operation), latest);
     assert!(!lab.clock().playing && lab.maps[Side::A].menu().is_none());
     assert!(lab.picture(Side::A).dimmed.contains(&ADA.into()));

@@ -10,6 +10,7 @@ use super::writes::{Writes, is_write};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::causes::unserved::is_unserved;
+use crate::run::changes::is_change;
 
 /// How long a stale read or a failure stays visible after the client is served properly again.
 pub(super) const LINGERS: Span = Span::from_s(1);
@@ -109,10 +110,14 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
     let operations = &cluster.history().operations;
     let ended_within = |op: OpId, span| operations[op.index()].returned.is_some_and(|at| is_within(at, span));
     let (is_manual, mut troubles) = (run.has_only_manual_requests(), Vec::new());
+    let past = run.session.scenario().script.iter().rev().filter(|step| step.at <= now);
+    let changed = past.filter(|step| is_change(&step.action)).map(|step| step.at).next();
     for (client, latest) in run.frame.clients.iter().zip(&writes.clients) {
         // A request that was lost in a failover shouldn't show for its whole timeout while later ones succeed.
         let has_recovered = |one: &Operation| latest.succeeded[usize::from(is_write(one))] > Some(one.id);
-        let is_recent_request = |one: &Operation| is_within(one.invoked, DEADLINE + lingers);
+        // After a heal or a restart, the requests from before it say nothing about a client that is served.
+        let is_recent_request =
+            |one: &Operation| is_within(one.invoked, DEADLINE + lingers) && Some(one.invoked) >= changed;
         let failure = latest.failed.map(|op| &operations[op.index()]).filter(|failed| {
             let is_last = latest.succeeded.iter().all(|succeeded| *succeeded < Some(failed.id));
             if has_recovered(failed) {

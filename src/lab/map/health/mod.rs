@@ -4,6 +4,7 @@
 //! keys and values behind a state. `reach` finds the unreachable nodes, and `labels` puts a state into words.
 
 mod client;
+mod conflicts;
 mod details;
 mod labels;
 mod reach;

@@ -15,7 +15,7 @@ use crate::run::large_cluster::{is_large_cluster, longest_delay};
 use crate::run::replicas::held_version;
 
 /// Replication always takes a moment, so a replica counts as behind only after this long.
-const BEHIND_AFTER: Span = Span::from_ms(250);
+pub(super) const BEHIND_AFTER: Span = Span::from_ms(250);
 const UNCOMMITTED_AFTER: Span = Span::from_ms(500);
 /// The most writes that are searched for those that a partition has kept from a replica.
 const LOOK_BACK: usize = 20_000;
@@ -105,7 +105,7 @@ pub(super) struct Divergence {
     /// The search is repeated when one of these numbers changes.
     inputs: [u64; 5],
     /// Sorted.
-    writes: Vec<OpId>,
+    pub(super) writes: Vec<OpId>,
     /// By node: how many of them it has.
     held: Vec<usize>,
 }
@@ -269,7 +269,7 @@ impl<'a> Lag<'a> {
 }
 
 /// The time before which a write should have arrived. It is now if the user sends single writes to see each one spread.
-fn before(run: &Run, longest: Span) -> Time {
+pub(super) fn before(run: &Run, longest: Span) -> Time {
     let delay = run.session.profile().propagation_delay;
     let timer = delay.and_then(|(id, times)| Some(run.parameter(NodeId(0), id)? * times));
     let usual = longest_delay(&run.session, &run.frame) * 4 + Span(timer.unwrap_or(0));

@@ -114,6 +114,12 @@ impl Writes {
             operations[self.first_pending..].iter().take_while(|one| one.returned.is_some()).count();
     }
 
+    /// Whether each of two writes has been applied, but never by the same node.
+    pub(super) fn are_apart(&self, one: OpId, other: OpId) -> bool {
+        let [one, other] = [one, other].map(|op| self.applied.get(op.index()).copied().unwrap_or(0));
+        one != 0 && other != 0 && one & other == 0
+    }
+
     fn finish(&mut self, history: &History, operation: &Operation, at: Time) {
         let (op, place) = (operation.id, operation.call.key().0 as usize);
         if self.keys.len() <= place {

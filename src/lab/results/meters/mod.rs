@@ -17,10 +17,11 @@ pub(crate) mod tests;
 mod texts;
 pub(crate) mod throughput;
 pub mod timeline;
+mod under_load;
 
 use netsplit_scenario::metrics::meters::{Reading, Request, Window};
 use netsplit_sim::history::History;
-use netsplit_sim::ids::{ClientId, OpId};
+use netsplit_sim::ids::{ClientId, Key, OpId};
 use netsplit_sim::time::{Span, Time};
 
 use crate::run::Run;
@@ -39,6 +40,7 @@ pub(crate) use picture::with_meters;
 
 pub struct Meter {
     pub kind: Kind,
+    pub title: &'static str,
     /// Says which quantity the number is, such as `mean of writes`.
     pub subtitle: String,
     pub headline: Headline,
@@ -46,6 +48,23 @@ pub struct Meter {
 }
 
 impl Meter {
+    fn new(headline: Headline, strip: Strip) -> Self {
+        let [_, title, subtitle] = headline.kind.words();
+        Self { kind: headline.kind, title, subtitle: subtitle.to_owned(), headline, strip }
+    }
+
+    /// Fresh reads are no good news while acknowledged writes are in conflict or gone.
+    fn qualify(&mut self, sources: &[Source]) {
+        let Headline { number, other, .. } = &mut self.headline;
+        // In a comparison, the other number is run A's.
+        let numbers = std::iter::once(number).chain(other.as_mut().map(|(other, _)| other));
+        for (number, source) in numbers.zip(sources.iter().rev()) {
+            if number.tone == "good" && !(source.counts.is_empty() && source.conflict.is_empty()) {
+                number.tone = "qualified";
+            }
+        }
+    }
+
     /// Whether this is the consistency meter with nothing to report. It then makes room for the throughput meter.
     pub fn is_dispensable(&self, counts: &[Count]) -> bool {
         let Headline { number, other, warning, .. } = &self.headline;
@@ -73,6 +92,14 @@ impl Meter {
             .flat_map(|label| &mut label.number)
             .for_each(|number| number.metric.clear());
     }
+}
+
+/// The problems on one run's map, which its meters must not contradict.
+#[derive(Default)]
+pub(crate) struct MapProblems {
+    /// The number of red clients.
+    pub(crate) unserved_clients: usize,
+    pub(crate) conflicts: Vec<Key>,
 }
 
 /// Everything that the page draws.
@@ -136,6 +163,8 @@ pub struct Meters {
 struct RunMeters {
     /// By client.
     latencies_ms: Vec<Option<f64>>,
+    /// By client: the latest of the requests that its latency is the mean of.
+    measured: Vec<Option<OpId>>,
     /// Whether the user switched the latency meter between writes and reads.
     is_swapped: bool,
     shows_writes: bool,
@@ -162,9 +191,12 @@ impl RunMeters {
             let of_writes =
                 if requests.iter().any(is_shown) { self.shows_writes } else { !self.shows_writes };
             let own = |reading: &Reading| reading.latency_ms(of_writes, &|other| other == client);
-            readings.iter().find_map(own).map(|estimate| estimate.value)
+            let measured = requests.iter().filter(|one| {
+                (one.client, one.is_write) == (client, of_writes) && one.succeeded && !one.is_outvoted
+            });
+            (readings.iter().find_map(own).map(|estimate| estimate.value), measured.map(|one| one.op).max())
         };
-        self.latencies_ms = (0..).map(ClientId).take(clients).map(latency).collect();
+        (self.latencies_ms, self.measured) = (0..).map(ClientId).take(clients).map(latency).unzip();
     }
 }
 
@@ -197,6 +229,11 @@ impl Meters {
         &self.runs[side].latencies_ms
     }
 
+    /// The latest of the requests that a client's latency is the mean of.
+    pub(crate) fn measured_request(&self, side: Side, client: ClientId) -> Option<OpId> {
+        *self.runs[side].measured.get(client.index())?
+    }
+
     pub fn show_by_client(&mut self, is_by_client: bool) {
         self.is_by_client = Some(is_by_client);
     }
@@ -227,13 +264,13 @@ impl Meters {
         }
     }
 
-    /// `estimate_ms` is the write latency that a drag in progress predicts. `unserved` counts the clients that are red on each map.
+    /// `estimate_ms` is the write latency that a drag in progress predicts.
     pub(crate) fn view(
         &mut self,
         runs: &mut Runs,
         clock: &Clock,
         estimate_ms: Option<f64>,
-        unserved: &PerSide<usize>,
+        problems: &PerSide<MapProblems>,
         shows_load: bool,
     ) -> MetersView {
         let (a, of_writes, is_comparing) =
@@ -241,12 +278,17 @@ impl Meters {
         let (span, now) = (a.axis_span, a.session.now());
         let (windows, axis) = (Windows::of(a, span), timeline::axis(&a.session, span));
         let mut flags = timeline::gesture_flags(a, axis);
+        let (code, mut bases) = (SHARDING.get(), under_load::Bases::default());
         let (mut sources, mut headlines) = (Vec::new(), Vec::new());
         for &side in runs.sides() {
             let run = &mut runs[side];
-            let source = source(run, side, axis, &windows, unserved[side]);
+            let source = source(run, side, axis, &windows, &problems[side]);
             flags.extend(timeline::election_flags(run, axis, is_comparing.then_some(side)));
-            headlines.push(numbers::headlines(&source, run.names.clients.len(), &windows, of_writes));
+            let mut own = numbers::headlines(&source, run.names.clients.len(), &windows, of_writes);
+            bases[side] = code
+                .filter(|_| shows_load)
+                .and_then(|code| (code.remeasure)(&mut own[2], run, side, &windows));
+            headlines.push(own);
             sources.push(source);
         }
         timeline::fit_labels(&mut flags);
@@ -255,7 +297,6 @@ impl Meters {
         let revision = run.session.edit_revision();
         run.previous_protocol.take_if(|previous| previous.revision != revision || is_comparing);
         let (clients, has_one_protocol) = (run.names.clients.len(), run.previous_protocol.is_none());
-        let code = SHARDING.get();
         let excluded = code
             .filter(|_| has_one_protocol)
             .and_then(|code| (code.excluded)(runs, windows.before, of_writes));
@@ -296,7 +337,11 @@ impl Meters {
                     None => timeline::before_label(run, before.window),
                 };
                 latest[0].compare_with(latency_before.as_ref().unwrap_or(before), &label);
-                latest[1..].iter_mut().for_each(|headline| headline.compare_with(before, &label));
+                latest[1].compare_with(before, &label);
+                match bases[Side::A].as_mut().and_then(|basis| basis.before.take()) {
+                    Some(number) => latest[2].compare_with_number(number, &label),
+                    None => latest[2].compare_with(before, &label),
+                }
             }
             (None, None) => {}
         }
@@ -310,18 +355,15 @@ impl Meters {
         let drawing =
             strips::Drawing { axis, now, of_writes, scenario: run.placed(), flags: &flags, is_by_client };
         let mut strips = drawing.draw(&sources, previous, included.as_deref(), &latest[0]).into_iter();
-        let mut meters = latest.map(|headline| Meter {
-            kind: headline.kind,
-            subtitle: headline.kind.words()[2].to_owned(),
-            headline,
-            strip: strips.next().expect("there is a strip for each meter"),
-        });
+        let mut meters =
+            latest.map(|headline| Meter::new(headline, strips.next().expect("each meter has a strip")));
         purpose::adapt(&mut meters, runs, axis);
+        meters[1].qualify(&sources);
         meters.iter_mut().for_each(|meter| pairing::name_coverage(meter, &runs[Side::A].names, is_comparing));
         if let Some(excluded) = excluded {
             meters[0].exclude(&excluded.names, is_comparing);
         }
-        let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, is_by_client));
+        let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, &bases, is_by_client));
         let throughput =
             code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &windows, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
@@ -346,7 +388,7 @@ impl Meters {
     }
 }
 
-fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, unserved_clients: usize) -> Source {
+fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, problems: &MapProblems) -> Source {
     // The strips start with the state that the requests before them left.
     let lead = Span(axis.to.since(axis.from).0 / 2);
     let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from);
@@ -361,5 +403,11 @@ fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, unserved_c
         let request = Request::of(operations.get(operation_of(subject)?.index())?);
         request.overlaps(axis).then_some((request, subject))
     };
-    Source { side, requests, gone: gone.into_iter().filter_map(in_view).collect(), counts, unserved_clients }
+    let conflict = match problems.conflicts[..] {
+        [] => String::new(),
+        [key] => texts::conflict(run.shown_key(key)),
+        _ => texts::conflicts(problems.conflicts.len()),
+    };
+    let gone = gone.into_iter().filter_map(in_view).collect();
+    Source { side, requests, gone, counts, unserved_clients: problems.unserved_clients, conflict }
 }

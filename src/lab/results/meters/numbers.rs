@@ -42,6 +42,7 @@ pub struct Number {
     pub text: String,
     pub unit: &'static str,
     /// The class of its colour: `latency`, `good`, `stale`, `failed`, or `none` without a value.
+    /// `qualified` replaces `good` beside a conflict or a lost write.
     pub tone: &'static str,
 }
 
@@ -60,15 +61,28 @@ impl Number {
                 };
             }
             Kind::Consistency => ("meters.fresh_reads", reading.fresh_reads(), "stale"),
-            Kind::Availability => ("meters.availability", reading.availability(None), "failed"),
+            Kind::Availability => match reading.after_recovery() {
+                Some(recovered) => ("meters.recovered_availability", recovered.availability(None), "failed"),
+                None => ("meters.availability", reading.availability(None), "failed"),
+            },
             // A reading has no rates.
             Kind::Throughput => ("", None, ""),
         };
+        Self::fraction(metric, estimate, reading.window, trouble)
+    }
+
+    /// `trouble` is its tone below 100%.
+    pub(super) fn fraction(
+        metric: &str,
+        estimate: Option<Estimate>,
+        window: Window,
+        trouble: &'static str,
+    ) -> Self {
         let (text, unit, tone) = match estimate {
             Some(Estimate { value, .. }) => (percent(value), "%", if value < 1.0 { trouble } else { "good" }),
             None => (units::NO_SAMPLE.to_owned(), "", "none"),
         };
-        Self { metric: metric.to_owned(), estimate, window: reading.window, text, unit, tone }
+        Self { metric: metric.to_owned(), estimate, window, text, unit, tone }
     }
 
     /// `suffix` names the clients, such as `.client.Ada`.
@@ -93,7 +107,7 @@ impl Number {
 }
 
 /// Rounds neither up to 100 nor down to 0.
-fn percent(share: f64) -> String {
+pub(super) fn percent(share: f64) -> String {
     let value = share * 100.0;
     format!("{:.0}", if share > 0.0 && share < 1.0 { value.clamp(1.0, 99.0) } else { value })
 }
@@ -149,6 +163,10 @@ pub(super) fn headlines(
             Kind::Latency { .. } if source.unserved_clients > 0 => {
                 texts::unserved(units::count(source.unserved_clients as u64, texts::CLIENT))
             }
+            // The counts need the same room, and already say what became of earlier conflicts.
+            Kind::Consistency if reading.forged_reads() == 0 && source.counts.is_empty() => {
+                source.conflict.clone()
+            }
             _ if is_starting => String::new(),
             _ => warning(kind, reading),
         };
@@ -171,6 +189,8 @@ pub(super) fn headlines(
 }
 
 fn warning(kind: Kind, reading: &Reading) -> String {
+    let recovered = reading.after_recovery();
+    let reading = recovered.as_ref().unwrap_or(reading);
     let share = |of_writes| reading.availability_part(of_writes);
     match (kind, share(true).zip(share(false))) {
         (Kind::Latency { of_writes }, _) => match reading.unserved_clients(of_writes) {
@@ -188,7 +208,7 @@ fn warning(kind: Kind, reading: &Reading) -> String {
     }
 }
 
-fn culprit(kind: Kind, requests: &[Request], window: Window) -> Option<Subject> {
+pub(super) fn culprit(kind: Kind, requests: &[Request], window: Window) -> Option<Subject> {
     let is_unserved = |request: &&Request| match request.ended {
         Some(ended) => !request.succeeded || ended.since(request.called) > DEADLINE,
         None => window.to.since(request.called) >= DEADLINE,

@@ -92,10 +92,20 @@ impl Pair {
 
 impl Headline {
     pub(super) fn compare_with(&mut self, before: &Reading, label: &str) {
+        self.show_change(Pair::of(self.kind, [before, &self.reading]), label);
+    }
+
+    /// For two numbers that cover all clients, and don't come from readings.
+    pub(super) fn compare_with_number(&mut self, first: Number, label: &str) {
+        let pair =
+            Pair { first, second: self.number.clone(), only_first: Vec::new(), only_second: Vec::new() };
+        self.show_change(Some(pair), label);
+    }
+
+    fn show_change(&mut self, pair: Option<Pair>, label: &str) {
         if self.is_measuring || self.number.tone == "none" {
             return;
         }
-        let pair = Pair::of(self.kind, [before, &self.reading]);
         let Some(pair) = pair.filter(|pair| pair.first.tone != "none") else { return };
         if pair.differs(self.kind) {
             self.coverage = pair.coverage();

@@ -1,5 +1,7 @@
 //! The meters in a saved picture: beside the map, in light colours, with a style sheet of their own.
 
+use netsplit_geometry::text_width;
+
 use super::numbers::Kind;
 use super::strips::Strip;
 use super::{Meter, MetersView, shards};
@@ -43,7 +45,7 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
         size.width + MARGIN
     );
     for flag in &view.flags {
-        let shift = 6.5 * flag.label.chars().count() as f64 * flag.x / 100.0;
+        let shift = text_width(&flag.label, 13.0) * flag.x / 100.0;
         out +=
             &text(along(flag.x) - shift, if flag.is_raised { 18.0 } else { 36.0 }, "", &escaped(&flag.label));
     }
@@ -91,13 +93,13 @@ fn text(x: f64, y: f64, class: &str, markup: &str) -> String {
 
 fn draw(
     out: &mut String,
-    Meter { kind, subtitle, headline, .. }: &Meter,
+    Meter { title, subtitle, headline, .. }: &Meter,
     strip: &Strip,
     counts: &str,
     top: f64,
     height: f64,
 ) {
-    let ([_, title, _], number, right) = (kind.words(), &headline.number, WIDTH - 2.0 * MARGIN);
+    let (number, right) = (&headline.number, WIDTH - 2.0 * MARGIN);
     let was = match &headline.other {
         Some((other, label)) if headline.status.is_empty() => format!("{} →", other.text),
         Some((other, label)) => format!("{label} {}, {}", other.text, headline.status),

@@ -35,17 +35,18 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
     // A lock can lose an update even though its own properties hold.
     let others = (purpose == Purpose::Lock).then_some(&Promise::NoLostWrites);
     let property = *purpose.properties().iter().chain(others).find(is_violated).unwrap_or(main);
-    consistency.subtitle = match property {
-        Promise::Agreement => texts::AGREEMENT,
-        Promise::Fencing => texts::FENCING,
-        Promise::MutualExclusion => texts::MUTUAL_EXCLUSION,
-        Promise::DeliveryOrder => texts::DELIVERY_ORDER,
-        Promise::ConsistentSnapshot => texts::CONSISTENT_SNAPSHOT,
-        Promise::NoRetraction => texts::NO_RETRACTION,
-        Promise::NoLostWrites => texts::NO_LOST_UPDATES,
-        _ => texts::CLOCK_CONDITION,
-    }
-    .to_owned();
+    // A broadcast's properties hold even while reads are stale, so they aren't called consistency.
+    let (title, subtitle) = match property {
+        Promise::Agreement => (texts::CONSISTENCY, texts::AGREEMENT),
+        Promise::Fencing => (texts::CONSISTENCY, texts::FENCING),
+        Promise::MutualExclusion => (texts::CONSISTENCY, texts::MUTUAL_EXCLUSION),
+        Promise::NoLostWrites => (texts::CONSISTENCY, texts::NO_LOST_UPDATES),
+        Promise::DeliveryOrder => (texts::DELIVERY_ORDER, texts::OF_BROADCASTS),
+        Promise::ConsistentSnapshot => (texts::SNAPSHOTS, texts::CONSISTENT_SNAPSHOT),
+        Promise::NoRetraction => (texts::CONSISTENCY, texts::NO_RETRACTION),
+        _ => (texts::CLOCKS, texts::CLOCK_CONDITION),
+    };
+    (consistency.title, consistency.subtitle) = (title, subtitle.to_owned());
     let Meter { headline, strip, .. } = consistency;
     (headline.other, headline.status, headline.is_measuring, headline.coverage) =
         (None, "", false, Coverage::All);

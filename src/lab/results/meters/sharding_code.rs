@@ -2,23 +2,32 @@
 
 use netsplit_scenario::metrics::meters::Window;
 
+use super::numbers::Headline;
 use super::shards::{self, ByShard, Excluded};
 use super::strips::Source;
 use super::timeline::{Flag, Windows};
+use super::under_load::{self, Bases, Basis};
 use super::{Meter, throughput};
 use crate::on_demand::OnDemand;
+use crate::run::Run;
+use crate::run::side::Side;
 use crate::workspace::runs::Runs;
 
 pub(super) struct Code {
     pub(super) excluded: fn(&Runs, Option<Window>, bool) -> Option<Excluded>,
-    pub(super) by_shard: fn(&Runs, Window, &Windows, bool) -> Option<ByShard>,
+    pub(super) by_shard: fn(&Runs, Window, &Windows, &Bases, bool) -> Option<ByShard>,
+    pub(super) remeasure: fn(&mut Headline, &mut Run, Side, &Windows) -> Option<Basis>,
     pub(super) throughput: fn(&mut Runs, &[Source], &Windows, Window, &[Flag]) -> Meter,
 }
 
 pub(super) static SHARDING: OnDemand<Code> = OnDemand::new(&CODE);
 
-static CODE: Code =
-    Code { excluded: Excluded::of, by_shard: shards::by_shard, throughput: throughput::meter };
+static CODE: Code = Code {
+    excluded: Excluded::of,
+    by_shard: shards::by_shard,
+    remeasure: under_load::remeasure,
+    throughput: throughput::meter,
+};
 
 pub(crate) fn provide() {
     SHARDING.provide(&CODE);

@@ -7,6 +7,7 @@ use netsplit_sim::time::Time;
 use super::strips::{Label, Strip};
 use super::texts;
 use super::timeline::{Flag, Windows};
+use super::under_load::Bases;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::setup::headline::listed;
@@ -24,16 +25,23 @@ const NAMED: usize = 2;
 pub type ByShard = Vec<(Side, Vec<Row>)>;
 
 /// `None` unless every run is sharded.
-pub(super) fn by_shard(runs: &Runs, axis: Window, windows: &Windows, is_by_client: bool) -> Option<ByShard> {
+pub(super) fn by_shard(
+    runs: &Runs,
+    axis: Window,
+    windows: &Windows,
+    bases: &Bases,
+    is_by_client: bool,
+) -> Option<ByShard> {
     let (most, worst) = if runs.is_comparing() { COMPARED_ROWS } else { ROWS };
     let mut all = Vec::new();
     for &side in runs.sides() {
         let Run { session, shard_health: health, shard_timeline: timeline, .. } = &runs[side];
         let shards = &runs[side].shards()?;
         if !is_by_client {
+            let rates = bases[side].as_ref().map(|basis| (basis.window, &runs[side].load));
             all.push((
                 side,
-                Rows { session, shards, health, timeline, axis, recent: windows.recent.from }
+                Rows { session, shards, health, timeline, axis, recent: windows.recent.from, rates }
                     .list(most, worst),
             ));
         }

@@ -59,8 +59,8 @@ impl Speech {
     }
 }
 
-fn describe(Meter { kind, subtitle, headline, .. }: &Meter, is_comparing: bool) -> String {
-    let ([_, title, _], number) = (kind.words(), &headline.number);
+fn describe(Meter { title, subtitle, headline, .. }: &Meter, is_comparing: bool) -> String {
+    let number = &headline.number;
     let unit = if number.unit == "ms" { " ms" } else { number.unit };
     let text = match &headline.other {
         Some((a, _)) if is_comparing => texts::spoken_sides(title, &a.text, &number.text, unit, subtitle),

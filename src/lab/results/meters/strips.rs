@@ -45,6 +45,8 @@ pub(super) struct Source {
     pub(super) counts: Vec<Count>,
     /// How many clients are red on the map.
     pub(super) unserved_clients: usize,
+    /// Such as `conflict on k3`. It is empty if no key has conflicting writes.
+    pub(super) conflict: String,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -14,7 +14,10 @@ texts! {
     NO_LOST_UPDATES = "no lost updates";
     FENCING = "fencing";
     MUTUAL_EXCLUSION = "mutual exclusion";
-    DELIVERY_ORDER = "delivery order";
+    DELIVERY_ORDER = "Delivery order";
+    OF_BROADCASTS = "of all broadcasts";
+    CLOCKS = "Clocks";
+    SNAPSHOTS = "Snapshots";
     CLOCK_CONDITION = "clock condition";
     CONSISTENT_SNAPSHOT = "consistent snapshot";
     NO_RETRACTION = "no retraction";
@@ -52,6 +55,8 @@ texts! {
     WITHOUT_FAILURES = "failures not included";
     by_kind(writes, reads) = "writes {writes}%, reads {reads}%";
     of_side(side, text) = "{side}: {text}";
+    conflict(key) = "conflict on {key}";
+    conflicts(count) = "conflicts on {count} keys";
     lost(count) = "{count} lost";
     overwritten(count) = "{count} overwritten";
 

@@ -40,7 +40,7 @@ pub(crate) fn current(run: &mut Run) -> Throughput {
 }
 
 /// While nodes refuse requests, it is the nodes' window, so that their rates add up to the meter's.
-fn shown(run: &Run, windows: &Windows) -> Window {
+pub(super) fn shown(run: &Run, windows: &Windows) -> Window {
     if run.load.refused(&run.frame) > 0.0 {
         run.load.window
     } else if windows.is_settled {
@@ -51,7 +51,7 @@ fn shown(run: &Run, windows: &Windows) -> Window {
 }
 
 /// Leaves out the start of a window, because after a change, queues first fill or drain and keys move.
-fn steady(window: Window) -> Window {
+pub(super) fn steady(window: Window) -> Window {
     Window { from: window.from + TRANSIENT.min(Span(window.to.since(window.from).0 / 2)), ..window }
 }
 
@@ -142,7 +142,7 @@ pub(super) fn meter(
         coverage: Coverage::All,
     };
     let strip = strip(run, sources, axis, flags, labels);
-    Meter { kind: Kind::Throughput, subtitle: Kind::Throughput.words()[2].to_owned(), headline, strip }
+    Meter::new(headline, strip)
 }
 
 fn before(run: &mut Run, windows: &Windows) -> Option<(Throughput, String)> {

@@ -15,7 +15,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::texts;
 use crate::run::Run;
-use crate::run::changes::Change;
+use crate::run::changes::{Change, is_change};
 use crate::run::side::Side;
 use crate::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms};
 use crate::units;
@@ -30,7 +30,7 @@ const LETTER: f64 = 2.5;
 const LETTERS_OF_SHORT_AXES: [(f64, &str); 2] = [(4.4, "crowded-if-short"), (6.8, "crowded-if-tiny")];
 
 pub(super) fn is_read_only(scenario: &Scenario) -> bool {
-    let only_reads = |client: &Client| client.mix == Mix { read: client.mix.read, ..Mix::default() };
+    let only_reads = |client: &Client| Mix { read: 0, scan: 0, query_all: 0, ..client.mix } == Mix::default();
     let mut active = scenario.clients.iter().filter(|client| client.pace != Pace::Silent).peekable();
     active.peek().is_some() && active.all(only_reads)
 }
@@ -112,22 +112,6 @@ fn cluster_changes(run: &Run, until: Time) -> Vec<Change> {
     let mut changes = run.grouped_steps(until);
     changes.retain(|change| is_change(&run.session.scenario().script[change.step].action));
     changes
-}
-
-/// False for a step that affects a single request or message.
-fn is_change(action: &StepAction) -> bool {
-    !matches!(
-        action,
-        StepAction::Do(
-            Action::Operate(..)
-                | Action::Ask(..)
-                | Action::DropMessage(_)
-                | Action::DuplicateMessage(_)
-                | Action::HoldMessage(_)
-                | Action::ReleaseMessage(_)
-        ) | StepAction::EditMessage { nth: Some(_), .. }
-            | StepAction::SetTimeout { nth: Some(_), .. }
-    )
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -75,10 +75,13 @@ fn every_scheme_counts_the_keys_that_the_cluster_moves() {
             let moved = rebalance(&mut lab, act);
             assert_eq!(change(&lab).map(|change| change.moved), Some(moved), "{scheme}");
             let title = summary(&lab).title;
-            assert!(
-                moved == 0 || title.starts_with(&format!("{moved} of 24 keys moved")),
-                "{scheme}: {title}"
-            );
+            let copied = lab.run(Side::A).moves.keys.iter().filter(|key| key.gains_replica).count();
+            let expected = if copied > 2 * moved {
+                format!("Copied {copied} of 24 keys")
+            } else {
+                format!("{moved} of 24 keys moved")
+            };
+            assert!(moved == 0 || title.starts_with(&expected), "{scheme}: {title}");
         }
     }
 }
@@ -120,7 +123,10 @@ fn the_comparison_is_what_the_other_scheme_really_moves() {
     let (mut ring, mut modulo) = (sharded("ring"), sharded("modulo"));
     for act in [add_node, add_node, remove_node] {
         let moved = [&mut ring, &mut modulo].map(|lab| rebalance(lab, act));
-        assert_eq!(summary(&ring).aside, format!("Modulo would move {}.", moved[1]));
+        let copied = [&ring, &modulo]
+            .map(|lab| lab.run(Side::A).moves.keys.iter().filter(|key| key.gains_replica).count());
+        let (verb, count) = if copied[0] > 2 * moved[0] { ("copy", copied[1]) } else { ("move", moved[1]) };
+        assert_eq!(summary(&ring).aside, format!("Modulo would {verb} {count}."));
         assert_eq!(summary(&modulo).aside, format!("A hash ring would move {}.", moved[0]));
         assert!(moved[0] < moved[1]);
     }
@@ -164,6 +170,8 @@ fn keys_wait_while_the_new_node_is_unreachable() {
     lab.act(Action::Isolate(NodeId(3).into()));
     play_on(&mut lab, 2_000);
     assert_eq!([&summary(&lab).title, &counts(&lab)[3]], ["6 of 24 keys move to n4", "joining: 6 keys"]);
+    let meters = moves::meters(&lab.workspace).expect("the change is recent");
+    assert_eq!((meters.to_copy, meters.meanwhile.as_str()), (11, "6 that move, 5 for other replicas"));
     assert!(lab.run(Side::A).moves.node(NodeId(3)).dots.is_empty());
     lab.act(Action::HealAll);
     play_on(&mut lab, 5_000);

@@ -5,13 +5,15 @@
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
-use netsplit_scenario::metrics::meters::{DEADLINE, Window};
+use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
 use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
 use super::evidence::{decided_at, is_served_in_time};
 use super::{Cause, Condition, Health, ShardHealth, State, Timeline, texts};
 use crate::headline::Tone;
+use crate::load::Load;
+use crate::load::throughput::Timeliness;
 use crate::names::Colour;
 use crate::{LabelledShard, Shards};
 
@@ -77,6 +79,8 @@ pub struct Rows<'a> {
     pub axis: Window,
     /// A reading counts the requests whose outcome became known since this instant.
     pub recent: Time,
+    /// Beside the throughput meter, a reading compares the served and offered rates in its window instead.
+    pub rates: Option<(Window, &'a Load)>,
 }
 
 /// How many requests failed or were late, out of how many.
@@ -163,6 +167,21 @@ impl Rows<'_> {
                 [Some(&mut slots[self.slot_of(known)]), is_recent.then_some(recent)].into_iter().flatten()
             {
                 (tally.unserved, tally.all) = (tally.unserved + unserved, tally.all + 1);
+            }
+        }
+        if let Some((window, load)) = self.rates {
+            let mut tallies = vec![Timeliness::default(); map.shards.len()];
+            for request in
+                &operations[operations.partition_point(|one| one.invoked + DEADLINE < window.from)..]
+            {
+                if let Some(owner) = map.owners.get(request.call.key().0 as usize) {
+                    tallies[usize::from(*owner)].add(&Request::of(request), window, now);
+                }
+            }
+            for ((requests, tally), shard) in requests.iter_mut().zip(tallies).zip(map.shards.iter()) {
+                let mut nodes = shard.members.iter().filter_map(|node| load.nodes.get(node.index()));
+                let served = tally.served(nodes.any(|node| node.refused > 0.0));
+                requests.recent = Tally { unserved: tally.offered - served, all: tally.offered };
             }
         }
         requests

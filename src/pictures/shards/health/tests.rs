@@ -95,7 +95,9 @@ fn timeline(session: &Session) -> Timeline {
 fn rows(session: &Session) -> Vec<Row> {
     let (axis, timeline) = (Window { from: Time::ZERO, to: session.now() }, &timeline(session));
     let recent = Time(session.now().0.saturating_sub(Span::from_ms(500).0));
-    look(session, |shards, health| Rows { session, shards, health, timeline, axis, recent }.list(8, 5))
+    look(session, |shards, health| {
+        Rows { session, shards, health, timeline, axis, recent, rates: None }.list(8, 5)
+    })
 }
 
 /// Every protocol that can be sharded, with its defaults, and the settings that change what a request needs.

@@ -1,8 +1,10 @@
 //! Measures each node's work in a window, from the run's trace and its record of activity.
 
+use netsplit_protocols::sharded::Routing;
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::meters::{Window, is_served};
 use netsplit_sim::cluster::Cluster;
+use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::CallKind;
 use netsplit_sim::observe::activity::ActivityKind;
@@ -29,8 +31,9 @@ pub(super) fn nodes(session: &Session, frame: &Frame, window: Window) -> Vec<Nod
         });
     }
     count_requests(cluster, window, &mut nodes);
+    count_query_parts(session, window, &mut nodes);
     for node in &mut nodes {
-        for rate in [&mut node.served, &mut node.reads, &mut node.refused] {
+        for rate in [&mut node.served, &mut node.reads, &mut node.query_parts, &mut node.refused] {
             *rate *= 1e9 / length;
         }
     }
@@ -88,6 +91,32 @@ fn count_requests(cluster: &Cluster, window: Window, nodes: &mut [NodeLoad]) {
         {
             node.served += 1.0;
             node.reads += f64::from(u8::from(is_read));
+        }
+    }
+}
+
+/// A node counts once for a query, however many keys and messages its part has.
+fn count_query_parts(session: &Session, window: Window, nodes: &mut [NodeLoad]) {
+    let (cluster, mut counted) = (session.cluster(), OrderedSet::default());
+    let history = cluster.history();
+    if history.queries.is_empty() {
+        return;
+    }
+    for event in events(cluster, window) {
+        if let EventKind::Delivered { message, from, to, label } = event.kind
+            && let Some(Routing::PartDone | Routing::Batch) = Routing::of_message(label, session.about())
+            && let Some(node) = from.node().filter(|_| from != to)
+        {
+            let parts = cluster.activity().carried_by(message);
+            for query in parts.filter_map(|op| history.operations.get(op.index())?.query) {
+                let is_reply = to.node() == Some(history.queries[query.0 as usize].node);
+                if is_reply
+                    && counted.insert((query.0, node))
+                    && let Some(load) = nodes.get_mut(node.index())
+                {
+                    load.query_parts += 1.0;
+                }
+            }
         }
     }
 }

@@ -40,6 +40,8 @@ pub struct NodeLoad {
     pub served: f64,
     /// The part of `served` that is reads.
     pub reads: f64,
+    /// Queries per second to which it contributed a part, while another node responded to the client.
+    pub query_parts: f64,
     /// Requests per second that it dropped, because its queue was full or too slow.
     pub refused: f64,
     /// The requests in its queue, without those that it is working on.
@@ -79,9 +81,14 @@ impl NodeLoad {
         self.busy.map(percent).unwrap_or_default()
     }
 
+    /// The requests per second that it serves, in whole or in part.
+    pub fn handled(&self) -> f64 {
+        self.served + self.query_parts
+    }
+
     /// Such as `serves 140/s`.
     pub fn caption(&self) -> String {
-        texts::serves(units::grouped(self.served))
+        texts::serves(units::grouped(self.handled()))
     }
 
     /// Such as `25 waiting`, `queue is full` and `190/s refused`. The last two are empty while it refuses nothing.

@@ -62,3 +62,36 @@ impl Throughput {
         (self.served - before.served).abs() > noise.max(NOTICEABLE * before.served)
     }
 }
+
+/// Counts how many of the requests that were offered in a window were served in time.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Timeliness {
+    pub offered: u32,
+    /// The offered requests that have failed or are overdue.
+    failed: u32,
+    /// The requests that succeeded in time during the window, whenever they were sent.
+    timely: u32,
+}
+
+impl Timeliness {
+    /// It uses only what was known at `now`. Like [`Throughput::of`], it leaves out the window's end.
+    pub fn add(&mut self, request: &Request, window: Window, now: Time) {
+        let (period, ended) = (window.from..window.to, request.ended.filter(|ended| *ended <= now));
+        let has_failed =
+            ended.is_some() && !request.succeeded || ended.unwrap_or(now).since(request.called) > DEADLINE;
+        if period.contains(&request.called) {
+            self.offered += 1;
+            self.failed += u32::from(has_failed);
+        }
+        self.timely += u32::from(!has_failed && ended.is_some_and(|ended| period.contains(&ended)));
+    }
+
+    /// Without failures or refusals, the requests in flight count as served.
+    pub fn served(&self, is_refusing: bool) -> u32 {
+        if self.failed > 0 || is_refusing {
+            self.timely.min(self.offered - self.failed)
+        } else {
+            self.offered
+        }
+    }
+}

@@ -30,6 +30,8 @@ pub struct Change {
     pub is_last_step: bool,
     /// After a join or a leave: another scheme, and how many keys it would move.
     pub alternative: Option<(Alternative, usize)>,
+    /// How many keys that scheme would copy to a node that had no replica of them.
+    pub alternative_copies: usize,
     /// The virtual nodes before the change. Empty without a ring.
     pub old_points: Rc<[(u64, NodeId)]>,
 }
@@ -78,6 +80,7 @@ pub(super) fn last(session: &Session, map: &ShardMap, steps: usize) -> (Vec<KeyM
         is_recent: true,
         is_last_step: false,
         alternative: None,
+        alternative_copies: 0,
         old_points: Rc::clone(&map.picture.points),
     };
     let mut old = now.clone();
@@ -89,7 +92,11 @@ pub(super) fn last(session: &Session, map: &ShardMap, steps: usize) -> (Vec<KeyM
         change.cause = cause;
         change.at = Some(session.scenario().script[index].at);
         change.is_last_step = index + 1 == steps;
-        change.alternative = alternative(&before, &after);
+        if let Some((other, [old, new])) = alternative(&before, &after) {
+            change.alternative = Some((other, moved(&old, &new)));
+            let copied = old.iter().zip(&new).filter(|(old, new)| new.iter().any(|node| !old.contains(node)));
+            change.alternative_copies = copied.count();
+        }
         change.old_points = before.picture().points;
     }
     let (mut keys, mut receives) = (Vec::new(), vec![false; session.scenario().nodes.len()]);
@@ -143,7 +150,7 @@ fn moved(old: &Holders, new: &Holders) -> usize {
 }
 
 /// Places the same keys on the same nodes with the other scheme.
-fn alternative(before: &Layout, after: &Layout) -> Option<(Alternative, usize)> {
+fn alternative(before: &Layout, after: &Layout) -> Option<(Alternative, [Holders; 2])> {
     if before.nodes == after.nodes {
         return None;
     }
@@ -159,5 +166,5 @@ fn alternative(before: &Layout, after: &Layout) -> Option<(Alternative, usize)> 
             ..layout.clone()
         })
     });
-    Some((other, moved(&old, &new)))
+    Some((other, [old, new]))
 }

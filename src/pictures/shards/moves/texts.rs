@@ -19,6 +19,11 @@ texts! {
     GET_A_REPLICA = "get a new replica";
     GETS_A_REPLICA = "gets a new replica";
     GOT_A_REPLICA = "got a new replica";
+    copies(verb, count, all) = "{verb} {count} of {all} keys";
+    COPYING = "Copying";
+    COPIED = "Copied";
+    modulo_would_copy(keys) = "Modulo would copy {keys}.";
+    ring_would_copy(keys) = "A hash ring would copy {keys}.";
     to(node) = " to {node}";
     on(node) = " on {node}";
     modulo_would_move(keys) = "Modulo would move {keys}.";
@@ -39,5 +44,6 @@ texts! {
     HANDING_OVER = "the old nodes are handing these keys over";
     FINISHED = "the new nodes now serve these keys";
     now_serves(node) = "{node} now serves these keys";
+    moved_and_others(moved, others) = "{moved} that move, {others} for other replicas";
     NEW_REPLICAS = "keys that get a new replica";
 }

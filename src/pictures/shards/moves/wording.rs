@@ -20,7 +20,17 @@ pub fn headline(moves: &Moves, names: &Names) -> Option<Headline> {
         texts::some_keys(count, moves.keys.len(), if change.is_done { past } else { present })
     };
     let only = |nodes: &[NodeId]| if let [node] = nodes { Some(names.node(*node)) } else { None };
-    if change.moved == 0 && gaining > 0 {
+    if let Some((other, _)) = change.alternative.filter(|_| counts_copies(moves, change)) {
+        let verb = if change.is_done { texts::COPIED } else { texts::COPYING };
+        let place = only(&change.receivers).map(texts::to).unwrap_or_default();
+        let aside = match other {
+            Alternative::Modulo => texts::modulo_would_copy(change.alternative_copies),
+            Alternative::Ring => texts::ring_would_copy(change.alternative_copies),
+        };
+        let title = texts::copies(verb, gaining, moves.keys.len()) + &place;
+        return Some(Headline { title, aside, ..Headline::default() });
+    }
+    if counts_copies(moves, change) {
         let place = only(&change.receivers).map(texts::on).unwrap_or_default();
         let verbs = [texts::GET_A_REPLICA, texts::GETS_A_REPLICA, texts::GOT_A_REPLICA];
         return Some(Headline { title: title(gaining, verbs) + &place, ..Headline::default() });
@@ -35,6 +45,12 @@ pub fn headline(moves: &Moves, names: &Names) -> Option<Headline> {
         aside: aside.unwrap_or_default(),
         ..Headline::default()
     })
+}
+
+/// The ring and its nodes count a key on its first replica, and so do the headline and the meters. But if
+/// that would leave out most of the keys that are copied, they count those instead.
+fn counts_copies(moves: &Moves, change: &Change) -> bool {
+    moves.keys.iter().filter(|key| key.gains_replica).count() > 2 * change.moved
 }
 
 /// The meters “Keys that move” and “Copied so far”.
@@ -69,12 +85,17 @@ impl Meters {
         let copied = moves.keys.iter().filter(|key| key.gains_replica && !key.is_pending).count();
         let (mut schemes, keys) = (Vec::new(), moves.keys.len());
         if let Some((other, moved)) = change.alternative {
+            let (own, moved) = if counts_copies(moves, change) {
+                (to_copy, change.alternative_copies)
+            } else {
+                (change.moved, moved)
+            };
             let name = |id: &str| match id {
                 _ if id == Alternative::Modulo.id() => texts::MODULO.to_owned(),
                 _ if id == Alternative::Ring.id() => texts::HASH_RING.to_owned(),
                 _ => scheme.title.to_owned(),
             };
-            schemes.push(Tally { scheme: name(scheme.id), moved: change.moved, keys });
+            schemes.push(Tally { scheme: name(scheme.id), moved: own, keys });
             schemes.push(Tally { scheme: name(other.id()), moved, keys });
         }
         (to_copy > 0 || !schemes.is_empty()).then(|| Self {
@@ -108,12 +129,18 @@ fn occasion(moves: &Moves, change: &Change) -> String {
         Cause::Other => return String::new(),
     };
     let verb = if before == 1 { texts::BECOMES } else { texts::BECOME };
-    let counted = if moves.is_replicated { texts::FIRST_REPLICAS } else { "" };
+    let counted =
+        if moves.is_replicated && !counts_copies(moves, change) { texts::FIRST_REPLICAS } else { "" };
     texts::when_nodes_become(units::count(before as u64, texts::NODE), verb, after) + counted
 }
 
 fn meanwhile(moves: &Moves, change: &Change, names: &Names, is_copied: bool) -> String {
+    let copies =
+        |is_first| moves.keys.iter().filter(|key| key.gains_replica && key.moves() == is_first).count();
     match (&moves.nodes_of_moved(|key| key.from)[..], &change.receivers[..]) {
+        _ if copies(false) > 0 && !counts_copies(moves, change) => {
+            texts::moved_and_others(copies(true), copies(false))
+        }
         _ if moves.is_replicated => texts::NEW_REPLICAS.to_owned(),
         (_, [node]) if change.is_done => texts::now_serves(names.node(*node)),
         _ if change.is_done => texts::FINISHED.to_owned(),

@@ -266,7 +266,7 @@ fn an_empty_result_is_a_success_and_says_so_if_nothing_was_written() {
     told(&session, |words| {
         assert_eq!(
             Route::describe_values(unwritten, words),
-            "The query succeeded. Its result is empty, because no client has written these 12 keys yet."
+            "The query read all 12 keys. None has a value, because no client has written them yet."
         );
         assert_eq!(Route::describe_values(deleted, words), "12 keys have no value.");
     });

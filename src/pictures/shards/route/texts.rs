@@ -50,7 +50,7 @@ texts! {
     refused(client, keys, shards) = "{client} has no result for {keys}, because {shards} responded with an error.";
     has_value(key, value) = "{key} = {value}";
     result(values) = "Result: {values}.";
-    nothing_written(number) = "The query succeeded. Its result is empty, because no client has written these {number} keys yet.";
+    nothing_written(number) = "The query read all {number} keys. None has a value, because no client has written them yet.";
     ONE_IS_EMPTY = "1 key has no value.";
     are_empty(number) = "{number} keys have no value.";
 }

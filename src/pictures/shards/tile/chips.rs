@@ -47,7 +47,8 @@ impl Note {
             .or_else(|| about(obstacle?, |replica| !replica.obstacle.is_empty()))
             .or_else(|| (tells_load && content.is_refusing()).then(|| queue("note failing", 2)))
             .or_else(state)
-            .or_else(|| about(texts::COPYING, |replica| replica.copied.is_some()))
+            .or_else(|| about(texts::COPYING, |replica| replica.copied.is_some_and(|part| part < 1.0)))
+            .or_else(|| about(texts::COPIED, |replica| replica.copied.is_some()))
             .or_else(|| about(texts::NEW_LEADER, |replica| replica.is_new_leader))
             .or_else(|| (tells_load && has_queue).then(|| queue("note at-risk", 0)))
             .or_else(|| {
@@ -65,7 +66,7 @@ impl Tile {
             }
             Note::Replicas(word, applies) => (word, applies),
         };
-        let is_failure = ![texts::COPYING, texts::NEW_LEADER].contains(&word);
+        let is_failure = ![texts::COPYING, texts::COPIED, texts::NEW_LEADER].contains(&word);
         // Two shards of one node may be stuck for different reasons.
         let is_meant =
             |chip: &&Chip| applies(&chip.replica) && (!is_failure || chip.replica.obstacle == word);

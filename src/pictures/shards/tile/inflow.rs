@@ -8,6 +8,8 @@ use super::{Content, Tile, texts};
 
 /// The least height of the arrow above a queue, which leaves room for the rate beside it.
 const ARROW: f64 = 24.0;
+/// A longer arrow would seem to come from the part of the key-space bar above it, which may be another shard.
+const LONGEST_ARROW: f64 = 28.0;
 const LINE: f64 = 17.0;
 /// The least width of a queue's labels.
 const LABEL: f64 = 46.0;
@@ -30,13 +32,19 @@ impl Tile {
         let (middle, half_room) = (shape.width / 2.0, shape.width / 2.0 + shape.beside);
         let (width, height) = ((2.0 * half_room - 130.0).clamp(34.0, 80.0), (shape.above - ARROW).min(84.0));
         let queue = Rect::new(middle - width / 2.0, -height - 2.0, width, height);
-        let offered = load.served + load.refused;
-        let thickness = (1.5 + 3.0 * busy * offered / load.served.max(1.0)).min(9.0);
+        let offered = load.handled() + load.refused;
+        let thickness = (1.5 + 3.0 * busy * offered / load.handled().max(1.0)).min(9.0);
         let tip = if load.has_queue() { queue.y } else { -2.0 };
-        let arrow = Rect::new(middle - thickness / 2.0, -shape.above, thickness, tip + shape.above);
+        let top = (tip - LONGEST_ARROW).max(-shape.above);
+        let arrow = Rect::new(middle - thickness / 2.0, top, thickness, tip - top);
         let (has_arrow, mut labels) = (offered >= 1.0, Vec::new());
         if has_arrow {
-            let room = Rect::new(middle + 13.0, -shape.above, half_room - 13.0, 20.0);
+            let room = Rect::new(middle + 13.0, top, half_room - 13.0, 20.0);
+            let serving = content.replicas.iter().filter(|replica| replica.copied.is_none());
+            let letters: Vec<&str> = serving.map(|replica| replica.label.as_str()).collect();
+            let text = texts::for_shards(letters.join(", "));
+            let label = Label::new("rate", &text, 18.0, Align::Right, Rect { x: middle - half_room, ..room });
+            labels.extend((!letters.is_empty() && label.text == text).then_some(label));
             labels.push(Label::new(
                 "rate",
                 &texts::per_second(units::grouped(offered)),

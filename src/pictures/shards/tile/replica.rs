@@ -119,6 +119,11 @@ impl Replica {
         let owner = map.owners.get(copy.key.0 as usize).map(|owner| usize::from(*owner));
         let is_lit = owner.is_some_and(|owner| highlight.shards.contains(&owner));
         let can_serve = status == Status::Up && copy.state == "serving" && obstacle.is_empty();
+        // The handover sends keys again, and a node that had all of them only copies them locally.
+        let has_all_keys = map.moves.iter().filter(|moving| moving.to.id == copy.id).any(|moving| {
+            let mut sources = moving.from.iter().filter_map(|id| map.shard(*id));
+            moving.sealing || sources.all(|old| old.members.contains(&node))
+        });
         Self {
             label: copy.label,
             colour: copy.colour,
@@ -126,7 +131,7 @@ impl Replica {
             role,
             can_serve,
             obstacle,
-            copied: copy.share,
+            copied: copy.share.map(|part| if has_all_keys { 1.0 } else { part }),
             is_new_leader: can_serve
                 && role == Role::Leader
                 && copy.place.is_some_and(|place| surroundings.had_other_leader(node, place, copy.id)),

@@ -6,6 +6,8 @@ texts! {
     // Tiles
     NEW_LEADER = "new leader";
     COPYING = "copying";
+    COPIED = "copied";
+    for_shards(shards) = "for {shards}";
     STANDBY = "standby";
     leads(shards) = "leads {shards}";
     follows(shards) = "follows {shards}";

@@ -21,6 +21,8 @@ texts! {
     PART_MEANS = "The fraction of these requests that succeeded within a second, each weighted as in the availability of all requests";
     available(kind) = "{kind} that succeed within 1 s";
     AVAILABLE_MEANS = "The fraction of requests that succeeded within a second, averaged over the clients";
+    RECOVERED = "Availability after recovery";
+    RECOVERED_MEANS = "The availability without earlier requests of the clients that are served again";
     REQUESTS = "Requests";
     WRITES = "Writes";
     READS = "Reads";
@@ -75,6 +77,10 @@ pub fn list(reading: &Reading, scenario: &Scenario) -> Vec<Metric> {
             reading.availability_part(of_writes),
             PART_MEANS,
         );
+    }
+    if let Some(recovered) = reading.after_recovery() {
+        let share = value(recovered.availability(None));
+        add("recovered_availability".to_owned(), RECOVERED.to_owned(), "share", share, RECOVERED_MEANS);
     }
     list
 }

@@ -173,6 +173,8 @@ struct Outcomes {
     forged: u32,
     served: u32,
     unserved: u32,
+    /// The part of `unserved` that was called before the window.
+    unserved_earlier: u32,
     last_success: Option<Time>,
     /// When the latest request was called that failed or has waited for long.
     last_trouble: Option<Time>,
@@ -214,7 +216,9 @@ impl Reading {
                 }
                 outcomes.forged += u32::from(request.forged.is_some());
             } else {
-                outcomes.unserved += u32::from(ended.is_some() || took >= DEADLINE);
+                let is_unserved = ended.is_some() || took >= DEADLINE;
+                outcomes.unserved += u32::from(is_unserved);
+                outcomes.unserved_earlier += u32::from(is_unserved && request.called < window.from);
                 if ended.is_some() || took >= long {
                     outcomes.last_trouble = outcomes.last_trouble.max(Some(request.called));
                 }
@@ -229,6 +233,19 @@ impl Reading {
             if clients.contains(&id) { *client } else { Default::default() }
         };
         Self { window: self.window, clients: (0..).map(ClientId).zip(&self.clients).map(own).collect() }
+    }
+
+    /// Leaves out the failures of requests from before the window, if their client's later requests of that
+    /// kind were all served. Those failures are the timeouts of an outage that has ended. `None` if there are
+    /// no such failures.
+    pub fn after_recovery(&self) -> Option<Self> {
+        let mut reading = self.clone();
+        for outcomes in reading.clients.iter_mut().flatten() {
+            if outcomes.served > 0 && outcomes.unserved == outcomes.unserved_earlier {
+                (outcomes.unserved, outcomes.unserved_earlier) = (0, 0);
+            }
+        }
+        (reading != *self).then_some(reading)
     }
 
     /// Each client's writes or reads.

@@ -44,7 +44,12 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
     facts.assert_red_clients(&view);
     facts.assert_consistency(&consistency.headline);
     facts.assert_losses(&view.counts);
-    facts.assert_availability(&availability.headline);
+    let is_troubled = !(view.counts.is_empty() && lab.map(Side::A).conflicts().is_empty());
+    assert!(!is_troubled || consistency.headline.number.tone != "good", "{}", facts.place);
+    match view.throughput.as_ref().filter(|_| availability.headline.number.metric.is_empty()) {
+        Some(throughput) => facts.assert_served_fraction(&availability.headline.number, throughput),
+        None => facts.assert_availability(&availability.headline),
+    }
 }
 
 /// By key: whether the latency meter's subtitle excludes its shard. Such a shard must have an outage now, or must have had one
@@ -310,7 +315,8 @@ impl Facts<'_> {
         let forged =
             self.requests.iter().filter(|one| one.is_forged && one.succeeded && one.is_within(window));
         let forged = forged.count();
-        assert_eq!(numbers_in(warning).first().copied().unwrap_or(0), forged, "{place}: “{warning}”");
+        let shown = if warning.contains(texts::FORGED_READ) { numbers_in(warning)[0] } else { 0 };
+        assert_eq!(shown, forged, "{place}: “{warning}”");
         for mark in &self.marks {
             if let Some(Trouble::Forged(op)) = mark.trouble {
                 assert!(
@@ -362,6 +368,21 @@ impl Facts<'_> {
         }
     }
 
+    /// Beside the throughput meter, availability has its window. Every failure counts, and only a request
+    /// that had no timely response in the window may count as one.
+    fn assert_served_fraction(&self, number: &Number, throughput: &Meter) {
+        let (window, now) = (number.window, self.run.session.now());
+        assert_eq!(window, throughput.headline.number.window, "{}", self.place);
+        let sent = || self.requests.iter().filter(|one| (window.from..window.to).contains(&one.called));
+        let may_succeed = |one: &Request| {
+            (one.is_served || one.ended.is_none()) && one.ended.unwrap_or(now).since(one.called) <= DEADLINE
+        };
+        let has_ended = |one: &Request| one.ended.is_some_and(|ended| ended < window.to);
+        let least = mean(sent().map(|one| f64::from(may_succeed(one) && has_ended(one))));
+        let most = mean(sent().map(|one| f64::from(may_succeed(one))));
+        assert!((least..=most).contains(&number.value()), "{}: {number:?}", self.place);
+    }
+
     /// The total is the mean over the clients, and lies between its parts.
     fn assert_availability(&self, Headline { number, warning, .. }: &Headline) {
         let Window { from, to } = number.window;
@@ -372,7 +393,18 @@ impl Facts<'_> {
             }
             Some(ended) => (ended >= from).then_some(0.0),
         };
-        let own = |client| mean(self.requests.iter().filter(|one| one.client == client).filter_map(score));
+        let own = |client| {
+            let all = || self.requests.iter().filter(move |one| one.client == client);
+            let has_recovered = [false, true].map(|is_write| {
+                let later = all().filter(|one| one.is_write == is_write && one.called >= from);
+                mean(later.filter_map(score)) == Some(1.0)
+            });
+            mean(
+                all()
+                    .filter(|one| one.called >= from || !has_recovered[usize::from(one.is_write)])
+                    .filter_map(score),
+            )
+        };
         self.assert_value(number, mean(self.clients().filter_map(own)));
         if let [writes, reads] = numbers_in(warning)[..] {
             let (total, parts) = (numbers_in(&number.text)[0], writes.min(reads)..=writes.max(reads));

@@ -1,6 +1,7 @@
 //! The meters in real runs.
 
 pub(crate) mod agreement;
+mod one_screen;
 mod sharded;
 
 use netsplit_scenario::edit::templates;
@@ -548,14 +549,15 @@ fn broadcast_shows_and_explains_its_delivery_order() {
     let [latency, consistency, _] = playing(scenario.clone()).meters_view().meters;
     assert_eq!(
         (latency.subtitle.as_str(), words(&consistency)),
-        ("time to deliver locally", ("delivery order", "holds"))
+        ("time to deliver locally", ("of all broadcasts", "holds"))
     );
+    assert_eq!(consistency.title, "Delivery order");
 
     let immediate = netsplit_scenario::model::ParameterValue::Choice("immediate".to_owned());
     scenario.protocol.parameters.insert("delivery".to_owned(), immediate);
     let mut lab = playing(scenario);
     let [_, consistency, _] = lab.meters_view().meters;
-    assert_eq!(words(&consistency), ("delivery order", "violated"));
+    assert_eq!(words(&consistency), ("of all broadcasts", "violated"));
     assert!(crate::results::status::tests::said(&mut lab).starts_with("Delivery order is violated"));
     let (side, subject) = consistency.headline.why.expect("it can be explained");
     let explanation = lab.why.explain(&mut lab.workspace.runs[side], side, subject).expect("an explanation");
