@@ -21,7 +21,8 @@ pub fn headline(moves: &Moves, names: &Names) -> Option<Headline> {
     };
     let only = |nodes: &[NodeId]| if let [node] = nodes { Some(names.node(*node)) } else { None };
     if let Some((other, _)) = change.alternative.filter(|_| counts_copies(moves, change)) {
-        let verb = if change.is_done { texts::COPIED } else { texts::COPYING };
+        let is_copying = moves.keys.iter().any(|key| key.gains_replica && key.is_pending);
+        let verb = if is_copying { texts::COPYING } else { texts::COPIED };
         let place = only(&change.receivers).map(texts::to).unwrap_or_default();
         let aside = match other {
             Alternative::Modulo => texts::modulo_would_copy(change.alternative_copies),
