@@ -29,5 +29,10 @@ declare function runTests(job: string): void;
 
 // Shared by the scripts in static/scripts/progress/.
 interface Prediction { answer: string; isRight: boolean; rightAnswer?: string }
-interface Progress { played: Set<string>; predictions: Map<string, Prediction>; practice: Map<string, string> }
+interface Progress {
+  played: Set<string>;
+  predictions: Map<string, Prediction>;
+  practice: Map<string, string>;
+  drafts: Map<string, string>;
+}
 interface ImportedProgress extends Progress { hasUnknownFields: boolean }

@@ -64,6 +64,7 @@ texts! {
     SHOW_MY_LIST = "Show my lessons";
     LIST_EMPTY = "You have no slides yet. To make one:";
     ADD_A_SLIDE = "Add a slide";
+    LIST_NOT_SAVED = "This browser can’t save the list. To keep it, copy it as a link before you leave.";
     LIST_SAYS = "The list is saved only in this browser. To use it elsewhere, copy it as a link.";
     COPY_LIST = "Copy the list as a link";
     LIST_LINK = "Link to the list";

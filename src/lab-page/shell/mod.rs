@@ -379,6 +379,17 @@ impl Shell {
         self.wake(ctx);
     }
 
+    fn store(&self, key: &'static str, value: &str) {
+        let is_stored = platform::store(key, value);
+        if key == netsplit_lab::present::STORED && !(is_stored && self.handle.read().present.is_saved()) {
+            self.handle.act(move |lab, _| {
+                lab.present.check_saved(&mut lab.workspace.out, platform::stored(key).unwrap_or_default());
+            });
+        } else if !is_stored {
+            self.handle.act(move |lab, _| lab.report_not_stored(key));
+        }
+    }
+
     fn perform(&mut self, ctx: &Context<Self>, effects: Vec<Effect>) {
         for effect in effects {
             if let (Some(rendering), Effect::Focus(..) | Effect::Show(_)) = (&mut self.rendering, &effect) {
@@ -400,11 +411,7 @@ impl Shell {
                     platform::apply(theme);
                     self.read_colours();
                 }
-                Effect::Store(key, value) => {
-                    if !platform::store(key, &value) && key == netsplit_lab::unfinished::STORED {
-                        self.handle.act(|lab, _| lab.unfinished.report_not_stored(&mut lab.workspace.out));
-                    }
-                }
+                Effect::Store(key, value) => self.store(key, &value),
                 Effect::Work(..) | Effect::Stop(_) | Effect::Fetch(_) => match &mut self.services {
                     Some(services) => services.perform(effect),
                     None => {

@@ -20,6 +20,7 @@ use netsplit_scenario::model::{Bookmark, Scenario};
 use netsplit_sim::time::Time;
 pub use preview::Draft;
 
+use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::Audience;
 
 /// The key of the list in the browser's storage.
@@ -45,6 +46,8 @@ pub struct Present {
     is_from_link: bool,
     /// The list as it is stored.
     stored: String,
+    /// The older list that the browser still has, while it refuses to store the current one.
+    last_saved: Option<String>,
     /// The index of the slide whose stops and answers are open in the editor.
     expanded: Option<usize>,
     draft: Option<Draft>,
@@ -212,9 +215,31 @@ impl Present {
         self.at.map(|at| at + 1).filter(|next| *next < self.list.len())
     }
 
+    /// False while the browser refuses to store the user's list.
+    pub fn is_saved(&self) -> bool {
+        self.last_saved.is_none()
+    }
+
+    /// Takes the list that the browser has after a write, and warns once if that isn't the current list.
+    pub fn check_saved(&mut self, out: &mut Outbox, saved: String) {
+        if saved == self.stored {
+            self.last_saved = None;
+            out.dismiss(&|notice| notice.text == texts::NOT_SAVED);
+        } else if self.last_saved.replace(saved).is_none() {
+            out.notify(Tone::Bad, texts::NOT_SAVED);
+        }
+    }
+
     /// Loads the stored list, from the last visit or from another tab.
     pub fn remember(&mut self, stored: &str) {
-        stored.clone_into(&mut self.stored);
+        // Changes that the browser has refused exist only here.
+        self.stored = match &mut self.last_saved {
+            Some(saved) => {
+                undoing::merged(stored, &std::mem::replace(saved, stored.to_owned()), &self.stored)
+            }
+            None => stored.to_owned(),
+        };
+        let stored = self.stored.as_str();
         // After a reload, the address holds the user's own list.
         self.is_from_link = self.is_from_link && list::write(&self.list) != stored;
         if self.is_from_link {

@@ -6,6 +6,7 @@ texts! {
     MORE_PROBLEMS = " There are more problems like this.";
     list_incomplete(problem, more) = "Some entries of this list can’t be opened: {problem}.{more}";
     LIST_KEPT = "These slides are now in your lessons.";
+    NOT_SAVED = "Your work isn’t being saved, because this browser’s storage is full or turned off.";
     list_is_full(most) = "The list is full: it holds at most {most} slides.";
     untitled_run(number) = "Slide {number}";
     is_listed(title) = "Added {title} to the list";

@@ -23,7 +23,7 @@ impl Present {
 }
 
 /// Applies the difference between two stored lists to the current one.
-fn merged(current: &str, from: &str, to: &str) -> String {
+pub(super) fn merged(current: &str, from: &str, to: &str) -> String {
     if current == from {
         return to.to_owned();
     }

@@ -8,7 +8,9 @@ use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_sim::time::Time;
 
 use super::{Lab, texts};
+use crate::assignments::grading::ANSWERS;
 use crate::assignments::solving::Draft;
+use crate::guided::player::ADD_PLAYED;
 use crate::page::job_queue::Batch;
 use crate::page::outbox::Tone;
 use crate::page::panels::Panel;
@@ -25,6 +27,21 @@ impl Lab {
     pub fn continue_work(&mut self, work: &Work) {
         let copy = work.clone();
         self.with_scripts_of(&work.address, move |lab| lab.open_work(&copy));
+    }
+
+    /// Call it when the browser has refused a write. Preferences get no warning, and slides have
+    /// [`check_saved`](crate::present::Present::check_saved).
+    pub fn report_not_stored(&mut self, key: &str) {
+        let keeps_progress = !self.page().is_embedded() && !self.page().mode.is_presenting;
+        let out = &mut self.workspace.out;
+        match key {
+            unfinished::STORED => self.unfinished.report_not_stored(out),
+            ADD_PLAYED if keeps_progress => out.notify(Tone::Bad, texts::PROGRESS_NOT_SAVED),
+            ANSWERS if self.assignments.has_submissions() => {
+                out.notify(Tone::Bad, texts::SUBMISSIONS_NOT_SAVED);
+            }
+            _ => {}
+        }
     }
 
     fn open_work(&mut self, work: &Work) {

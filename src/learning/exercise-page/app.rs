@@ -21,8 +21,8 @@ pub(crate) struct App {
     pub(crate) bench: Workbench,
     pub(crate) link: Scope<Self>,
     pub(crate) notice: Option<Notice>,
-    /// Whether storage has the draft. `None` if there is nothing to say about it.
-    pub(crate) is_saved: Option<bool>,
+    /// The stored draft, as this tab last read or wrote it.
+    pub(crate) stored: Option<String>,
     /// The hint that is open.
     pub(crate) hint: Option<usize>,
     /// The furthest hint that the reader has opened.
@@ -39,7 +39,7 @@ pub(crate) struct App {
     reveals_line: bool,
     /// The element that gets the focus after the next render.
     focus: Option<&'static str>,
-    _listeners: [EventListener; 2],
+    _listeners: [EventListener; 4],
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,6 +60,7 @@ pub(crate) enum Message {
     EngineLoaded(bool),
     Received(Update),
     Edited(String),
+    StorageChanged,
     CursorMoved(u32),
     /// Changes the editor's whole text.
     Replace(fn(&mut Draft)),
@@ -109,11 +110,12 @@ impl Component for App {
         let new_link = EventListener::new(&browser::window(), "hashchange", |_| {
             _ = browser::window().location().reload();
         });
+        let [changed, shown] = saving::watch(&ctx.link().callback(|()| Message::StorageChanged));
         let mut app = Self {
+            stored: saving::stored(&exercise),
             bench: Workbench::new(exercise, draft, js_sys::Date::now),
             link: ctx.link().clone(),
             notice: problem.map(Notice::Problem),
-            is_saved: None,
             hint: None,
             last_hint: 0,
             shows_api: false,
@@ -125,7 +127,7 @@ impl Component for App {
             waiting: Vec::new(),
             reveals_line: false,
             focus: None,
-            _listeners: [shortcut, new_link],
+            _listeners: [shortcut, new_link, changed, shown],
         };
         app.start(Workbench::test);
         app
@@ -147,8 +149,9 @@ impl Component for App {
             Message::Edited(text) => {
                 self.bench.draft.edit(text);
                 self.notice.take_if(|notice| matches!(notice, Notice::Link(..)));
-                self.save();
+                self.save(!self.bench.draft.is_shared());
             }
+            Message::StorageChanged => return self.follow_storage(),
             Message::CursorMoved(line) => self.bench.select_line(line),
             Message::Replace(change) => self.replace(change),
             Message::RunTests => {
@@ -271,24 +274,40 @@ impl App {
         }
     }
 
-    fn save(&mut self) {
+    /// Takes over a draft that another tab has stored. Returns whether there was one.
+    fn follow_storage(&mut self) -> bool {
+        let (draft, stored) = (&mut self.bench.draft, saving::stored(&self.bench.exercise));
+        if stored == self.stored {
+            return false;
+        }
+        let text = draft.text().to_owned();
+        draft.follow(self.stored.as_deref(), stored.clone());
+        self.stored = stored;
+        saving::remember(draft, None);
+        if let Some(editor) = self.editor.as_ref().filter(|_| draft.text() != text) {
+            editor.set_text(draft.text());
+        }
+        true
+    }
+
+    fn save(&mut self, is_own_changed: bool) {
+        // The event about another tab's change may not have arrived yet.
+        if self.follow_storage() {
+            return;
+        }
         let draft = &self.bench.draft;
-        if draft.is_shared() {
+        if !is_own_changed {
             saving::save_shared(draft);
-        } else {
-            self.is_saved = Some(saving::save(&self.bench.exercise, draft)).filter(|_| draft.own().is_some());
+        } else if saving::save(&self.bench.exercise, draft) {
+            self.stored = draft.own().map(str::to_owned);
         }
     }
 
     fn replace(&mut self, change: fn(&mut Draft)) {
         let own = self.bench.draft.own().map(str::to_owned);
         change(&mut self.bench.draft);
+        self.save(self.bench.draft.own() != own.as_deref());
         let draft = &self.bench.draft;
-        if draft.own() == own.as_deref() {
-            saving::save_shared(draft);
-        } else {
-            self.is_saved = Some(saving::save(&self.bench.exercise, draft)).filter(|_| draft.own().is_some());
-        }
         self.editor.iter().for_each(|editor| editor.set_text(draft.text()));
         self.focus = Some(if draft.replacement().is_some() {
             "[data-control=\"undo\"]"

@@ -1,12 +1,12 @@
 //! The card of an assignment: the instructor's words, how the tests give a grade, and the token to submit.
 
-use netsplit_browser::Storage;
+use netsplit_browser::{Storage, warn_unless_saved};
 use netsplit_gradebook::assignment::token::{EXPLANATION, Token};
 use netsplit_gradebook::assignment::{WORDS, exercises};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::browser;
+use crate::{browser, saving};
 
 /// A student has one name, and an explanation for each exercise.
 const NAME_KEY: &str = "netsplit.student";
@@ -87,11 +87,26 @@ fn result(passed: Option<(usize, usize)>) -> String {
 #[hook]
 fn use_stored(key: String) -> (String, Callback<InputEvent>) {
     let text = use_state(|| Storage::Local.get(&key).unwrap_or_default());
+    // Only a change of the stored text replaces the field's, because storage may have refused what was typed.
+    let known = use_mut_ref(|| (*text).clone());
+    let (setter, last) = (text.setter(), known.clone());
+    use_effect_with(key.clone(), move |key| {
+        let key = key.clone();
+        let listeners = saving::watch(&Callback::from(move |()| {
+            if let Some(stored) = Storage::Local.get(&key)
+                && last.replace(stored.clone()) != stored
+            {
+                setter.set(stored);
+            }
+        }));
+        || drop(listeners)
+    });
     let setter = text.setter();
     let oninput = Callback::from(move |event: InputEvent| {
         // A `<textarea>` isn't an `<input>`, but its value is read the same way.
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        let _ = Storage::Local.set(&key, &typed);
+        warn_unless_saved(Storage::Local.set(&key, &typed));
+        known.replace(Storage::Local.get(&key).unwrap_or_default());
         setter.set(typed);
     });
     ((*text).clone(), oninput)

@@ -1,5 +1,6 @@
 //! The editor with its buttons, and the notices above the task.
 
+use netsplit_exercises::address;
 use netsplit_gradebook::assignment::exercises::FRAGMENT;
 use netsplit_workbench::draft::{Draft, Replacement};
 use web_sys::HtmlInputElement;
@@ -11,8 +12,14 @@ use crate::{browser, texts};
 
 pub(crate) fn view(app: &App) -> Html {
     let draft = &app.bench.draft;
-    let note = match app.is_saved.filter(|_| !draft.is_shared()) {
-        Some(true) => html! { <span data-saved="true">{ texts::SAVED }</span> },
+    let note = match draft.own().filter(|_| !draft.is_shared()).map(|own| app.stored.as_deref() == Some(own))
+    {
+        Some(true) => html! {
+            <span data-saved="true">
+                { texts::SAVED }{ ". " }
+                <a href={browser::attribute(":root", "data-root") + "progress/"}>{ texts::BACK_UP }</a>
+            </span>
+        },
         Some(false) => html! { <span data-saved="false">{ texts::NOT_SAVED }</span> },
         None => html! { <span class="shortcut">{ texts::SHORTCUT }</span> },
     };
@@ -33,6 +40,15 @@ pub(crate) fn view(app: &App) -> Html {
     }
 }
 
+/// Says why the code in the editor isn't the draft.
+fn origin(draft: &Draft) -> &'static str {
+    match (browser::fragment_part(address::CODE), draft.own()) {
+        (None, _) => texts::NOT_THE_DRAFT,
+        (Some(_), Some(_)) => texts::SHARED_BESIDE_DRAFT,
+        (Some(_), None) => texts::SHARED,
+    }
+}
+
 pub(crate) fn notices(app: &App) -> Html {
     let draft = &app.bench.draft;
     let close = app.button("close-notice", texts::CLOSE, Message::CloseNotice);
@@ -44,7 +60,7 @@ pub(crate) fn notices(app: &App) -> Html {
             }
             if draft.is_shared() {
                 <p data-notice="shared">
-                    <span>{ if draft.own().is_some() { texts::SHARED_BESIDE_DRAFT } else { texts::SHARED } }</span>
+                    <span>{ origin(draft) }</span>
                     { app.button("adopt", texts::ADOPT, Message::Replace(Draft::adopt)) }
                     { app.button("close-shared", if draft.own().is_some() { texts::BACK_TO_DRAFT } else { texts::START_FRESH }, Message::Replace(Draft::close_shared)) }
                 </p>

@@ -3,9 +3,11 @@
 //! The tab's history entry holds the code that storage doesn't: an edited shared solution, and the draft if storage is off or
 //! full. So both survive a reload.
 
-use netsplit_browser::Storage;
+use gloo::events::EventListener;
+use netsplit_browser::{Storage, add_played, warn_unless_saved};
 use netsplit_exercises::{Exercise, address};
 use netsplit_workbench::draft::Draft;
+use yew::Callback;
 
 use crate::browser;
 
@@ -14,6 +16,19 @@ type Unstored = (Option<String>, Option<String>);
 
 fn draft_key(exercise: &Exercise) -> String {
     format!("netsplit.exercise.{}", exercise.id)
+}
+
+pub(crate) fn stored(exercise: &Exercise) -> Option<String> {
+    Storage::Local.get(&draft_key(exercise))
+}
+
+/// Calls back whenever another tab may have changed storage. A page in the back/forward cache misses that
+/// event, so it also calls back when the page is shown again.
+pub(crate) fn watch(on_change: &Callback<()>) -> [EventListener; 2] {
+    ["storage", "pageshow"].map(|name| {
+        let on_change = on_change.clone();
+        EventListener::new(&browser::window(), name, move |_| on_change.emit(()))
+    })
 }
 
 fn unstored() -> Unstored {
@@ -26,7 +41,7 @@ pub(crate) fn open(exercise: &Exercise) -> (Draft, Option<String>) {
     let (own, shared) = unstored();
     let linked =
         browser::fragment_part(address::CODE).map(|packed| address::unpack_solution(&packed)).transpose();
-    let own = own.or_else(|| Storage::Local.get(&draft_key(exercise)));
+    let own = own.or_else(|| stored(exercise));
     let problem = linked.as_ref().err().cloned();
     (Draft::open(&exercise.starter, own, shared.or(linked.unwrap_or_default())), problem)
 }
@@ -45,7 +60,8 @@ pub(crate) fn save_shared(draft: &Draft) {
     remember(draft, unstored().0.as_deref());
 }
 
-fn remember(draft: &Draft, own: Option<&str>) {
+/// Updates the history entry. `own` is the draft if storage doesn't have it.
+pub(crate) fn remember(draft: &Draft, own: Option<&str>) {
     let state: Unstored = (own.map(str::to_owned), draft.is_shared().then(|| draft.text().to_owned()));
     let is_code = |part: &String| part.split('=').next() == Some(address::CODE);
     let mut parts = browser::fragment_parts();
@@ -63,5 +79,5 @@ fn remember(draft: &Draft, own: Option<&str>) {
 }
 
 pub(crate) fn mark_solved(exercise: &Exercise) {
-    let _ = netsplit_browser::add_played(&format!("exercise.{}", exercise.id));
+    warn_unless_saved(add_played(&format!("exercise.{}", exercise.id)));
 }

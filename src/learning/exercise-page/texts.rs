@@ -12,6 +12,7 @@ netsplit_texts::texts! {
     RUN_TESTS = "Run tests";
     SHORTCUT = "Ctrl or ⌘ + Enter";
     SAVED = "Saved in this browser";
+    BACK_UP = "Back up";
     NOT_SAVED = "Kept only until this tab closes";
     NODE_API = "Node API";
     BACK_TO_TESTS = "Back to the tests";
@@ -20,11 +21,12 @@ netsplit_texts::texts! {
     // Notices.
     SHARED = "This solution came from a link.";
     SHARED_BESIDE_DRAFT = "This solution came from a link. Your own draft is unchanged, even if you edit this code.";
+    NOT_THE_DRAFT = "This code differs from your saved draft, and is kept only until this tab closes.";
     ADOPT = "Make it my draft";
     BACK_TO_DRAFT = "Back to my draft";
     START_FRESH = "Open the starter";
     WAS_RESET = "The starter has replaced your draft.";
-    WAS_ADOPTED = "The shared solution is now your draft.";
+    WAS_ADOPTED = "This code is now your draft.";
     UNDO = "Undo";
     LINK_COPIED = "The link to this code is on your clipboard.";
     COPY_LINK = "Copy this link to share the code.";

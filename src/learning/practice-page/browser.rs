@@ -1,6 +1,6 @@
 //! The browser's APIs, and the parts of the page that lie outside the app. `src/site/pages/practice.rs` writes those parts.
 
-use netsplit_browser::Storage;
+use netsplit_browser::{Storage, warn_unless_saved};
 use netsplit_practice::kinds::KINDS;
 use netsplit_practice::quiz::Quiz;
 use netsplit_practice::scores::Scores;
@@ -62,8 +62,7 @@ pub(crate) fn stored_scores() -> Option<Scores> {
 }
 
 pub(crate) fn store_scores(scores: &Scores) {
-    // If storage is full, the scores last until the page closes.
-    let _ = Storage::Local.set(SCORES, &scores.text());
+    warn_unless_saved(Storage::Local.set(SCORES, &scores.text()));
 }
 
 /// Fills in the list of topics.
@@ -88,6 +87,5 @@ pub(crate) fn stored_results(quiz: Quiz) -> Vec<bool> {
 
 pub(crate) fn store_results(quiz: Quiz, results: &[bool]) {
     let digits: String = results.iter().map(|is_right| if *is_right { '1' } else { '0' }).collect();
-    // If storage is full, a reload starts the quiz again.
-    let _ = Storage::Session.set(&quiz_key(quiz), &digits);
+    warn_unless_saved(Storage::Session.set(&quiz_key(quiz), &digits));
 }

@@ -45,6 +45,14 @@ impl Draft {
         }
     }
 
+    /// Follows another tab, which has changed the stored draft from `before` to `now`. Code that would be lost,
+    /// because it was never stored or has been deleted, stays in the editor as a shared solution does.
+    pub fn follow(&mut self, before: Option<&str>, now: Option<String>) {
+        let only_copy = self.own.take().filter(|own| now.is_none() || Some(own.as_str()) != before);
+        self.shared = self.shared.take().or(only_copy).filter(|text| Some(text) != now.as_ref());
+        (self.own, self.undo) = (now, None);
+    }
+
     pub fn can_reset(&self) -> bool {
         !self.is_shared() && self.text() != self.starter
     }

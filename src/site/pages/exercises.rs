@@ -31,6 +31,10 @@ pub(super) fn page(content: &Content) -> Page {
                 </div>
                 <h2>{ "Exercises" }</h2>
                 <p class="note">{ "They get harder as you go, but you can start anywhere. Your drafts are saved in this browser." }</p>
+                <p class="note">
+                    { super::progress::MAY_BE_DELETED }{ " To be safe, " }
+                    <a href={links.to("progress/")}>{ "download a backup" }</a>{ "." }
+                </p>
                 <ol class="exercise-cards">{ for content.exercises.iter().map(|one| card(&links, one)) }</ol>
                 { links.list([(API_PATH, "Read the Node API"), ("progress/", "Move your progress to another browser")]) }
             </main>

@@ -8,6 +8,9 @@ use crate::document::Page;
 use crate::widgets::footer::footer;
 use crate::widgets::{Links, tally};
 
+pub(super) const MAY_BE_DELETED: &str =
+    "Safari deletes your progress and drafts if you don’t use Netsplit for a week.";
+
 pub(super) fn page(content: &Content) -> Page {
     let description = "See your finished scenes, solved levels and predictions, and move them to another browser with a link or a file.";
     let mut page = Page::new("progress/", "Your progress", description);
@@ -26,6 +29,7 @@ pub(super) fn page(content: &Content) -> Page {
                 <div data-if-script="" hidden=true>
                     { summary(&links) }
                     <div class="transfer">{ export() }{ import() }</div>
+                    <p class="note">{ MAY_BE_DELETED }{ " Download the file to keep a backup." }</p>
                     <p class="note" data-if-progress="" hidden=true>
                         { "Your progress is saved only in this browser. " }<button data-control="reset-progress">{ "Reset" }</button>
                     </p>
@@ -50,6 +54,7 @@ fn summary(links: &Links<'_>) -> Html {
                 <li><b data-count="exercise">{ "0" }</b><a href={links.to(crate::exercises::PATH)}>{ "Solved exercises" }</a></li>
                 <li><b data-count="prediction">{ "0" }</b>{ "Predictions" }</li>
                 <li><b data-count="practice topic">{ "0" }</b><a href={links.to("practice/")}>{ "Practised topics" }</a></li>
+                <li><b data-count="draft">{ "0" }</b>{ "Exercise drafts" }</li>
             </ul>
             <ol class="chapter-tallies">{ for chapters.map(item) }</ol>
         </div>
@@ -67,7 +72,9 @@ fn export() -> Html {
                     <button class="action filled" data-control="copy-progress" aria-live="polite">{ "Copy link" }</button>
                     <button class="action" data-control="download-progress">{ "Download a file" }</button>
                 </div>
-                <p class="note">{ "The link contains your progress so far, so copy a new one after you’ve played more." }</p>
+                <p class="note">
+                    { "Both contain your progress so far, but only the file includes your exercise drafts." }
+                </p>
                 <p id="local-link" class="note" hidden=true>{ "This link points to your disk. On another device, paste it into Netsplit’s progress page." }</p>
             </div>
         </section>

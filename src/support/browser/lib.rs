@@ -42,3 +42,12 @@ pub fn add_played(id: &str) -> bool {
     played.split(' ').any(|done| done == id)
         || Storage::Local.set(PLAYED, format!("{played} {id}").trim_start())
 }
+
+/// Takes the result of a write. If it failed, `static/scripts/site/unsaved.js` warns the reader.
+pub fn warn_unless_saved(is_saved: bool) {
+    if !is_saved
+        && let (Some(window), Ok(event)) = (web_sys::window(), web_sys::Event::new("netsplit-unsaved"))
+    {
+        let _ = window.dispatch_event(&event);
+    }
+}

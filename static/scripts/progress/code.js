@@ -6,10 +6,10 @@ const progressCode = (() => {
 
   const NAME = 'netsplit-progress';
   const VERSION = 1;
-  /** The limit for a file, a pasted text and a decompressed code. The whole book needs less than 10 kB. */
-  const MAX_BYTES = 200_000;
+  /** The limit for a file, a pasted text and a decompressed code. Only drafts need more than 10 kB. */
+  const MAX_BYTES = 2_000_000;
 
-  const TOO_LARGE = `It is too large: progress takes at most ${MAX_BYTES / 1000} kB.`;
+  const TOO_LARGE = `It is too large: progress takes at most ${MAX_BYTES / 1e6} MB.`;
   const NOT_PROGRESS = `It contains no progress. Use a link or a file from this page, which includes the text “${NAME}.${VERSION}”.`;
   const TRUNCATED = 'It is cut off or damaged. Copy the whole link again, or download the file again.';
   const DAMAGED = 'It is damaged, because its content doesn’t match its checksum. Copy the link again, or download the file again.';
@@ -20,17 +20,26 @@ const progressCode = (() => {
    * @param {Progress} progress
    * @param {boolean} isCompressed
    */
-  async function encode({ played, predictions, practice }, isCompressed) {
+  async function encode({ played, predictions, practice, drafts }, isCompressed) {
     const rows = [...predictions].map(([id, { answer, isRight, rightAnswer }]) => [id, answer, isRight, ...(rightAnswer === undefined ? [] : [rightAnswer])]);
-    const json = new Blob([JSON.stringify({ played: [...played], predictions: rows, ...(practice.size ? { practice: [...practice] } : {}) })]).stream();
+    const json = new Blob([JSON.stringify({
+      played: [...played],
+      predictions: rows,
+      practice: practice.size ? [...practice] : undefined,
+      drafts: drafts.size ? [...drafts] : undefined,
+    })]).stream();
     const bytes = await bytesOf(isCompressed ? json.pipeThrough(new CompressionStream('deflate')) : json);
     const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
     const data = (isCompressed ? 'z' : 'j') + base64.replace(/\+/g, '-').replace(/\//g, '_').replace(/=/g, '');
     return `${NAME}.${VERSION}.${data}.${checksum(data)}`;
   }
 
-  /** @param {Progress} progress */
-  const toFragment = (progress) => encode(progress, 'CompressionStream' in globalThis);
+  /**
+   * Drafts would make a link too long for a chat or an email.
+   * @param {Progress} progress
+   */
+  const toFragment = (progress) =>
+    encode({ ...progress, drafts: new Map() }, 'CompressionStream' in globalThis);
 
   /**
    * A file isn't compressed, so that browsers without DecompressionStream can read it too.
@@ -38,6 +47,8 @@ const progressCode = (() => {
    */
   async function toFile(progress) {
     const lines = (await encode(progress, false)).match(/.{1,72}/g);
+    // This leaves room for the heading, and for the line breaks and quotation marks of an email.
+    if (lines.length * 80 > MAX_BYTES) throw new Error(TOO_LARGE);
     return ['To import this file, open Netsplit and select "Progress" at the bottom of the start page.', '', ...lines, ''].join('\n');
   }
 
@@ -53,17 +64,22 @@ const progressCode = (() => {
     const codes = unwrapped.split(new RegExp(`${NAME}\\.(?=\\d)`, 'i')).slice(1);
     if (!codes.length) throw new Error(NOT_PROGRESS);
     /** @type {ImportedProgress} */
-    const progress = { played: new Set(), predictions: new Map(), practice: new Map(), hasUnknownFields: false };
+    const progress = {
+      played: new Set(), predictions: new Map(), practice: new Map(), drafts: new Map(),
+      hasUnknownFields: false,
+    };
     for (const code of codes) {
-      const { played = [], predictions = [], practice = [], ...unknown } = await decode(code);
+      const { played = [], predictions = [], practice = [], drafts = [], ...unknown } = await decode(code);
       if (!Array.isArray(played) || !played.every(isId)) throw new Error('Its list of scenes and levels is damaged.');
       if (!Array.isArray(predictions) || !predictions.every(isPrediction)) throw new Error('Its list of predictions is damaged.');
       if (!Array.isArray(practice) || !practice.every(isScore)) throw new Error('Its list of practice scores is damaged.');
+      if (!Array.isArray(drafts) || !drafts.every(isDraft)) throw new Error('Its list of drafts is damaged.');
       for (const id of played) progress.played.add(id);
       for (const [id, answer, isRight, rightAnswer] of predictions) {
         if (!progress.predictions.has(id)) progress.predictions.set(id, { answer, isRight, rightAnswer });
       }
       for (const [id, results] of practice) if (!progress.practice.has(id)) progress.practice.set(id, results);
+      for (const [id, source] of drafts) if (!progress.drafts.has(id)) progress.drafts.set(id, source);
       progress.hasUnknownFields ||= Object.keys(unknown).length > 0;
     }
     return progress;
@@ -136,6 +152,9 @@ const progressCode = (() => {
 
   /** @param {unknown} row */
   const isScore = (row) => Array.isArray(row) && row.length === 2 && row.every((part) => typeof part === 'string') && /^[\w-]+=[01]+$/.test(row.join('='));
+
+  /** @param {unknown} row */
+  const isDraft = (row) => Array.isArray(row) && isId(row[0]) && typeof row[1] === 'string';
 
   return { toFragment, toFile, fromText, fromFile, isPrediction, isScore };
 })();

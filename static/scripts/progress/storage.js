@@ -5,6 +5,8 @@ const progressStorage = (() => {
   'use strict';
 
   const { KEYS, local } = browserStorage;
+  /** The exercise's id follows it (src/learning/exercise-page/saving.rs). */
+  const DRAFT = 'netsplit.exercise.';
   const OFF =
     'This browser doesn’t let Netsplit store anything. Allow site data for this site, and reload the page.';
 
@@ -16,7 +18,13 @@ const progressStorage = (() => {
       .filter(([id, one]) => one && progressCode.isPrediction([id, one.answer, one.isRight, one.rightAnswer]));
     const rows = (local.get(KEYS.practice) ?? '').split(' ').map((entry) => entry.split('='));
     const scores = /** @type {[string, string][]} */ (rows.filter(progressCode.isScore));
-    return { played: browserStorage.played(), predictions: new Map(predictions), practice: new Map(scores) };
+    const draftKeys = local.keys().filter((key) => key.startsWith(DRAFT)).sort();
+    return {
+      played: browserStorage.played(),
+      predictions: new Map(predictions),
+      practice: new Map(scores),
+      drafts: new Map(draftKeys.map((key) => [key.slice(DRAFT.length), local.get(key)])),
+    };
   }
 
   /**
@@ -29,16 +37,24 @@ const progressStorage = (() => {
     const played = [...imported.played].filter((id) => !own.played.has(id));
     const predictions = [...imported.predictions].filter(([id]) => !own.predictions.has(id));
     const practice = [...imported.practice].filter(([id]) => !own.practice.has(id));
-    const before = [KEYS.played, KEYS.practice].map((key) => [key, local.get(key)]);
+    const drafts = [...imported.drafts].filter(([id]) => !own.drafts.has(id));
+    const keys = [...drafts.map(([id]) => DRAFT + id), KEYS.played, KEYS.practice];
+    const before = keys.map((key) => [key, local.get(key)]);
     const scores = [...own.practice, ...practice].map((row) => row.join('=')).join(' ');
     const isStored = (!played.length || browserStorage.addPlayed(played))
       && (!practice.length || local.set(KEYS.practice, scores))
+      && drafts.every(([id, source]) => local.set(DRAFT + id, source))
       && (!predictions.length || browserStorage.addPredictions(Object.fromEntries(predictions)));
     if (!isStored) {
       for (const [key, value] of before) local.set(key, value);
       throw new Error('This browser’s storage is full or read-only. Free some space, or leave private browsing, and try again.');
     }
-    return { played: new Set(played), predictions: new Map(predictions), practice: new Map(practice) };
+    return {
+      played: new Set(played),
+      predictions: new Map(predictions),
+      practice: new Map(practice),
+      drafts: new Map(drafts),
+    };
   }
 
   return { read, merge };

@@ -17,12 +17,13 @@
    * @param {Progress} progress
    * @returns {Record<string, number>}
    */
-  const countsOf = ({ played, predictions, practice }) => ({
+  const countsOf = ({ played, predictions, practice, drafts }) => ({
     scene: cards.filter((ids) => ids.some((id) => played.has(id))).length,
     level: [...played].filter((id) => id.startsWith('level.')).length,
     exercise: [...played].filter((id) => id.startsWith('exercise.')).length,
     prediction: predictions.size,
     'practice topic': practice.size,
+    draft: drafts.size,
   });
 
   /** @type {(text: string, isError?: boolean) => void} */
@@ -39,7 +40,7 @@
       for (const [noun, count] of Object.entries(countsOf(progress))) document.querySelector(`[data-count="${noun}"]`).textContent = String(count);
       link.value = `${address}#${await progressCode.toFragment(progress)}`;
       control('copy-progress').textContent = copyLabel;
-      const isEmpty = progress.played.size + progress.predictions.size + progress.practice.size === 0;
+      const isEmpty = Object.values(progress).every(({ size }) => size === 0);
       document.querySelector('div#export').hidden = isEmpty;
       document.querySelector('p#no-progress').hidden = !isEmpty;
     } catch (error) {
@@ -65,6 +66,12 @@
     else sentences.push('There was nothing new to add.');
     if ([...imported.predictions].some(([id, { answer }]) => now.predictions.get(id).answer !== answer)) {
       sentences.push('Where your predictions differed, this browser kept its own.');
+    }
+    const kept = [...imported.drafts].filter(([id, source]) => now.drafts.get(id) !== source);
+    if (kept.length) {
+      const names = new Intl.ListFormat('en-GB').format(kept.map(([id]) => `“${id}”`));
+      sentences.push(`This browser kept its own draft of ${names}.`);
+      sentences.push('To use the file’s draft, select “Reset” in that exercise, and import the file again.');
     }
     if (imported.hasUnknownFields) sentences.push('Some of the progress needs a newer version of Netsplit, so import it again after an update.');
     return sentences.join(' ');
@@ -104,8 +111,13 @@
   link.addEventListener('focus', () => link.select());
 
   control('download-progress').addEventListener('click', async () => {
-    const file = new Blob([await progressCode.toFile(progressStorage.read())], { type: 'text/plain' });
-    Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: 'netsplit-progress.txt' }).click();
+    try {
+      const file = new Blob([await progressCode.toFile(progressStorage.read())], { type: 'text/plain' });
+      const href = URL.createObjectURL(file);
+      Object.assign(document.createElement('a'), { href, download: 'netsplit-progress.txt' }).click();
+    } catch (error) {
+      report(`Your progress can’t be exported. ${error.message}`, true);
+    }
   });
 
   pasted.form.addEventListener('submit', async (event) => {

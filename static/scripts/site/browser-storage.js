@@ -25,6 +25,7 @@ const browserStorage = (() => {
 
   const [local, session] = [() => localStorage, () => sessionStorage].map((open) => ({
     isOn: () => attempt(open) !== null,
+    keys: () => attempt(() => Array.from({ length: open().length }, (_, index) => open().key(index))) ?? [],
     get: (/** @type {string} */ key) => attempt(() => open().getItem(key)),
     /** @type {(key: string, value: string | null) => boolean} `null` removes the key */
     set: (key, value) =>
@@ -47,5 +48,8 @@ const browserStorage = (() => {
   const addPredictions = (added) =>
     local.set(KEYS.predictions, JSON.stringify({ ...predictions(), ...added }));
 
-  return { KEYS, local, session, played, addPlayed, predictions, addPredictions };
+  /** unsaved.js shows the warning. */
+  const reportUnsaved = () => dispatchEvent(new Event('netsplit-unsaved'));
+
+  return { KEYS, local, session, played, addPlayed, predictions, addPredictions, reportUnsaved };
 })();

@@ -10,7 +10,7 @@
     const [result, ...answer] = page.dataset.prediction.split(' ');
     if (!id || !result || page.dataset.wall || browserStorage.predictions()[id]) return;
     const prediction = { answer: answer.join(' '), isRight: result === 'right', rightAnswer: page.dataset.rightAnswer };
-    browserStorage.addPredictions({ [id]: prediction });
+    if (!browserStorage.addPredictions({ [id]: prediction })) browserStorage.reportUnsaved();
   }).observe(page, { attributeFilter: ['data-prediction'] });
 
   const score = /** @type {HTMLElement | null} */ (document.querySelector('[data-score]'));

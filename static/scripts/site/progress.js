@@ -61,7 +61,7 @@
 
   new MutationObserver(() => {
     if (!thisCard || !page.hasAttribute('data-end') || isDone(thisCard)) return;
-    addPlayed([thisCard.split('|')[0]]);
+    if (!addPlayed([thisCard.split('|')[0]])) browserStorage.reportUnsaved();
     show();
   }).observe(page, { attributeFilter: ['data-end'] });
 

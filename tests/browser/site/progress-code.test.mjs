@@ -18,6 +18,7 @@ const SAMPLE = {
   played: new Set(['news', 'town', 'level.shop', 'from-the-future']),
   predictions: new Map([['news', { answer: '≈ 50 ms', isRight: false, rightAnswer: 'It can’t' }], ['town', { answer: 'Yes', isRight: true, rightAnswer: undefined }]]),
   practice: new Map(),
+  drafts: new Map(),
   hasUnknownFields: false,
 };
 const PRACTISED = { ...SAMPLE, practice: new Map([['merge', '101'], ['delivery', '0']]) };
@@ -29,6 +30,8 @@ const { fromFile, fromText, toFile, toFragment } = load();
 
 /** A `localStorage` that keeps its values in `items`, and has no room for the key `full`. */
 const storageOf = (items, full) => ({
+  get length() { return Object.keys(items).length; },
+  key: (index) => Object.keys(items)[index],
   getItem: (key) => items[key] ?? null,
   removeItem: (key) => delete items[key],
   setItem(key, value) {
@@ -67,15 +70,15 @@ test('a link that is cut off or changed at any character is rejected', async () 
 test('newer, oversized and malformed codes are rejected with the reason, but new fields are allowed', async () => {
   const cases = [
     ['netsplit-progress.2:anything', /newer version/],
-    [LINK.padEnd(200_001), /too large/],
-    [codeOf('{}'.padEnd(200_001)), /too large/],
+    [LINK.padEnd(2_000_001), /too large/],
+    [codeOf('{}'.padEnd(2_000_001)), /too large/],
     ...['null', '[]', '{'].map((json) => [codeOf(json), /format/]),
     [codeOf('{"played":["two ids"]}'), /scenes and levels/],
     [codeOf('{"predictions":[["news",1,true]]}'), /predictions/],
   ];
   for (const [text, reason] of cases) await assert.rejects(fromText(text), reason);
-  await assert.rejects(fromFile(new Blob([new Uint8Array(200_001)])), /too large/);
-  assert.deepEqual(await fromText(codeOf('{"played":["news"],"scores":{}}')), { played: new Set(['news']), predictions: new Map(), practice: new Map(), hasUnknownFields: true });
+  await assert.rejects(fromFile(new Blob([new Uint8Array(2_000_001)])), /too large/);
+  assert.deepEqual(await fromText(codeOf('{"played":["news"],"scores":{}}')), { played: new Set(['news']), predictions: new Map(), practice: new Map(), drafts: new Map(), hasUnknownFields: true });
 });
 
 test('a browser without compression can export links and import files', async () => {
@@ -92,7 +95,7 @@ test('an import only adds', () => {
   assert.equal(items['netsplit.played'], 'year town news level.shop from-the-future');
   assert.deepEqual(JSON.parse(items['netsplit.predictions']), { ...own, town: { answer: 'Yes', isRight: true } });
   assert.deepEqual([...read().predictions.keys()], ['news', 'town']);
-  assert.deepEqual(merge(SAMPLE), { played: new Set(), predictions: new Map(), practice: new Map() });
+  assert.deepEqual(merge(SAMPLE), { played: new Set(), predictions: new Map(), practice: new Map(), drafts: new Map() });
 });
 
 test('practice scores are exported, and imported only for topics that have none', async () => {
@@ -100,6 +103,21 @@ test('practice scores are exported, and imported only for topics that have none'
   load(storageOf(items)).merge(await fromText(await toFragment(PRACTISED)));
   assert.equal(items['netsplit.practice'], 'merge=0 delivery=0');
   await assert.rejects(fromText(codeOf('{"practice":[["merge","2"]]}')), /practice scores/);
+});
+
+test('a file has the drafts but a link doesn’t, and an import never replaces one', async () => {
+  const [paxos, lock] = ['netsplit.exercise.paxos', 'netsplit.exercise.lock'];
+  const source = '// größer ≥ 🙂\n'.repeat(12_000);
+  const progress = load(storageOf({ [paxos]: source, [lock]: 'theirs' })).read();
+  assert.equal((await fromText(await toFragment(progress))).drafts.size, 0);
+  const imported = await fromFile(new Blob([await toFile(progress)]));
+  const [items, full] = [{ [lock]: 'mine' }, {}];
+  load(storageOf(items)).merge(imported);
+  assert.deepEqual(items, { [lock]: 'mine', [paxos]: source });
+  assert.throws(() => load(storageOf(full, paxos)).merge(imported), /storage is full/);
+  assert.deepEqual(full, {});
+  await assert.rejects(fromText(codeOf('{"drafts":[["paxos",null]]}')), /list of drafts/);
+  await assert.rejects(toFile({ ...SAMPLE, drafts: new Map([['paxos', 'x'.repeat(1.5e6)]]) }), /too large/);
 });
 
 test('full or blocked storage changes nothing', () => {

@@ -94,6 +94,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
                     { press("present-own", texts::SHOW_MY_LIST, handle.press(|lab, _| lab.present.open_own_list())) }
                 </p>
             }
+            if !is_linked && !lab.present.is_saved() { <p class="problem">{ texts::LIST_NOT_SAVED }</p> }
             if list.is_empty() {
                 <p>{ texts::LIST_EMPTY }</p>
                 <ol class="first-steps">{ for texts::FIRST_STEPS.map(|step| html! { <li>{ step }</li> }) }</ol>
@@ -103,7 +104,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
             <adding::Adding handle={handle.clone()} />
             <footer>
                 if !list.is_empty() {
-                    if !is_linked { <p class="small">{ texts::LIST_SAYS }</p> }
+                    if !is_linked && lab.present.is_saved() { <p class="small">{ texts::LIST_SAYS }</p> }
                     <p class="exports">
                         <CopyButton control="present-copy" label={texts::COPY_LIST} text={address.clone()} />
                         <a href={address} data-control="present-link">{ texts::LIST_LINK }</a>
