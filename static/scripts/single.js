@@ -3,7 +3,7 @@
 (() => {
   'use strict';
 
-  const TYPES = { css: 'text/css', js: 'text/javascript', svg: 'image/svg+xml', wasm: 'application/wasm', webp: 'image/webp' };
+  const TYPES = { css: 'text/css', js: 'text/javascript', svg: 'image/svg+xml', txt: 'text/plain', wasm: 'application/wasm', webp: 'image/webp' };
   /** Relative addresses are resolved against this. It is never requested. */
   const SITE = 'https://netsplit.invalid/';
   /** The engine fetches this script as a text, and runs it inside QuickJS. */

@@ -11,6 +11,7 @@ pub(crate) fn footer(root: &str) -> Html {
         ("validation/", "Validation"),
         ("teach/#offline", "Use offline"),
         ("teach/#embedding", "Embed"),
+        ("licences.txt", "Licences"),
     ];
     html! {
         <footer>

@@ -19,6 +19,7 @@ MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-leaderles
 PACKED := target/packs
 TERMS := $(PACKED)/terms.txt
 VALIDATED := $(PACKED)/scenes-validated
+LICENCES := $(PACKED)/licences.txt
 
 # The content files below a folder, with spaces escaped. The folders are listed too, so that deleting a file counts as a change.
 content = $(shell find $(1) -type d -o -name '[!.]*.toml' | sed 's/ /\\ /g')
@@ -27,7 +28,7 @@ RUNS := $(call content,static/runs)
 LEVELS := $(call content,static/challenges)
 
 # With the folders themselves, so that a deleted file counts as a change too.
-CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools/site -o -path src/tools/make -o -path src/site \) -prune -o -not -name '*.md' -print)
+CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools/site -o -path src/tools/make -o -path src/tools/licences -o -path src/site \) -prune -o -not -name '*.md' -print)
 # The lab's examples and levels are compiled in.
 CODE += static/examples.toml $(RUNS) $(LEVELS)
 # So are the exercises.
@@ -94,7 +95,7 @@ package-site: build
 	@tar -czf $(PACKAGES)/netsplit-site.tar.gz -C $(DIST) --exclude=.git .
 	@cp $(DIST)/netsplit.html $(PACKAGES)/
 
-package-cli: have-rust
+package-cli: have-rust have-node
 	@.ci/package-cli $(PACKAGES)
 
 single: build
@@ -144,8 +145,12 @@ $(SITE)/netsplit-search.js: $(CODE) | $(WASM32) $(BINDGEN)
 	$(call modules,the modules,$(MODULES),,debug,$(BINDGEN),$(@D))
 	@touch $@
 
+.PHONY: release-tools release-modules
+release-tools: $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
+release-modules: $(OPTIMISED)/netsplit-lab-page.js $(RELEASE_PROBE)
+
 # The lab has these style sheets built in, for saved pictures.
-$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css static/styles/diagram.css $(wildcard static/styles/shards/*.css) | $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
+$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css static/styles/diagram.css $(wildcard static/styles/shards/*.css) | release-tools
 	@rm -rf $(@D)
 	$(call modules,the release modules,$(MODULES),$(FOR_RELEASE),release,$(CUTTER),$(@D))
 	@$(STAGE) 'wasm-opt' src/tools/site/optimise-modules "$$(cat $(WASM_OPT))" $(@D)
@@ -158,18 +163,21 @@ IS_TRUNK_RELEASE := $(filter release,$(TRUNK_PROFILE))
 trunk-hook: $(if $(IS_TRUNK_RELEASE),build,site) | have-node
 	@node src/tools/site/trunk.mjs $(if $(IS_TRUNK_RELEASE),$(DIST),$(SITE)) "$$TRUNK_STAGING_DIR"
 
-copy_engine = @mkdir -p $(1)/engine && cp $(QUICKJS)/quickjs.wasm $(1)/engine/ && cp $(QUICKJS)/LICENSE $(1)/engine/LICENSE.txt
+copy_engine = @mkdir -p $(1)/engine && cp $(QUICKJS)/quickjs.wasm $(1)/engine/
 
 # Everything of a site but its modules.
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
 assets: $(VALIDATED) unvalidated-assets
 
-unvalidated-assets: $(GENERATOR) $(TERMS) $(ENGINE) $(CODEMIRROR) $(if $(INTO),$(INTO)/index.html)
+unvalidated-assets: $(GENERATOR) $(TERMS) $(ENGINE) $(CODEMIRROR) $(LICENCES) $(if $(INTO),$(INTO)/index.html)
 	@$(GENERATOR) --assets static src/protocols $(TERMS) $(OUT)
 	$(call copy_engine,$(OUT))
 	@NODE_PATH=$(EDITOR_TOOLS)/node_modules $(EDITOR_TOOLS)/node_modules/.bin/esbuild static/scripts/editor/editor.js --bundle --minify --target=es2020 \
 	  --global-name=netsplitEditor --log-level=warning --outfile=$(OUT)/static/editor.js
-	@(cd $(EDITOR_TOOLS)/node_modules && tail -n +1 */LICENSE @*/*/LICENSE) > $(OUT)/static/editor-LICENSES.txt
+	@cp $(LICENCES) $(OUT)
+
+$(LICENCES): Cargo.lock $(ENGINE) $(CODEMIRROR) $(wildcard LICENSE-* src/tools/licences/* static/fonts/*.txt) | $(PACKED)
+	@node src/tools/licences/notices.mjs wasm32-unknown-unknown $(filter-out -p,$(PAGES)) --site > $@
 
 # make tracks all the generated pages by index.html. The covers among them have these style sheets built in.
 COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/servers.css static/styles/scene/cluster.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)

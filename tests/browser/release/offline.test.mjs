@@ -29,8 +29,8 @@ after(async () => {
 const open = (url) => openPage(browser, url, { prepare: () => {} });
 const says = (page, words) => page.getByText(words).waitFor();
 
-async function host(t, folder = deployed) {
-  const server = await serve(folder, { prefix: '/some/where/' });
+async function host(t, folder = deployed, answers) {
+  const server = await serve(folder, { prefix: '/some/where/', answers });
   t.after(server.close);
   return server;
 }
@@ -76,7 +76,7 @@ test('nothing is saved unasked; once saved, everything works with the host gone'
   await closePage(page);
 });
 
-test('half an upload is not saved, an update waits for the last open page, and the copy can be removed', async (t) => {
+test('half an upload is not saved, saving resumes, an update waits for the last open page, and the copy can be removed', async (t) => {
   const [built, folder] = [join(scratch, 'built'), join(scratch, 'site')];
   // It is packed and saved several times, so it has only what this test opens.
   cpSync(unpacked, built, { recursive: true, filter: (path) => !/source\/.|^(book|challenges|covers|glossary|teach)|netsplit-(front|chapter|search|worker)/.test(path.slice(unpacked.length)) });
@@ -87,12 +87,22 @@ test('half an upload is not saved, an update waits for the last open page, and t
   const source = (page) => page.evaluate(async () => (await fetch(`${document.documentElement.dataset.files}source/raft.rs`)).text());
   const copies = (page) => page.evaluate(async () => (await caches.keys()).length);
   deploy('old');
-  const { url } = await host(t, folder);
+  const asked = [];
+  const { url } = await host(t, folder, (request) => {
+    asked.push(.../[^/]+(?=\?v=)/.exec(request.url) ?? []);
+    return false;
+  });
   const page = await open(`${url}offline.html`);
   writeFileSync(join(folder, await page.getAttribute('html', 'data-files'), 'source/raft.rs'), 'ol');
+  writeFileSync(join(folder, 'ticket.html'), 'a page of another version');
   await save(page, 'couldn’t be saved');
+  assert.equal(asked.filter((name) => name === 'raft.rs').length, 2, 'it retries while it makes progress');
+  await page.reload();
+  await says(page, 'couldn’t be saved');
   deploy('old');
+  asked.length = 0;
   await save(page);
+  assert.deepEqual(asked.sort(), ['raft.rs', 'ticket.html']);
 
   const lab = await page.context().newPage();
   await lab.goto(`${url}lab/`);
@@ -174,5 +184,8 @@ test('the one file opens its earlier addresses, anchors, and scenes within a pre
   await page.goto(`${file}?lab/#/present/scene.news~Latency~~3~cluster~0~~~~outcome~0`);
   await page.frameLocator('iframe').locator(READY.scene).waitFor();
   assertClean(page);
+  await page.goto(`${file}?teach/`);
+  await page.getByRole('link', { name: 'Licences' }).click();
+  await says(page, 'Fabrice Bellard');
   await closePage(page);
 });

@@ -54,7 +54,8 @@ journey('a crawl without JavaScript finds every topic, with no broken link and n
     for (const link of found.links.filter((link) => link.startsWith('http://127.') && !link.endsWith('netsplit.html'))) {
       assert.ok(link.startsWith(server.url), `${url} leaves the sub-path with ${link}`);
       const [target, fragment] = link.split('#');
-      if (!pages.has(target)) pages.set(target, undefined);
+      if (target.endsWith('.txt')) files.add(target);
+      else if (!pages.has(target)) pages.set(target, undefined);
       if (fragment && !/^(\/|deeper$|continue$)/.test(fragment)) anchors.add(link);
     }
   }
@@ -72,6 +73,16 @@ journey('a crawl without JavaScript finds every topic, with no broken link and n
   assert.equal(count(/^teach\/.+/), readdirSync(new URL('../../../static/course/', import.meta.url)).filter((file) => file.endsWith('.toml')).length);
   assert.equal(count(/^book\/\d+\/$/), countIn('chapters', /^topics = /gm));
   assert.ok(count(/^book\/\d+\/.+/) >= countIn('chapters', /\bterm = /g));
+});
+
+test('the footer leads to the notices of what the site includes, without the build’s tools', async () => {
+  const page = await openPage(browser, `${server.url}teach/`);
+  const address = await page.getByRole('link', { name: 'Licences' }).evaluate(({ href }) => href);
+  await closePage(page);
+  const text = await (await fetch(address)).text();
+  const notices = ['Fabrice Bellard', 'Unicode, Inc.', 'Marijn Haverbeke', 'Open Font', 'Nayuki', '\nyew 0.'];
+  assert.deepEqual(notices.filter((notice) => !text.includes(notice)), []);
+  assert.doesNotMatch(text, /^(esbuild|proptest|syn|clap) \d/m);
 });
 
 const KINDS = ['', 'book/', 'book/1/', 'book/1/takeaways/', 'book/2/', 'book/1/latency/#embed', 'book/4/', 'algorithms/raft/', 'challenges/', `challenges/${LEVELS.at(-1)}/`, 'exercises/', 'exercises/node-api/', 'glossary/', 'glossary/quorum/', 'teach/', 'teach/consensus/', 'offline.html'];

@@ -61,7 +61,8 @@ export function machineWithTools() {
     'bin/eslint': 'echo eslint >> calls',
   });
   const built = machine({
-    cargo: `echo "cargo $*" >> calls
+    cargo: `[ "$1" != metadata ] || exec echo '{ "packages": [] }'
+      echo "cargo $*" >> calls
       to=\${CARGO_TARGET_DIR:-target}/debug
       [[ $* != *'--profile full'* ]] || to=\${to%debug}full
       [[ $* != *--target-dir* ]] || to=\${to%debug}tools/debug

@@ -136,7 +136,7 @@ test('the files for a release are packaged without a browser', () => {
   const files = readdirSync(path('target/packages'));
   const command = files.find((file) => /^netsplit-\w+-.+\.tar\.gz$/.test(file));
   assert.deepEqual(files.sort(), [command, 'netsplit-site.tar.gz', 'netsplit.html'].sort());
-  assert.deepEqual(list(command), ['LICENSE-MIT', 'LICENSE-APACHE', 'netsplit']);
+  assert.deepEqual(list(command), ['LICENSE-MIT', 'LICENSE-APACHE', 'licences.txt', 'netsplit']);
   assert.ok(list('netsplit-site.tar.gz').includes('./lab/index.html'));
   assert.equal(existsSync(path('.tools/chromium')), false);
 });

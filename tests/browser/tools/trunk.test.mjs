@@ -37,6 +37,7 @@ function builtCheckout() {
   writePrograms(cwd, { 'target/tools/debug/netsplit-bindgen-tool': 'exit 1' });
   // The build that was copied has validated these scenes already.
   cpSync(join(root, 'target/packs/scenes-validated'), join(cwd, 'target/packs/scenes-validated'));
+  cpSync(join(root, 'target/packs/licences.txt'), join(cwd, 'target/packs/licences.txt'));
   // Compiling here would take minutes, so it is an error.
   writePrograms(cwd, { 'bin/cargo': `[ "$1" != build ] || { echo "the test of Trunk must not compile" >&2; exit 1; }; PATH=\${PATH#*:} exec cargo "$@"` });
   const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR|ALL$|NETSPLIT_PROFILE)/.test(name));
