@@ -11,32 +11,63 @@ function keepSite(worker, version, files) {
   // Marks a saved file as compressed. Browsers ignore Content-Encoding in a service worker's responses.
   const compressed = 'netsplit-compressed';
   const paths = new Set(Object.keys(files));
+  // While a copy is incomplete, there is an empty cache with its name and this ending. offline.js reads it too.
+  const unfinished = ' unfinished';
+  const [folder] = /files\/\w+\//.exec([...paths].join());
 
-  async function download([path, integrity]) {
-    const response = await fetch(`${path}?v=${version}`, { cache: 'no-store', integrity });
+  async function download(path) {
+    const response = await fetch(`${path}?v=${version}`, { cache: 'no-store', integrity: files[path] });
     if (!response.ok) throw new Error(`${path}: the host answered ${response.status}`);
     // Made anew: some hosts redirect lab/index.html to lab/, and browsers refuse a saved redirect as a page.
     const headers = new Headers(response.headers);
     let content = await response.blob();
+    // A page has no digest, but it names the folder of its version's files.
+    if (!files[path] && !(await content.text()).includes(folder)) throw new Error(`${path}: wrong version`);
     // The modules are most of the copy, and shrink to less than half.
     if (path.endsWith('.wasm') && worker.CompressionStream) {
       content = await new Response(content.stream().pipeThrough(new worker.CompressionStream('gzip'))).blob();
       headers.set(compressed, 'gzip');
     }
-    return { path, response: new Response(content, { headers }) };
+    return new Response(content, { headers });
   }
 
+  /** @param {string} name of an incomplete copy */
+  async function discard(name) {
+    await caches.delete(name);
+    await caches.delete(name + unfinished);
+  }
+
+  // Stores each file as it arrives, and skips those of an earlier attempt. The connection may fail, and
+  // Firefox ends an installation after a minute.
   async function save() {
-    const isNew = !(await caches.has(cacheName));
-    const all = await Promise.all(Object.entries(files).map(download));
-    const cache = await caches.open(cacheName);
-    try {
-      await Promise.all(all.map(({ path, response }) => cache.put(path, response)));
-    } catch (error) {
-      // The disk is full: half a copy must not pass for a whole one.
-      if (isNew) await caches.delete(cacheName);
-      throw error;
+    const marker = cacheName + unfinished;
+    for (const name of await caches.keys()) {
+      const isAbandoned = name.startsWith(prefix) && name.endsWith(unfinished) && name !== marker;
+      if (isAbandoned) await discard(name.slice(0, -unfinished.length));
     }
+    if (!(await caches.has(cacheName))) await caches.open(marker);
+    const cache = await caches.open(cacheName);
+    const saved = new Set((await cache.keys()).map(({ url }) => url));
+    const missing = [...paths].filter((path) => !saved.has(new URL(path, scope).href));
+    const modules = missing.filter((path) => path.endsWith('.wasm'));
+    const others = missing.filter((path) => !path.endsWith('.wasm'));
+    /** @type {Error | undefined} */
+    let failure;
+    // The modules come one at a time. If they shared a slow connection, none might finish within that minute.
+    await Promise.all([modules, ...Array(8).fill(others)].map(async (queue) => {
+      try {
+        while (queue.length > 0) {
+          const path = queue.pop();
+          await cache.put(path, await download(path));
+        }
+      } catch (error) {
+        failure = error;
+      }
+    }));
+    // Half a copy must not take the last of the disk.
+    if (failure && failure.name === 'QuotaExceededError') await discard(cacheName);
+    if (failure) throw failure;
+    await caches.delete(marker);
   }
 
   async function takeOver() {

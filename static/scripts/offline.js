@@ -20,7 +20,22 @@
 
   // Other sites on this host may have workers and caches too.
   const registered = async () => (await navigator.serviceWorker.getRegistrations()).find(({ scope }) => scope === folder);
-  const copies = async () => (await caches.keys()).filter((name) => name.startsWith(`netsplit ${folder} `));
+  const ownCaches = async () => (await caches.keys()).filter((name) => name.startsWith(`netsplit ${folder} `));
+
+  // keeper.js marks an incomplete copy with a second cache.
+  async function copies() {
+    const names = await ownCaches();
+    return names.filter((name) => !name.endsWith(' unfinished') && !names.includes(`${name} unfinished`));
+  }
+
+  async function countFiles() {
+    let count = 0;
+    for (const name of await ownCaches()) count += (await (await caches.open(name)).keys()).length;
+    return count;
+  }
+
+  /** The number of saved files when this page last started to save. */
+  let filesAtStart = Infinity;
 
   // Shows how things stand, now and whenever they change.
   async function watch(registration) {
@@ -31,12 +46,17 @@
     const coming = [installing, waiting].filter((worker) => worker && worker.state !== 'redundant');
     for (const worker of coming) worker.onstatechange = again;
     if (active && saved.length > 0) return show(waiting && saved.length > 1 ? 'waiting' : 'kept');
-    return show(coming.length > 0 ? 'saving' : active ? 'absent' : 'failed');
+    if (coming.length > 0) return show('saving');
+    // An attempt that saved some files was interrupted, so another will get further.
+    const count = await countFiles();
+    if (count > filesAtStart) return keep();
+    return show(active && count === 0 ? 'absent' : 'failed');
   }
 
   async function keep() {
     show('saving');
     try {
+      filesAtStart = await countFiles();
       const kept = (await copies()).length > 0 && (await registered());
       // At its old address, a worker that has lost its copy would come back without one.
       await watch(kept || (await navigator.serviceWorker.register(`service-worker.js?${Date.now()}`)));
@@ -52,7 +72,8 @@
       for (const worker of [registration.installing, registration.waiting, registration.active]) if (worker) worker.onstatechange = null;
       await registration.unregister();
     }
-    for (const name of await copies()) await caches.delete(name);
+    // Newest first, so that an incomplete copy goes before its mark.
+    for (const name of (await ownCaches()).reverse()) await caches.delete(name);
   }
 
   function offerToInstall() {
@@ -86,8 +107,9 @@
     offerToInstall();
     try {
       const registration = await registered();
-      const state = registration ? await watch(registration) : show('absent');
-      if (isLaunch && state === 'absent') keep();
+      const isInterrupted = (await ownCaches()).length > 0;
+      const state = registration ? await watch(registration) : show(isInterrupted ? 'failed' : 'absent');
+      if (isLaunch && (state === 'absent' || state === 'failed')) keep();
       else if (registration) registration.update().catch(() => { /* Without a network, the saved version stays. */ });
     } catch {
       show('unable');

@@ -27,16 +27,16 @@ pub(super) fn page() -> Page {
                   <p data-when="saving" hidden=true>{ "Saving… Please stay online for a moment." }</p>
                   <p data-when="kept waiting" hidden=true><b>{ "Saved." }</b>{ " Netsplit now opens in this browser without a network, at its usual address." }</p>
                   <p data-when="waiting" hidden=true>{ "A new version is ready. It starts after you close all of Netsplit’s tabs and windows." }</p>
-                  <p data-when="failed" class="failed" hidden=true>{ "Netsplit couldn’t be saved. Check your connection and free space, then try again." }</p>
+                  <p data-when="failed" class="failed" hidden=true>{ "Netsplit couldn’t be saved. Check your connection and free space, then try again. Saving continues where it stopped." }</p>
                   <p data-when="unable" hidden=true>{ "This browser can’t save Netsplit here: that needs an https address and a window that isn’t private. The file below works anyway." }</p>
                 </div>
                 <button id="keep" class="action filled" data-when="absent failed" hidden=true>{ "Save it here" }</button>
-                <button id="remove" class="action" data-when="kept waiting" hidden=true>{ "Remove the saved copy" }</button>
+                <button id="remove" class="action" data-when="kept waiting failed" hidden=true>{ "Remove the saved copy" }</button>
                 <div class="limits" data-when="absent saving kept waiting failed" hidden=true>
                   <p>{ "A saved copy has two limits. To be safe in a lecture, also bring " }<a href="#file">{ "the single file" }</a>{ "." }</p>
                   <ul>
                     <li>{ "Frames in your slides or on another site still need a network, because browsers don’t let them use the saved copy." }</li>
-                    <li>{ "Safari deletes the copy, and your saved lessons, if you don’t use Netsplit for a week. Any browser may delete them when the disk is nearly full." }</li>
+                    <li>{ "Safari deletes the copy, and your lessons, progress and drafts, if you don’t use Netsplit for a week. Any browser may delete them when the disk is nearly full." }</li>
                   </ul>
                 </div>
               </section>
