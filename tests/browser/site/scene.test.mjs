@@ -64,7 +64,8 @@ test('only the end card earns a tick, which survives a reload and can be reset',
   await page.goto(`${site.url}book/1/`);
   await page.reload();
   assert.deepEqual(await done(page), ['Latency']);
-  assert.equal(await page.innerText('.resume .tally span'), '1 of 26 done');
+  const cards = await page.locator('[data-card]').count();
+  assert.equal(await page.innerText('.resume .tally span'), `1 of ${cards} done`);
   assert.equal(await page.locator('.learned:visible').count(), 1);
   await page.goto(site.url);
   await page.getByRole('link', { name: 'Continue where you left off' }).click();

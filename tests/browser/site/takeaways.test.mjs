@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, settled } from '../support/lab.mjs';
-import { advanceTo, finish, says, started } from '../support/scenes.mjs';
+import { OWN_SCENES, advanceTo, finish, says, started } from '../support/scenes.mjs';
 
 const site = useSite({ page: 'book/' });
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
@@ -82,7 +82,8 @@ test('a prediction from an earlier version still counts, and says that its quest
 });
 
 test('the chapter ends with the reader’s first predictions, a sheet to print, a share button and chapter 2', async () => {
-  const page = await openPage(site.browser, site.url, { prepare() {} });
+  const page = await openPage(site.browser, `${site.url}1/`, { prepare() {} });
+  const cards = await page.locator('[data-card]').count();
   await predict(page, 'batching', '64 writes');
   await predict(page, 'latency', 'About 50');
   await predict(page, 'batching', '8 writes');
@@ -95,8 +96,9 @@ test('the chapter ends with the reader’s first predictions, a sheet to print, 
   await page.getByText('Share your result').click();
   await page.getByText('Copied').waitFor();
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^I got 1 of 2 predictions right in chapter 1 .* http:.*\/book\/1\/$/);
-  assert.equal(await page.locator('.takeaways li').count(), 26);
-  assert.equal((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type\s*\/Page\b/g).length, 1);
+  assert.equal(await page.locator('.takeaways li').count(), cards);
+  const sheets = (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type\s*\/Page\b/g).length;
+  if (OWN_SCENES.length === 0) assert.equal(sheets, 1);
   await page.getByRole('link', { name: 'Next: chapter 2' }).click();
   await page.waitForURL(`${site.url}2/`);
   await page.goto(site.url);

@@ -1,5 +1,11 @@
 // Helpers for the pages of drawn, slider and diagram scenes.
 
+import { readdirSync } from 'node:fs';
+
+/** A fork's own scenes, which join chapter 1. The tests gate its deployment, so they must allow for these. */
+export const OWN_SCENES =
+  readdirSync(new URL('../../../static/scenes/', import.meta.url)).filter((file) => file.endsWith('.toml'));
+
 /** Waits for a caption that contains these words. */
 export const says = (page, words) =>
   page.waitForFunction((words) => document.querySelector('p.say')?.textContent.includes(words), words);
