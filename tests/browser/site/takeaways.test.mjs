@@ -89,7 +89,9 @@ test('the chapter ends with the reader’s first predictions, a sheet to print, 
   await predict(page, 'batching', '8 writes');
   await page.goto(`${site.url}1/trade-offs/`);
   await finish(page);
-  await page.getByRole('link', { name: 'See your results' }).click();
+  // An added scene may come after this one.
+  if (OWN_SCENES.length > 0) await page.goto(`${site.url}1/takeaways/`);
+  else await page.getByRole('link', { name: 'See your results' }).click();
   await page.getByText(/You made 2 predictions, and got 1 right\..* Only first tries count\./).waitFor();
   assert.deepEqual(await page.locator('.your-answer:visible b').allInnerTexts(), ['You said “About 50”, which was right.', 'You said “64 writes”, which was wrong. The answer is “8 writes”.']);
   await assertGood(page);
