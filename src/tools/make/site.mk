@@ -147,7 +147,7 @@ $(SITE)/netsplit-search.js: $(CODE) | $(WASM32) $(BINDGEN)
 
 .PHONY: release-tools release-modules
 release-tools: $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
-release-modules: $(OPTIMISED)/netsplit-lab-page.js $(RELEASE_PROBE)
+release-modules: $(OPTIMISED)/netsplit-lab-page.js
 
 # The lab has these style sheets built in, for saved pictures.
 $(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css static/styles/diagram.css $(wildcard static/styles/shards/*.css) | release-tools

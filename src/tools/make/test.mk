@@ -39,6 +39,8 @@ ON_TESTED_SITE := $(if $(IS_RELEASE),$(ON_RELEASE),NETSPLIT_PROBE_WASM='$(CURDIR
 needed_by = $(if $(filter %/probe.test.mjs,$(1)),$(2)) $(if $(filter %/trunk.test.mjs,$(1)),$(TRUNK))
 chosen = $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(1))
 
+release-modules: $(call needed_by,$(BROWSER_TESTS),$(RELEASE_PROBE))
+
 test-journeys test-browser test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
 
 TEST_ONLY := test-$(if $(ONLY_FILE),$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),release,browser),native)
@@ -71,7 +73,7 @@ lint-code: $(NODE_MODULES) $(CODEMIRROR) $(REAL_CLIENTS)
 
 # One build for the command, the generator and, unless only a browser's tests are wanted, the native tests.
 native-build: have-rust $(ENGINE)
-	@$(STAGE) 'native build' $(BUILD_GENERATOR) --bin netsplit $(if $(filter test test-native,$(MAKECMDGOALS)),$(if $(ONLY_FILE),,--tests))
+	@$(STAGE) 'native build' $(BUILD_GENERATOR) --bin netsplit $(if $(filter test test-native native-build,$(MAKECMDGOALS)),$(if $(ONLY_FILE),,--tests))
 # Cargo has found the generator up to date, so make must not ask it again.
 	@[ -z "$$(find $(GENERATOR_CODE) -prune -newer $(GENERATOR))" ] || touch $(GENERATOR)
 
