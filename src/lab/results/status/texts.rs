@@ -83,7 +83,7 @@ texts! {
     bystanders_move(keys, verb, node) = "«{keys} {verb} between the other nodes», and not to or from {node}.";
     MOVE = "move";
     MOVES = "moves";
-    other_replicas_move(keys) = "This counts first replicas. Other replicas of {keys} move too.";
+    other_replicas_move(keys) = "That applies to each key’s first replica. Other replicas of {keys} move too.";
     modulo_moves_more(before, after) = "Modulo moves more, because hash mod {before} and hash mod {after} often differ.";
     uneven_ring(keys) = "An even share is about {keys}, but hashes are spaced unevenly.";
     modulo_keeps(before, after) = "A key stays only if its hash mod {before} and its hash mod {after} pick the same node.";
