@@ -6,7 +6,8 @@
 //! - The lattice in [`crate::models`] fills in results that a checker can't decide. A model holds if a
 //!   stronger one holds, and is violated if a weaker one is violated. Linearizability also implies that no
 //!   acknowledged write is lost.
-//! - A history in which no operation succeeded proves nothing, so its result is unknown.
+//! - A history in which no operation succeeded proves nothing, so its result is unknown. If a model holds
+//!   only because the history never tests it, the sentence says so.
 //! - A failed compare-and-set may have been recorded as if it had found another value. If a violation depends
 //!   on that assumption alone, the sentence says so.
 
@@ -14,8 +15,8 @@ use std::borrow::Cow;
 
 use netsplit_sim::ids::OpId;
 
-use crate::history::final_reads;
 use crate::history::observation::{Call, Observations, Outcome};
+use crate::history::{final_reads, untested};
 use crate::linearizability;
 use crate::models::bounded_staleness;
 use crate::models::by_clock;
@@ -110,9 +111,16 @@ pub fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, S
         (Verdict::Holds, Some(Verdict::Broken(witness))) => {
             texts::files::only_if_failures_compared(&witness.sentence)
         }
-        _ => verdict.sentence().to_owned(),
+        _ => sentence_of(checker, &verdict, input),
     };
     (verdict, sentence)
+}
+
+fn sentence_of(checker: &Checker, verdict: &Verdict, input: &Input<'_>) -> String {
+    match verdict {
+        Verdict::Holds => untested::caveat(checker.name, input.observations).unwrap_or_default(),
+        _ => verdict.sentence().to_owned(),
+    }
 }
 
 /// Like [`explain`] for each of several checkers. If linearizability comes first, the others reuse its result.
@@ -129,7 +137,7 @@ pub fn explain_each(
             return (checker, verdict, sentence);
         }
         let verdict = judge_knowing(checker, input, budget, is_linearizable);
-        let sentence = verdict.sentence().to_owned();
+        let sentence = sentence_of(checker, &verdict, input);
         (checker, verdict, sentence)
     });
     explained.collect()
@@ -139,7 +147,7 @@ pub fn explain_each(
 pub fn explain_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdict, String)> {
     let verdicts = judge_all(input, budget).into_iter();
     let explained = verdicts.map(|(checker, verdict)| {
-        let mut sentence = verdict.sentence().to_owned();
+        let mut sentence = sentence_of(checker, &verdict, input);
         if checker.name == linearizability::CHECKER.name
             && verdict == Verdict::Holds
             && let Some(Verdict::Broken(witness)) = stricter(input.observations, budget)

@@ -122,12 +122,20 @@ impl<'a> WitnessText<'a> {
     }
 
     /// Suggests why a recording contains a value that no operation wrote: its write was recorded as failed,
-    /// or it was the initial value. The hint is empty if neither is possible.
+    /// it was written to a key with a similar name, or it was the initial value. The hint is empty if none of
+    /// these is possible.
     pub(crate) fn recording_hint(self, reader: &Observation) -> String {
         if let Some(failed) = self.recorded_as_failed(reader) {
             return texts::files::also(failed);
         }
         let Some((value, updates)) = self.unwritten(reader) else { return String::new() };
+        let name = |key: Key| self.observations.keys.get(key.0 as usize).map_or("", String::as_str);
+        let is_misspelt = |one: &&Observation| {
+            one.call.writes() == Some(Some(value)) && look_alike(name(one.key), name(reader.key))
+        };
+        if let Some(write) = self.observations.operations.iter().find(is_misspelt) {
+            return texts::files::similar_key(name(write.key), name(reader.key));
+        }
         let is_replaced =
             updates.iter().any(|one| one.outcome == Outcome::Done && one.returned < Some(reader.invoked));
         if is_replaced || self.observations.first.is_some() {
@@ -371,6 +379,20 @@ fn decimal(time: Time, decimals: u32) -> String {
         rest %= unit;
     }
     text
+}
+
+/// Whether two names differ only in ASCII letter case, in spaces or full stops around them, or in whether
+/// their accents are separate characters.
+fn look_alike(a: &str, b: &str) -> bool {
+    let is_accent = |c: char| ('\u{300}'..='\u{36f}').contains(&c);
+    let is_composed = |whole: &str, split: &str| {
+        let mut letters = split.chars().filter(|&c| !is_accent(c));
+        let mut fits =
+            |c: char| letters.next().is_some_and(|base| base == c || base.is_ascii() && !c.is_ascii());
+        split.contains(is_accent) && whole.chars().all(&mut fits) && letters.next().is_none()
+    };
+    let [short_a, short_b] = [a, b].map(|name| name.trim_matches([' ', '.']));
+    a != b && (short_a.eq_ignore_ascii_case(short_b) || is_composed(a, b) || is_composed(b, a))
 }
 
 #[cfg(test)]

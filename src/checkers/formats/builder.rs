@@ -7,6 +7,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::time::Time;
 
+use super::instants::{Scale, Timing, Unit};
 use super::spelling::exact_number;
 use super::{absent, full_width, instants, limits, untimed};
 use crate::formats::jsonl::{OPERATIONS_LIMIT, Problem};
@@ -35,6 +36,8 @@ impl Name {
 pub(crate) struct Builder {
     /// The line that is being read, from 1.
     pub(crate) line: usize,
+    /// The name of the file that is being read, if there are several.
+    pub(super) file: String,
     pub(crate) observations: Observations,
     sessions: BTreeMap<Name, Session>,
     keys: BTreeMap<Name, Key>,
@@ -156,6 +159,17 @@ impl Builder {
             all.notes.push(texts::NO_TIMES.to_owned());
         }
         self.finish(false)
+    }
+
+    /// The finished history, with its events ordered by these times.
+    pub(super) fn finish_with(mut self, timing: &Timing) -> Observations {
+        let unit = match timing.scale {
+            Scale::Untimed => return self.finish_untimed(),
+            Scale::Unitless => Unit::Unknown,
+            Scale::Dates | Scale::Nanoseconds => Unit::Nanoseconds,
+        };
+        instants::number_events(&mut self.observations, &timing.intervals, unit);
+        self.finish(unit == Unit::Nanoseconds)
     }
 
     /// The finished history, in call order. `clock` says whether the parser found times for every operation.

@@ -21,7 +21,7 @@ pub(super) fn read(
 }
 
 /// The text with its unsupported literals rewritten. Comments are unchanged.
-fn plain(text: &str) -> Cow<'_, str> {
+pub(super) fn plain(text: &str) -> Cow<'_, str> {
     let mut all = Cow::Borrowed("");
     let (mut rest, mut kept) = (text, 0);
     while let Some(first) = rest.chars().next() {

@@ -18,27 +18,25 @@ use crate::texts::files as texts;
 pub(super) use writing::write;
 
 pub(super) fn read(text: &str) -> Result<Observations, Problem> {
-    clojure::read(text, |text| {
-        let mut events = Vec::new();
-        items::each(text, |line, rest| {
-            let entry = limits::entry(rest);
-            let (form, after) = edn::read(entry).map_err(|error| {
-                let is_cut_off = entry.len() < rest.len() && error.ptr.is_none_or(|at| at >= entry.len());
-                if is_cut_off {
-                    limits::long_entry(line)
-                } else {
-                    mistake(text, text.len() - rest.len(), &error)
-                }
-            })?;
-            let mut form = jepsen::untagged(form);
-            let Edn::Map(fields) = &mut form else {
-                return Err(Problem { line, field: "", expected: texts::EDN_MAP.to_owned() });
-            };
-            jepsen::push(&mut events, Event::of(line, std::mem::take(fields))?)?;
-            Ok(&rest[entry.len() - after.len()..])
+    clojure::read(text, |text| jepsen::history(text, events(text)?, jepsen::ONLY_KEY))
+}
+
+pub(super) fn events(text: &str) -> Result<Vec<Event<'_>>, Problem> {
+    let mut events = Vec::new();
+    items::each(text, |line, rest| {
+        let entry = limits::entry(rest);
+        let (form, after) = edn::read(entry).map_err(|error| {
+            let is_cut_off = entry.len() < rest.len() && error.ptr.is_none_or(|at| at >= entry.len());
+            if is_cut_off { limits::long_entry(line) } else { mistake(text, text.len() - rest.len(), &error) }
         })?;
-        jepsen::history(text, events, jepsen::ONLY_KEY)
-    })
+        let mut form = jepsen::untagged(form);
+        let Edn::Map(fields) = &mut form else {
+            return Err(Problem { line, field: "", expected: texts::EDN_MAP.to_owned() });
+        };
+        jepsen::push(&mut events, Event::of(line, std::mem::take(fields))?)?;
+        Ok(&rest[entry.len() - after.len()..])
+    })?;
+    Ok(events)
 }
 
 /// Describes the syntax error in the entry that begins at byte `start`.

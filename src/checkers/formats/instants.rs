@@ -10,9 +10,36 @@ use netsplit_sim::time::Time;
 use super::decimal::{DECIMALS, PARTS};
 use crate::history::events::{self, Event};
 use crate::history::observation::{Observation, Observations, Session};
+use crate::texts::files as texts;
 
 /// When an operation was called and when it returned, as [fixed-point numbers](super::decimal).
 pub(super) type Interval = (i128, Option<i128>);
+
+/// The times of the operations that a file added to a history.
+pub(super) struct Timing {
+    pub(super) scale: Scale,
+    pub(super) intervals: Vec<Interval>,
+}
+
+/// What a file's times are. Times on different scales can't be compared.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scale {
+    Dates,
+    Nanoseconds,
+    Unitless,
+    Untimed,
+}
+
+impl Scale {
+    pub(super) fn words(self) -> &'static str {
+        match self {
+            Self::Dates => texts::DATES,
+            Self::Nanoseconds => texts::TIMES_WITH_UNIT,
+            Self::Unitless => texts::TIMES_WITHOUT_UNIT,
+            Self::Untimed => texts::UNTIMED,
+        }
+    }
+}
 
 /// The unit of the times that [`number_events`] gets.
 #[derive(Clone, Copy, PartialEq, Eq)]

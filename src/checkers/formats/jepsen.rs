@@ -174,6 +174,30 @@ pub(super) fn push<'a>(events: &mut Vec<Event<'a>>, event: Option<Event<'a>>) ->
     Ok(())
 }
 
+/// Adds the events of one of several files, which has `lines` lines before it. Each file may count its
+/// events from 0, so their indexes are dropped.
+pub(super) fn append<'a>(
+    all: &mut Vec<Event<'a>>,
+    events: Vec<Event<'a>>,
+    lines: usize,
+) -> Result<(), Problem> {
+    for event in events {
+        let line = event.line;
+        if event.time.is_none() {
+            return Err(Problem { line, field: ":time", expected: texts::EVENTS_WITH_TIMES.to_owned() });
+        }
+        push(all, Some(Event { line: line + lines, index: None, ..event }))
+            .map_err(|problem| Problem { line, ..problem })?;
+    }
+    Ok(())
+}
+
+/// Builds the history from the events that [`append`] has collected.
+pub(super) fn history_by_time(mut events: Vec<Event<'_>>) -> Result<Observations, Problem> {
+    events.put_in_order_by_key(|event| event.time);
+    history("", events, ONLY_KEY)
+}
+
 /// Builds the history from a text's events. `only_key` is the name to use for an unnamed key.
 pub(super) fn history(
     text: &str,

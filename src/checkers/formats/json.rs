@@ -1,6 +1,7 @@
 //! Parses a sequence of JSON objects, including Jepsen's events in JSON:
 //! `{"type":"invoke","f":"write","value":3,"process":0}`.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use clojure_reader::edn::Edn;
@@ -46,10 +47,12 @@ pub fn json_mistake(error: &serde_json::Error) -> String {
 /// Whether an object is an operation in a report of etcd's robustness tests.
 pub(crate) fn is_from_etcd(object: &Map<String, Json>) -> bool {
     ["Input", "Call", "Output", "Return"].iter().all(|name| object.contains_key(*name))
+// Porcupine's own operations have the same four fields.
+&& object["Input"].get("Type").is_some() && object["Input"].get("Key").is_none()
 }
 
 /// Converts 4.0 to 4, because Python's data frames write integers that way in a column with missing values.
-fn floats_to_integers(value: &mut Json) {
+pub(super) fn floats_to_integers(value: &mut Json) {
     match value {
         Json::Array(list) => list.iter_mut().for_each(floats_to_integers),
         Json::Number(number) if number.is_f64() => {
@@ -68,46 +71,75 @@ pub(crate) fn read_leniently(
     text: &str,
     read: impl Fn(&str) -> Result<Observations, Problem>,
 ) -> Result<Observations, Problem> {
-    read(text).or_else(|problem| {
-        let (mut plain, mut is_quoted, mut is_escaped) = (String::with_capacity(text.len()), false, false);
-        for c in text.chars() {
-            if !is_quoted && matches!(c, ']' | '}') {
-                let end = plain.trim_end().len();
-                // A space keeps the column numbers in later error messages correct.
-                if plain[..end].ends_with(',') {
-                    plain.replace_range(end - 1..end, " ");
-                }
-            }
-            is_quoted ^= c == '"' && !is_escaped;
-            is_escaped = c == '\\' && !is_escaped;
-            plain.push(c);
-        }
-        if plain == text { Err(problem) } else { read(&plain) }
+    read(text).or_else(|problem| match without_trailing_commas(text) {
+        Cow::Borrowed(_) => Err(problem),
+        Cow::Owned(plain) => read(&plain),
     })
+}
+
+pub(super) fn without_trailing_commas(text: &str) -> Cow<'_, str> {
+    let (mut plain, mut is_quoted, mut is_escaped) = (String::with_capacity(text.len()), false, false);
+    for c in text.chars() {
+        if !is_quoted && matches!(c, ']' | '}') {
+            let end = plain.trim_end().len();
+            // A space keeps the column numbers in later error messages correct.
+            if plain[..end].ends_with(',') {
+                plain.replace_range(end - 1..end, " ");
+            }
+        }
+        is_quoted ^= c == '"' && !is_escaped;
+        is_escaped = c == '\\' && !is_escaped;
+        plain.push(c);
+    }
+    if plain == text { Cow::Borrowed(text) } else { Cow::Owned(plain) }
+}
+
+fn first_object(text: &str) -> Option<Map<String, Json>> {
+    let item = items::skip(items::skip(text).trim_start_matches(['[', '(']));
+    let parse = |text: &str| object(1, text).ok().map(|(object, _)| object);
+    item.starts_with('{')
+        .then(|| parse(item).or_else(|| parse(&without_trailing_commas(limits::entry(item)))))?
 }
 
 /// Whether the first object is an event: a call or a return, and not a whole operation.
 pub(super) fn is_event(text: &str) -> bool {
-    object(1, text).is_ok_and(|(object, _)| object.contains_key("type") && !object.contains_key("call"))
+    first_object(text).is_some_and(|object| {
+        let word =
+            |name| object.get(name).and_then(Json::as_str).map(|word| word.trim().trim_start_matches(':'));
+        // In a harness's own JSON, `type` often names the operation.
+        let is_jepsens = object.contains_key("f")
+            || word("process") == Some("nemesis")
+            || matches!(word("type"), Some("invoke" | "ok" | "fail" | "info"));
+        is_jepsens && object.contains_key("type") && !object.contains_key("call")
+    })
 }
 
 /// Whether the first object names an operation.
 pub(super) fn names_an_operation(text: &str) -> bool {
-    let item = items::skip(text).trim_start_matches('[');
-    object(1, items::skip(item)).is_ok_and(|(object, _)| object.contains_key("f") || is_from_etcd(&object))
+    first_object(text).is_some_and(|object| object.contains_key("f") || is_from_etcd(&object))
+}
+
+/// Whether the meaning of the fields has to be worked out. Only the first object is parsed, so that JSON lines
+/// with the standard names are read in a single pass.
+pub(super) fn has_own_fields(text: &str, mapping: &str) -> bool {
+    let standard = ["process", "f", "key", "call", "return", "ok"];
+    first_object(text)
+        .is_some_and(|object| !mapping.is_empty() || !standard.iter().all(|name| object.contains_key(*name)))
 }
 
 pub(super) fn read(text: &str) -> Result<Observations, Problem> {
-    read_leniently(text, |text| {
-        let mut events = Vec::new();
-        items::each(text, |line, rest| {
-            let (object, after) = object(line, rest)?;
-            let fields = object.into_iter().map(|(name, value)| (Edn::Key(name.into()), edn(value)));
-            jepsen::push(&mut events, Event::of(line, fields.collect())?)?;
-            Ok(after)
-        })?;
-        jepsen::history(text, events, jepsen::ONLY_KEY)
-    })
+    read_leniently(text, |text| jepsen::history(text, events(text)?, jepsen::ONLY_KEY))
+}
+
+pub(super) fn events(text: &str) -> Result<Vec<Event<'static>>, Problem> {
+    let mut events = Vec::new();
+    items::each(text, |line, rest| {
+        let (object, after) = object(line, rest)?;
+        let fields = object.into_iter().map(|(name, value)| (Edn::Key(name.into()), edn(value)));
+        jepsen::push(&mut events, Event::of(line, fields.collect())?)?;
+        Ok(after)
+    })?;
+    Ok(events)
 }
 
 fn edn(json: Json) -> Edn<'static> {

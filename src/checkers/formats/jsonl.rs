@@ -32,10 +32,10 @@ use netsplit_sim::time::Time;
 use serde_json::{Map, Value as Json, json};
 
 use crate::formats::decimal::{self, PARTS};
-use crate::formats::instants::{self, Interval, Unit};
+use crate::formats::instants::{self, Interval, Scale, Timing, Unit};
 use crate::formats::spelling::exact_number;
 use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unsayable, unsupported};
-use crate::history::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::texts::files as texts;
 
 pub const BYTES_LIMIT: usize = 1 << 30;
@@ -62,16 +62,26 @@ impl fmt::Display for Problem {
 impl std::error::Error for Problem {}
 
 pub fn read(text: &str) -> Result<Observations, Problem> {
-    json::read_leniently(text, |text| {
-        let mut reader = Reader { builder: Builder::new(text)?, clock: true, intervals: Vec::new() };
-        items::each(text, |line, rest| {
-            let (object, after) = json::object(line, rest)?;
-            reader.builder.line = line;
-            reader.operation(&object)?;
-            Ok(after)
-        })?;
-        Ok(reader.finish())
-    })
+    json::read_leniently(text, |text| Ok(Reader::read(Builder::new(text)?, text)?.finish()))
+}
+
+/// Adds the operations of one of several files. Times in nanoseconds take precedence, because `call` and
+/// `return` may then only count the events of this file.
+pub(super) fn add(builder: &mut Builder, text: &str) -> Result<Timing, Problem> {
+    let Reader { builder: filled, first, clock, mut intervals } =
+        Reader::read(std::mem::take(builder), text)?;
+    *builder = filled;
+    let (added, fixed) =
+        (builder.observations.operations[first..].iter(), |time: u64| i128::from(time) * PARTS);
+    if clock {
+        let interval = |one: &Observation| {
+            (fixed(one.invoked_at.0), one.returned.map(|_| fixed(one.returned_at.max(one.invoked_at).0)))
+        };
+        intervals = added.map(interval).collect();
+    } else if intervals.is_empty() {
+        intervals = added.map(|one| (fixed(one.invoked), one.returned.map(fixed))).collect();
+    }
+    Ok(Timing { scale: if clock { Scale::Nanoseconds } else { Scale::Unitless }, intervals })
 }
 
 pub fn write(observations: &Observations) -> Result<String, Unsayable> {
@@ -142,6 +152,8 @@ type Field<T> = Result<T, Problem>;
 
 struct Reader {
     builder: Builder,
+    /// The number of operations from earlier files.
+    first: usize,
     /// Whether every operation so far has had times in nanoseconds.
     clock: bool,
     /// Each operation's times. It stays empty as long as all are whole numbers, which serve as event numbers.
@@ -163,6 +175,18 @@ fn time(json: &Json) -> Option<i128> {
 }
 
 impl Reader {
+    fn read(builder: Builder, text: &str) -> Field<Self> {
+        let first = builder.observations.operations.len();
+        let mut reader = Self { builder, first, clock: true, intervals: Vec::new() };
+        items::each(text, |line, rest| {
+            let (object, after) = json::object(line, rest)?;
+            reader.builder.line = line;
+            reader.operation(&object)?;
+            Ok(after)
+        })?;
+        Ok(reader)
+    }
+
     fn expected<T>(&self, field: &'static str, expected: impl Into<String>) -> Field<T> {
         self.builder.expected(field, expected)
     }
@@ -202,7 +226,7 @@ impl Reader {
             return Ok((invoked, returned.as_u64()));
         }
         let fixed = |event: u64| i128::from(event) * PARTS;
-        let earlier = &self.builder.observations.operations[self.intervals.len()..];
+        let earlier = &self.builder.observations.operations[self.first + self.intervals.len()..];
         self.intervals.extend(earlier.iter().map(|one| (fixed(one.invoked), one.returned.map(fixed))));
         self.intervals.push((called, ended));
         Ok((0, ended.map(|_| 0)))
@@ -237,7 +261,7 @@ impl Reader {
         let (call, returned, ok) = (field("call")?, field("return")?, field("ok")?);
         let out = if is_read && ok.as_bool() == Some(true) { field("out")? } else { &Json::Null };
         let (invoked, returned) = self.events(call, returned)?;
-        let call = self.call(&f, value)?;
+        let call = Values(&mut self.builder).call(&f, value)?;
         let key = self.builder.key(Name::Text(key));
         let mut operation = *self.builder.call(process, key, call, invoked)?;
         operation.outcome = self.outcome(call, returned, ok, out)?;
@@ -271,22 +295,48 @@ impl Reader {
 
     /// A missing field would be a misleading complaint about an object that is something else altogether.
     fn refuse_other_kinds(&self, object: &Map<String, Json>) -> Field<()> {
-        let (f, example) = (object.get("f"), || Format::JsonLines.example());
-        let first_step = object.get("value").and_then(|steps| steps.get(0)?.get(0)?.as_str());
-        if f.and_then(Json::as_str).is_some_and(unsupported::is_transaction)
-            || first_step.is_some_and(unsupported::is_step)
-        {
-            self.expected("", texts::NO_TRANSACTIONS)
-        } else if f.is_some() || object.contains_key("process") {
-            Ok(())
-        } else if json::is_from_etcd(object) {
-            self.expected("", texts::not_etcd_report(example()))
-        } else {
-            self.expected("", texts::json_operation(example()))
+        match other_kind(object) {
+            Some(expected) => self.expected("", expected),
+            None if object.contains_key("f") || object.contains_key("process") => Ok(()),
+            None => self.expected("", texts::json_operation(Format::JsonLines.example())),
         }
     }
 
-    fn call(&mut self, f: &str, value: &Json) -> Field<Call> {
+    fn outcome(&mut self, call: Call, returned: Option<u64>, ok: &Json, out: &Json) -> Field<Outcome> {
+        match (ok, returned) {
+            (Json::Null, None) => Ok(Outcome::Pending),
+            (Json::Null, Some(_)) => Ok(Outcome::Unknown),
+            (Json::Bool(_), None) => self.expected("ok", texts::NULL_IF_PENDING),
+            (Json::Bool(true), _) if call == Call::Read => Values(&mut self.builder).read(out),
+            (Json::Bool(true), _) => Ok(Outcome::Done),
+            (Json::Bool(false), _) if matches!(call, Call::Cas { .. }) => Ok(Outcome::NotSwapped),
+            (Json::Bool(false), _) => Ok(Outcome::Refused),
+            _ => self.expected("ok", texts::OK_VALUES),
+        }
+    }
+}
+
+/// The error message for an object that is a transaction, or part of a report from etcd.
+pub(super) fn other_kind(object: &Map<String, Json>) -> Option<String> {
+    let f = object.get("f");
+    let first_step = object.get("value").and_then(|steps| steps.get(0)?.get(0)?.as_str());
+    if f.and_then(Json::as_str).is_some_and(unsupported::is_transaction)
+        || first_step.is_some_and(unsupported::is_step)
+    {
+        return Some(texts::NO_TRANSACTIONS.to_owned());
+    }
+    (f.is_none() && json::is_from_etcd(object)).then(|| texts::not_etcd_report(Format::JsonLines.example()))
+}
+
+/// Parses the arguments and results of operations.
+pub(super) struct Values<'b>(pub(super) &'b mut Builder);
+
+impl Values<'_> {
+    fn expected<T>(&self, field: &'static str, expected: impl Into<String>) -> Field<T> {
+        self.0.expected(field, expected)
+    }
+
+    pub(super) fn call(&mut self, f: &str, value: &Json) -> Field<Call> {
         match f {
             "read" if value.is_null() => Ok(Call::Read),
             "read" => self.expected("value", texts::NULL_FOR_READ),
@@ -316,19 +366,10 @@ impl Reader {
         }
     }
 
-    fn outcome(&mut self, call: Call, returned: Option<u64>, ok: &Json, out: &Json) -> Field<Outcome> {
-        match (ok, returned) {
-            (Json::Null, None) => Ok(Outcome::Pending),
-            (Json::Null, Some(_)) => Ok(Outcome::Unknown),
-            (Json::Bool(_), None) => self.expected("ok", texts::NULL_IF_PENDING),
-            (Json::Bool(true), _) if call == Call::Read => match out {
-                Json::Array(several) => self.several(several),
-                _ => Ok(Outcome::Read(self.value("out", out)?)),
-            },
-            (Json::Bool(true), _) => Ok(Outcome::Done),
-            (Json::Bool(false), _) if matches!(call, Call::Cas { .. }) => Ok(Outcome::NotSwapped),
-            (Json::Bool(false), _) => Ok(Outcome::Refused),
-            _ => self.expected("ok", texts::OK_VALUES),
+    pub(super) fn read(&mut self, out: &Json) -> Field<Outcome> {
+        match out {
+            Json::Array(several) => self.several(several),
+            _ => Ok(Outcome::Read(self.value("out", out)?)),
         }
     }
 
@@ -340,7 +381,7 @@ impl Reader {
                 None => return self.expected("out", texts::NUMBERS_AND_TEXTS),
             }
         }
-        Ok(self.builder.several(values))
+        Ok(self.0.several(values))
     }
 
     fn value(&mut self, field: &'static str, value: &Json) -> Field<Option<Value>> {
@@ -353,6 +394,6 @@ impl Reader {
             },
             _ => return self.expected(field, texts::NUMBER_TEXT_OR_NULL),
         };
-        Ok(self.builder.value(name))
+        Ok(self.0.value(name))
     }
 }

@@ -5,7 +5,8 @@
 //!   `history.edn` of a Jepsen test, in JSON, or in its console log or `history.txt`, which have no times.
 //!   Porcupine's tests include such logs of etcd.
 //! - **Porcupine's key-value logs** (`kv`): get, put and append on texts, without times or unknown outcomes.
-//! - **Tables** with a header (`table`): one operation per row, with or without times.
+//! - **Tables** with a header (`table`): one operation per row, with or without times. JSON with its own
+//!   field names is read in the same way.
 //! - **Textbook notation** (`textbook`): `P1: W(x)a R(y)NIL`, without times.
 //!
 //! The parsers are total: every text gives either a history or the first [`Problem`], with its line, its
@@ -31,13 +32,16 @@ pub mod jsonl;
 mod kv;
 mod limits;
 mod log;
+mod several;
 mod spelling;
 mod table;
 mod textbook;
 mod tidy;
 pub(crate) mod unsupported;
 mod untimed;
+mod wrapper;
 
+use std::borrow::Cow;
 use std::fmt;
 
 pub use crate::formats::jsonl::Problem;
@@ -47,6 +51,7 @@ pub(crate) use builder::{Builder, Name};
 pub use fit::{Fitted, fit};
 pub use invisible::hidden_character;
 pub use json::json_mistake;
+pub use several::{FileProblem, open_all};
 pub(crate) use spelling::Spelling;
 pub use table::{Columns, Sought};
 pub use tidy::tidy;
@@ -146,26 +151,46 @@ pub struct Reading<'a> {
 /// Parses a history in any of the formats.
 pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
     limits::check(text)?;
-    let told = reading.format.or_else(|| (!reading.columns.is_empty()).then_some(Format::Table));
-    let Some(format) = told.or_else(|| detect(text)) else {
-        let known = Format::ALL.map(Format::title).join(", ");
-        let expected = texts::a_history(known);
-        return Err(Problem { line: 1, field: "", expected });
-    };
+    let text = &*contents(text);
+    let format = format_of(text, reading)?;
     let seen = match format {
-        Format::Table => table::read(&tidy(text), reading.columns),
+        Format::Table => table::read(text, reading.columns),
+        Format::JsonLines if json::has_own_fields(text, reading.columns) => {
+            table::read_objects(text, reading.columns)
+        }
         _ => read(format, text),
     };
     let mut seen = seen.map_err(|problem| match format {
         Format::JsonLines | Format::JepsenJson | Format::JepsenEdn => with_hidden_character(problem, text),
         _ => problem,
     })?;
+    set_initial_value(&mut seen, format, reading.initial);
+    Ok((format, seen))
+}
+
+/// The part of a text that holds the history.
+fn contents(text: &str) -> Cow<'_, str> {
+    wrapper::unwrapped(tidy(text))
+}
+
+fn format_of(text: &str, reading: Reading<'_>) -> Result<Format, Problem> {
+    let mapped = (!reading.columns.is_empty()).then(|| {
+        let is_json = items::skip(items::skip(text).trim_start_matches('[')).starts_with('{');
+        if is_json { Format::JsonLines } else { Format::Table }
+    });
+    reading.format.or(mapped).or_else(|| detect(text)).ok_or_else(|| {
+        let expected = texts::a_history(Format::ALL.map(Format::title).join(", "));
+        Problem { line: 1, field: "", expected }
+    })
+}
+
+fn set_initial_value(seen: &mut Observations, format: Format, initial: &str) {
     let is_written = |name: &str| {
         let mut written = seen.operations.iter().filter_map(|operation| operation.call.writes()?);
         written.any(|value| seen.value_name(value) == name)
     };
-    match reading.initial {
-        "" if format == Format::Textbook && textbook::starts_at_zero(&seen) => {
+    match initial {
+        "" if format == Format::Textbook && textbook::starts_at_zero(seen) => {
             seen.begin_with("0");
             seen.notes.push(texts::STARTS_AT_ZERO.to_owned());
         }
@@ -173,7 +198,6 @@ pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), 
         nothing if absent::is_spelling(nothing) && !is_written(nothing) => {}
         initial => seen.begin_with(initial),
     }
-    Ok((format, seen))
 }
 
 /// Adds a hint if the faulty line contains an invisible character, because such a line may look correct.
@@ -184,17 +208,36 @@ fn with_hidden_character(problem: Problem, text: &str) -> Problem {
     }
 }
 
-/// The columns of a text, if it is a table. `told` assigns their meanings, as in [`Reading::columns`].
+/// The columns of a text, if it is a table or JSON with its own field names. `told` assigns their meanings, as
+/// in [`Reading::columns`].
 pub fn columns(text: &str, told: &str) -> Option<Columns> {
-    let is_table = !told.is_empty() || detect(text) == Some(Format::Table);
-    is_table.then(|| table::columns(&tidy(text), told).ok().flatten()).flatten()
+    limits::check(text).ok()?;
+    let text = &*contents(text);
+    match format_of(text, Reading { columns: told, ..Reading::default() }).ok()? {
+        Format::Table => table::columns(text, told).ok()?,
+        Format::JsonLines if json::has_own_fields(text, told) => {
+            table::survey(&json::without_trailing_commas(text)).ok()?.columns(told).ok()
+        }
+        _ => None,
+    }
 }
 
 /// Whether a text in JSON, a table or textbook notation looks like a history rather than unrelated data.
 pub fn is_history(text: &str) -> bool {
-    match limits::check(text).ok().and_then(|()| detect(text)) {
+    if limits::check(text).is_err() {
+        return false;
+    }
+    let text = &*contents(text);
+    match detect(text) {
         Some(Format::Table) => columns(text, "").is_some_and(|columns| columns.missing().is_none()),
-        Some(Format::JsonLines | Format::JepsenJson) => json::names_an_operation(&tidy(text)),
+        Some(Format::JsonLines | Format::JepsenJson) => {
+            json::names_an_operation(text) || {
+                let mut fields = table::Fields::default();
+                // A history with a mistake further down must be reported, not skipped.
+                let _ = fields.survey(&json::without_trailing_commas(limits::entry(text)));
+                fields.are_of_operations()
+            }
+        }
         Some(Format::Textbook) => true,
         _ => false,
     }

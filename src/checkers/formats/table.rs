@@ -7,22 +7,29 @@
 //! - A read's result is in the value column, or in a column of its own. An empty cell means no value.
 //! - An operation with an end time succeeded, unless its result says otherwise. One that timed out may or may
 //!   not have taken effect.
+//!
+//! JSON with its own field names is treated as a table too: see [`fields`] and [`objects`].
 
 mod columns;
+mod fields;
+pub(super) mod objects;
 mod rows;
 mod separators;
 mod times;
+mod words;
 
 use netsplit_sim::ids::{Key, Value};
 
 use self::columns::Column;
 pub use self::columns::{Columns, Sought};
+pub(super) use self::fields::Fields;
 use self::rows::{Row, rows};
 use self::separators::Separators;
 use self::times::Clock;
-use super::instants::{self, Interval, Unit};
+use self::words::Status;
+use super::instants::{Interval, Timing};
 use super::spelling::{exact_number, letters};
-use super::{Builder, Name, absent, unsupported};
+use super::{Builder, Name, absent, json, unsupported};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
@@ -74,6 +81,28 @@ pub(super) fn columns(text: &str, mapping: &str) -> Result<Option<Columns>, Prob
 pub(super) fn read(text: &str, mapping: &str) -> Result<Observations, Problem> {
     let mut builder = Builder::new(text)?;
     let Some(columns) = columns(text, mapping)? else { return Ok(builder.finish(false)) };
+    let timing = add(&mut builder, text, columns)?;
+    absent::resolve(&mut builder.observations, absent::is_spelling);
+    Ok(builder.finish_with(&timing))
+}
+
+/// The fields of JSON that has its own names for them.
+pub(super) fn survey(text: &str) -> Result<Fields, Problem> {
+    let mut fields = Fields::default();
+    fields.survey(text)?;
+    Ok(fields)
+}
+
+pub(super) fn read_objects(text: &str, mapping: &str) -> Result<Observations, Problem> {
+    json::read_leniently(text, |text| {
+        let (mut builder, mut fields) = (Builder::new(text)?, survey(text)?);
+        let columns = fields.columns(mapping)?.whole()?;
+        let timing = objects::add(&mut builder, text, &mut fields, &columns)?;
+        Ok(builder.finish_with(&timing))
+    })
+}
+
+pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result<Timing, Problem> {
     let header = columns.line;
     let body = || rows(text).skip_while(|row| row.line <= header);
     // This is checked first, because such tables usually lack a column too.
@@ -87,16 +116,9 @@ pub(super) fn read(text: &str, mapping: &str) -> Result<Observations, Problem> {
     let mut table = Table { clock: None, columns, separators: Separators::of(text), intervals: Vec::new() };
     for row in body() {
         builder.line = row.line;
-        table.operation(&mut builder, &row)?;
+        table.operation(builder, &row)?;
     }
-    absent::resolve(&mut builder.observations, absent::is_spelling);
-    if !table.columns.has(Column::Start) {
-        return Ok(builder.finish_untimed());
-    }
-    let has_clock = table.clock.is_some_and(Clock::has_unit);
-    let unit = if has_clock { Unit::Nanoseconds } else { Unit::Unknown };
-    instants::number_events(&mut builder.observations, &table.intervals, unit);
-    Ok(builder.finish(has_clock))
+    Ok(Timing { scale: Clock::scale(table.clock), intervals: table.intervals })
 }
 
 /// The error message for a row that is a transaction, or just one of an operation's two events.
@@ -149,21 +171,23 @@ impl Table<'_> {
         let (called, ended) = if has_times { self.times(builder, row)? } else { (0, Some(0)) };
         let cell = |column| self.columns.cell(row, column);
         let value = cell(Column::Value);
-        if cell(Column::Client).is_empty() {
+        let has_client = self.columns.has(Column::Client);
+        if has_client && cell(Column::Client).is_empty() {
             return builder.expected("client", texts::NAME_IN_EVERY_ROW);
         }
-        let call = match letters(cell(Column::Op)).as_str() {
-            "read" | "get" | "r" => Call::Read,
-            "write" | "put" | "set" | "w" => Call::Write(parse_value(builder, value)?),
-            "delete" | "del" | "d" | "unlink" => Call::Write(None),
+        let word = letters(cell(Column::Op));
+        let call = match words::operation(&word).unwrap_or(&word) {
+            "read" => Call::Read,
+            "write" => Call::Write(parse_value(builder, value)?),
+            "delete" => Call::Write(None),
             "remove" if value.is_empty() => Call::Write(None),
-            "cas" | "compareandset" | "compareandswap" => match cas_values(value) {
+            "cas" => match cas_values(value) {
                 Some((from, to)) => {
                     Call::Cas { from: parse_value(builder, from)?, to: parse_value(builder, to)? }
                 }
                 None => return builder.expected("value", texts::TWO_FOR_CAS),
             },
-            "add" | "increment" => match value.parse() {
+            "add" => match value.parse() {
                 Ok(amount) => Call::Add(amount),
                 Err(_) => return builder.expected("value", texts::NUMBER_FOR_ADD),
             },
@@ -171,17 +195,14 @@ impl Table<'_> {
         };
         let found = if self.columns.has(Column::Found) { cell(Column::Found) } else { value };
         let result = letters(cell(Column::Result));
-        let is_not_found = result == "404" || absent::is_not_found(&result);
+        let Some(status) = words::status(&result) else { return builder.expected("result", texts::RESULTS) };
+        let is_not_found = status == Status::NotFound;
         // Whether the operation succeeded, or `None` if that is unknown.
-        let done = match result.as_str() {
-            // For a read or a delete, this is a proper response: the key has no value.
-            _ if is_not_found => Some(matches!(call, Call::Read | Call::Write(None))),
-            "" | "ok" | "success" | "succeeded" | "done" | "true" | "yes" | "200" | "201" | "204" => {
-                Some(true)
-            }
-            "fail" | "failed" | "failure" | "false" | "no" | "refused" | "rejected" => Some(false),
-            "unknown" | "info" | "timeout" | "timedout" | "error" | "pending" => None,
-            _ => return builder.expected("result", texts::RESULTS),
+        let done = match status {
+            Status::NotFound => Some(matches!(call, Call::Read | Call::Write(None))),
+            Status::Succeeded => Some(true),
+            Status::Failed => Some(false),
+            Status::Unknown => None,
         };
         let outcome = match (done, ended) {
             (None, Some(_)) => Outcome::Unknown,
@@ -193,7 +214,7 @@ impl Table<'_> {
             (Some(true), _) if call == Call::Read => Outcome::Read(parse_value(builder, found)?),
             (Some(true), _) => Outcome::Done,
         };
-        let client = name(cell(Column::Client));
+        let client = name(if has_client { cell(Column::Client) } else { &builder.file });
         let key = match cell(Column::Key) {
             "" => super::jepsen::ONLY_KEY,
             key => key,

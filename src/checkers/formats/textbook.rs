@@ -22,6 +22,11 @@ pub(super) fn is_textbook(text: &str) -> bool {
 
 pub(super) fn read(text: &str) -> Result<Observations, Problem> {
     let mut builder = Builder::new(text)?;
+    add(&mut builder, text)?;
+    Ok(builder.finish_untimed())
+}
+
+pub(super) fn add(builder: &mut Builder, text: &str) -> Result<(), Problem> {
     // The process whose line may continue on the next one.
     let mut process = None;
     for (number, line) in (1..).zip(text.lines()) {
@@ -31,12 +36,12 @@ pub(super) fn read(text: &str) -> Result<Observations, Problem> {
         let is_empty = label(rest).map_or(rest, |(_, after)| skip(after)).is_empty();
         let has_begun = !builder.observations.operations.is_empty();
         if is_empty || has_operations(&line) || (has_begun && line.contains([':', '(', '['])) {
-            operations(&mut builder, &line, &mut process)?;
+            operations(builder, &line, &mut process)?;
         } else {
             builder.observations.notes.push(texts::line_skipped(number, excerpt(rest)));
         }
     }
-    Ok(builder.finish_untimed())
+    Ok(())
 }
 
 /// Whether keys start at 0, as in many books: a read finds a 0 that no process writes, and no read finds nothing.

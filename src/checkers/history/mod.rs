@@ -14,4 +14,5 @@ pub(crate) mod final_reads;
 pub mod observation;
 pub mod replicas;
 pub(crate) mod session_bounds;
+pub(crate) mod untested;
 pub(crate) mod writes;

@@ -9,6 +9,8 @@ texts! {
     recorded_as_failed(write) = "{write} is recorded as failed, which means it certainly had no effect. Record a write that timed out as unknown (`:info` in Jepsen’s histories)";
     also(sentence) = "; {sentence}";
     perhaps_first(value, key, name) = "; if {key} began with {value}, pass `--initial {name}`";
+    similar_key(written, read) = "; that value was written to “{written}”, which isn't the same key as \
+        “{read}”, because keys are compared byte for byte";
     only_if_failures_compared(sentence) = "A compare-and-set can fail for any reason. If all of these failed because they found another value, this \
         guarantee would be violated: {sentence}";
     if_it_compared(sentence) = "{sentence}; this counts only if the compare-and-set failed because it found another value";
@@ -16,6 +18,19 @@ texts! {
     NEEDS_TIMES = "This model needs times: it depends on when each operation started and ended, and this history doesn't say";
     DELETE = "delete";
     TOMBSTONE = "a tombstone";
+
+    // Why a model that holds wasn't tested.
+    untested(reason) = "This result proves little, because {reason}";
+    NO_ACKNOWLEDGED_WRITE = "no write was acknowledged";
+    NO_READ = "no read returned a result";
+    NO_KEY_WRITTEN_AND_READ = "no key was both written and read";
+    NO_READ_AFTER_WRITE = "no key was read after a write to it was acknowledged";
+    NO_READ_OF_OWN_WRITE = "no client read a key after writing it";
+    NO_SECOND_READ = "no client read the same key twice";
+    NO_SECOND_WRITE = "no client wrote twice";
+    NO_WRITE_AFTER_READ = "no client wrote after reading";
+    NO_SECOND_FINAL_READ = "no key has two final reads to compare";
+    NO_MULTI_KEY_READ = "no client read several keys together";
 
     // Final reads.
     final_read(session, key) = "{session}'s final read of {key}";
@@ -161,6 +176,39 @@ texts! {
     NAME_IN_EVERY_ROW = "a name or a number in every row";
     TWO_FOR_CAS = "two values for a cas, such as `3 4`";
     RESULTS = "ok, not found, failed or unknown (a timeout is unknown)";
+
+    // JSON with its own field names.
+    field_called(name, all) = "a field called `{name}`; the fields are {all}";
+    field_for(meaning, name, all) = "a field for the {meaning}; the fields are {all}. Choose one with \
+        `--columns {name}=NAME`";
+    one_field_for(meaning, name, candidates) = "one field for the {meaning}, but it could be any of \
+        {candidates}. Choose one with `--columns {name}=NAME`";
+    or_none(expected, mapping) = "{expected}, or use `--columns {mapping}` if there is none";
+    READ_RESULT = "result of a read";
+    PRESENT = "present, as it is in other operations";
+    in_own_field(path, expected) = "`{path}` to be {expected}";
+    at_most_fields(count, bytes) = "at most {count} different fields, with names of at most {bytes} bytes";
+    object_per_operation(example) = "one object per operation, but found separate objects for calls and \
+        returns. Such events need Jepsen's field names, as in {example}";
+    no_key_field(ignored) = "No field was recognised as the key, so all operations are taken to use one key. \
+        If it is among the ignored fields ({ignored}), pass `--columns key=NAME`";
+    no_outcome_field(ignored) = "No field was recognised as the outcome, so operations are taken to have \
+        succeeded. If it is among the ignored fields ({ignored}), pass `--columns result=NAME`";
+
+    // One history in several files.
+    at_most_mb_in_all(megabytes) = "at most {megabytes} MB in all files together";
+    empty_file(name) = "{name} has no operations";
+    same_times(expected, other, found) = "{expected}, as in {other}, but this file has {found}. The files of \
+        one history must use the same clock";
+    DATES = "times that are dates";
+    TIMES_WITH_UNIT = "times with a unit";
+    TIMES_WITHOUT_UNIT = "times without a unit";
+    UNTIMED = "no times";
+    shared_client(client, one, other) = "{client} is in both {one} and {other}, and is treated as one client. \
+        If these are different clients, give them different names";
+    EVENTS_WITH_TIMES = "a time in every event, because only times can order the events of several files";
+    EVENTS_IN_EVERY_FILE = "Jepsen's events, because another file has them, and they can't be combined with \
+        other formats";
 
     // Reasons why a history can't be written in a format.
     WITHOUT_TIMES = "this format needs times, and the history has none";

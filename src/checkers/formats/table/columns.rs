@@ -20,7 +20,7 @@ pub(super) enum Column {
 
 /// Each column, with its description and its usual names. `--columns` uses the first name. A name may have a
 /// suffix such as `time` or `id`.
-const USUAL: [(Column, &str, &[&str]); 8] = [
+pub(super) const USUAL: [(Column, &str, &[&str]); 8] = [
     (Column::Client, texts::WHO, &["client", "process", "session", "thread", "worker", "user"]),
     (
         Column::Start,
@@ -57,8 +57,11 @@ pub struct Columns {
     places: [Option<usize>; 8],
     /// The time unit in the start column's name, such as `start_ms` or `Start (ms)`, in nanoseconds.
     pub(super) unit: Option<i128>,
-    /// Whether the user said that there are no times.
-    is_untimed: bool,
+    needed: [bool; 8],
+    /// Whether the user assigned each [`Column`], or said that there is none.
+    mapped: [bool; 8],
+    /// Only for JSON: the fields that could hold each ambiguous [`Column`].
+    candidates: Option<Box<[Vec<usize>; 8]>>,
     /// Whether there seem to be times in columns with unknown names. Ignoring them would silently check less.
     has_unnamed_times: bool,
 }
@@ -85,30 +88,88 @@ impl Columns {
             usual.iter().find_map(|usual| names.iter().position(|(name, _)| name == usual))
         });
         let offered = row.cells.iter().map(|cell| cell.clone().into_owned()).collect();
-        let mut columns =
-            Self { offered, line: row.line, places, unit: None, is_untimed: false, has_unnamed_times: false };
+        let mut columns = Self { places, ..Self::new(offered, row.line) };
+        columns.map(mapping)?;
+        columns.unit = columns.places[Column::Start as usize].and_then(|start| names[start].1);
+        Ok(columns)
+    }
+
+    fn new(offered: Vec<String>, line: usize) -> Self {
+        Self {
+            offered,
+            line,
+            places: [None; 8],
+            unit: None,
+            needed: USUAL.map(|(column, ..)| NEEDED.contains(&column)),
+            mapped: [false; 8],
+            candidates: None,
+            has_unnamed_times: false,
+        }
+    }
+
+    /// The columns of JSON objects, given the fields that could hold each [`Column`].
+    pub(super) fn of_fields(
+        paths: Vec<String>,
+        line: usize,
+        mut candidates: [Vec<usize>; 8],
+        mapping: &str,
+    ) -> Result<Self, Problem> {
+        let mut columns = Self { candidates: Some(Box::default()), ..Self::new(paths, line) };
+        columns.map(mapping)?;
+        let taken = columns.places;
+        for (column, places) in candidates.iter_mut().enumerate() {
+            places.retain(|&place| !columns.mapped[column] && !taken.contains(&Some(place)));
+            if places.len() == 1 {
+                columns.places[column] = places.pop();
+            }
+        }
+        Ok(Self { candidates: Some(Box::new(candidates)), ..columns })
+    }
+
+    fn map(&mut self, mapping: &str) -> Result<(), Problem> {
         for pair in mapping.split(',').filter(|pair| !pair.trim().is_empty()) {
             let (column, name) = pair.split_once('=').unwrap_or((pair, ""));
             let Some(column) =
                 USUAL.iter().position(|(_, _, usual)| usual[0].eq_ignore_ascii_case(column.trim()))
             else {
                 let known = USUAL.map(|(_, _, usual)| usual[0]).join(", ");
-                return columns.expected(texts::known_columns(known, pair));
+                return self.expected(texts::known_columns(known, pair));
             };
             let name = name.trim();
             let number = name.strip_prefix('#').and_then(|number| number.parse::<usize>().ok());
             let numbered =
-                number.and_then(|number| number.checked_sub(1)).filter(|&place| place < names.len());
-            let named = row.cells.iter().position(|cell| cell.to_lowercase() == name.to_lowercase());
+                number.and_then(|number| number.checked_sub(1)).filter(|&place| place < self.offered.len());
+            let named = self.offered.iter().position(|cell| cell.to_lowercase() == name.to_lowercase());
             let place = named.or(numbered);
             if place.is_none() && !name.eq_ignore_ascii_case(NONE) {
-                return columns.expected(texts::column_called(name, columns.all()));
+                return self.expected(match self.candidates {
+                    Some(_) => texts::field_called(name, self.all()),
+                    None => texts::column_called(name, self.all()),
+                });
             }
-            columns.places[column] = place;
-            columns.is_untimed |= place.is_none() && column == Column::Start as usize;
+            (self.places[column], self.mapped[column]) = (place, true);
         }
-        columns.unit = columns.places[Column::Start as usize].and_then(|start| names[start].1);
-        Ok(columns)
+        Ok(())
+    }
+
+    pub(super) fn is_mapped(&self, column: Column) -> bool {
+        self.mapped[column as usize]
+    }
+
+    pub(super) fn require(&mut self, column: Column, is_needed: bool) {
+        self.needed[column as usize] = is_needed;
+    }
+
+    /// Makes the client optional if it is certain that no column has it, or if the user said so.
+    pub(in crate::formats) fn allow_no_client(&mut self, is_certain: bool) {
+        self.require(Column::Client, !is_certain && !self.is_mapped(Column::Client));
+    }
+
+    /// The names of the JSON fields that could each be the column with this [name](Sought::name), as a list in
+    /// words. It is `None` unless the column is ambiguous.
+    pub fn candidates(&self, name: &str) -> Option<String> {
+        let places = &self.candidates.as_ref()?[USUAL.iter().position(|(_, _, usual)| usual[0] == name)?];
+        (!places.is_empty()).then(|| self.names(places))
     }
 
     /// Looks for times in the columns that have no meaning yet, by their names and by the first row.
@@ -120,11 +181,11 @@ impl Columns {
         let has_times = self.unused().any(is_named)
             || cells().any(|cell| Clock::of(cell, None) == Clock::Dates)
             || cells().filter(|cell| cell.starts_with(|c: char| c.is_ascii_digit())).count() > 1;
-        self.has_unnamed_times = has_times && !self.is_untimed;
+        self.has_unnamed_times = has_times && !self.is_mapped(Column::Start);
     }
 
     /// The positions of the columns that have no meaning assigned.
-    pub(super) fn unused(&self) -> impl Iterator<Item = usize> {
+    pub(in crate::formats) fn unused(&self) -> impl Iterator<Item = usize> {
         (0..self.offered.len()).filter(|&place| !self.places.contains(&Some(place)))
     }
 
@@ -139,7 +200,11 @@ impl Columns {
     }
 
     fn all(&self) -> String {
-        self.offered.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
+        self.names(&(0..self.offered.len()).collect::<Vec<_>>())
+    }
+
+    pub(super) fn names(&self, places: &[usize]) -> String {
+        places.iter().map(|&place| format!("`{}`", self.offered[place])).collect::<Vec<_>>().join(", ")
     }
 
     /// Every column that the parser looks for, and its position in this table.
@@ -147,7 +212,8 @@ impl Columns {
         USUAL.iter().map(|&(column, words, usual)| Sought {
             name: usual[0],
             words,
-            is_needed: NEEDED.contains(&column)
+            is_needed: self.needed[column as usize]
+                || self.candidates(usual[0]).is_some()
                 || TIMES.contains(&column) && TIMES.iter().any(|&time| self.has(time)),
             place: self.places[column as usize],
         })
@@ -161,12 +227,33 @@ impl Columns {
     }
 
     /// The columns, if nothing is missing.
-    pub(super) fn whole(self) -> Result<Self, Problem> {
+    pub(in crate::formats) fn whole(self) -> Result<Self, Problem> {
         let Some(name) = self.missing() else { return Ok(self) };
         self.expected(match name {
+            _ if self.candidates.is_some() => self.missing_field(name),
             "start" | "end" => texts::columns_for_times(name, self.all()),
             _ => texts::column_for(name, self.all()),
         })
+    }
+
+    fn missing_field(&self, name: &str) -> String {
+        let meaning = match self.sought().find(|sought| sought.name == name) {
+            Some(sought) if name != "found" => sought.words.to_lowercase(),
+            _ => texts::READ_RESULT.to_owned(),
+        };
+        if let Some(candidates) = self.candidates(name) {
+            return texts::one_field_for(meaning, name, candidates);
+        }
+        let expected = texts::field_for(meaning, name, self.all());
+        match name {
+            "start" | "end" => texts::or_none(expected, "start=none,end=none"),
+            "found" => texts::or_none(expected, "found=none"),
+            _ => expected,
+        }
+    }
+
+    pub(super) fn place(&self, column: Column) -> Option<usize> {
+        self.places[column as usize]
     }
 
     pub(super) fn has(&self, column: Column) -> bool {
@@ -179,7 +266,7 @@ impl Columns {
 }
 
 /// A column's name without punctuation and suffixes, and its time unit if it has one.
-fn plain(name: &str) -> (String, Option<i128>) {
+pub(super) fn plain(name: &str) -> (String, Option<i128>) {
     let name = name.to_lowercase();
     let words: Vec<&str> =
         name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();

@@ -1,6 +1,7 @@
 //! The times of a table: dates such as `2026-12-14T09:30:00.100Z`, or numbers of any unit.
 
 use crate::formats::decimal::{PARTS, digits, number};
+use crate::formats::instants::Scale;
 use crate::texts::files as texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,9 +17,14 @@ impl Clock {
         if date(first).is_some() { Self::Dates } else { Self::Numbers(unit) }
     }
 
-    /// Whether the times give durations as well as an order.
-    pub(super) fn has_unit(self) -> bool {
-        self != Self::Numbers(None)
+    /// The scale of a file with this clock, or without one.
+    pub(super) fn scale(clock: Option<Self>) -> Scale {
+        match clock {
+            Some(Self::Dates) => Scale::Dates,
+            Some(Self::Numbers(Some(_))) => Scale::Nanoseconds,
+            Some(Self::Numbers(None)) => Scale::Unitless,
+            None => Scale::Untimed,
+        }
     }
 
     /// A time as a fixed-point number of nanoseconds, or of the unknown unit.

@@ -4,6 +4,7 @@ mod files;
 mod final_reads;
 mod foreign;
 mod formats;
+mod harnesses;
 mod recordings;
 mod saved_files;
 mod untimed;

@@ -132,7 +132,8 @@ pub(super) fn check_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Re
     }
     if verdicts.is_empty() && problems.is_empty() {
         return Err(format!(
-            "{folder}: this folder has no histories; expected files that end in {}\n",
+            "{folder}: this folder has no histories; expected files that end in {}. A JSON or CSV file \
+             counts only if its fields are recognised, so check such a file alone to see what it lacks\n",
             one_of(ENDINGS[1..].iter().copied())
         ));
     }

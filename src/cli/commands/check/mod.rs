@@ -5,6 +5,9 @@
 mod folder;
 pub(crate) mod options;
 
+use std::path::Path;
+
+use netsplit_checkers::formats::jsonl::BYTES_LIMIT;
 use netsplit_checkers::formats::{self, Format, Reading};
 use netsplit_checkers::{Checker, Input, Observations, Verdict, VerdictKind, find, recording};
 use serde_json::{Value, json};
@@ -20,18 +23,18 @@ pub(crate) fn check(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply,
     if let Some(verdicts) = &options.verdicts {
         return folder::check(options, verdicts, read);
     }
-    let file = &options.file;
-    if std::path::Path::new(file).is_dir() {
+    if options.more.is_empty() && Path::new(&options.file).is_dir() {
         return folder::check_all(options, read);
     }
-    let text = read(file)?.ok_or_else(|| missing(file, ""))?;
-    let observations = history(file, &text, options)?;
+    let opened = formats::open_all(&read_all(options, read)?, reading(options));
+    let (_, observations) = opened.map_err(|problem| format!("{problem}\n"))?;
+    let source = if options.more.is_empty() { &options.file } else { "note" };
     let verdicts = check_models(&observations, options);
     let (out, error) = if options.json {
         (json::print(json_of(&verdicts, &observations)), String::new())
     } else {
         let verdicts = verdicts.iter().map(|(checker, found, why)| verdict::text(checker.name, found, why));
-        (verdicts.collect(), notes(file, &observations))
+        (verdicts.collect(), notes(source, &observations))
     };
     Ok(Reply { code: code(deciding(&verdicts, options)), out, error })
 }
@@ -51,13 +54,36 @@ fn checkers(model: &str) -> Vec<&'static Checker> {
     if model == "all" { recording::checkers().collect() } else { find(model).into_iter().collect() }
 }
 
-fn history(file: &str, text: &str, options: &CheckOptions) -> Result<Observations, String> {
-    let reading = Reading {
+/// The name and the text of each file of one history.
+fn read_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Vec<(String, String)>, String> {
+    let (mut files, mut paths, mut bytes) = (Vec::new(), Vec::new(), 0);
+    for file in std::iter::once(&options.file).chain(&options.more) {
+        let path = std::fs::canonicalize(file).unwrap_or_else(|_| file.into());
+        if paths.contains(&path) {
+            return Err(format!("{file}: this file is given twice\n"));
+        }
+        paths.push(path);
+        let text = read(file)?.ok_or_else(|| missing(file, ""))?;
+        bytes += text.len();
+        files.push((file.clone(), text));
+        // The parser reports the limit, so the remaining files would only waste memory.
+        if bytes > BYTES_LIMIT {
+            break;
+        }
+    }
+    Ok(files)
+}
+
+fn reading(options: &CheckOptions) -> Reading<'_> {
+    Reading {
         format: options.format.as_deref().and_then(Format::find),
         columns: options.columns.as_deref().unwrap_or_default(),
         initial: options.initial.as_deref().unwrap_or_default(),
-    };
-    let opened = formats::open(text, reading);
+    }
+}
+
+fn history(file: &str, text: &str, options: &CheckOptions) -> Result<Observations, String> {
+    let opened = formats::open(text, reading(options));
     opened.map(|(_, observations)| observations).map_err(|problem| format!("{file}: {problem}\n"))
 }
 

@@ -13,13 +13,16 @@ pub(crate) struct CheckOptions {
     /// The history, or a folder of them.
     #[arg(value_name = "HISTORY")]
     pub(crate) file: String,
+    /// More files of the same history.
+    #[arg(value_name = "MORE", conflicts_with = "verdicts")]
+    pub(crate) more: Vec<String>,
     /// Compare with these results (alias: --verdicts).
     #[arg(long = "expected", alias = "verdicts", value_name = "FILE")]
     pub(crate) verdicts: Option<String>,
     /// The history’s format, if it isn’t detected.
     #[arg(long, value_parser = PossibleValuesParser::new(Format::ALL.map(Format::name)), hide_possible_values = true)]
     pub(crate) format: Option<String>,
-    /// Column names, such as client=who,start=from.
+    /// Columns or JSON fields: client=who,op=req.verb.
     #[arg(long, value_name = "COLUMNS")]
     pub(crate) columns: Option<String>,
     /// The initial value of registers.
@@ -73,8 +76,11 @@ pub(crate) fn help() -> String {
 Examples:
   netsplit check history.edn
   netsplit check history.jsonl --model all
+  netsplit check writer.csv reader.csv
   netsplit check histories/
   netsplit check --expected results.json histories/
+
+Several files are one history. In a folder, each file is a history of its own.
 
 The default model is linearizable. Final reads add no-lost-writes and converges.
 A history without times is checked against every model that needs none.

@@ -172,3 +172,15 @@ fn our_own_histories_have_their_verdicts_in_every_form() {
         assert!(said.values().any(|said| said[model.name] == true), "nothing keeps {}", model.name);
     }
 }
+
+#[test]
+fn several_files_are_one_history() {
+    let files = [
+        ("writer.csv", "client,start,end,op,key,value\nwriter,1,2,write,x,5\n"),
+        ("reader.csv", "client,start,end,op,key,value\nreader,3,4,read,x,5\n"),
+    ];
+    let check = |more: &[&str]| with_files(&[&["check", "reader.csv"], more].concat(), &files);
+    assert_eq!((check(&[]).code, check(&["writer.csv"]).code), (1, 0));
+    assert_eq!(check(&["reader.csv"]).error, "reader.csv: this file is given twice\n");
+    assert_eq!(check(&["."]).error, ".: this is a folder, not a file\n");
+}

@@ -1,0 +1,210 @@
+//! Reads one history from several files, such as one for each client.
+//!
+//! The files share one builder, because a value's type, a key's type and the meaning of `not found` depend on
+//! the whole history. The operations are ordered by their times, so all files must use the same clock.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::fmt;
+
+use netsplit_sim::time::Time;
+
+use super::decimal::PARTS;
+use super::instants::{self, Interval, Scale, Timing, Unit};
+use super::jsonl::{self, BYTES_LIMIT};
+use super::table::{self, Columns, Fields, objects};
+use super::{Builder, Format, Problem, Reading, absent, clojure, edn, jepsen, json, limits, textbook};
+use crate::history::observation::Observations;
+use crate::texts::files as texts;
+
+/// A [`Problem`] in one of several files.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FileProblem {
+    pub file: String,
+    pub problem: Problem,
+    /// The file's columns, if the user can solve the problem by choosing among them.
+    pub columns: Option<Box<Columns>>,
+}
+
+impl fmt::Display for FileProblem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.file, self.problem)
+    }
+}
+
+impl std::error::Error for FileProblem {}
+
+fn in_file(name: &str) -> impl Fn(Problem) -> FileProblem {
+    move |problem| FileProblem { file: name.to_owned(), problem, columns: None }
+}
+
+fn expected<T>(name: &str, expected: impl Into<String>) -> Result<T, FileProblem> {
+    Err(in_file(name)(Problem { line: 1, field: "", expected: expected.into() }))
+}
+
+struct File<'t> {
+    name: &'t str,
+    text: Cow<'t, str>,
+    format: Format,
+    has_own_fields: bool,
+}
+
+impl<'t> File<'t> {
+    fn new(name: &'t str, text: &'t str, reading: Reading<'_>) -> Result<Self, Problem> {
+        limits::check(text)?;
+        let mut text = super::contents(text);
+        let format = super::format_of(&text, reading)?;
+        let rewritten = match format {
+            Format::JsonLines | Format::JepsenJson => json::without_trailing_commas(&text),
+            Format::JepsenEdn | Format::PorcupineKv => clojure::plain(&text),
+            _ => Cow::Borrowed(""),
+        };
+        if let Cow::Owned(rewritten) = rewritten {
+            text = Cow::Owned(rewritten);
+        }
+        let has_own_fields = format == Format::JsonLines && json::has_own_fields(&text, reading.columns);
+        Ok(Self { name, text, format, has_own_fields })
+    }
+
+    fn has_events(&self) -> bool {
+        !matches!(self.format, Format::JsonLines | Format::Table | Format::Textbook)
+    }
+
+    /// The file's name stands for its client, unless an unused column might hold the client instead.
+    fn complete(&self, mut columns: Columns, has_unused: bool) -> Result<Columns, FileProblem> {
+        columns.allow_no_client(!has_unused);
+        let whole = columns.clone().whole();
+        whole.map_err(|problem| FileProblem {
+            columns: Some(Box::new(columns)),
+            ..in_file(self.name)(problem)
+        })
+    }
+}
+
+/// Parses one history from files, each given by its name and its text. The format is that of the first file.
+pub fn open_all(
+    files: &[(String, String)],
+    reading: Reading<'_>,
+) -> Result<(Format, Observations), FileProblem> {
+    if let [(name, text)] = files {
+        return super::open(text, reading).map_err(|problem| {
+            let columns = super::columns(text, reading.columns).filter(|columns| columns.missing().is_some());
+            FileProblem { columns: columns.map(Box::new), ..in_file(name)(problem) }
+        });
+    }
+    let (mut parsed, mut bytes, mut notes) = (Vec::new(), 0, Vec::new());
+    for (name, text) in files {
+        bytes += text.len();
+        if bytes > BYTES_LIMIT {
+            return expected(name, texts::at_most_mb_in_all(BYTES_LIMIT >> 20));
+        }
+        if text.chars().all(|c| c.is_whitespace() || "[]\u{feff}".contains(c)) {
+            notes.push(texts::empty_file(name));
+        } else {
+            parsed.push(File::new(name, text, reading).map_err(in_file(name))?);
+        }
+    }
+    let format = parsed.first().map_or(Format::JsonLines, |file| file.format);
+    let mut seen = if parsed.iter().any(File::has_events) {
+        of_events(&parsed)?
+    } else {
+        of_operations(&parsed, reading.columns)?
+    };
+    seen.notes.append(&mut notes);
+    super::set_initial_value(&mut seen, format, reading.initial);
+    Ok((format, seen))
+}
+
+fn of_operations(files: &[File<'_>], mapping: &str) -> Result<Observations, FileProblem> {
+    // A reader's file and a writer's have different fields, so one mapping can only fit them together.
+    let mut fields = Fields::default();
+    for file in files.iter().filter(|file| file.has_own_fields) {
+        fields.survey(&file.text).map_err(in_file(file.name))?;
+    }
+    let (mut builder, mut intervals, mut notes) = (Builder::default(), Vec::new(), Vec::new());
+    let (mut first, mut owners, mut shared) = (None, BTreeMap::new(), None);
+    for file in files {
+        let before = builder.observations.operations.len();
+        let mut timing = add(&mut builder, file, &mut fields, mapping)?;
+        notes.extend(builder.observations.notes.drain(..).map(|note| format!("{}: {note}", file.name)));
+        let added = &builder.observations.operations[before..];
+        if added.is_empty() {
+            notes.push(texts::empty_file(file.name));
+            continue;
+        }
+        let (other, scale) = *first.get_or_insert((file.name, timing.scale));
+        if scale != timing.scale {
+            return expected(file.name, texts::same_times(scale.words(), other, timing.scale.words()));
+        }
+        for operation in added {
+            let owner = *owners.entry(operation.session).or_insert(file.name);
+            if owner != file.name && shared.is_none() {
+                let client = builder.observations.session_name(operation.session);
+                shared = Some(texts::shared_client(client, owner, file.name));
+            }
+        }
+        intervals.append(&mut timing.intervals);
+    }
+    builder.observations.notes.extend(notes.into_iter().chain(shared));
+    if files.iter().any(|file| file.format == Format::Table) {
+        absent::resolve(&mut builder.observations, absent::is_spelling);
+    }
+    Ok(builder.finish_with(&Timing { scale: first.map_or(Scale::Untimed, |(_, scale)| scale), intervals }))
+}
+
+fn add(
+    builder: &mut Builder,
+    file: &File<'_>,
+    fields: &mut Fields,
+    mapping: &str,
+) -> Result<Timing, FileProblem> {
+    let (text, locate) = (&*file.text, in_file(file.name));
+    let untimed = Timing { scale: Scale::Untimed, intervals: Vec::new() };
+    file.name.clone_into(&mut builder.file);
+    let timing = match file.format {
+        Format::Textbook => textbook::add(builder, text).map(|()| untimed),
+        Format::Table => {
+            let Some(columns) = table::columns(text, mapping).map_err(&locate)? else { return Ok(untimed) };
+            let has_unused = columns.unused().next().is_some();
+            table::add(builder, text, file.complete(columns, has_unused)?)
+        }
+        _ if file.has_own_fields => {
+            let columns = fields.columns(mapping).map_err(&locate)?;
+            let has_unused = fields.ignored(&columns).next().is_some();
+            objects::add(builder, text, fields, &file.complete(columns, has_unused)?)
+        }
+        _ => jsonl::add(builder, text),
+    };
+    timing.map_err(locate)
+}
+
+fn of_events(files: &[File<'_>]) -> Result<Observations, FileProblem> {
+    // The lines are numbered through all files, so that a problem can be traced to its file.
+    let (mut all, mut starts, mut lines) = (Vec::new(), Vec::new(), 0);
+    for file in files {
+        let events = match file.format {
+            Format::JepsenEdn | Format::PorcupineKv => edn::events(&file.text),
+            Format::JepsenJson => json::events(&file.text),
+            Format::PorcupineEtcd => return expected(file.name, texts::EVENTS_WITH_TIMES),
+            _ => return expected(file.name, texts::EVENTS_IN_EVERY_FILE),
+        };
+        events.and_then(|events| jepsen::append(&mut all, events, lines)).map_err(in_file(file.name))?;
+        starts.push(lines);
+        lines += file.text.lines().count();
+    }
+    let mut seen = jepsen::history_by_time(all).map_err(|problem| {
+        let file = starts.iter().rposition(|&start| start < problem.line).unwrap_or_default();
+        in_file(files[file].name)(Problem { line: problem.line - starts[file], ..problem })
+    })?;
+    // Events with the same time must not be ordered by the order of their files.
+    let fixed = |time: Time| i128::from(time.0) * PARTS;
+    let intervals: Vec<Interval> = seen
+        .operations
+        .iter()
+        .map(|one| (fixed(one.invoked_at), one.returned.map(|_| fixed(one.returned_at))))
+        .collect();
+    instants::number_events(&mut seen, &intervals, Unit::Ignored);
+    instants::put_in_order(&mut seen);
+    Ok(seen)
+}

@@ -1,0 +1,285 @@
+//! Recognises the meaning of the fields in a harness's own JSON. Each field is a column, named by its path,
+//! such as `request.key`.
+//!
+//! All objects are surveyed, because reads and writes have different fields. A name isn't always enough:
+//! `result` may be an outcome or the value that was read, so the field's values decide. If two fields still
+//! fit one meaning, the user has to choose.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use serde_json::{Map, Value as Json};
+
+use super::columns::{Column, Columns, USUAL, plain};
+use super::rows::Row;
+use super::times::Clock;
+use super::{letters, words};
+use crate::formats::jsonl::{self, Problem};
+use crate::formats::{Format, items, json};
+use crate::texts::files as texts;
+
+/// Objects with more fields than this use data as field names.
+const FIELDS_LIMIT: usize = 500;
+const PATH_LIMIT: usize = 1_000;
+pub(super) const RESPONSES: [&str; 9] =
+    ["response", "resp", "res", "reply", "result", "output", "out", "return", "returned"];
+const ERRORS: [&str; 5] = ["error", "err", "exception", "errormessage", "errorcode"];
+/// Names that mean something only together with their parent's, as in `client.id` or `request.time`.
+const GENERIC: [&str; 7] = ["id", "name", "time", "at", "ns", "us", "ms"];
+
+#[derive(Default)]
+pub(super) struct Field {
+    pub(super) path: String,
+    /// The last part of the path, without punctuation and suffixes.
+    pub(super) name: String,
+    /// The time unit in its name, in nanoseconds.
+    pub(super) unit: Option<i128>,
+    parent: String,
+    /// What was removed from the end of the name, such as `id` or `time`.
+    suffix: String,
+    /// Its first value other than null.
+    sample: Option<Json>,
+    names_operations: bool,
+    /// Whether a read has a value other than null here.
+    is_in_reads: bool,
+    is_null_in_a_read: bool,
+    is_ok_in_a_read: bool,
+    /// Whether it has a value that isn't an outcome such as `ok`.
+    has_data: bool,
+}
+
+#[derive(Default)]
+pub(in crate::formats) struct Fields {
+    pub(super) all: Vec<Field>,
+    places: BTreeMap<String, usize>,
+    /// The line of the first object.
+    line: Option<usize>,
+    has_arguments: bool,
+}
+
+/// A value as a table would have it in a cell.
+pub(super) fn cell(value: &Json) -> Cow<'_, str> {
+    match value {
+        Json::Null => Cow::Borrowed(""),
+        Json::String(text) => Cow::Borrowed(text.trim()),
+        other => Cow::Owned(other.to_string()),
+    }
+}
+
+/// Turns `startMs` into `start_ms`.
+fn snake_case(name: &str) -> String {
+    let (mut snake, mut is_after_lowercase) = (String::new(), false);
+    for c in name.chars() {
+        if is_after_lowercase && c.is_uppercase() {
+            snake.push('_');
+        }
+        is_after_lowercase = c.is_lowercase();
+        snake.extend(c.to_lowercase());
+    }
+    snake
+}
+
+impl Field {
+    fn new(path: &str) -> Self {
+        let mut parts = path.rsplit('.').map(snake_case);
+        let (mut last, parent) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+        if last == "ts" || last.ends_with("_ts") {
+            last.replace_range(last.len() - 2.., "time");
+        }
+        if GENERIC.contains(&&*plain(&last).0) {
+            last = format!("{parent}_{last}");
+        }
+        let (name, unit) = plain(&last);
+        let suffix = letters(&last).strip_prefix(&name).unwrap_or_default().to_owned();
+        Self { path: path.to_owned(), name, unit, parent: letters(&parent), suffix, ..Self::default() }
+    }
+
+    fn is_flag(&self) -> bool {
+        self.sample.as_ref().is_some_and(Json::is_boolean)
+    }
+
+    /// Whether it says that an operation went wrong. A `timeout` that is a number is only a setting.
+    pub(super) fn is_error(&self) -> bool {
+        ERRORS.contains(&&*self.name) || ERRORS.contains(&&*self.parent) || self.is_timeout()
+    }
+
+    pub(super) fn is_timeout(&self) -> bool {
+        matches!(&*self.name, "timeout" | "timedout") && self.is_flag()
+    }
+
+    fn fits(&self, column: Column) -> bool {
+        let name = &*self.name;
+        let is_usual = USUAL[column as usize].2.contains(&name);
+        let is_in_response = RESPONSES.contains(&&*self.parent);
+        let is_bare = self.suffix.is_empty();
+        let is_outcome = self.is_in_reads && !self.has_data;
+        match column {
+            _ if self.is_error() => false,
+            Column::Client => is_usual && !is_in_response,
+            Column::Key => (is_usual || name == "k") && !is_in_response,
+            Column::Op => {
+                (is_usual || matches!(name, "cmd" | "optype")) && !is_in_response && self.suffix != "id"
+            }
+            Column::Value => (is_usual || name == "v") && !is_in_response && is_bare,
+            Column::Start | Column::End => {
+                let is_time = |text: Cow<'_, str>| Clock::of(&text, None).instant(&text).is_some();
+                let is_message = is_bare && matches!(name, "request" | "response");
+                is_usual
+                    && !is_message
+                    && self.suffix != "id"
+                    && self.sample.as_ref().map(cell).is_none_or(is_time)
+            }
+            Column::Result if RESPONSES.contains(&name) && self.is_ok_in_a_read => true,
+            Column::Result if name == "result" => is_outcome,
+            Column::Result => is_usual || matches!(name, "success" | "succeeded" | "statuscode"),
+            Column::Found => {
+                let is_named = is_usual
+                    || RESPONSES.contains(&name)
+                    || is_in_response && matches!(name, "value" | "val" | "data");
+                is_named
+                    && is_bare
+                    && self.is_in_reads
+                    && !self.is_flag()
+                    && !self.fits(Column::Result)
+                    && !self.fits(Column::End)
+            }
+        }
+    }
+}
+
+impl Fields {
+    /// Adds the fields of every object in a text.
+    pub(in crate::formats) fn survey(&mut self, text: &str) -> Result<(), Problem> {
+        items::each(text, |line, rest| {
+            let (object, after) = json::object(line, rest)?;
+            if let Some(expected) = jsonl::other_kind(&object) {
+                return Err(Problem { line, field: "", expected });
+            }
+            self.line.get_or_insert(line);
+            let values = self.flatten(line, object)?;
+            self.count(values);
+            Ok(after)
+        })
+    }
+
+    fn count(&mut self, values: Vec<(usize, Json)>) {
+        let operation = |value: &Json| words::operation(&letters(value.as_str()?));
+        // A key or a value may be called `r` too, so a field with an operation's name takes precedence.
+        let named = values.iter().filter(|(place, _)| self.all[*place].fits(Column::Op));
+        let called = named.chain(&values).find_map(|(_, value)| operation(value));
+        let is_read = called == Some("read");
+        self.has_arguments |= !matches!(called, Some("read" | "delete" | "remove" | "cas"));
+        for (place, value) in values {
+            let field = &mut self.all[place];
+            if value.is_null() {
+                field.is_null_in_a_read |= is_read;
+                continue;
+            }
+            field.is_ok_in_a_read |=
+                is_read && value.as_str().is_some_and(|word| word.eq_ignore_ascii_case("ok"));
+            field.names_operations = field.names_operations || operation(&value).is_some();
+            field.is_in_reads |= is_read;
+            field.has_data = field.has_data
+                || value.is_number()
+                || value.is_array()
+                || words::status(&letters(&cell(&value))).is_none();
+            field.sample.get_or_insert(value);
+        }
+    }
+
+    /// The values of an object and of the objects in it, each with the position of its field.
+    pub(super) fn flatten(
+        &mut self,
+        line: usize,
+        object: Map<String, Json>,
+    ) -> Result<Vec<(usize, Json)>, Problem> {
+        let (mut values, mut objects) = (Vec::new(), vec![(String::new(), object)]);
+        while let Some((prefix, object)) = objects.pop() {
+            for (name, mut value) in object {
+                let path = if prefix.is_empty() { name } else { format!("{prefix}.{name}") };
+                if self.all.len() > FIELDS_LIMIT || path.len() > PATH_LIMIT {
+                    let expected = texts::at_most_fields(FIELDS_LIMIT, PATH_LIMIT);
+                    return Err(Problem { line, field: "", expected });
+                }
+                match value {
+                    // JavaScript writes an `Error` as an empty object, so that counts as a value.
+                    Json::Object(inner) if !inner.is_empty() || !Field::new(&path).is_error() => {
+                        objects.push((path, inner));
+                    }
+                    _ => {
+                        json::floats_to_integers(&mut value);
+                        let place = self.places.entry(path).or_insert_with_key(|path| {
+                            self.all.push(Field::new(path));
+                            self.all.len() - 1
+                        });
+                        values.push((*place, value));
+                    }
+                }
+            }
+        }
+        Ok(values)
+    }
+
+    fn candidates(&self, column: Column) -> Vec<usize> {
+        let mut places: Vec<usize> =
+            (0..self.all.len()).filter(|&place| self.all[place].fits(column)).collect();
+        let is_likely = |&place: &usize| match column {
+            Column::Op => self.all[place].names_operations,
+            _ => self.all[place].sample.is_some(),
+        };
+        if places.iter().any(is_likely) {
+            places.retain(is_likely);
+        }
+        places
+    }
+
+    /// Whether the objects are operations rather than unrelated data, even if some fields need a mapping.
+    pub(in crate::formats) fn are_of_operations(&self) -> bool {
+        self.candidates(Column::Op).iter().any(|&place| self.all[place].names_operations)
+            && [Column::Client, Column::Start].into_iter().any(|column| !self.candidates(column).is_empty())
+    }
+
+    /// The meaning of each field. `mapping` overrides the usual names, as it does for a table.
+    pub(in crate::formats) fn columns(&self, mapping: &str) -> Result<Columns, Problem> {
+        let line = self.line.unwrap_or(1);
+        let candidates = USUAL.map(|(column, ..)| self.candidates(column));
+        let has_operations = self.all.iter().any(|field| field.names_operations);
+        if mapping.is_empty() && !has_operations && candidates[Column::Op as usize].is_empty() {
+            let expected = texts::json_operation(Format::JsonLines.example());
+            return Err(Problem { line, field: "", expected });
+        }
+        let paths = self.all.iter().map(|field| field.path.clone()).collect();
+        let mut columns = Columns::of_fields(paths, line, candidates, mapping)?;
+        let samples = self.all.iter().map(|field| field.sample.as_ref().map(cell).unwrap_or_default());
+        let samples = Row { line, cells: samples.collect() };
+        if !columns.has(Column::End) && samples.cells.iter().any(|cell| letters(cell) == "invoke") {
+            let expected = texts::object_per_operation(Format::JepsenJson.example());
+            return Err(Problem { line, field: "", expected });
+        }
+        columns.look_for_times(Some(&samples));
+        columns.require(Column::Value, self.has_arguments);
+        // Without this, reads whose results are in an unknown field would all seem to have found nothing.
+        let is_in_reads = |place: usize| self.all[place].is_in_reads;
+        let is_empty_response = |field: &Field| {
+            field.is_null_in_a_read
+                && (RESPONSES.contains(&&*field.name)
+                    || RESPONSES.contains(&&*field.parent) && field.name == "value")
+        };
+        if !self.all.iter().any(is_empty_response)
+            && !columns.place(Column::Value).is_some_and(is_in_reads)
+            && self.ignored(&columns).any(is_in_reads)
+        {
+            columns.require(Column::Found, !columns.is_mapped(Column::Found));
+        }
+        Ok(columns)
+    }
+
+    /// The positions of the fields that have values but no meaning.
+    pub(in crate::formats) fn ignored(&self, columns: &Columns) -> impl Iterator<Item = usize> {
+        columns.unused().filter(|&place| {
+            let field = &self.all[place];
+            let is_known = matches!(&*field.name, "final" | "query" | "expected" | "old" | "new");
+            field.sample.is_some() && !field.is_error() && !is_known
+        })
+    }
+}

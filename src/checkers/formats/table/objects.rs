@@ -1,0 +1,234 @@
+//! Reads a harness's own JSON, with one object per operation, once its [fields](super::fields) are known.
+//!
+//! Times and outcomes are written as in a table, and values as in JSON lines.
+
+use serde_json::Value as Json;
+
+use super::columns::{Column, Columns};
+use super::fields::{Field, Fields, RESPONSES, cell};
+use super::times::Clock;
+use super::words::{self, Status};
+use super::{letters, name};
+use crate::formats::instants::{Interval, Timing};
+use crate::formats::jsonl::{Problem, Values};
+use crate::formats::{Builder, Name, items, jepsen, json};
+use crate::history::observation::{Call, Outcome};
+use crate::texts::files as texts;
+
+/// Adds the operations of a text that `fields` has surveyed.
+pub(in crate::formats) fn add(
+    builder: &mut Builder,
+    text: &str,
+    fields: &mut Fields,
+    columns: &Columns,
+) -> Result<Timing, Problem> {
+    let (mut clock, mut intervals) = (None, Vec::new());
+    items::each(text, |line, rest| {
+        let (object, after) = json::object(line, rest)?;
+        builder.line = line;
+        let values = fields.flatten(line, object)?;
+        let object = Object { values, fields: &fields.all, columns };
+        let interval =
+            if columns.has(Column::Start) { object.interval(builder, &mut clock)? } else { (0, Some(0)) };
+        object.add(builder, interval.1.is_some())?;
+        intervals.push(interval);
+        Ok(after)
+    })?;
+    let notes = &mut builder.observations.notes;
+    notes.extend(columns.of_transactions().map(texts::transactions_ignored));
+    let ignored: Vec<usize> = fields.ignored(columns).collect();
+    let is_assumed = |column| !columns.has(column) && !columns.is_mapped(column) && !ignored.is_empty();
+    if is_assumed(Column::Key) {
+        notes.push(texts::no_key_field(columns.names(&ignored)));
+    }
+    if is_assumed(Column::Result) && !fields.all.iter().any(Field::is_error) {
+        notes.push(texts::no_outcome_field(columns.names(&ignored)));
+    }
+    Ok(Timing { scale: Clock::scale(clock), intervals })
+}
+
+struct Object<'a> {
+    values: Vec<(usize, Json)>,
+    fields: &'a [Field],
+    columns: &'a Columns,
+}
+
+fn is_timeout(word: &str) -> bool {
+    ["timeout", "timedout", "deadline"].iter().any(|part| word.contains(part))
+}
+
+impl Object<'_> {
+    fn get(&self, column: Column) -> Option<&Json> {
+        let wanted = self.columns.place(column)?;
+        self.values.iter().find(|(place, _)| *place == wanted).map(|(_, value)| value)
+    }
+
+    /// The value of a field that has one of these names.
+    fn named(&self, names: &[&str]) -> Option<&Json> {
+        let mut values = self.values.iter();
+        values.find(|(place, _)| names.contains(&&*self.fields[*place].name)).map(|(_, value)| value)
+    }
+
+    /// An error that names the field as the file does.
+    fn problem(&self, builder: &Builder, column: Column, expected: &str) -> Problem {
+        let expected = match self.columns.place(column) {
+            Some(place) => texts::in_own_field(&self.fields[place].path, expected),
+            None => expected.to_owned(),
+        };
+        Problem { line: builder.line, field: "", expected }
+    }
+
+    fn required(&self, builder: &Builder, column: Column) -> Result<&Json, Problem> {
+        self.get(column).ok_or_else(|| self.problem(builder, column, texts::PRESENT))
+    }
+
+    fn identifier(&self, builder: &Builder, column: Column) -> Result<Option<String>, Problem> {
+        if !self.columns.has(column) {
+            return Ok(None);
+        }
+        match self.required(builder, column)? {
+            Json::String(text) => Ok(Some(text.clone())),
+            Json::Number(number) => Ok(Some(number.to_string())),
+            _ => Err(self.problem(builder, column, texts::NUMBER_OR_NAME)),
+        }
+    }
+
+    fn interval(&self, builder: &Builder, clock: &mut Option<Clock>) -> Result<Interval, Problem> {
+        let unit = |column| self.fields[self.columns.place(column)?].unit;
+        let start = cell(self.required(builder, Column::Start)?);
+        let clock = *clock.get_or_insert_with(|| Clock::of(&start, unit(Column::Start)));
+        let instant = |column, text: &str| {
+            let clock = match clock {
+                Clock::Numbers(Some(of_start)) => Clock::Numbers(unit(column).or(Some(of_start))),
+                other => other,
+            };
+            // A comma could separate either decimals or thousands.
+            let instant = clock.instant(text).filter(|_| clock == Clock::Dates || !text.contains(','));
+            instant.ok_or_else(|| self.problem(builder, column, &texts::and_found(clock.expected(), text)))
+        };
+        let called = instant(Column::Start, &start)?;
+        let end = self.get(Column::End).map(cell).filter(|end| !end.is_empty());
+        let ended = end.map(|end| instant(Column::End, &end)).transpose()?;
+        if ended.is_some_and(|ended| ended < called) {
+            return Err(self.problem(builder, Column::End, texts::NOT_BEFORE_START));
+        }
+        Ok((called, ended))
+    }
+
+    fn call(&self, builder: &mut Builder) -> Result<Call, Problem> {
+        let word = letters(&cell(self.required(builder, Column::Op)?));
+        let known = words::operation(&word);
+        let argument = self.get(Column::Value).filter(|value| !value.is_null());
+        let pair;
+        let (operation, value) = match known {
+            Some("read") => return Ok(Call::Read),
+            Some("delete") => return Ok(Call::Write(None)),
+            Some("remove") if argument.is_none() => return Ok(Call::Write(None)),
+            Some("cas")
+                if let Some(from) = self.named(&["expected", "old"])
+                    && let Some(to) = self.named(&["new"]).or(argument) =>
+            {
+                pair = Json::Array(vec![from.clone(), to.clone()]);
+                ("cas", &pair)
+            }
+            Some("cas") => ("cas", argument.unwrap_or(&Json::Null)),
+            Some(operation) => (operation, self.required(builder, Column::Value)?),
+            None => (&*word, &Json::Null),
+        };
+        let column = if known.is_some() { Column::Value } else { Column::Op };
+        let call = Values(builder).call(operation, value);
+        call.map_err(|problem| self.problem(builder, column, &problem.expected))
+    }
+
+    /// The words of the fields that report an error.
+    fn errors(&self) -> Vec<String> {
+        let word = |(place, value): &(usize, Json)| match value {
+            _ if !self.fields[*place].is_error() => None,
+            Json::Bool(true) if self.fields[*place].is_timeout() => Some("timeout".to_owned()),
+            Json::Object(_) => Some("error".to_owned()),
+            _ => Some(letters(&cell(value)))
+                .filter(|word| !["", "ok", "false", "0", "nil", "none"].contains(&&**word)),
+        };
+        self.values.iter().filter_map(word).collect()
+    }
+
+    fn status(&self, builder: &Builder, call: Call) -> Result<Status, Problem> {
+        let errors = self.errors();
+        // Harnesses often record a timeout as a failure, even though the operation may have taken effect.
+        if errors.iter().any(|error| is_timeout(error)) {
+            return Ok(Status::Unknown);
+        }
+        if errors.iter().any(|error| words::status(error) == Some(Status::NotFound)) {
+            return Ok(Status::NotFound);
+        }
+        let recorded = match self.get(Column::Result) {
+            Some(Json::Null) => Status::Unknown,
+            Some(value) => words::status(&letters(&cell(value))).ok_or_else(|| {
+                self.problem(builder, Column::Result, &texts::and_found(texts::RESULTS, cell(value)))
+            })?,
+            None if self.columns.has(Column::Result) && errors.is_empty() => {
+                return Err(self.problem(builder, Column::Result, texts::PRESENT));
+            }
+            None => Status::Succeeded,
+        };
+        Ok(match recorded {
+            Status::Succeeded if errors.is_empty() => self.status_of_response(call),
+            Status::Succeeded => Status::Unknown,
+            other => other,
+        })
+    }
+
+    /// One field may hold both the values of reads and the outcomes of updates.
+    fn status_of_response(&self, call: Call) -> Status {
+        let response =
+            self.named(&["swapped"]).or_else(|| self.get(Column::Found)).or_else(|| self.named(&RESPONSES));
+        let word = letters(response.and_then(Json::as_str).unwrap_or_default());
+        match (call, words::status(&word)) {
+            (Call::Cas { .. }, _) if response == Some(&Json::Bool(false)) => Status::Failed,
+            _ if self.columns.has(Column::Result) => Status::Succeeded,
+            (Call::Read, Some(Status::Unknown)) if is_timeout(&word) => Status::Unknown,
+            (Call::Read, _) => Status::Succeeded,
+            // The word might be the key's previous value, so it doesn't prove that the update had no effect.
+            (_, Some(Status::Failed | Status::Unknown)) => Status::Unknown,
+            _ if response == Some(&Json::Bool(false)) => Status::Unknown,
+            _ => Status::Succeeded,
+        }
+    }
+
+    fn outcome(&self, builder: &mut Builder, call: Call) -> Result<Outcome, Problem> {
+        Ok(match (self.status(builder, call)?, call) {
+            (Status::Unknown, _) => Outcome::Unknown,
+            (Status::NotFound, Call::Read) => Outcome::Read(None),
+            (Status::Succeeded, Call::Read) => {
+                let column = if self.columns.has(Column::Found) { Column::Found } else { Column::Value };
+                let outcome = Values(builder).read(self.get(column).unwrap_or(&Json::Null));
+                outcome.map_err(|problem| self.problem(builder, column, &problem.expected))?
+            }
+            (Status::Succeeded, _) | (Status::NotFound, Call::Write(None)) => Outcome::Done,
+            (Status::Failed | Status::NotFound, _) => Outcome::Refused,
+        })
+    }
+
+    fn add(&self, builder: &mut Builder, has_ended: bool) -> Result<(), Problem> {
+        let call = self.call(builder)?;
+        let outcome = if has_ended { self.outcome(builder, call)? } else { Outcome::Pending };
+        let has_result = || {
+            [Column::Result, Column::Found]
+                .into_iter()
+                .filter_map(|column| self.get(column))
+                .any(|value| !cell(value).is_empty())
+        };
+        if !has_ended && has_result() && self.status(builder, call) == Ok(Status::Succeeded) {
+            return Err(self.problem(builder, Column::End, texts::TIME_IF_ANSWERED));
+        }
+        let client = name(self.identifier(builder, Column::Client)?.as_deref().unwrap_or(&builder.file));
+        let key = self.identifier(builder, Column::Key)?.unwrap_or_else(|| jepsen::ONLY_KEY.to_owned());
+        let key = builder.key(Name::Text(key));
+        let position = builder.observations.operations.len() as u64;
+        let operation = builder.call(client, key, call, position)?;
+        operation.outcome = outcome;
+        operation.is_final = call == Call::Read && self.named(&["final"]) == Some(&Json::Bool(true));
+        operation.query = self.named(&["query"]).and_then(|query| query.as_u64()?.try_into().ok());
+        Ok(())
+    }
+}

@@ -1,0 +1,46 @@
+//! Finds the operations in JSON such as `{"seed": 7, "history": [...]}`.
+
+use std::borrow::Cow;
+
+use serde::de::{DeserializeOwned, IgnoredAny};
+
+use super::items;
+
+const LISTS: [&str; 5] = ["history", "operations", "ops", "events", "records"];
+
+/// The list of operations if the text is such an object, and otherwise the text. Line numbers stay the same.
+pub(super) fn unwrapped(text: Cow<'_, str>) -> Cow<'_, str> {
+    match list(&text) {
+        Some((start, end)) => {
+            Cow::Owned("\n".repeat(text[..start].matches('\n').count()) + &text[start..end])
+        }
+        None => text,
+    }
+}
+
+fn list(text: &str) -> Option<(usize, usize)> {
+    let (mut rest, mut found) = (items::skip(text).strip_prefix('{')?, None);
+    loop {
+        rest = items::skip(rest);
+        if let Some(after) = rest.strip_prefix('}') {
+            return found.filter(|_| items::skip(after).is_empty());
+        }
+        let (name, after) = next::<String>(rest)?;
+        // The object is an operation itself, or the export of a simulated run.
+        if name == "f" || name == "scenario" {
+            return None;
+        }
+        let value = after.trim_start().strip_prefix(':')?.trim_start();
+        (IgnoredAny, rest) = next(value)?;
+        let is_list = value.starts_with('[') && LISTS.contains(&&*name.to_lowercase());
+        if is_list && found.replace((text.len() - value.len(), text.len() - rest.len())).is_some() {
+            return None;
+        }
+    }
+}
+
+fn next<T: DeserializeOwned>(text: &str) -> Option<(T, &str)> {
+    let mut values = serde_json::Deserializer::from_str(text).into_iter();
+    let value = values.next()?.ok()?;
+    Some((value, &text[values.byte_offset()..]))
+}
