@@ -146,13 +146,19 @@ other messages. Messages sent by timers are background traffic.")]
     #[command(hide = true, alias = "course", after_help = "Example:\n  netsplit lesson-plans static/course")]
     LessonPlans { folder: String },
     /// Convert a scenario to a link.
-    #[command(after_help = "Example:\n  netsplit link my.toml --until 3s")]
+    #[command(after_help = "\
+Examples:
+  netsplit link my.toml --until 3s
+  netsplit link my.toml --site https://example.org/netsplit/")]
     Link {
         /// The scenario.
         file: String,
         /// The time at which the link opens.
         #[arg(long, value_name = "TIME", value_parser = time)]
         until: Option<Time>,
+        /// Print a whole address on this site, not only the code.
+        #[arg(long, value_name = "URL", value_parser = lab_address)]
+        site: Option<String>,
     },
     /// Convert a link to a scenario file.
     #[command(after_help = "Example:\n  netsplit text 'https://…/#/lab/3.abc…' > my.toml")]
@@ -204,6 +210,24 @@ fn figures_help() -> String {
         "Example:\n  netsplit validate pbs-wars\n\nGroups:\n{}\nExit code 1: a result is outside its tolerance, or a known difference is gone.",
         crate::reply::table(&rows)
     )
+}
+
+/// The address of a site's lab, given that of the site, of its lab, or of the single file.
+fn lab_address(site: &str) -> Result<String, String> {
+    let site = site.trim().split(['#', '?']).next().unwrap_or_default();
+    let parts = site.split_once("://").filter(|(scheme, rest)| match &*scheme.to_lowercase() {
+        "http" | "https" => !rest.is_empty() && !rest.starts_with('/'),
+        "file" => rest.ends_with(".html"),
+        _ => false,
+    });
+    let (scheme, rest) = parts.ok_or("expected an address such as https://example.org/netsplit/")?;
+    let rest = rest.replace(' ', "%20");
+    let rest = rest.trim_end_matches("/index.html").trim_end_matches("/lab.html").trim_end_matches('/');
+    Ok(if rest.ends_with(".html") {
+        format!("{scheme}://{rest}?lab/")
+    } else {
+        format!("{scheme}://{}/lab/", rest.strip_suffix("/lab").unwrap_or(rest))
+    })
 }
 
 const EXPECTED_A_TIME: &str = "expected a time such as 10s, 500ms or 12345ns";

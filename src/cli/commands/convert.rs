@@ -10,8 +10,14 @@ use crate::input::{ReadFile, open};
 use crate::json;
 use crate::reply::{Reply, sentences};
 
-/// The link of a scenario, with the hash of its run at an instant.
-pub(crate) fn to_link(file: &str, until: Option<Time>, read: ReadFile<'_>) -> Result<Reply, String> {
+/// The link of a scenario, with the hash of its run at an instant. Without the address of a `lab`, it is
+/// only the code.
+pub(crate) fn to_link(
+    file: &str,
+    until: Option<Time>,
+    lab: Option<&str>,
+    read: ReadFile<'_>,
+) -> Result<Reply, String> {
     let shared = open(file, read)?;
     let until = until.unwrap_or(shared.until);
     let mut session =
@@ -20,7 +26,8 @@ pub(crate) fn to_link(file: &str, until: Option<Time>, read: ReadFile<'_>) -> Re
     let shared =
         SharedRun { scenario: session.scenario().clone(), until: session.now(), hash: Some(session.hash()) };
     let link = encode(&shared).map_err(|problem| format!("{file}: {problem}\n"))?;
-    Ok(Reply::good(format!("{link}\n")))
+    let address = lab.map(|lab| format!("{lab}#/lab/")).unwrap_or_default();
+    Ok(Reply::good(format!("{address}{link}\n")))
 }
 
 /// The text of a link. As JSON: `scenario`, with the fields of the text; `time_ns`, the instant that the link shows; and
@@ -45,6 +52,20 @@ mod tests {
     use serde_json::Value;
 
     use crate::tests::{json, netsplit, perform, with_files};
+
+    #[test]
+    fn a_link_for_a_site_is_a_whole_address() {
+        let link = |site: &str| netsplit(&["link", "a.toml", "--until", "1ms", "--site", site]);
+        let code = netsplit(&["link", "a.toml", "--until", "1ms"]).out;
+        for end in ["", "/", "/index.html", "/lab", "/lab/", "/lab.html", "/lab/#/lab/3.old?raft"] {
+            let address = link(&format!("https://example.org/ds{end}")).out;
+            assert_eq!(address, format!("https://example.org/ds/lab/#/lab/{code}"));
+        }
+        assert_eq!(link("file:///netsplit.html").out, format!("file:///netsplit.html?lab/#/lab/{code}"));
+        for wrong in ["", "example.org", "https://", "ftp://example.org"] {
+            assert_eq!(link(wrong).code, 64, "{wrong}");
+        }
+    }
 
     #[test]
     fn an_empty_file_is_not_taken_for_a_history() {

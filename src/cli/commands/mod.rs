@@ -48,7 +48,7 @@ pub(crate) fn execute(command: Command, read: ReadFile<'_>, watcher: Watcher<'_>
         Command::Glossary { folder } => pack::packed(netsplit_scenes::terms::pack(folder.as_ref())),
         Command::LessonPlans { folder } => pack::packed(netsplit_scenes::course::page(folder.as_ref())),
         Command::Grade(options) => grade::grade(&options, read, watcher),
-        Command::Link { file, until } => convert::to_link(&file, until, read),
+        Command::Link { file, until, site } => convert::to_link(&file, until, site.as_deref(), read),
         Command::Text { link, json } => convert::to_text(&link, json, read),
         Command::Completions { shell } => {
             let mut script = Vec::new();

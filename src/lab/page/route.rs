@@ -1,4 +1,4 @@
-//! Parses and prints routes: the part of the URL after `#`. An unknown route opens the lab.
+//! Parses and prints routes: the part of the URL after `#`.
 
 use netsplit_gradebook::assignment::{EXERCISE, PUZZLE};
 use netsplit_gradebook::level;
@@ -75,14 +75,28 @@ impl Tool {
     }
 }
 
+/// Whether a text begins like a run's code, with a version and a full stop.
+fn is_code(text: &str) -> bool {
+    text.split_once('.').is_some_and(|(version, _)| version.parse::<u8>().is_ok())
+}
+
 impl Route {
+    /// Like [`Self::read`], but an unknown route is the lab.
     pub fn parse(hash: &str) -> Self {
+        Self::read(hash).unwrap_or_default()
+    }
+
+    /// Returns `None` if the fragment is none of the lab's addresses.
+    pub(crate) fn read(hash: &str) -> Option<Self> {
         let path = hash.trim_start_matches('#').trim_start_matches('/');
         // A shared run may end with a suffix. Other routes can have a question mark in a caption.
-        let is_run = ["lab/", "embed/", "compare/"].iter().any(|start| path.starts_with(start));
+        let is_run = is_code(path)
+            || ["lab?", "lab/", "embed/", "compare/"].iter().any(|start| path.starts_with(start));
         let path = path.split_once('?').filter(|_| is_run).map_or(path, |(route, _)| route);
         let mut parts = path.split('/').filter(|part| !part.is_empty());
-        match (parts.next(), parts.next(), parts.next()) {
+        Some(match (parts.next(), parts.next(), parts.next()) {
+            (None | Some("lab" | "shops"), None, _) => Self::Lab,
+            (Some(code), None, _) if is_code(code) => Self::Run(code.to_owned()),
             (Some("lab"), Some(code), _) => Self::Run(code.to_owned()),
             (Some("compare"), Some(a), Some(b)) => {
                 Self::Compare(a.to_owned(), b.to_owned(), parts.next().map(str::to_owned))
@@ -105,20 +119,19 @@ impl Route {
             (Some("open"), Some("homework"), Some(id)) => Self::Homework(id.to_owned()),
             (Some("example"), id, _) => Self::Example(id.unwrap_or_default().to_owned()),
             (Some("open"), Some(name), _) => {
-                Tool::ALL.into_iter().find(|tool| tool.name() == name).map_or(Self::Lab, Self::Open)
+                Tool::ALL.into_iter().find(|tool| tool.name() == name).map(Self::Open)?
             }
             (Some("evidence"), ..) => Self::Evidence,
             (Some("history"), ..) => Self::History,
-            (Some("chapter"), Some(number), slug) => match number.parse() {
-                Ok(number) => Self::Chapter { number, slug: slug.map(str::to_owned) },
-                Err(_) => Self::Lab,
-            },
-            // Some mail and chat programs percent-encode slashes. The link decoder handles that.
-            (Some(coded), ..) if coded.starts_with("%2F") || coded.starts_with("%2f") => {
-                Self::Run(coded.to_owned())
+            (Some("chapter"), Some(number), slug) => {
+                Self::Chapter { number: number.parse().ok()?, slug: slug.map(str::to_owned) }
             }
-            _ => Self::Lab,
-        }
+            // Some mail and chat programs percent-encode slashes.
+            (Some(coded), ..) if coded.starts_with("%2F") || coded.starts_with("%2f") => {
+                return Self::read(&path.replace("%2F", "/").replace("%2f", "/"));
+            }
+            _ => return None,
+        })
     }
 
     pub fn print(&self) -> String {

@@ -15,10 +15,19 @@ use crate::share::files;
 use crate::workspace::Workspace;
 use crate::{assignments, present, setup};
 
+/// How much of an unknown address its notice quotes.
+const QUOTED_BYTES: usize = 24;
+
 impl Lab {
     /// `run_id` is the id that the browser stored with the address. If that run is still saved, it comes back as it was.
     pub fn open_address(&mut self, hash: &str, run_id: Option<u64>) {
-        match (Route::parse(hash), self.teaching_tools) {
+        let Some(route) = Route::read(hash) else {
+            self.open_route(Route::Lab, run_id);
+            let shown = &hash[..hash.floor_char_boundary(QUOTED_BYTES)];
+            let more = if shown.len() < hash.len() { "…" } else { "" };
+            return self.workspace.out.notify(Tone::Bad, texts::unknown_address(format!("{shown}{more}")));
+        };
+        match (route, self.teaching_tools) {
             (Route::Example(id), _) => {
                 self.return_to_lab();
                 setup::examples::open_by_id(&mut self.workspace, &id);

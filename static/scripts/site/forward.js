@@ -4,6 +4,7 @@
 
   const page = document.documentElement;
   const OF_THE_LAB = /^#(\/|%2F)(lab|compare|embed|present|task|challenge|history|shops|chapter(\/|%2F)\d+(\/|%2F)\w)/i;
+  const BARE_CODE = /^#\/?\d\.[\w-]{8}/;
 
   /**
    * Goes through a link, because the single file (single.js) translates the addresses of links.
@@ -42,6 +43,7 @@
     const isGuided = /^#(\/|%2F)chapter/i.test(hash);
     // An embedded part keeps its frame to itself.
     if (OF_THE_LAB.test(hash) && (!isGuided || page.hasAttribute('data-embed'))) return `lab/${hash}`;
+    if (BARE_CODE.test(hash)) return `lab/${hash}`;
     if (hash.startsWith('#/evidence')) return 'validation/';
     if (hash.startsWith('#/term')) return `glossary/${hash}`;
     if (/^#\/(cards|chapter\/?\d*\/?$)/.test(hash)) return 'book/1/';

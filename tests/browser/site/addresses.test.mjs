@@ -43,6 +43,7 @@ const FORMS = [
   ['lab.html', 'lab/', '[data-run-hash]'],
   ['lab.html#/shops', 'lab/', '[data-run-hash]'],
   [`#/lab/${RUN}`, `lab/#/lab/${RUN}`, '[data-node="oslo"]'],
+  [`lab.html#${RUN}`, 'lab/#', '[data-node="oslo"]'],
   [`lab.html#%2Flab%2F${RUN}`, 'lab/#', '[data-node="oslo"]'],
   [`theatre.html#/compare/${RUN}/${RUN}`, 'lab/#/compare/', 'main.comparing [data-node="oslo"]'],
   [`lab.html#/embed/${RUN}`, `lab/#/embed/${RUN}`, '[data-embed] [data-node="oslo"]'],

@@ -178,3 +178,29 @@ fn a_bad_link_is_explained_and_the_page_stays_usable() {
         assert!(lab.workspace.out.notices().is_empty());
     }
 }
+
+#[test]
+fn a_bare_code_opens_its_run() {
+    let shared = locked(&[]);
+    let session = &shared.run(Side::A).session;
+    let code = session.link().expect("it is short");
+    for hash in [format!("#{code}"), format!("#/{code}"), format!("#{code}?raft")] {
+        assert_eq!(page(&hash).run(Side::A).session.hash(), session.hash(), "{hash}");
+    }
+    assert!(page(&format!("#%2Fcompare%2F{code}%2F{code}")).workspace.runs.is_comparing());
+}
+
+#[test]
+fn an_unreadable_fragment_is_reported() {
+    let is_reported = |hash: &str| {
+        let mut lab = Lab::new(BASE, hash, &Preferences::default());
+        lab.apply(|lab| crate::setup::examples::welcome(&mut lab.workspace, hash));
+        lab.workspace.out.notices().iter().any(|notice| notice.tone == Tone::Bad)
+    };
+    for hash in ["#what", "#/lba/3.abc", "#3.abc", "#/compare/3.abc", "#/open/x", "#/embed", "#/chapter/x"] {
+        assert!(is_reported(hash), "{hash}");
+    }
+    for hash in ["", "#", "#/", "#/lab/", "#/shops"] {
+        assert!(!is_reported(hash), "{hash}");
+    }
+}
