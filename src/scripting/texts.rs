@@ -39,12 +39,13 @@ netsplit_texts::texts! {
 
 #[cfg(target_family = "wasm")]
 netsplit_texts::texts! {
-    RELOAD = "reload the page and try again";
+    browser_error(error) = "{error}; reload the page, or try a newer browser if this happens again";
 }
 
 #[cfg(not(target_family = "wasm"))]
 netsplit_texts::texts! {
     NODE_EXITED = "Node exited unexpectedly; scripts need Node 20 or newer";
+    with_address_space_limit(failure) = "{failure}; the limit on address space may be the cause, so raise `ulimit -v`, and check that Node is 20.15 or newer";
     no_node(why) = "scripts need Node 20 or newer, but `node` can't be started ({why}); install it from https://nodejs.org";
     no_engine(install) = "scripts need a JavaScript engine; to install it in this folder, run: {install}";
     no_engine_at(path, install) = "NETSPLIT_ENGINE should name the file quickjs.wasm, but there is no file {path}; unset it, and run: {install}";

@@ -8,8 +8,13 @@ use crate::texts;
 extern "C" {
     #[wasm_bindgen(catch, js_namespace = netsplitEngine)]
     fn call(request: &str) -> Result<String, JsValue>;
+
+    #[wasm_bindgen(js_name = String)]
+    fn describe_thrown(error: &JsValue) -> String;
 }
 
 pub(super) fn exchange(request: &str) -> Result<String, String> {
-    call(request).map_err(|_| texts::engine_failed(texts::RELOAD))
+    call(request).map_err(|error| {
+        texts::engine_failed(texts::browser_error(describe_thrown(&error).trim_end_matches('.')))
+    })
 }

@@ -52,6 +52,42 @@ async function createEngine(wasm, guestSource) {
   const CRASHED = 'The JavaScript engine crashed while it ran this code.';
   const TOO_BUSY = 'This turn has more than 1,000 effects (messages, replies, writes, timers and logs). Look for a loop that never ends.';
 
+  const NO_MODULES = 'A script is one file without modules, so it can’t import, require or export anything. '
+    + 'The global `node` has the whole API.';
+  /**
+   * Advice on the globals of Node and of browsers, which a script doesn't have. guest.js covers setTimeout and
+   * setInterval, but any edit there changes the fuel that grades rely on.
+   */
+  const MISSING_GLOBALS = Object.entries({
+    setImmediate: 'Use node.after or node.sleep.',
+    'clearTimeout clearImmediate': 'Keep the timer that node.after returns, and call timer.cancel().',
+    clearInterval: 'Keep the timer that node.every returns, and call timer.cancel().',
+    'require module exports __dirname __filename': NO_MODULES,
+    structuredClone: 'Use JSON.parse(JSON.stringify(value)). Messages and stored values are already copies.',
+    process: 'A script doesn’t run in Node. Use node.id, node.now or node.log.',
+    crypto: 'Use node.random for a random number, or request.id for a unique one.',
+    performance: 'Use node.now.',
+    'fetch WebSocket XMLHttpRequest': 'Use node.send or node.ask to reach another node.',
+    'fs localStorage': 'Use node.store or node.disk.',
+    'Buffer TextEncoder TextDecoder': 'Messages and stored values are JSON, so they need no encoding.',
+    assert: 'Throw an Error if the condition is false.',
+    'global window': 'Use a top-level variable, or globalThis.',
+  });
+  const MODULE_SYNTAX = /(^|;)\s*(import|export)(\s+[\w$]|\s*([{*"']|$))|\bimport\.meta\b/;
+
+  /**
+   * @param {string} message an error's name and message
+   * @param {string} code the line that caused it
+   */
+  function withAdvice(message, code = '') {
+    const missing = /^ReferenceError: (\w+) is not defined$/.exec(message)?.[1];
+    const usesModules = /^ReferenceError: could not (load|resolve|normalize) module/.test(message)
+      || (message.startsWith('SyntaxError') && MODULE_SYNTAX.test(code));
+    const advice = usesModules ? NO_MODULES
+      : MISSING_GLOBALS.find(([names]) => names.split(' ').includes(missing))?.[1];
+    return advice ? `${message}. ${advice}` : message;
+  }
+
   /** The names of the arguments with which guest.js reports each effect. */
   const FIELDS = {
     serve: ['kind'],
@@ -362,6 +398,7 @@ async function createEngine(wasm, guestSource) {
       if (message === TOO_LONG && line && cause instanceof ScriptThrew) line = loopAt(this.script.lines, line);
       if (message === 'RangeError: Maximum call stack size exceeded' || message === 'SyntaxError: stack overflow') message = TOO_DEEP;
       if (message === 'InternalError: out of memory') message = TOO_BIG;
+      if (typeof message === 'string') message = withAdvice(message, this.script.lines[line - 1]);
       return { message: typeof message === 'string' ? message : 'The script threw a value that can’t be shown.', line };
     }
 
@@ -418,7 +455,8 @@ async function createEngine(wasm, guestSource) {
 
   function instanceFrom(/** @type {Image} */ image) {
     // A memory can't shrink, and a larger one would change what the allocator does.
-    const index = spares.findLastIndex((spare) => spare.bytes.length === IMAGE_START + image.bytes.length);
+    let index = spares.length - 1;
+    while (index >= 0 && spares[index].bytes.length !== IMAGE_START + image.bytes.length) index--;
     const instance = index < 0 ? new Instance() : spares.splice(index, 1)[0];
     instance.restore(image);
     return instance;
@@ -444,7 +482,8 @@ async function createEngine(wasm, guestSource) {
     } catch (cause) {
       const { message, line } = instance.explain(cause);
       // Outside an async function, `await` is an ordinary name, so QuickJS complains about the word after it.
-      const hasAwait = /expecting|Unexpected identifier/.test(message) && /\bawait\b/.test(instance.script.lines[line - 1]);
+      const hasAwait = !message.endsWith(NO_MODULES)
+        && /expecting|Unexpected identifier/.test(message) && /\bawait\b/.test(instance.script.lines[line - 1]);
       return { message: hasAwait ? `${message}. Check that this await is inside an async function.` : message, line };
     } finally {
       release(instance);

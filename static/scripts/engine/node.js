@@ -1,4 +1,5 @@
-// The script engine for the command line, which runs this text with `node -e`. Each line on stdin gets one line on stdout.
+// The script engine for the command line, whose loader reads this text from stdin.
+// Each further line on stdin gets one line on stdout.
 // The first line brings the other files, so that an installed `netsplit` needs only Node and the npm package.
 
 const { createHash } = require('node:crypto');
@@ -7,6 +8,9 @@ const { runInThisContext } = require('node:vm');
 
 /** Of quickjs.wasm in quickjs-wasi 3.11.0. Another build would count fuel differently. */
 const SHA256 = '620dec23ff7e306113f6c5512f7db94aa1539700a4c5e6e8fe6c2290457d33e8';
+
+/** The only problem that reinstalling the package fixes. */
+class WrongModule extends Error {}
 
 /**
  * Blocking calls answer sooner than the event loop does. They fail with EAGAIN if the parent's pipe doesn't block.
@@ -50,21 +54,21 @@ function writeLine(line) {
 /** @param {{ module: string, host: string, guest: string }} files */
 function start({ module: path, host, guest }) {
   const wasm = readFileSync(path);
-  if (createHash('sha256').update(wasm).digest('hex') !== SHA256) throw new Error(`${path} is not the module of quickjs-wasi 3.11.0`);
+  if (createHash('sha256').update(wasm).digest('hex') !== SHA256) throw new WrongModule(`${path} is not the module of quickjs-wasi 3.11.0`);
   return runInThisContext(`${host}\ncreateEngine`, 'host.js')(wasm, guest);
 }
 
 async function serve() {
   let answer;
   for (const line of readLines()) {
-    if (answer) {
-      writeLine(answer(line));
-      continue;
-    }
     try {
+      if (answer) {
+        writeLine(answer(line));
+        continue;
+      }
       answer = await start(JSON.parse(line));
     } catch (error) {
-      writeLine(JSON.stringify({ problem: error.message }));
+      writeLine(JSON.stringify({ problem: error.message, isWrongModule: error instanceof WrongModule }));
       return;
     }
     writeLine('{"ready":true}');

@@ -197,7 +197,15 @@ test('each misuse gets a sentence and its line', () => {
     [/^ReferenceError: setTimeout is not defined\. Use node.after/, 'setTimeout(() => {}, 5)'],
     [/^ReferenceError: undeclared is not defined/, 'undeclared = 1'],
     [/^SyntaxError: /, 'let x = ;'],
-    [/^SyntaxError: /, 'import x from "y";'],
+    ...['import x from "y";', 'import { x } from "y";', 'import "y";', 'export const x = 1;', 'import.meta.url']
+      .map((code) => [/^SyntaxError: .* one file without modules/, code]),
+    ...['require("fs")', 'module.exports = {}', 'exports.x = 1'].map((code) => [/without modules/, code]),
+    [/^SyntaxError: (?!.*modules)/, 'important = ;'],
+    [/^ReferenceError: clearTimeout is not defined\. .*node.after.*cancel/, 'clearTimeout(1)'],
+    [/node.every.*cancel/, 'clearInterval(1)'],
+    [/Use JSON.parse/, 'structuredClone({})'],
+    [/doesn’t run in Node/, 'process.exit()'],
+    [/Use node.random/, 'crypto.randomUUID()'],
     [/^SyntaxError: .* inside an async function/, 'node.onMove(() => { await node.sleep(1); })'],
   ];
   for (const [sentence, code, ...inputs] of misuses) {
@@ -221,4 +229,14 @@ test('anything that is thrown or rejected fails the turn, unless the script hand
   ];
   for (const [code, text] of failures) assert.deepEqual(errorOf(`\n${code}`), { message: text, line: 2 }, code);
   assert.deepEqual(logsOf('const failed = Promise.reject(1); (async () => { await null; try { await failed; } catch { node.log("caught"); } })();'), ['caught']);
+});
+
+test('the engine works without findLastIndex, which Firefox 102 lacks', () => {
+  const original = Object.getOwnPropertyDescriptor(Array.prototype, 'findLastIndex');
+  Reflect.deleteProperty(Array.prototype, 'findLastIndex');
+  try {
+    assert.deepEqual(logsOf('node.log(1)'), ['1']);
+  } finally {
+    Object.defineProperty(Array.prototype, 'findLastIndex', original);
+  }
 });
