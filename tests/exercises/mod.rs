@@ -3,8 +3,10 @@
 
 mod files;
 mod grading;
+mod safety_checks;
 
 use std::fs;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use netsplit_checkers::Verdict;
@@ -30,6 +32,23 @@ fn read(path: &Path) -> String {
 
 fn grade(exercise: &Exercise, source: &str) -> Report {
     Grader::new(exercise, source).unwrap().grade(|_| ()).unwrap()
+}
+
+/// The default runs that deliver old messages during a later attempt.
+fn late_runs(exercise: &Exercise) -> Range<u32> {
+    exercise.first_edition_runs()..exercise.search.runs
+}
+
+fn assert_survives_late_messages(exercise: &Exercise, source: &str, runs: u32) {
+    let grader = Grader::new(exercise, source).unwrap();
+    for run in late_runs(exercise).take(netsplit_test_seeds::scaled(runs as usize)) {
+        assert_eq!(
+            grader.search(run).unwrap().map(|failure| failure.finding),
+            None,
+            "{}, run {run}",
+            exercise.id
+        );
+    }
 }
 
 fn how_it_fails(exercise: &Exercise, failure: &Failure) -> String {
@@ -63,8 +82,12 @@ fn the_exercises_are_numbered_and_complete() {
 #[ignore = "slow"]
 fn two_different_solutions_pass_each_exercise() {
     for mut exercise in all() {
+        let files = ["reference.js", "alternative.js"];
+        for file in files {
+            assert_survives_late_messages(&exercise, &read(&folder(&exercise).join(file)), RUNS / 4);
+        }
         exercise.search.runs = netsplit_test_seeds::scaled(RUNS);
-        for file in ["reference.js", "alternative.js"] {
+        for file in files {
             let report = grade(&exercise, &read(&folder(&exercise).join(file)));
             assert_eq!(report.failure.map(|failure| failure.finding), None, "{} {file}", exercise.id);
             assert_eq!(report.runs, exercise.search.runs);

@@ -41,7 +41,7 @@ pub(super) fn Overview(HandleProps { handle }: &HandleProps) -> Html {
         Ok(exercise) => exercise,
         Err(why) => return html! { <p role="alert">{ texts::cant_open(why) }</p> },
     };
-    let search = texts::random_runs(exercise.search.runs);
+    let search = texts::random_runs(exercises::graded_runs(assignment, exercise));
     let descriptions = exercise.tests.iter().map(|test| &test.says).chain([&search]);
     let test =
         |(name, says): (&str, &String)| html! { <li>{ name }<small>{ without_markup(says) }</small></li> };

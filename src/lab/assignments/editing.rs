@@ -1,7 +1,7 @@
 //! The lecturer's changes to the open assignment.
 
 use netsplit_gradebook::assignment::outage::Outage;
-use netsplit_gradebook::assignment::{Assignment, EXERCISE, GOALS, Goal, PUZZLE, Terms, goals};
+use netsplit_gradebook::assignment::{Assignment, GOALS, Goal, PUZZLE, Terms, goals};
 use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_scenario::{Problem, Scenario};
@@ -106,7 +106,7 @@ impl Assignments {
     }
 
     pub fn choose_exercise(&mut self, workspace: &mut Workspace, id: &str) {
-        self.assignment.start = format!("{EXERCISE}{id}");
+        self.assignment.start = Assignment::of_exercise(id).start;
         self.change_terms(workspace, &|_| {});
     }
 }

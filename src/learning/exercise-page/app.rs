@@ -113,7 +113,7 @@ impl Component for App {
         let [changed, shown] = saving::watch(&ctx.link().callback(|()| Message::StorageChanged));
         let mut app = Self {
             stored: saving::stored(&exercise),
-            bench: Workbench::new(exercise, draft, js_sys::Date::now),
+            bench: Workbench::new(crate::assignment::as_assigned(exercise), draft, js_sys::Date::now),
             link: ctx.link().clone(),
             notice: problem.map(Notice::Problem),
             hint: None,

@@ -1,6 +1,7 @@
 //! The card of an assignment: the instructor's words, how the tests give a grade, and the token to submit.
 
 use netsplit_browser::{Storage, warn_unless_saved};
+use netsplit_exercises::Exercise;
 use netsplit_gradebook::assignment::token::{EXPLANATION, Token};
 use netsplit_gradebook::assignment::{WORDS, exercises};
 use web_sys::{Element, HtmlInputElement};
@@ -31,6 +32,16 @@ mod texts {
         COPIED = "The token is on your clipboard.";
         COPY_IT_YOURSELF = "Your browser blocked access to the clipboard. Select the token and copy it yourself.";
     }
+}
+
+/// Gives the exercise the tests of the assignment in the address, so that the page and the grader agree.
+pub(crate) fn as_assigned(mut exercise: Exercise) -> Exercise {
+    if let Some(code) = browser::fragment_part(exercises::FRAGMENT)
+        && let Ok(assignment) = exercises::read(&code, &exercise.id)
+    {
+        exercise.search.runs = exercises::graded_runs(&assignment, &exercise);
+    }
+    exercise
 }
 
 #[derive(Clone, PartialEq, Properties)]

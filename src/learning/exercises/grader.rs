@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::checks::{Checks, Expectations};
 use crate::driver::{Driver, MAX_EVENTS};
-use crate::{Cause, Cost, Exercise, Finding, search, texts};
+use crate::schedule::RunKind;
+use crate::{Cause, Cost, Exercise, Finding, late_messages, search, texts};
 
 /// A solution to an exercise. Its tests and runs are independent, so threads or workers can share them.
 ///
@@ -89,9 +90,28 @@ impl<'a> Grader<'a> {
 
     /// Plays the fault search's run with this number, counted from 0. The failure isn't [shrunk](Self::shrink) yet.
     pub fn search(&self, number: u32) -> Result<Option<Failure>, String> {
-        let mut driver = self.driver(u64::from(number) + 1)?;
-        search::play(&self.exercise.search, number, &mut driver);
-        self.finish_random_run(driver)
+        match self.exercise.kind_of_run(number) {
+            RunKind::Random(number) => {
+                let mut driver = self.driver(u64::from(number) + 1)?;
+                search::play(&self.exercise.search, number, &mut driver);
+                self.finish_random_run(driver)
+            }
+            RunKind::LateMessages(number) => self.deliver_late_messages(number),
+        }
+    }
+
+    fn deliver_late_messages(&self, number: u32) -> Result<Option<Failure>, String> {
+        let seed = u64::from(number) + 1;
+        let mut driver = self.driver(seed)?;
+        let steps = late_messages::play(&self.exercise.search, number, &mut driver);
+        let end = driver.now();
+        let Some(failure) = self.finish_random_run(driver)? else { return Ok(None) };
+        let mut driver = self.driver(seed)?;
+        driver.replay(&steps);
+        driver.advance(end);
+        // The rewritten steps can order two events of one instant differently, and the replay may then pass.
+        let replayed = self.finish_random_run(driver)?;
+        Ok(replayed.filter(|replayed| replayed.finding.cause == failure.finding.cause).or(Some(failure)))
     }
 
     pub(crate) fn driver(&self, seed: u64) -> Result<Driver, String> {

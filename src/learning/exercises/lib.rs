@@ -10,6 +10,7 @@
 //! | `driver` | plays steps, repairs all faults, and then reads every key at every client |
 //! | `checks` | decides whether a run has failed |
 //! | `search`, `shrinking` | inject random faults, and minimise a failing run |
+//! | `late_messages`, `schedule` | deliver old messages during a later attempt, and decide which runs do that |
 //! | `cost` | measures latency and messages |
 //! | `grader` | runs all of that on a solution |
 //! | `run` | a test's run, passing or failing, which a page can replay and edit |
@@ -21,9 +22,11 @@ mod checks;
 mod cost;
 mod driver;
 mod grader;
+mod late_messages;
 mod model;
 mod read;
 mod run;
+mod schedule;
 mod search;
 mod shrinking;
 mod texts;

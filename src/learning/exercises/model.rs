@@ -40,6 +40,8 @@ pub struct Exercise {
     pub search: Search,
     /// The nodes and the silent clients, without a protocol.
     pub(crate) cluster: Scenario,
+    /// The `runs` in its file. [`Search::runs`] also counts the runs with late messages.
+    pub(crate) random_runs: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -33,7 +33,7 @@ impl Exercise {
         let cluster = cluster(fields.get("run"))?;
         let checkers: Vec<_> = netsplit_checkers::ALL.iter().map(|checker| (checker.name, checker)).collect();
         let paragraph = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-        let exercise = Self {
+        let mut exercise = Self {
             id: id.to_owned(),
             number: fields.require_integer("number", texts::A_NUMBER),
             chapters: fields.values("chapters", MAX_ITEMS, texts::A_NUMBER, whole),
@@ -62,7 +62,10 @@ impl Exercise {
                 .map(|tree| search(reader.table("search", tree)))
                 .unwrap_or_default(),
             cluster,
+            random_runs: 0,
         };
+        exercise.random_runs = exercise.search.runs;
+        exercise.search.runs += exercise.late_message_runs();
         fields.finish();
         let problems = reader.problems();
         if problems.is_empty() { Ok(exercise) } else { Err(problems) }

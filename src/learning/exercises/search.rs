@@ -199,6 +199,6 @@ fn next_millisecond(at: Time) -> Time {
     Time(at.0.next_multiple_of(Span::from_ms(1).0))
 }
 
-fn pick<T: Copy>(random: &mut Random, list: &[T]) -> T {
+pub(crate) fn pick<T: Copy>(random: &mut Random, list: &[T]) -> T {
     list[random.below(list.len() as u64) as usize]
 }

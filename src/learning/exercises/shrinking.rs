@@ -1,7 +1,8 @@
 //! Removes the requests and faults that a failure doesn't need, by delta debugging (Zeller and Hildebrandt, Simplifying and
 //! Isolating Failure-Inducing Input, 2002).
 
-use netsplit_scenario::model::Step;
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::time::{Span, Time};
 
 use crate::{Failure, Grader};
@@ -42,6 +43,13 @@ impl Grader<'_> {
     }
 }
 
+fn end_of_delay(step: &Step) -> Option<Time> {
+    match step.action {
+        StepAction::EditMessage { edit: MessageEdit::Delay(delay), .. } => Some(step.at + delay),
+        _ => None,
+    }
+}
+
 struct Shrinker<'a> {
     grader: &'a Grader<'a>,
     best: Failure,
@@ -59,7 +67,9 @@ impl Shrinker<'_> {
         self.runs_left = runs_left;
         let mut driver = self.grader.driver(self.best.scenario.seed)?;
         driver.replay(steps);
-        driver.advance(driver.now() + crate::search::TAIL);
+        // The nodes' time to recover must not begin while a message is still being delayed.
+        let end = steps.iter().filter_map(end_of_delay).fold(driver.now() + crate::search::TAIL, Time::max);
+        driver.advance(end);
         let unspent = driver.unspent_edits();
         if !unspent.is_empty() {
             let spent = steps.iter().enumerate().filter(|(index, _)| !unspent.contains(index));

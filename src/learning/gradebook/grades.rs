@@ -122,6 +122,7 @@ impl<'a> Gradebook<'a> {
         book.rows = class.students.iter().map(|student| book.row(student, marks)).collect();
         book.compare_rows();
         book.compare_sources(marks);
+        book.remark_on_newer_tests(marks);
         Some(book)
     }
 
@@ -255,6 +256,14 @@ impl<'a> Gradebook<'a> {
             let copy = self.rows.iter().find(is_copy).map(|other| texts::same_source(&other.name));
             if let Some(sentence) = tested.is_starter.then(|| texts::IS_STARTER.to_owned()).or(copy) {
                 self.rows[index].remark(&sentence);
+            }
+        }
+    }
+
+    fn remark_on_newer_tests(&mut self, marks: &[Mark]) {
+        for row in &mut self.rows {
+            if row.token.is_some_and(|token| marks[token].fails_newer_tests()) {
+                row.remark(texts::FAILS_NEWER_TESTS);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The links of an assignment that is an exercise. Students solve it on the exercise's page, which uses only this file and
 //! [`super::token`]. [`super::solutions`] grades their tokens.
 
-use netsplit_exercises::address;
+use netsplit_exercises::{Exercise, address};
 
 use super::{Assignment, EXERCISE, texts};
 
@@ -9,6 +9,18 @@ use super::{Assignment, EXERCISE, texts};
 pub const FRAGMENT: &str = "assignment";
 /// The exercise that a new assignment starts with.
 pub const FIRST: &str = "survive-a-crash";
+/// The edition of the tests, which a new assignment has before its exercise's id. The first edition has no
+/// mark.
+pub(super) const EDITION: &str = "2.";
+
+/// The runs of the fault search that count for a grade. An assignment keeps those that it was set with.
+pub fn graded_runs(assignment: &Assignment, exercise: &Exercise) -> u32 {
+    if is_first_edition(assignment) { exercise.first_edition_runs() } else { exercise.search.runs }
+}
+
+pub(super) fn is_first_edition(assignment: &Assignment) -> bool {
+    assignment.start.strip_prefix(EXERCISE).is_some_and(|rest| !rest.starts_with(EDITION))
+}
 
 /// The address for students, from the site's root. `None` unless the assignment is an exercise.
 pub fn student_address(assignment: &Assignment) -> Option<String> {

@@ -45,6 +45,7 @@ pub const EXERCISE: &str = "exercise.";
 pub struct Assignment {
     pub terms: Terms,
     /// The link of the cluster that every student begins with, or [`PUZZLE`] or [`EXERCISE`] and a name.
+    /// The edition of an exercise's tests comes before its name.
     pub start: String,
     /// Whether tokens must have a checksum, so that a token without one counts as edited. This is the only
     /// difference between versions 1 and 2 of the link format.
@@ -131,12 +132,13 @@ impl Assignment {
     pub fn of_exercise(id: &str) -> Self {
         let terms =
             Terms { words: texts::AN_EXERCISE.to_owned(), has_partial_credit: true, ..Terms::default() };
-        Self { terms, start: format!("{EXERCISE}{id}"), wants_check: true }
+        Self { terms, start: format!("{EXERCISE}{}{id}", exercises::EDITION), wants_check: true }
     }
 
     /// The id of its exercise, if it is one.
     pub fn exercise(&self) -> Option<&str> {
-        self.start.strip_prefix(EXERCISE)
+        let rest = self.start.strip_prefix(EXERCISE)?;
+        Some(rest.strip_prefix(exercises::EDITION).unwrap_or(rest))
     }
 
     /// Whether students change a cluster, as opposed to solving a puzzle or an exercise.

@@ -21,6 +21,8 @@ pub struct Solution {
     exercise: String,
     /// Empty if the token was edited.
     link: String,
+    #[serde(default)]
+    is_first_edition: bool,
 }
 
 /// The part of a mark that only a tested solution has.
@@ -28,10 +30,19 @@ pub struct Solution {
 pub struct Tested {
     /// Sentences that name the failed tests, and say why the first one failed.
     pub details: String,
-    /// The address of that failure in the lab, from the site's root. It is empty after a pass.
+    /// The address of that failure in the lab, from the site's root. It is empty after a pass, unless
+    /// the solution fails a run that is newer than its assignment.
     pub failing_run: String,
     pub is_starter: bool,
     pub has_partial_credit: bool,
+}
+
+impl Mark {
+    /// Whether the solution passes its assignment's tests, but would fail those of a new assignment.
+    pub fn fails_newer_tests(&self) -> bool {
+        self.is_solved()
+            && self.tested.as_ref().is_some_and(|tested| tested.details.contains(texts::NEWER_TESTS_FAIL))
+    }
 }
 
 impl Solution {
@@ -40,6 +51,7 @@ impl Solution {
         let Some(exercise) = assignment.exercise() else { return Vec::new() };
         let solution = |token: &Token| Self {
             exercise: exercise.to_owned(),
+            is_first_edition: exercises::is_first_edition(assignment),
             link: if token.is_edited(assignment.wants_check) {
                 String::new()
             } else {
@@ -98,8 +110,10 @@ pub struct Testing {
     source: Result<String, Mark>,
     /// Whether each fixed test has passed so far.
     tests: Vec<bool>,
-    /// The runs of the fault search that have passed.
+    /// The runs of the fault search that have been played.
     runs: u32,
+    /// A failure after this many runs gets a remark, and doesn't change the grade.
+    graded_runs: u32,
     first_failure: Option<Failure>,
 }
 
@@ -123,7 +137,9 @@ impl Testing {
             }
             None => refuse(String::new(), texts::EDITED),
         };
-        Ok(Self { exercise, source, tests: Vec::new(), runs: 0, first_failure: None })
+        let graded_runs =
+            if solution.is_first_edition { exercise.first_edition_runs() } else { exercise.search.runs };
+        Ok(Self { exercise, source, tests: Vec::new(), runs: 0, graded_runs, first_failure: None })
     }
 
     /// Plays the next run, or returns the mark if there is none. An error is a problem of the engine, and says nothing about
@@ -163,32 +179,34 @@ impl Testing {
     }
 
     fn mark(&self, source: &str) -> Result<Mark, String> {
-        let results = self.tests.iter().copied().chain([self.first_failure.is_none()]);
+        let graded_failure = self.first_failure.as_ref().filter(|_| self.runs <= self.graded_runs);
+        let results = self.tests.iter().copied().chain([graded_failure.is_none()]);
         let judged = results.map(|holds| Reached { holds, ..Reached::default() }).collect();
         let mut mark = mark(&self.exercise, address::solution_address(&self.exercise.id, source), Ok(judged));
         let is_starter = source.split_whitespace().eq(self.exercise.starter.split_whitespace());
         let mut tested = Tested { is_starter, ..Tested::default() };
-        if let Some(failure) = &self.first_failure {
+        if let Some(failure) = graded_failure {
             let test = failure.test.map_or(texts::FAULT_SEARCH, |index| &self.exercise.tests[index].name);
             mark.way = vec![texts::finding(test, &failure.finding.headline)];
             tested.details = self.explain(failure, mark.reached(), mark.needed);
-            // Only a run that is too long has no link.
-            tested.failing_run = failure.link().map(|code| run_address(&code) + DIAGRAM).unwrap_or_default();
         } else {
             mark.way = vec![texts::PASSED.to_owned()];
             tested.details = texts::passed_all(mark.needed);
+            if let Some(failure) = &self.first_failure {
+                tested.details =
+                    [&tested.details, texts::NEWER_TESTS_FAIL, &describe(&failure.finding)].join(" ");
+            }
         }
+        // Only a run that is too long has no link.
+        let code = self.first_failure.as_ref().and_then(|failure| failure.link().ok());
+        tested.failing_run = code.map(|code| run_address(&code) + DIAGRAM).unwrap_or_default();
         mark.tested = Some(tested.into());
         // Making the link has replayed the run.
         netsplit_scripting::take_engine_problem().map_or(Ok(mark), Err)
     }
 
     fn explain(&self, failure: &Failure, passed: usize, all: usize) -> String {
-        let finding = match &failure.finding {
-            // An error's sentence already says that the script failed.
-            Finding { cause: Cause::Error, sentence, .. } => sentence.clone(),
-            Finding { headline, sentence, .. } => texts::finding(headline, sentence),
-        };
+        let finding = describe(&failure.finding);
         let Some(first) = failure.test else { return texts::search_failed(passed, all, finding) };
         let mut sentences = vec![texts::test_failed(passed, all, &self.exercise.tests[first].name, finding)];
         if passed > 0 {
@@ -199,6 +217,14 @@ impl Testing {
             sentences.push(texts::SEARCH_WAS_SKIPPED.to_owned());
         }
         sentences.join(" ")
+    }
+}
+
+fn describe(finding: &Finding) -> String {
+    match finding {
+        // An error's sentence already says that the script failed.
+        Finding { cause: Cause::Error, sentence, .. } => sentence.clone(),
+        Finding { headline, sentence, .. } => texts::finding(headline, sentence),
     }
 }
 

@@ -41,6 +41,7 @@ texts! {
     cant_be_tested(why) = "Can’t be tested: {why}.";
     PASSED = "Passed every test";
     passed_all(all) = "Passed all {all} tests.";
+    NEWER_TESTS_FAIL = "Newer tests, which don’t count for this assignment, found a failure.";
     test_failed(passed, all, test, why) = "Passed {passed} of {all} tests. The test “{test}” failed. {why}";
     search_failed(passed, all, why) = "Passed {passed} of {all} tests. The fault search found a failure. {why}";
     also_failed(tests) = "Also failed: {tests}.";

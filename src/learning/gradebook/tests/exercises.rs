@@ -97,6 +97,39 @@ fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise()
     assert_eq!(grades, [Some(0.0); 3]);
 }
 
+/// An assignment as its link was written before the tests had editions.
+fn first_edition(id: &str) -> Assignment {
+    let link = include_str!("../../../cli/commands/grade/fixtures/exercise-task.txt");
+    Assignment::read(&link.replace(FIRST, id)).expect("an old link opens")
+}
+
+#[test]
+fn an_assignment_keeps_its_edition_of_the_tests() {
+    let exercise = solutions::open("paxos").expect("it is built in");
+    for (assignment, runs) in [(first_edition("paxos"), 200), (Assignment::of_exercise("paxos"), 300)] {
+        let reopened = exercises::read(&assignment.code(), "paxos").expect("it is this exercise");
+        assert_eq!(exercises::graded_runs(&reopened, &exercise), runs);
+    }
+    assert!(exercises::read(&first_edition("3.paxos").code(), "paxos").is_err());
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_failure_in_newer_tests_gets_a_remark_and_keeps_its_grade() {
+    let id = "quorum-register";
+    let source =
+        include_str!("../../../../tests/exercises/quorum-register/mistakes/counts-late-acknowledgements.js");
+    let tokens = [Token::new("Ana", &solution_link(id, source))];
+    let (rows, marks, _) = grade_class(&first_edition(id), &tokens);
+    let row = &rows[0];
+    assert_eq!((row.status, row.grade), (Status::Solved, Some(10.0)));
+    assert!(row.remarks.contains("added after") && row.details.contains("Not linearizable"), "{row:?}");
+    assert!(marks[0].tested.as_ref().is_some_and(|tested| !tested.failing_run.is_empty()));
+
+    let row = &grade_class(&Assignment::of_exercise(id), &tokens).0[0];
+    assert_eq!((row.status, row.remarks.as_str()), (Status::NotSolved, ""));
+}
+
 #[test]
 #[ignore = "needs Node"]
 fn a_mark_links_to_the_solution_and_to_its_failing_run() {
