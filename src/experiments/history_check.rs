@@ -119,18 +119,38 @@ impl AmbiguousTable {
     /// Returns `None` if the text isn't a table, or if its columns are already known.
     pub fn of(name: &str, text: &str, columns: &str) -> Option<Self> {
         let found = formats::columns(text, columns).filter(|columns| columns.missing().is_some())?;
+        Some(Self::of_columns(name, text, found))
+    }
+
+    fn of_columns(name: &str, text: &str, found: formats::Columns) -> Self {
         let sought = found.sought().map(|formats::Sought { name, words, is_needed, place }| ColumnChoice {
             name: name.to_owned(),
-            words: words.to_owned(),
+            words: found
+                .candidates(name)
+                .map_or_else(|| words.to_owned(), |all| texts::one_of_fields(words, all)),
             is_needed,
             place,
         });
         let sought = sought.collect();
-        Some(Self { name: name.to_owned(), text: text.to_owned(), offered: found.offered, sought })
+        Self { name: name.to_owned(), text: text.to_owned(), offered: found.offered, sought }
     }
 
     /// The chosen columns in the syntax that [`open`] expects, or `None` while a required column is missing.
     pub fn chosen(&self) -> Option<String> {
+        self.mapping(|_| None)
+    }
+
+    /// Like [`Self::chosen`], but with names where possible, because other files of the same history may have
+    /// their columns in another order.
+    pub fn chosen_by_name(&self) -> Option<String> {
+        let is_usable = |name: &&String| {
+            let same = self.offered.iter().filter(|other| other.to_lowercase() == name.to_lowercase());
+            same.count() == 1 && !name.contains(',') && name.trim() == *name
+        };
+        self.mapping(|place| self.offered.get(place).filter(is_usable).cloned())
+    }
+
+    fn mapping(&self, name: impl Fn(usize) -> Option<String>) -> Option<String> {
         let has = |name| self.sought.iter().any(|sought| sought.name == name && sought.place.is_some());
         // A table must have both a start and an end time, or neither.
         if self.sought.iter().any(|sought| sought.is_needed && sought.place.is_none())
@@ -139,6 +159,7 @@ impl AmbiguousTable {
             return None;
         }
         let told = |sought: &ColumnChoice| match sought.place {
+            Some(place) if let Some(name) = name(place) => format!("{}={name}", sought.name),
             Some(place) => format!("{}=#{}", sought.name, place + 1),
             None => format!("{}=none", sought.name),
         };
@@ -152,12 +173,47 @@ impl AmbiguousTable {
 pub fn open(name: &str, text: &str, initial: &str, columns: &str) -> Result<CheckedHistory, String> {
     let reading = Reading { initial, columns, ..Reading::default() };
     let (format, seen) = formats::open(text, reading).map_err(|problem| format!("{name}: {problem}"))?;
-    let judged = recording::explain_all(&Input::of(&seen), recording::budget(&seen));
+    Ok(check(name, format, &seen))
+}
+
+/// Why [`open_all`] couldn't check a history.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Unopened {
+    pub problem: String,
+    /// Set if the user can solve the problem by choosing columns. Its `text` is empty.
+    pub table: Option<Box<AmbiguousTable>>,
+}
+
+/// Like [`open`], for one history in any number of files, each given by its name and its text.
+pub fn open_all(
+    files: &[(String, String)],
+    initial: &str,
+    columns: &str,
+) -> Result<CheckedHistory, Unopened> {
+    let reading = Reading { initial, columns, ..Reading::default() };
+    let (format, seen) = formats::open_all(files, reading).map_err(|error| Unopened {
+        problem: error.to_string(),
+        table: error.columns.map(|found| Box::new(AmbiguousTable::of_columns(&error.file, "", *found))),
+    })?;
+    Ok(check(&name_of(files), format, &seen))
+}
+
+/// The name of a history that consists of these files.
+pub fn name_of(files: &[(String, String)]) -> String {
+    match files {
+        [(first, _), others @ ..] if others.len() > 2 => texts::and_more_files(first, others.len()),
+        _ => files.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(", "),
+    }
+}
+
+fn check(name: &str, format: Format, seen: &Observations) -> CheckedHistory {
+    let judged = recording::explain_all(&Input::of(seen), recording::budget(seen));
     let judged = judged.into_iter().map(|(checker, verdict, sentence)| CheckerResult {
         sentence,
         ..CheckerResult::of(checker.name, &verdict)
     });
-    Ok(opened(name, format.title(), &seen, judged.collect()))
+    opened(name, format.title(), seen, judged.collect())
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

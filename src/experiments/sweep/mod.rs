@@ -6,6 +6,8 @@
 //! first round, and later rounds narrow the confidence intervals. All cells in a round use the same seed, so
 //! they get the same random streams and differ only in the parameters.
 
+use std::collections::BTreeMap;
+
 use netsplit_checkers::Verdict;
 use netsplit_scenario::model::Scenario;
 use netsplit_scenario::problem::did_you_mean_any;
@@ -226,6 +228,11 @@ impl Run {
         Some(Outcome { values, broke: self.broke().map(str::to_owned), skipped })
     }
 
+    /// The message of the error that ended the run early. Such a run has no metrics.
+    pub fn error(&self) -> Option<&str> {
+        self.session.cluster().error().map(|error| error.message.as_str())
+    }
+
     fn broke(&mut self) -> Option<&'static str> {
         let (terms, lost) = (self.session.guarantee_status(), Promise::NoLostWrites.checker());
         let broken =
@@ -252,13 +259,15 @@ impl Run {
 pub struct Results {
     /// The outcome of each job that has finished.
     outcomes: Vec<Option<Outcome>>,
+    /// The message of each job that ended with an error.
+    errors: BTreeMap<usize, String>,
     cells: usize,
     done: usize,
 }
 
 impl Results {
     pub fn new(sweep: &Sweep) -> Self {
-        Self { outcomes: vec![None; sweep.jobs()], cells: sweep.cells(), done: 0 }
+        Self { outcomes: vec![None; sweep.jobs()], errors: BTreeMap::new(), cells: sweep.cells(), done: 0 }
     }
 
     /// Records a job's outcome. Jobs may finish in any order, and a duplicate is ignored.
@@ -267,6 +276,23 @@ impl Results {
             *place = Some(outcome);
             self.done += 1;
         }
+    }
+
+    /// Records a job's [error](Run::error), in addition to its outcome.
+    pub fn add_error(&mut self, job: usize, message: String) {
+        self.errors.insert(job, message);
+    }
+
+    pub fn has_errors(&self) -> bool {
+        !self.errors.is_empty()
+    }
+
+    /// A warning about the runs of a cell that its means leave out because of an error, if there are any.
+    pub fn error_warning(&self, sweep: &Sweep, cell: usize) -> Option<String> {
+        let mut errors = self.errors.iter().filter(|(job, _)| sweep.cell_of(**job) == cell);
+        let (&job, message) = errors.next()?;
+        let seed = sweep.scenario_of_job(job).seed;
+        Some(texts::runs_failed(sweep.words(cell), errors.count() + 1, sweep.plan.seeds, seed, message))
     }
 
     pub fn done(&self) -> usize {

@@ -117,10 +117,14 @@ texts! {
     count_of_measures(most, found) = "expected 1 to {most} metrics, but found {found}";
     no_such_metric(name, hint) = "this scenario has no metric “{name}”{hint}";
     LENGTH_OF_RUN = "a run has to last longer than 0, and at most a day";
+    runs_failed(settings, count, runs, seed, message) = "With {settings}, {count} of {runs} runs ended with an \
+        error, so the results leave them out. The first was seed {seed}: {message}";
     too_many_runs(runs, most) = "this sweep needs {runs} runs, but the limit is {most}";
     with_values(values, problem) = "with {values}: {problem}";
 
     // Other errors.
+    one_of_fields(meaning, candidates) = "{meaning} (one of {candidates})";
+    and_more_files(first, count) = "{first} and {count} more files";
     no_such_form(form) = "there is no format called “{form}”";
 
     // Exported files, and the labels of a history’s operations.

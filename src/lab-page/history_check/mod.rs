@@ -7,12 +7,12 @@ use netsplit_checkers::formats::Format;
 use netsplit_experiments::history_check::CheckerResult;
 use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory, ColumnChoice, DrawnOperation};
 use netsplit_geometry::text_width;
-use netsplit_lab::history_check::{FILE_BYTES, History};
+use netsplit_lab::history_check::History;
 use netsplit_sim::collections::sorting::InOrder;
 use web_sys::{DragEvent, File};
 
 use crate::widgets::buttons::link;
-use crate::widgets::files::{file, read};
+use crate::widgets::files::{all_of, read_all, several_files};
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
@@ -32,10 +32,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
     let dropped = handle.listen(move |handle, event: DragEvent| {
         event.prevent_default();
         set_over.set(false);
-        let files = event.data_transfer().and_then(|data| data.files());
-        if let Some(file) = files.and_then(|files| files.get(0)) {
-            read_file(handle, &file);
-        }
+        read_files(handle, all_of(event.data_transfer().and_then(|data| data.files())));
     });
     let dragged = |is_over: bool| {
         let over = over.clone();
@@ -44,7 +41,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
             over.set(is_over);
         })
     };
-    let chosen = handle.listen(|handle, file| read_file(handle, &file));
+    let chosen = handle.listen(read_files);
     let begins = handle.enter(|lab, _, value| lab.history.set_initial_value(value));
     html! {
         <main class={if *over { "page judging over" } else { "page judging" }} ondrop={dropped}
@@ -52,7 +49,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
             <h1>{ texts::CHECK_A_HISTORY }</h1>
             <p>{ linked(texts::HISTORY_IS) }</p>
             <p class="buttons">
-                { file("history-file", None, texts::CHOOSE_A_FILE, chosen) }
+                { several_files("history-file", texts::CHOOSE_A_FILE, chosen) }
                 <span>{ texts::OR_DROP_ONE }</span>
                 { link("history-example", texts::SHOW_AN_EXAMPLE, handle.press(|lab, _| lab.history.show_example(&mut lab.workspace.out))) }
             </p>
@@ -70,11 +67,12 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-fn read_file(handle: &Handle, file: &File) {
-    if handle.look(|lab, _| lab.history.accepts_file(&file.name(), file.size())) {
-        read(handle, file, FILE_BYTES, |lab, _, name, text| {
-            lab.history.open_file(&mut lab.workspace.out, name, text);
-        });
+/// Files that are chosen or dropped together are one history.
+fn read_files(handle: &Handle, files: Vec<File>) {
+    let names = files.iter().map(File::name).collect::<Vec<_>>().join(" ");
+    let bytes = files.iter().map(|file| file.size()).sum();
+    if !files.is_empty() && handle.look(|lab, _| lab.history.accepts_file(&names, bytes)) {
+        read_all(files, handle.on(|lab, _, files| lab.history.open_files(&mut lab.workspace.out, files)));
     }
 }
 
@@ -152,16 +150,18 @@ fn results(
 fn verdict(verdict: &CheckerResult, history: &History, handle: &Handle) -> Html {
     let (name, state) = (verdict.name.clone(), verdict.kind.name());
     let chosen = name == history.model();
+    // A caveat on a model that holds must not wait for a click.
+    let is_open = chosen || verdict.kind == VerdictKind::Holds && !verdict.sentence.is_empty();
     let toggle = handle.press(move |lab, _| {
         lab.history.choose_model(if chosen { String::new() } else { name.clone() });
     });
     html! {
         <li class={classes!("lamp", state)} data-verdict={verdict.name.clone()} data-state={state}>
-            <button type="button" onclick={toggle} aria-expanded={chosen.to_string()}>
+            <button type="button" onclick={toggle} aria-expanded={is_open.to_string()}>
                 { result_icon(verdict.kind) }
                 <span class="title">{ verdict.title.clone() }</span><span class="state">{ state }</span>
             </button>
-            if chosen && !verdict.sentence.is_empty() { <div class="witness"><p>{ verdict.sentence.clone() }</p></div> }
+            if is_open && !verdict.sentence.is_empty() { <div class="witness"><p>{ verdict.sentence.clone() }</p></div> }
         </li>
     }
 }

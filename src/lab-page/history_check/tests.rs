@@ -126,3 +126,25 @@ fn final_reads_that_disagree_violate_convergence() {
     assert!(verdicts.contains(&("converges", "broken")) && verdicts.contains(&("no-lost-writes", "broken")));
     assert!(html.contains("final read x: 0"), "{html}");
 }
+
+#[test]
+fn several_files_are_one_history_and_an_ambiguous_field_is_asked_for() {
+    let files = [
+        ("a.json", r#"{"client":1,"thread":7,"op":"set","value":5,"start":1,"end":2}"#),
+        ("b.json", r#"{"client":2,"thread":7,"op":"get","reply":5,"start":3,"end":4}"#),
+    ]
+    .map(|(name, text)| (name.to_owned(), text.to_owned()));
+    let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
+    workers.take(lab.dispatch(To::A, &|lab, _| {
+        lab.history.open_files(&mut lab.workspace.out, Ok(files.to_vec()));
+    }));
+    workers.all(&mut lab);
+    let (mut lab, html) = picture(lab, "history");
+    assert!(html.contains("Client (one of `client`, `thread`)"), "{html}");
+    lab.history.choose_column(0, Some(0));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.check_table(&mut lab.workspace.out)));
+    workers.all(&mut lab);
+    let html = picture(lab, "history").1;
+    assert!(html.contains("a.json, b.json") && html.contains("2 operations by 2 sessions"), "{html}");
+    assert!(!html.contains("Violated") && html.contains("because no client wrote twice"), "{html}");
+}

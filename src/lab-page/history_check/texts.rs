@@ -7,11 +7,11 @@ texts! {
     HISTORY_IS = "A history is a record of what a system’s clients saw: each request, its response, and when they \
         happened. Open a history from any system to see which [consistency models](consistency-model) it satisfies, and \
         which operations violate the others.";
-    CHOOSE_A_FILE = "Choose a file";
-    OR_DROP_ONE = "or drop one here";
+    CHOOSE_A_FILE = "Choose files";
+    OR_DROP_ONE = "or drop them here";
     SHOW_AN_EXAMPLE = "Show an example";
     WHICH_FILES = "Supported formats";
-    STAYS_HERE = "The file never leaves your computer.";
+    STAYS_HERE = "Files that you open together are checked as one history. They never leave your computer.";
     INITIAL_VALUE = "Initial value of every key: ";
     NONE = "none";
     checking(file) = "Checking {file}…";

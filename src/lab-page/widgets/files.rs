@@ -1,5 +1,6 @@
 //! Choosing a file, and reading it as text.
 
+use js_sys::futures::spawn_local;
 use web_sys::{File, FileList, HtmlInputElement};
 
 use super::texts;
@@ -19,6 +20,34 @@ pub(crate) fn file(
         field.set_value("");
     };
     html! { <label class="file"><input type="file" data-control={name} {accept} {onchange} /><span>{ words }</span></label> }
+}
+
+pub(crate) fn several_files(name: &'static str, words: &'static str, take: Callback<Vec<File>>) -> Html {
+    let onchange = move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        take.emit(all_of(field.files()));
+        // Otherwise choosing the same files again would fire no event.
+        field.set_value("");
+    };
+    html! {
+        <label class="file">
+            <input type="file" multiple=true data-control={name} {onchange} /><span>{ words }</span>
+        </label>
+    }
+}
+
+/// Reads files, and calls `done` with the name and the text of each, or with an error message.
+pub(crate) fn read_all(files: Vec<File>, done: Callback<Result<Vec<(String, String)>, String>>) {
+    spawn_local(async move {
+        let mut all = Vec::new();
+        for file in files {
+            match file.text().await.ok().and_then(|text| text.as_string()) {
+                Some(text) => all.push((file.name(), text)),
+                None => return done.emit(Err(texts::unreadable(file.name()))),
+            }
+        }
+        done.emit(Ok(all));
+    });
 }
 
 pub(crate) fn all_of(list: Option<FileList>) -> Vec<File> {

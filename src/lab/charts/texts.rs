@@ -63,6 +63,7 @@ texts! {
     MEASURED = "measured";
     FORMULA = "formula";
     formula(kind, formula) = "{kind}: {formula}";
+    MEAN_OF_COMPLETE_RUNS = "mean of complete runs, with 95% confidence interval";
     MEAN_OF_SEEDS = "mean of all seeds, with 95% confidence interval";
     of_scenario(title) = " Scenario: {title}.";
     measured(unit) = "measured, {unit}";

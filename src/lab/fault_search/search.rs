@@ -10,7 +10,7 @@ use super::{FaultSearch, texts};
 use crate::fault_search::{Phase, Search};
 use crate::page::Page;
 use crate::page::effect::Effect;
-use crate::page::job_queue::{JobQueue, WORKERS};
+use crate::page::job_queue::{JobQueue, WORKERS, workers_for};
 use crate::page::outbox::Outbox;
 use crate::page::panels::Panel;
 use crate::run::Run;
@@ -71,7 +71,7 @@ impl FaultSearch {
             Err(problem) => return out.report(&[problem]),
         };
         let quarry = self.quarry(run);
-        let workers = cores.clamp(1, WORKERS);
+        let workers = workers_for(run.session.scenario(), cores);
         for first in 0..workers {
             let task = Task::Hunt {
                 link: link.clone(),

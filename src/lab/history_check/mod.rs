@@ -4,7 +4,7 @@ pub(crate) mod texts;
 
 use crate::worker::{Report, Task};
 use netsplit_checkers::VerdictKind;
-use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory};
+use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory, name_of};
 
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
@@ -19,6 +19,8 @@ pub struct History {
     problem: String,
     /// A table whose columns the user has to identify.
     unclear: Option<Box<AmbiguousTable>>,
+    /// The files to check once the user has done that.
+    waiting: Vec<(String, String)>,
     /// The initial value of registers in the next file; empty for none.
     initial: String,
     key: String,
@@ -60,7 +62,7 @@ impl History {
     }
 
     pub fn show_example(&mut self, out: &mut Outbox) {
-        self.check(out, "example.jsonl".to_owned(), EXAMPLE.to_owned(), String::new());
+        self.open_file(out, "example.jsonl", Ok(EXAMPLE.to_owned()));
     }
 
     /// Whether a file is small enough. If not, the page suggests the command line.
@@ -75,8 +77,13 @@ impl History {
 
     /// Checks a file that the user chose, or shows why it can’t be read.
     pub fn open_file(&mut self, out: &mut Outbox, name: &str, text: Result<String, String>) {
-        match text {
-            Ok(text) => self.check(out, name.to_owned(), text, String::new()),
+        self.open_files(out, text.map(|text| vec![(name.to_owned(), text)]));
+    }
+
+    /// Checks files, each with its name and its text, as one history.
+    pub fn open_files(&mut self, out: &mut Outbox, files: Result<Vec<(String, String)>, String>) {
+        match files {
+            Ok(files) => self.check(out, files, String::new()),
             Err(why) => self.problem = why,
         }
     }
@@ -88,21 +95,20 @@ impl History {
     }
 
     pub fn check_table(&mut self, out: &mut Outbox) {
-        let unclear = &mut self.unclear;
-        if let Some(columns) = unclear.as_ref().and_then(|unclear| unclear.chosen())
-            && let Some(unclear) = unclear.take()
-        {
-            self.check(out, unclear.name, unclear.text, columns);
+        if let Some(columns) = self.unclear().and_then(AmbiguousTable::chosen_by_name) {
+            let files = std::mem::take(&mut self.waiting);
+            self.check(out, files, columns);
         }
     }
 
     /// Sends a history to the worker. For a table, `columns` maps its columns to fields.
-    pub(crate) fn check(&mut self, out: &mut Outbox, name: String, text: String, columns: String) {
+    pub(crate) fn check(&mut self, out: &mut Outbox, files: Vec<(String, String)>, columns: String) {
         self.problem.clear();
         self.unclear = None;
-        self.reading.clone_from(&name);
+        self.waiting.clear();
+        self.reading = name_of(&files);
         let initial = self.initial.trim().to_owned();
-        out.push(Effect::Work(JobQueue::History, Task::Open { name, text, initial, columns }));
+        out.push(Effect::Work(JobQueue::History, Task::Open { files, initial, columns }));
     }
 
     pub(crate) fn on_report(&mut self, out: &mut Outbox, report: Report) {
@@ -117,7 +123,8 @@ impl History {
                 self.opened = Some(opened);
                 announcement
             }
-            Report::Unclear(unclear) => {
+            Report::Unclear(unclear, files) => {
+                self.waiting = files;
                 let announcement = texts::which_column(&unclear.name);
                 self.unclear = Some(unclear);
                 announcement

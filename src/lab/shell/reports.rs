@@ -73,7 +73,7 @@ impl Lab {
                     self.evidence.measure(out, HEADINGS.into_iter().filter(|heading| heading.id == group));
                 }
                 Task::CompareRealSystems => self.real_systems.compare(out),
-                Task::Open { name, text, columns, .. } => self.history.check(out, name, text, columns),
+                Task::Open { files, columns, .. } => self.history.check(out, files, columns),
                 Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),
                 Task::Export { .. } => out.push(Effect::Work(JobQueue::Export, task)),
                 Task::FindLines { .. } => self.views[side].code.lines.request(&workspace.runs[side], out),

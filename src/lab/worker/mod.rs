@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use netsplit_experiments::fault_search::{self, FaultSearcher, SearchOptions, SearchResult, Tally};
 use netsplit_experiments::history_check::{
-    self, AmbiguousTable, CheckedHistory, CheckerResult, ExportedFile,
+    self, AmbiguousTable, CheckedHistory, CheckerResult, ExportedFile, Unopened,
 };
 use netsplit_experiments::literature::{self, Effort, Figure};
 use netsplit_experiments::real_systems::{self, Comparison};
@@ -59,8 +59,8 @@ pub enum Task {
         format: String,
     },
     Open {
-        name: String,
-        text: String,
+        /// The name and the text of each file of one history.
+        files: Vec<(String, String)>,
         /// The initial value of the history's registers, or empty if they have none.
         initial: String,
         /// Identifies the columns of a table. It is empty if their names are recognised.
@@ -105,6 +105,11 @@ pub enum Report {
         job: u32,
         outcome: Outcome,
     },
+    /// An error ended the run of a job early. Its [`Report::Job`] follows.
+    JobError {
+        job: u32,
+        message: String,
+    },
     Figures(Vec<Figure>),
     RealSystems(Box<Comparison>),
     Judged {
@@ -114,8 +119,8 @@ pub enum Report {
         small: Vec<CheckerResult>,
     },
     Opened(Box<CheckedHistory>),
-    /// The file is a table whose columns the user has to identify.
-    Unclear(Box<AmbiguousTable>),
+    /// The user has to identify the columns of one of these files.
+    Unclear(Box<AmbiguousTable>, Vec<(String, String)>),
     Written(ExportedFile),
     /// A scenario file was parsed. The link opens it at its start.
     Scenario {
@@ -172,7 +177,7 @@ enum ActiveTask {
     CompareRealSystems,
     Judge { link: String, until: Time },
     Export { session: Box<Session>, until: Time, format: String },
-    Open { name: String, text: String, initial: String, columns: String },
+    Open { files: Vec<(String, String)>, initial: String, columns: String },
     ReadScenario { name: String, text: String },
     Mark { round: u32, marker: Box<Marker>, answers: Vec<Token>, next: usize },
     TestSolution(Solution, Box<Testing>),
@@ -233,7 +238,7 @@ impl Worker {
                 },
                 Err(problem) => ActiveTask::Fail(problem),
             },
-            Task::Open { name, text, initial, columns } => ActiveTask::Open { name, text, initial, columns },
+            Task::Open { files, initial, columns } => ActiveTask::Open { files, initial, columns },
             Task::ReadScenario { name, text } => ActiveTask::ReadScenario { name, text },
         });
     }
@@ -259,13 +264,13 @@ impl Worker {
                 Ok(comparison) => vec![Report::RealSystems(Box::new(comparison)), Report::Done],
                 Err(problem) => vec![Report::Failed(problem)],
             },
-            ActiveTask::Open { name, text, initial, columns } => {
-                if let Some(unclear) = AmbiguousTable::of(&name, &text, &columns) {
-                    return vec![Report::Unclear(Box::new(unclear)), Report::Done];
-                }
-                match history_check::open(&name, &text, &initial, &columns) {
+            ActiveTask::Open { files, initial, columns } => {
+                match history_check::open_all(&files, &initial, &columns) {
                     Ok(opened) => vec![Report::Opened(Box::new(opened)), Report::Done],
-                    Err(problem) => vec![Report::Failed(problem)],
+                    Err(Unopened { table: Some(table), .. }) => {
+                        vec![Report::Unclear(table, files), Report::Done]
+                    }
+                    Err(Unopened { problem, .. }) => vec![Report::Failed(problem)],
                 }
             }
             ActiveTask::ReadScenario { name, text } => vec![read_scenario(name, &text), Report::Done],
@@ -318,9 +323,13 @@ impl Worker {
                     }];
                 };
                 let outcome = run.advance(sweep.plan(), SLICE);
+                let error = outcome
+                    .as_ref()
+                    .and(run.error())
+                    .map(|message| Report::JobError { job, message: message.to_owned() });
                 let run = if outcome.is_none() { Some((job, run)) } else { None };
                 self.task = Some(ActiveTask::Sweep { sweep, jobs, run });
-                outcome.map(|outcome| Report::Job { job, outcome }).into_iter().collect()
+                error.into_iter().chain(outcome.map(|outcome| Report::Job { job, outcome })).collect()
             }
         }
     }

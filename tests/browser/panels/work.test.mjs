@@ -255,6 +255,12 @@ test('histories of other systems are opened and judged', async () => {
   await page.locator('[data-control="history-name"]', { hasText: 'shop.csv' }).waitFor();
   await page.locator('.judging [data-verdict="linearizable"][data-state="broken"]').waitFor();
   assert.equal(await control(page, 'history-columns').count(), 0);
+  // Files that are chosen together are one history.
+  const logs = Object.entries({ 'ada.csv': '1,2,write,5', 'bo.csv': '3,4,read,5' }).map(([name, row]) => (
+    { name, mimeType: 'text/csv', buffer: Buffer.from(`start,end,op,value\n${row}\n`) }
+  ));
+  await page.locator('[data-control="history-file"]').setInputFiles(logs);
+  await page.locator('.judging [data-verdict="linearizable"][data-state="holds"]').waitFor();
   assertClean(page);
   await closePage(page);
 });

@@ -49,7 +49,10 @@ pub(crate) fn sweep(
     } else {
         as_table(&sweep, &results) + &as_commands(&sweep, &broken)
     };
-    Ok(Reply { error: skip_warnings(&sweep, &results), ..Reply::good(out) })
+    let mut error = skip_warnings(&sweep, &results);
+    let failures = (0..sweep.cells()).filter_map(|cell| results.error_warning(&sweep, cell));
+    error.extend(failures.map(|warning| format!("warning: {warning}\n")));
+    Ok(Reply { error, ..Reply::good(out) })
 }
 
 /// A run that skipped a step, such as crashing the leader, would otherwise pass for one that survived it.
@@ -132,12 +135,15 @@ fn play(sweep: &Sweep, threads: Option<usize>, watcher: Watcher<'_>) -> Results 
     let mut results = Results::new(sweep);
     // Every cell's scenario was checked, so a run begins.
     let play = |job| {
-        sweep
-            .begin(job)
-            .and_then(|mut run| std::iter::repeat_with(|| run.advance(sweep.plan(), SLICE)).flatten().next())
+        let mut run = sweep.begin(job)?;
+        let outcome = std::iter::repeat_with(|| run.advance(sweep.plan(), SLICE)).flatten().next()?;
+        Some((outcome, run.error().map(str::to_owned)))
     };
-    threads::share(sweep.jobs(), threads, play, |job, outcome| {
-        outcome.into_iter().for_each(|outcome| results.add(job, outcome));
+    threads::share(sweep.jobs(), threads, play, |job, played| {
+        if let Some((outcome, error)) = played {
+            results.add(job, outcome);
+            error.into_iter().for_each(|message| results.add_error(job, message));
+        }
         (watcher.progress)(&format!("{} of {} runs", results.done(), sweep.jobs()));
         true
     });
@@ -266,6 +272,15 @@ name = \"c1\"
     fn run(line: &str) -> Reply {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         crate::tests::perform(&words, &|name| Ok((name == "a.toml").then(|| SCENARIO.to_owned())))
+    }
+
+    #[test]
+    #[ignore = "needs Node"]
+    fn runs_that_end_with_an_error_are_reported() {
+        let file = SCENARIO.replace("\"primary-backup\"", "'script'\nsource = 'throw new Error(`oops`)'");
+        let words = ["sweep", "a.toml", "--vary", "base_ms=1", "--seeds", "2", "--threads", "1"];
+        let error = crate::tests::with_files(&words, &[("a.toml", &file)]).error;
+        assert!(error.contains("2 of 2 runs ended with an error") && error.contains("oops"), "{error}");
     }
 
     #[test]

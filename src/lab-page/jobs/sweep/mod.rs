@@ -144,10 +144,16 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
                 <span class="small" data-control="sweep-status">{ status }</span>
                 if done > 0 && runs.busy == 0 { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
             </p>
+            { for (0..runs.sweep.cells()).filter_map(|cell| failed_runs(runs, cell)) }
             { for (0..runs.sweep.cells()).filter_map(|cell| skipped_steps(runs, cell)) }
             { violations(handle, runs) }
         </>
     }
+}
+
+fn failed_runs(runs: &SweepRuns, cell: usize) -> Option<Html> {
+    let warning = runs.results.error_warning(&runs.sweep, cell)?;
+    Some(html! { <p class="problem" data-control="sweep-failed">{ warning }</p> })
 }
 
 /// A run that skipped a step, such as crashing the leader, would otherwise look like one that survived it.

@@ -14,7 +14,7 @@ use self::presets::{Prepared, Preset};
 use super::texts;
 use crate::load::capacity;
 use crate::page::effect::Effect;
-use crate::page::job_queue::{JobQueue, WORKERS};
+use crate::page::job_queue::{JobQueue, WORKERS, workers_for};
 use crate::page::outbox::{Outbox, Tone};
 use crate::run::Run;
 use crate::run::side::Side;
@@ -265,7 +265,9 @@ impl ParameterSweep {
             }
         };
         let note = self.preset.as_ref().map(|prepared| prepared.note.clone()).unwrap_or_default();
-        let busy = cores.min(WORKERS).min(u8::try_from(sweep.jobs()).unwrap_or(u8::MAX)).max(1);
+        // The number of nodes may be the parameter.
+        let workers = (0..sweep.cells()).map(|cell| workers_for(&sweep.scenario_of(cell), cores)).min();
+        let busy = workers.unwrap_or(1).min(u8::try_from(sweep.jobs()).unwrap_or(u8::MAX)).max(1);
         for first in 0..busy {
             let (link, plan) = (link.clone(), sweep.plan().clone());
             let share = Task::Sweep { link, plan, first: first.into(), of: busy.into() };
@@ -297,11 +299,16 @@ impl ParameterSweep {
         runs.took_ms = now_ms - runs.began_ms;
         match report {
             Report::Job { job, outcome } => runs.results.add(job as usize, outcome),
+            Report::JobError { job, message } => runs.results.add_error(job as usize, message),
             Report::Done => {
                 runs.busy -= 1;
                 if runs.busy == 0 {
                     let done = runs.results.done();
                     out.announce(texts::runs_are_done(done));
+                    // Idle workers would keep their nodes' memories from the next job.
+                    if runs.sweep.scenario_of(0).protocol.script.is_some() {
+                        out.extend((0..WORKERS).map(|worker| Effect::Stop(JobQueue::Sweep(worker))));
+                    }
                 }
             }
             Report::Failed(why) => {

@@ -283,3 +283,33 @@ fn a_worker_finds_the_lines_of_an_event_until_the_run_changes() {
     lab.act(Action::Crash(NodeId(0)));
     assert!(lines(&lab).is_empty());
 }
+
+#[test]
+#[ignore = "needs Node"]
+fn a_sweep_of_many_scripted_nodes_uses_fewer_workers_and_reports_errors() {
+    let mut lab = open("throw new Error('oops');", 0);
+    let mut start = |nodes: &str| {
+        lab.dispatch(To::A, &|lab, side| {
+            let run = &lab.workspace.runs[side];
+            for (field, text) in [("sweep-knob", "nodes"), ("sweep-values", nodes), ("sweep-seeds", "8")] {
+                lab.sweep.fill(run, field, text.to_owned());
+            }
+            lab.sweep.start(run, 8, 0.0, &mut lab.workspace.out);
+        })
+        .into_iter()
+        .filter_map(|effect| match effect {
+            Effect::Work(JobQueue::Sweep(_), task) => Some(task),
+            _ => None,
+        })
+        .collect::<Vec<_>>()
+    };
+    assert_eq!(start("3, 16").len(), 3);
+    let mut tasks = start("3");
+    assert_eq!(tasks.len(), 8);
+    for report in work(tasks.remove(0)) {
+        lab.on_report(JobQueue::Sweep(0), report);
+    }
+    let runs = lab.sweep.runs().expect("it has started");
+    let warning = runs.results.error_warning(&runs.sweep, 0).expect("a run failed");
+    assert!(warning.contains("1 of 8 runs") && warning.contains("oops"), "{warning}");
+}
