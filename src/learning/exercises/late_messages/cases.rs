@@ -22,6 +22,8 @@ pub(super) struct Case {
     pub(super) restarts: bool,
     pub(super) changes_key: bool,
     pub(super) has_rival: bool,
+    /// The requests come from a peer's client, which matters if a solution forwards them to a primary.
+    pub(super) is_forwarded: bool,
 }
 
 impl Case {
@@ -34,6 +36,8 @@ impl Case {
             restarts: index % 6 >= 3,
             changes_key: (12..18).contains(&index),
             has_rival: index >= 18,
+            // Three runs with a restart and three without, so that each node coordinates both.
+            is_forwarded: (86..92).contains(&(number % 100)),
         }
     }
 }

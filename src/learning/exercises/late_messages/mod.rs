@@ -24,7 +24,7 @@ use netsplit_sim::setup::Home;
 use netsplit_sim::time::Span;
 
 use self::cases::{Aim, Case};
-use self::network::{Network, Rule};
+use self::network::{Network, Replies, Rule};
 use crate::driver::{Driver, MAX_EVENTS};
 use crate::search::{TAIL, call, move_command, pick};
 use crate::{FaultKind, Search};
@@ -59,6 +59,8 @@ pub(crate) fn play(search: &Search, number: u32, driver: &mut Driver) -> Vec<Ste
     plan.wait(PAUSE);
     if search.faults.contains(&FaultKind::Move) && plan.random.chance(0.85) {
         plan.move_twice(key, later_key);
+    } else if case.is_forwarded {
+        plan.forward_twice(key);
     } else if nodes > 2 && case.has_rival {
         plan.compete(later_key);
     } else {
@@ -116,6 +118,22 @@ impl Plan<'_> {
         let kind = self.operation(later);
         self.request(coordinator, kind, later_key);
         self.await_response(coordinator, RETRY);
+    }
+
+    /// Old acknowledgements make a primary confirm an update that the client's own node doesn't have.
+    fn forward_twice(&mut self, key: Key) {
+        let peer = pick(&mut self.random, &self.peers);
+        self.network.rule = Rule::HoldReplies { all_from_phase: Some(0) };
+        self.update(peer, key);
+        self.network.rule = Rule::Deliver;
+        if self.restarts() {
+            self.restart();
+        }
+        self.await_response(peer, CLIENT_TIMEOUT);
+        self.network.rule = Rule::Substitute { phase: 0, replies: Replies::Matching };
+        self.update(peer, key);
+        // Only this client is guaranteed to read that update.
+        self.peers = vec![peer];
     }
 
     /// A rival interrupts the coordinator between its phases, so that the earlier attempt fails even though
