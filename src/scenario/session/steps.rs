@@ -1,6 +1,7 @@
 //! Adds script steps to a session, and describes the steps played so far, including those that had no effect.
 
 use netsplit_sim::ids::EventId;
+use netsplit_sim::protocol::Promotion;
 use netsplit_sim::revision::LaterFix;
 use netsplit_sim::trace::EventKind;
 
@@ -49,10 +50,13 @@ impl Session {
         let (names, phrasing) = (self.names(), Phrasing::of_played(had_effect));
         let waits =
             self.runner.cluster.waiting_commands().any(|event| self.step_of_event(event) == Some(step));
+        let is_forced = |id: &str| {
+            self.about.commands.iter().any(|one| one.id == id && one.promotion == Some(Promotion::Forced))
+        };
         // In earlier revisions, `force` only asks the controller, which may or may not grant it later.
         let may_be_granted = !had_effect
             && self.runner.built.has_controller
-            && matches!(action, StepAction::Command { command, .. } if command == "force")
+            && matches!(action, StepAction::Command { command, .. } if is_forced(command))
             && !self.scenario().revision.includes(LaterFix::ForceNeedsNoController);
         let describe = |names: &describe::Names, action: &StepAction| {
             let waiting = describe::waiting_command(names, &self.about, action, waits)

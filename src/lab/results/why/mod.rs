@@ -6,8 +6,6 @@
 pub(crate) mod badges;
 pub mod bars;
 mod blame;
-#[cfg(test)]
-mod cause_tests;
 pub mod explanation;
 pub mod log_divergence;
 pub mod lost_writes;

@@ -1,5 +1,7 @@
 //! The explanations of stale reads, lost writes and unserved requests.
 
+mod causes;
+
 use netsplit_checkers::VerdictKind;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
@@ -103,7 +105,7 @@ fn explained(lab: &mut Lab, subject: Subject) -> Explanation {
         .unwrap_or_else(|| panic!("{subject:?} has no explanation"))
 }
 
-pub(super) fn bars(explanation: &Explanation) -> Vec<String> {
+fn bars(explanation: &Explanation) -> Vec<String> {
     explanation.bars.iter().map(|bar| format!("{}: {}", bar.row(), plain(&bar.text))).collect()
 }
 
@@ -112,7 +114,7 @@ fn stale_reads(lab: &mut Lab) -> Vec<(OpId, u32)> {
     points.filter_map(|point| Some((point.op, point.versions_behind.filter(|behind| *behind > 0)?))).collect()
 }
 
-pub(super) fn latest_unserved(lab: &Lab, client: &str) -> OpId {
+fn latest_unserved(lab: &Lab, client: &str) -> OpId {
     let mut operations = lab.run(Side::A).session.cluster().history().operations.iter();
     let is_it = |one: &&netsplit_sim::history::Operation| {
         lab.run(Side::A).names.client(one.client) == client

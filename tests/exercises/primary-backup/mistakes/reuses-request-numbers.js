@@ -1,6 +1,6 @@
 // The primary numbers its copies in memory, so after a restart
 // an old acknowledgement confirms a new copy.
-// fails: read-your-writes-by-clock in the fault search
+// fails: converges in the fault search
 const primary = "n1";
 const versionOf = (key) => node.store.get(key)?.version ?? 0;
 const waiting = new Map();

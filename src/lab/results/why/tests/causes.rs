@@ -7,10 +7,10 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Range;
 
+use super::Explanation;
+use super::Necessity;
 use super::Subject;
-use super::explanation::Explanation;
-use super::necessity::Necessity;
-use super::tests::{
+use super::{
     ONE, SYNCHRONOUS, TOKYO, all_protocols, bars, cut_the_pacific, isolate, latest_unserved, three_cities,
 };
 use crate::Lab;
