@@ -4,7 +4,7 @@
 //! Liskov and Cowling, *Viewstamped Replication Revisited*, 2012), there called views.
 //!
 //! The algorithm is in this file and in `primary_backup/`: `primary.rs`, `backup.rs`, `log_shipping.rs`,
-//! `failover.rs`, `demotion.rs`, `key_locks.rs` and `levels.rs`. Its messages are in `message.rs`, and its durable state is in `disk.rs`.
+//! `failover.rs`, `demotion.rs`, `key_locks.rs`, `session.rs` and `levels.rs`. Its messages are in `message.rs`, and its durable state is in `disk.rs`.
 //!
 //! One node, at first n1, is the **primary**. It alone accepts writes, gives each the next index of its **log**,
 //! makes it durable, and sends it to the **backups**. When `acks` of them have acknowledged an entry, and every entry
@@ -47,7 +47,7 @@
 //! be stale; the copy may also show an entry that is not committed and will be taken back. A primary may have been
 //! replaced without knowing it. So with automatic failover it first asks a majority whether they are still in its
 //! epoch; one round serves all reads that wait. A new primary answers no read before everything that it found in its
-//! log is committed.
+//! log is committed. With a session token, a node serves a read only if it has everything that the client has seen (`session.rs`).
 //!
 //! **With a controller** (`failover = controller`, or an in-sync set) there are no votes: the controller chooses each epoch's
 //! primary (`membership.rs`), and keeps the set of backups that a write waits for (`in_sync.rs`).
@@ -89,6 +89,7 @@ mod message;
 mod portable;
 mod primary;
 pub(crate) mod profile;
+mod session;
 mod view;
 
 use netsplit_watch_macro::watched;
@@ -113,6 +114,7 @@ use disk::{Disk, Epoch};
 use failover::Takeover;
 use message::{Message, Timer};
 use primary::Leading;
+use session::SessionRead;
 
 pub use about::{command, note};
 pub use contract::{calls, contract};
@@ -133,6 +135,8 @@ pub struct PrimaryBackup {
     leading: Leading,
     following: Following,
     takeover: Takeover,
+    /// The reads that wait until this primary or candidate reaches their clients' positions.
+    session_reads: Vec<SessionRead>,
     detector: Detector,
     /// By node: whether its last heartbeat said that it would lead.
     stands: Vec<bool>,
@@ -228,6 +232,7 @@ impl Protocol for PrimaryBackup {
             leading: Leading::default(),
             following: Following::default(),
             takeover: Takeover::default(),
+            session_reads: Vec::new(),
             detector: Detector::new(nodes, settings.rule, settings.heartbeat, Time::ZERO, Revision::CURRENT),
             stands: vec![true; usize::from(nodes)],
             lost_primary: vec![None; usize::from(nodes)],
@@ -275,6 +280,9 @@ impl Protocol for PrimaryBackup {
             Call::Read { key } if self.read_mode(request.level) == ReadAt::Any => {
                 context.reply(request, self.machine.read(key));
             }
+            Call::Read { .. } if self.read_mode(request.level) == ReadAt::Session => {
+                self.on_session_read(request, context);
+            }
             Call::Insert { .. } | Call::Remove { .. } => context.reply(request, NO_SETS),
             _ => self.route(request, 0, context),
         }
@@ -287,6 +295,7 @@ impl Protocol for PrimaryBackup {
                 self.on_ack(from, epoch, (have, unapplied), next, context);
             }
             Message::Forward { request, hops } => self.route(request, hops, context),
+            Message::ForwardRead { read, hops } => self.serve_or_forward(read, hops, context),
             Message::Snapshot { epoch, at, snapshot, replaces } => {
                 self.on_snapshot(from, epoch, (at, snapshot, replaces), context);
             }
@@ -321,6 +330,9 @@ impl Protocol for PrimaryBackup {
     fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
         let (before, now) = (self.settings, self.now(context));
         self.settings = Settings::new(parameters);
+        if (before.reads == ReadAt::Session) != (self.settings.reads == ReadAt::Session) {
+            self.disk.has_switched_sessions.set(true);
+        }
         let same_detector = (before.rule, before.heartbeat, before.automatic)
             == (self.settings.rule, self.settings.heartbeat, self.settings.automatic);
         // Switching the flaw `wall-clock-timers` can give the detector a clock with a different reading.
@@ -351,11 +363,11 @@ impl Protocol for PrimaryBackup {
 
     fn forwards(&self, call: Call, level: Level) -> bool {
         self.role == Role::Backup
-            && !(matches!(call, Call::Read { .. }) && self.read_mode(level) == ReadAt::Any)
+            && !(matches!(call, Call::Read { .. }) && self.read_mode(level).allows_backups())
     }
 
     fn is_forwarded_request(message: &Message) -> bool {
-        matches!(message, Message::Forward { .. })
+        matches!(message, Message::Forward { .. } | Message::ForwardRead { .. })
     }
 
     fn forge(message: &mut Message, value: Value) {
@@ -428,5 +440,6 @@ impl Protocol for PrimaryBackup {
             + self.detector.footprint()
             + self.leading.footprint()
             + self.following.footprint()
+            + self.session_reads.len() * size_of::<SessionRead>()
     }
 }

@@ -38,6 +38,7 @@ mod receiving;
 mod replicas;
 mod routing;
 mod scatter_gather;
+mod sessions;
 mod shard_map;
 mod single_group;
 mod survey;
@@ -56,7 +57,8 @@ use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::observe::service::{RecordedSurvey, Surroundings};
 use netsplit_sim::protocol::{
-    About, Answer, Ask, Context, Environment, Fault, Label, Level, Load, Protocol, Request, Survives, TimerId,
+    About, Answer, Ask, Context, Environment, Fault, Label, Level, Load, Protocol, Request, SessionToken,
+    Survives, TimerId,
 };
 use netsplit_sim::revision::Fix;
 use netsplit_sim::setup::Setup;
@@ -111,7 +113,7 @@ pub struct Sharded {
     /// Queries that this node has to answer.
     queries: OrderedMap<QueryId, Query>,
     /// Responses to parts of queries, sent at the end of the handler.
-    parts_done: OrderedMap<NodeId, Vec<(OpId, Answer)>>,
+    parts_done: OrderedMap<NodeId, (Vec<(OpId, Answer)>, SessionToken)>,
     /// The shards that this node assembles.
     collecting: OrderedMap<ShardId, Collecting>,
     step: Option<TimerId>,
@@ -309,6 +311,7 @@ impl Sharded {
         }
         for (request, answer, token) in asked.replies {
             self.running.remove(&request.op);
+            let token = if self.is_single_group() { token } else { sessions::for_client(token, id) };
             self.answer(request, answer, token, &members, context);
         }
     }
@@ -341,7 +344,7 @@ impl Sharded {
                 self.adopt(map, context);
                 self.dispatch(job, false, context);
             }
-            Message::PartsDone(answers) => self.take_parts(answers, context),
+            Message::PartsDone(answers, session) => self.take_parts(answers, &session, context),
             Message::Map(map) => self.adopt(map, context),
             Message::WantMap => {
                 let map = Rc::clone(&self.disk.records.map);

@@ -97,6 +97,7 @@ texts! {
     NOT_RESPONDING = "the node isn’t responding";
     WAITS_FOR_MAJORITY = "the membership change waits until a majority responds";
     CHANGE_TRUNCATED = "they included a membership change, which is dropped";
+    BEHIND_SESSION = "it may be missing a write that the client has seen, so it forwards the read";
     IS_PRIMARY = "it is already the primary";
     LOWEST_LEADS = "with these settings, the lowest-numbered node is the primary";
     LOST_MAJORITY = "it has lost contact with a majority";

@@ -1,12 +1,14 @@
 //! Clients: they start operations at their pace, turn to a node, wait, try again, and give up.
 
+mod retry_policy;
+
+use self::retry_policy::RetryPolicy;
 use crate::cluster::Routing;
 use crate::collections::ordered::OrderedMap;
 use crate::history::{Call, Many, Operation, Outcome, QueryId};
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
-use crate::protocol::{Answer, Token};
+use crate::protocol::{Answer, SessionToken, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
-use crate::retry_policy::RetryPolicy;
 use crate::revision::{Fix, Revision};
 use crate::setup::{ClientSetup, Home, KeyPick, Pace, keys_of_tenant, tenant_of_key};
 use crate::time::{Span, Time};
@@ -89,6 +91,8 @@ pub(crate) struct Client {
     cache: OrderedMap<Key, Kept>,
     /// The latest token for each key.
     tokens: OrderedMap<Key, Token>,
+    /// Sent with every request whose key has no token of its own.
+    pub(crate) session: SessionToken,
     /// Where the cluster sent this client's reads, and its other operations, the last time.
     leaders: [Option<NodeId>; 2],
     /// Where the cluster said that a key is kept: its own map, right until the cluster says otherwise.
@@ -131,6 +135,7 @@ impl Client {
             seen: OrderedMap::new(),
             cache: OrderedMap::new(),
             tokens: OrderedMap::new(),
+            session: SessionToken::default(),
             leaders: [None; 2],
             routes: OrderedMap::new(),
             routes_reads_apart: revision.has(Fix::NodesRouteByThemselves),
@@ -285,7 +290,7 @@ impl Client {
     }
 
     pub(crate) fn begin(&mut self, op: OpId, call: Call, node: NodeId, own: bool) {
-        let token = self.tokens.get(&call.key()).cloned();
+        let token = self.tokens.get(&call.key()).cloned().or_else(|| self.session.clone().into_token());
         self.waiting.push(Waiting { op, attempt: 0, node, own, token, answers: Vec::new(), redirects: 0 });
     }
 
@@ -312,7 +317,12 @@ impl Client {
     }
 
     pub(crate) fn keep_token(&mut self, key: Key, token: Token) {
-        self.tokens.insert(key, token);
+        let session = SessionToken::from_token(Some(&token));
+        if session.is_empty() {
+            self.tokens.insert(key, token);
+        } else {
+            self.session.merge(&session);
+        }
     }
 
     /// For clients that ask the nodes in turn.

@@ -589,14 +589,14 @@ impl Cluster {
                 // One message: one wait for the disk.
                 self.drain(id, cause);
             }
-            (Payload::Ask(ask), _) => {
-                self.take_ask(id, cause, ask);
+            (Payload::Ask(ask, session), _) => {
+                self.take_ask(id, cause, ask, session);
                 self.drain(id, cause);
             }
             (Payload::HealthCheck, _) => {
                 self.send(cause, to, from, routing::HEALTH_RESPONSE, Payload::HealthCheck);
             }
-            (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(_) | Payload::Moved(..), _) => {
+            (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(..) | Payload::Moved(..), _) => {
                 unreachable!("clients send requests only, and only clients get answers")
             }
         }

@@ -30,7 +30,6 @@ mod queue;
 pub mod random;
 pub mod reasons;
 mod replicas;
-mod retry_policy;
 pub mod revision;
 pub mod setup;
 pub mod sharding;

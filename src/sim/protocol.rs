@@ -3,6 +3,7 @@
 //! handed them through [`Context`].
 
 mod about;
+mod session_token;
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -26,6 +27,7 @@ use crate::time::{Span, Time};
 pub use crate::contract::{ByHand, Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
 pub use crate::level::Level;
 pub use about::{About, Choice, Command, Kind, Parameter, Promotion, Range};
+pub use session_token::{LogPosition, SessionToken};
 
 /// A replica of a protocol. The kernel makes one for each node and clones it for checkpoints.
 pub trait Protocol: Clone + Sized + 'static {
@@ -376,7 +378,7 @@ pub(crate) struct Outbox<M, T> {
 pub(crate) struct Effects {
     pub(crate) sends: Vec<(NodeId, MessageSlot, Label)>,
     pub(crate) replies: Vec<(Request, Answer, Option<Token>)>,
-    pub(crate) tells: Vec<Told>,
+    pub(crate) tells: Vec<(Told, SessionToken)>,
     pub(crate) visible: Vec<(Key, OpId)>,
     pub(crate) notes: Vec<u8>,
     /// With the number of notes made before each.
@@ -563,11 +565,21 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.environment.effects.replies.push((request, answer, Some(token)));
     }
 
-    pub fn tell(&mut self, told: Told) {
-        self.environment.effects.tells.push(told);
+    /// Responds to a client, which merges these positions into its session token.
+    pub fn reply_in_session(&mut self, request: Request, answer: Answer, session: SessionToken) {
+        self.environment.effects.replies.push((request, answer, session.into_token()));
     }
 
-    /// The token that the client sent back with this request. Only in `on_request`.
+    pub fn tell(&mut self, told: Told) {
+        self.tell_in_session(told, SessionToken::default());
+    }
+
+    /// Like [`Self::reply_in_session`], for a query.
+    pub fn tell_in_session(&mut self, told: Told, session: SessionToken) {
+        self.environment.effects.tells.push((told, session));
+    }
+
+    /// The token that the client sent back with this request. Only in `on_request` and `on_ask`.
     pub fn token(&self) -> Option<Token> {
         self.environment.token.clone()
     }

@@ -16,7 +16,7 @@ use std::thread;
 use netsplit_sim::revision::Revision;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::trials::{Subject, Trial};
-use netsplit_tests::{leadership, liveness, membership_trials, sharded_trials};
+use netsplit_tests::{leadership, liveness, membership_trials, session_trials, sharded_trials};
 
 /// How many broken trials are printed for a protocol.
 const SHOWN: usize = 5;
@@ -101,19 +101,21 @@ fn main() -> ExitCode {
         }
     }
 
-    println!("\n{:<32}{:>8}{:>12}{:>10}", "scheme and protocol", "seeds", "events", "broken");
+    println!("\n{:<44}{:>8}{:>12}{:>10}", "scheme and protocol", "seeds", "events", "broken");
     let with_controller = sharded_trials::subjects().into_iter().chain(membership_trials::subjects());
-    for (name, subject) in with_controller.filter(|(_, subject)| wanted(subject)) {
+    for (name, subject) in
+        with_controller.chain(session_trials::subjects()).filter(|(_, subject)| wanted(subject))
+    {
         let seeds = seeds.div_ceil(10);
         let tally = many(&subject, first, seeds);
         let (events, broken) = (tally.events, tally.broken.len());
-        println!("{name:<32}{seeds:>8}{:>10.1} M{broken:>10}", events as f64 / 1e6);
+        println!("{name:<44}{seeds:>8}{:>10.1} M{broken:>10}", events as f64 / 1e6);
         for line in tally.broken.iter().take(SHOWN) {
             println!("    BROKEN: {line}");
         }
         failed |= broken > 0;
-        // A trial of a supervised group checks its own recovery.
-        failed |= subject.choices.is_empty() && !is_live(&subject, first, seeds);
+        // A trial of a supervised group checks its own recovery. The check of liveness needs clients that stay at one node.
+        failed |= subject.choices.is_empty() && !subject.has_sessions && !is_live(&subject, first, seeds);
     }
 
     println!("\n{:<18}{:<64}{:>12}", "protocol", "planted bug", "seeds needed");

@@ -2,8 +2,6 @@
 
 mod applicable_checks;
 mod broadcast;
-mod broadcast_recovery;
-mod broadcast_settings;
 mod chain;
 mod commands;
 mod commit_wait;

@@ -20,7 +20,7 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 use netsplit_test_seeds::{runs_all_seeds, scaled};
 use netsplit_tests::trials::{Subject, Trial, broken};
-use netsplit_tests::{leadership, membership_trials, sharded_trials};
+use netsplit_tests::{leadership, membership_trials, session_trials, sharded_trials};
 
 /// Seeds for each protocol here; `make swarm` runs ten thousand.
 const SEEDS: u64 = 300;
@@ -198,6 +198,25 @@ fn groups_change_their_members_and_keep_their_promises() {
         );
     }
     assert!(failures.is_empty(), "{failures:#?}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn session_tokens_keep_their_guarantees() {
+    let (mut failures, mut monotonic) = (Vec::new(), 0);
+    for (name, subject) in session_trials::subjects() {
+        let is_plain = subject.split.is_none() && subject.choices.is_empty();
+        for seed in 0..scaled(if is_plain { SEEDS } else { SPLIT_SEEDS }) {
+            let trial = Trial::new(&subject, seed);
+            monotonic += u64::from(trial.contract.promises.contains(&Promise::MonotonicReads));
+            let broken = trial.report(&subject).broken;
+            if !broken.is_empty() {
+                failures.push(format!("{name}, seed {seed}, {:?}: {broken:?}", trial.parameters));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{failures:#?}");
+    assert!(monotonic > scaled(SEEDS / 5), "{monotonic}");
 }
 
 /// A contract also says which nodes are enough to be served. The rest crash, pause or are cut off, for good; after some

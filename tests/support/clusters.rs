@@ -8,6 +8,8 @@ use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 
+use crate::session_trials::SESSION_READS;
+
 /// Nodes on a circle of 600 km with a client beside each of the first few, a jittery network, few keys and
 /// clients that read and write as fast as they are answered: small, and full of races.
 #[must_use]
@@ -73,7 +75,7 @@ pub fn random_parameters(about: &About, nodes: u16, random: &mut Random) -> Vec<
     let quicker = 1 + random.below(3);
     (about.parameters.iter())
         .map(|parameter| {
-            let (least, most) = bounds_without_controller(about, parameter, nodes);
+            let (least, most) = drawn_bounds(about, parameter, nodes);
             match parameter.range {
                 _ if parameter.is_flaw() || is_advanced(about, parameter) => {
                     parameter.range.default_value(nodes)
@@ -155,7 +157,7 @@ pub fn vary_advanced(about: &About, nodes: u16, random: &mut Random, values: &mu
         if !is_advanced(about, parameter) || random.below(2) == 0 {
             continue;
         }
-        let (least, most) = bounds_without_controller(about, parameter, nodes);
+        let (least, most) = drawn_bounds(about, parameter, nodes);
         *value = match parameter.range {
             Range::Time { default: Span(0), .. } => Span::from_ms(1 + random.below(300)).0,
             Range::Time { default, .. } => (default.0 / (1 + random.below(3))).max(least),
@@ -169,11 +171,11 @@ pub(crate) fn is_advanced(about: &About, parameter: &Parameter) -> bool {
         .is_some_and(|entry| entry.profile().advanced_parameters.contains(&parameter.id))
 }
 
-/// The choices that need a controller come last. [`crate::membership_trials`] makes them.
-fn bounds_without_controller(about: &About, parameter: &Parameter, nodes: u16) -> (u64, u64) {
+/// Leaves out the choices that [`crate::membership_trials`] and [`crate::session_trials`] make. They come last.
+fn drawn_bounds(about: &About, parameter: &Parameter, nodes: u16) -> (u64, u64) {
     let choices = netsplit_protocols::find(about.id).map_or(&[][..], |entry| entry.controller_choices());
     let (least, mut most) = parameter.range.bounds(nodes);
-    while parameter.is_one_of(choices, most) {
+    while parameter.is_one_of(choices, most) || parameter.is_one_of(SESSION_READS, most) {
         most -= 1;
     }
     (least, most)

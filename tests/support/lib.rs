@@ -14,6 +14,7 @@ pub mod membership_trials;
 pub mod mutants;
 pub mod quorum_model;
 pub mod scripted;
+pub mod session_trials;
 pub mod sharded_trials;
 pub mod toy_protocol;
 mod trial_coverage;

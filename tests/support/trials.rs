@@ -28,6 +28,7 @@ use crate::handover_attacker::HandoverAttacker;
 use crate::invariants::Invariants;
 use crate::leader_killer::{LeaderKiller, leader};
 use crate::membership_trials::{self, Choices};
+use crate::session_trials;
 use crate::sharded_trials;
 use crate::trial_coverage::sights;
 use crate::voter_restarter::VoterRestarter;
@@ -62,6 +63,8 @@ pub struct Subject {
     pub flaw: u64,
     /// The choices that ask for a controller. Without `split`, `build` then takes the words of a single group.
     pub choices: Choices,
+    /// Whether clients read with a session token.
+    pub has_sessions: bool,
 }
 
 /// A partitioning scheme, and the protocol that every shard runs.
@@ -84,6 +87,7 @@ impl From<&netsplit_protocols::Entry> for Subject {
             by_hand: true,
             flaw: 0,
             choices: &[],
+            has_sessions: false,
         }
     }
 }
@@ -207,6 +211,9 @@ impl Trial {
         if is_supervised {
             membership_trials::choose(subject.choices, &about, group, &mut supervision, &mut parameters);
         }
+        if subject.has_sessions {
+            session_trials::prepare(&about, &mut setup, &mut parameters);
+        }
         let mut contract = match &layout {
             Some(layout) => {
                 // Which regions hold a shard is not known: the two extremes.
@@ -222,6 +229,9 @@ impl Trial {
                 (subject.contract)(&parameters, nodes)
             }
         };
+        if setup.clients.iter().any(|client| client.cache > Span::ZERO) {
+            contract.promises.retain(|promise| *promise != Promise::Linearizable);
+        }
         for tolerance in &contract.tolerances {
             if let Survives::Within(Span(error)) = tolerance.survives {
                 for node in &mut setup.nodes {

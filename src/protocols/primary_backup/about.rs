@@ -12,6 +12,13 @@ pub(super) enum ReadAt {
     Primary,
     Any,
     Unconfirmed,
+    Session,
+}
+
+impl ReadAt {
+    pub(super) fn allows_backups(self) -> bool {
+        matches!(self, Self::Any | Self::Session)
+    }
 }
 
 /// The index of the parameter `failover`, and of its choice `controller`.
@@ -63,7 +70,8 @@ impl Settings {
         Self {
             // With an in-sync set, any number above 0 means that a write waits for the whole set.
             acks: if has_in_sync_set { 1 } else { value(0) as usize },
-            reads: [ReadAt::Primary, ReadAt::Any, ReadAt::Unconfirmed][value(1).min(2) as usize],
+            reads: [ReadAt::Primary, ReadAt::Any, ReadAt::Unconfirmed, ReadAt::Session]
+                [value(1).min(3) as usize],
             resend: Span(value(2)),
             redirects: value(3) == 1,
             automatic: value(FAILOVER) == 1 && !is_supervised,
@@ -108,9 +116,15 @@ fn parameters() -> Vec<Parameter> {
             "reads",
             "Read mode",
             "The primary has the latest value. With automatic failover, it first confirms with a majority that it is \
-             still the primary. A backup may be closer, but its data can be stale.",
+             still the primary. A backup may be closer, but its data can be stale. \
+             With a session token, a backup forwards the read if it is missing a write that the client has made or read.",
             0,
-            &[("primary", "primary"), ("any", "any replica"), ("unconfirmed", "primary, unconfirmed")],
+            &[
+                ("primary", "primary"),
+                ("any", "any replica"),
+                ("unconfirmed", "primary, unconfirmed"),
+                ("session", "any replica, session token"),
+            ],
         ),
         time(
             "resend",

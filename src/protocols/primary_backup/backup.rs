@@ -87,6 +87,7 @@ impl PrimaryBackup {
                 self.route(request, 0, context);
             }
         }
+        self.retry_session_reads(context);
     }
 
     /// Rejects a message from an older epoch, and returns whether it did.

@@ -19,6 +19,7 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
         }
         Message::Ack { .. } => Caption::word(Topic::Acknowledgement, "ack"),
         Message::Forward { request, .. } => Caption::request(request.call),
+        Message::ForwardRead { read, .. } => Caption::request(read.request.call),
         Message::Heartbeat { .. } | Message::NoPrimary { .. } => Caption::word(Topic::Routine, "heartbeat"),
         Message::Prepare { epoch } => {
             Caption::new(Topic::Vote, format!("vote for me, epoch {}", epoch.number), "vote?")

@@ -63,6 +63,8 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     }
     if current {
         promises.splice(0..0, [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
+    } else {
+        promises.splice(0..0, session_guarantees(&settings, nodes).iter().copied());
     }
     let (reads, writes) = needs(&settings, failover, nodes);
     Contract {
@@ -74,6 +76,18 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
         tolerances: Fault::ALL.map(|fault| tolerance(fault, failover)).to_vec(),
         overwrites: false,
         by_hand: by_hand(&settings, nodes),
+    }
+}
+
+/// The guarantees that a session token adds. They hold as long as the log keeps the entries that a client has seen. A safe
+/// failover keeps acknowledged writes, but it may discard an uncommitted one that a client has read at a backup.
+fn session_guarantees(settings: &Settings, nodes: u16) -> &'static [Promise] {
+    match (settings.reads, failover(settings, nodes)) {
+        (ReadAt::Session, Failover::Manual | Failover::ManualAsync) => {
+            &[Promise::ReadYourWrites, Promise::MonotonicReads]
+        }
+        (ReadAt::Session, Failover::Safe) => &[Promise::ReadYourWrites],
+        _ => &[],
     }
 }
 
@@ -92,7 +106,10 @@ fn supervised(settings: &Settings, nodes: u16) -> Contract {
     let current = durable && settings.confirms_reads(settings.reads);
     let all = [
         (Promise::Linearizable, current),
-        (Promise::ReadYourWrites, current),
+        (
+            Promise::ReadYourWrites,
+            current || session_guarantees(settings, nodes).contains(&Promise::ReadYourWrites),
+        ),
         (Promise::MonotonicReads, current),
         (Promise::NoLostWrites, durable),
         (Promise::Converges, !keeps_two_primaries(settings, nodes)),
@@ -200,6 +217,12 @@ pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promis
         (Promise::Converges, _) => {
             "The phi threshold is so low that healthy primaries can be replaced before the backups catch up."
         }
+        (Promise::Linearizable, _) if settings.reads == ReadAt::Session => {
+            "A session token covers only the writes that its client has made or read, so a read can miss another client’s write."
+        }
+        (Promise::MonotonicReads, Failover::Safe) if settings.reads == ReadAt::Session => {
+            "A backup can show a write that isn’t committed yet, and a failover can then discard that write."
+        }
         // The primary applies a write only once it is acknowledged, which is after a backup has applied it.
         _ if promise != Promise::NoLostWrites && settings.reads == ReadAt::Any && settings.acks > 0 => {
             "Backups serve reads, and a backup can show a write before the other replicas do, or after them."
@@ -261,7 +284,12 @@ fn needs(settings: &Settings, failover: Failover, nodes: u16) -> (Needs, Needs) 
         }
         Failover::SplitBrain => (Needs::Any(quorum), Needs::Any(quorum)),
     };
-    (if settings.reads == ReadAt::Any { Needs::Any(1) } else { reads }, writes)
+    match settings.reads {
+        ReadAt::Any => (Needs::Any(1), writes),
+        // A forwarded read may have to wait for a commit.
+        ReadAt::Session => (writes, writes),
+        ReadAt::Primary | ReadAt::Unconfirmed => (reads, writes),
+    }
 }
 
 fn tolerance(fault: Fault, failover: Failover) -> Tolerance {

@@ -48,6 +48,11 @@ impl Entry {
     pub(super) fn version(&self, index: u64) -> Version {
         Version { counter: (self.epoch.number << 32) | index, node: self.epoch.node }
     }
+
+    /// The epoch and index of the entry that wrote this version.
+    pub(super) fn place_of(version: Version) -> (Epoch, u64) {
+        (Epoch { number: version.counter >> 32, node: version.node }, version.counter & u64::from(u32::MAX))
+    }
 }
 
 /// The state after a prefix of the log, with the epoch and digest of that prefix's last entry.
@@ -79,6 +84,8 @@ pub struct Disk {
     pub(super) committed: Kept<u64>,
     /// Whether a client's write level has ever committed an entry with fewer than `acks` backups.
     pub(super) commits_early: Kept<bool>,
+    /// Whether session reads were switched on or off during the run.
+    pub(super) has_switched_sessions: Kept<bool>,
     /// The last epoch of the membership in which this node proposed an in-sync set, and every node that it proposed then.
     pub(super) proposed: Kept<Option<(u64, Nodes)>>,
     log: Log<Entry>,
@@ -191,6 +198,7 @@ impl Durable for Disk {
         self.resigned.synced();
         self.committed.synced();
         self.commits_early.synced();
+        self.has_switched_sessions.synced();
         self.proposed.synced();
         self.log.synced();
         self.base_before = None;
@@ -201,6 +209,7 @@ impl Durable for Disk {
         self.resigned.lose_unsynced();
         self.committed.lose_unsynced();
         self.commits_early.lose_unsynced();
+        self.has_switched_sessions.lose_unsynced();
         self.proposed.lose_unsynced();
         self.log.lose_unsynced();
         if let Some(before) = self.base_before.take() {

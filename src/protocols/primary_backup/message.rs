@@ -7,6 +7,7 @@ use netsplit_sim::ids::Value;
 use netsplit_sim::protocol::{Label, Request};
 
 use super::disk::{Entry, Epoch, Snapshot};
+use super::session::SessionRead;
 
 /// The order of the variants is part of the run hash: new ones go last.
 #[derive(Clone, Debug, Hash)]
@@ -84,6 +85,11 @@ pub enum Message {
         /// Whether the sender is willing to be primary.
         stands: bool,
     },
+    /// A read from a client that is ahead of the sender. It is labelled as a `Forward`.
+    ForwardRead {
+        read: SessionRead,
+        hops: u16,
+    },
 }
 
 /// How many of the last entries in an `Ack` are flushed, but don't count towards a commit until the backup has applied them.
@@ -157,7 +163,9 @@ pub(super) fn label(message: &Message) -> Label {
             Label { kind: 0, bytes, op, version: last.last() }
         }
         Message::Ack { .. } => plain(1),
-        Message::Forward { request, .. } => Label { bytes: 64, op: Some(request.op), ..plain(2) },
+        Message::Forward { request, .. } | Message::ForwardRead { read: SessionRead { request, .. }, .. } => {
+            Label { bytes: 64, op: Some(request.op), ..plain(2) }
+        }
         Message::Snapshot { snapshot, .. } => Label { bytes: 40 + snapshot.state.wire_bytes(), ..plain(3) },
         Message::Heartbeat { .. } => plain(4),
         Message::Prepare { .. } => plain(5),

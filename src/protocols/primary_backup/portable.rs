@@ -27,7 +27,7 @@ use netsplit_sim::protocol::Context;
 use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sharding::Membership;
 
-use super::about::{ReadAt, Settings};
+use super::about::Settings;
 use super::disk::{Disk, Epoch};
 use super::{PrimaryBackup, Role};
 use crate::parts::pieces::Piece;
@@ -100,7 +100,7 @@ impl Portable for PrimaryBackup {
                 reached.count() as usize > self.settings.awaited_acks()
             };
         match call {
-            Call::Read { .. } if self.settings.reads == ReadAt::Any => true,
+            Call::Read { .. } if self.settings.reads.allows_backups() => true,
             Call::Read { .. } => {
                 let is_confirmed =
                     !self.settings.confirms_reads(self.settings.reads) || self.is_confirmed_by(reached);

@@ -7,7 +7,7 @@ use netsplit_sim::protocol::{Answer, Context, Level, Request, TimerId};
 use netsplit_sim::revision::Fix;
 use netsplit_watch_macro::watched;
 
-use super::about::note;
+use super::about::{ReadAt, note};
 use super::disk::Epoch;
 use super::in_sync::Lag;
 use super::message::{Message, Next, Timer, Unapplied};
@@ -276,7 +276,8 @@ impl PrimaryBackup {
                 index <= committed && (self.is_commit_enough(request) || self.is_replicated(index, request));
             if is_done && let Some(answer) = self.machine.answer(op) {
                 let is_weak = self.has_too_few_in_sync(request);
-                context.reply(request, if is_weak { Answer::Unknown(texts::SET_SHRANK) } else { answer });
+                let answer = if is_weak { Answer::Unknown(texts::SET_SHRANK) } else { answer };
+                self.reply_as_primary(request, answer, context);
             }
             !is_done
         });
@@ -284,6 +285,7 @@ impl PrimaryBackup {
         if !self.leading.reads.held.is_empty() && committed >= self.leading.barrier {
             self.reread(context);
         }
+        self.retry_session_reads(context);
         self.disk.compact(self.applied);
         self.start_unlocked_writes(context);
     }
@@ -324,10 +326,15 @@ impl PrimaryBackup {
     // Reads.
 
     fn read(&mut self, request: Request, context: &mut Context<'_, Self>) {
+        // A session read gets here only if its client's position is unknown, so it needs the latest value.
+        let mode = match self.read_mode(request.level) {
+            ReadAt::Session => ReadAt::Primary,
+            mode => mode,
+        };
         if !self.has_committed_inherited_log() {
             self.leading.reads.held.push(request);
-        } else if !self.settings.confirms_reads(self.read_mode(request.level)) {
-            context.reply(request, self.machine.read(request.call.key()));
+        } else if !self.settings.confirms_reads(mode) {
+            self.reply_as_primary(request, self.machine.read(request.call.key()), context);
         } else if self.leading.reads.asking.is_empty() {
             self.leading.reads.asking.push(request);
             self.ask_whether_primary(context);
@@ -405,7 +412,7 @@ impl PrimaryBackup {
             return;
         }
         for request in std::mem::take(&mut self.leading.reads.asking) {
-            context.reply(request, self.machine.read(request.call.key()));
+            self.reply_as_primary(request, self.machine.read(request.call.key()), context);
         }
         self.leading.reads.asking = std::mem::take(&mut self.leading.reads.next);
         if !self.leading.reads.asking.is_empty() {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Topic};
-use netsplit_sim::protocol::{Answer, Label, Protocol, Request, Token};
+use netsplit_sim::protocol::{Answer, Label, Protocol, Request, SessionToken, Token};
 use netsplit_sim::sharding::{ShardId, ShardMap};
 
 use super::member::{Parcel, Wire};
@@ -22,7 +22,7 @@ pub enum Job {
         token: Option<Token>,
     },
     /// Parts of a query, all of one shard. Their client is the node that asks ([`asker`]).
-    Parts(Vec<Request>),
+    Parts(Vec<Request>, SessionToken),
 }
 
 /// `to` is a new shard, and `from` an old one that it replaces.
@@ -45,7 +45,7 @@ pub enum Message {
         map: Rc<ShardMap>,
     },
     /// Responses to parts of a query.
-    PartsDone(Vec<(OpId, Answer)>),
+    PartsDone(Vec<(OpId, Answer)>, SessionToken),
     /// A newer map.
     Map(Rc<ShardMap>),
     /// Asks for the receiver's map, which is newer than the sender's.
@@ -206,35 +206,35 @@ impl Job {
     fn op(&self) -> Option<OpId> {
         match self {
             Self::One { request, .. } => Some(request.op),
-            Self::Parts(_) => None,
+            Self::Parts(..) => None,
         }
     }
 
     pub(super) fn requests(&self) -> &[Request] {
         match self {
             Self::One { request, .. } => std::slice::from_ref(request),
-            Self::Parts(parts) => parts,
+            Self::Parts(parts, _) => parts,
         }
     }
 
     pub fn key(&self) -> Option<Key> {
         match self {
             Self::One { request, .. } => Some(request.call.key()),
-            Self::Parts(parts) => parts.first().map(|part| part.call.key()),
+            Self::Parts(parts, _) => parts.first().map(|part| part.call.key()),
         }
     }
 
     fn bytes(&self) -> u32 {
         match self {
             Self::One { .. } => 64,
-            Self::Parts(parts) => SMALL + 16 * parts.len() as u32,
+            Self::Parts(parts, _) => SMALL + 16 * parts.len() as u32,
         }
     }
 
     fn forge(&mut self, value: Value) {
         match self {
             Self::One { request, .. } => request.call.forge(value),
-            Self::Parts(parts) => parts.iter_mut().for_each(|part| part.call.forge(value)),
+            Self::Parts(parts, _) => parts.iter_mut().for_each(|part| part.call.forge(value)),
         }
     }
 }
@@ -255,7 +255,7 @@ impl Message {
             Self::Forward { job: job @ Job::One { .. }, .. } => own(0, job.bytes(), job.op()),
             Self::Bounce { job, map } => own(1, job.bytes() + map_bytes(map), job.op()),
             Self::Forward { job, .. } => own(2, job.bytes(), None),
-            Self::PartsDone(answers) => own(3, SMALL + 24 * answers.len() as u32, None),
+            Self::PartsDone(answers, _) => own(3, SMALL + 24 * answers.len() as u32, None),
             Self::Map(map) => own(4, map_bytes(map), None),
             Self::WantMap => own(5, SMALL, None),
             Self::Report(report) => own(6, SMALL + 8 * report.served.len() as u32, None),
@@ -301,7 +301,7 @@ impl Message {
             Self::Forward { job, .. } | Self::Bounce { job, .. } => {
                 job.requests().iter().for_each(|request| each(request.op));
             }
-            Self::PartsDone(answers) => answers.iter().for_each(|(op, _)| each(*op)),
+            Self::PartsDone(answers, _) => answers.iter().for_each(|(op, _)| each(*op)),
             Self::Batch(messages) => messages.iter().for_each(|message| message.carries(each)),
             _ => {}
         }
@@ -321,7 +321,7 @@ impl Message {
         match self {
             Self::Member { wire, .. } | Self::Own(wire) => wire.forge(value),
             Self::Forward { job, .. } | Self::Bounce { job, .. } => job.forge(value),
-            Self::PartsDone(answers) => {
+            Self::PartsDone(answers, _) => {
                 for (_, answer) in answers {
                     match answer {
                         Answer::Read(Some((told, _))) => *told = value,

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Answer, Context, Level, Load, Request, Token};
+use netsplit_sim::protocol::{Answer, Context, Level, Load, Request, SessionToken, Token};
 use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::{Shard, ShardId};
 
 use super::message::{Job, Message, asking_node};
-use super::{Flaw, HELD, RUNNING, Sharded, note};
+use super::{Flaw, HELD, RUNNING, Sharded, note, sessions};
 use crate::texts;
 
 #[watched]
@@ -25,13 +25,13 @@ impl Sharded {
 
     /// Splits a job whose keys are in several shards.
     pub(super) fn by_shard(&self, job: Job) -> Vec<Job> {
-        let Job::Parts(parts) = job else { return vec![job] };
+        let Job::Parts(parts, session) = job else { return vec![job] };
         let mut shards: OrderedMap<Option<ShardId>, Vec<Request>> = OrderedMap::new();
         for part in parts {
             let shard = self.disk.records.map.owner(part.call.key()).map(|shard| shard.id);
             shards.or_default(shard).push(part);
         }
-        shards.into_iter().map(|(_, parts)| Job::Parts(parts)).collect()
+        shards.into_iter().map(|(_, parts)| Job::Parts(parts, session.clone())).collect()
     }
 
     fn dispatch_one(&mut self, job: Job, from_client: bool, context: &mut Context<'_, Self>) {
@@ -160,22 +160,25 @@ impl Sharded {
     }
 
     fn run(&mut self, shard: ShardId, job: Job, context: &mut Context<'_, Self>) {
+        if sessions::needs_newer_map(&job, shard, &self.disk.records.map) {
+            return self.hold(job, false, context);
+        }
         let (requests, token) = match job {
             Job::One { request, token } => (vec![request], token),
-            Job::Parts(parts) => (parts, None),
+            Job::Parts(parts, session) => (parts, session.into_token()),
         };
         for request in requests {
             *self.served.or_default(request.call.key()) += 1;
             *self.served_in_all.or_default(shard) += 1;
             let job = match asking_node(request.client) {
-                Some(_) => Job::Parts(vec![request]),
+                Some(_) => Job::Parts(vec![request], SessionToken::from_token(token.as_ref())),
                 None => Job::One { request, token: token.clone() },
             };
             self.running.insert(request.op, (shard, job));
             if self.running.len() > RUNNING {
                 self.running.pop_first();
             }
-            let token = token.clone();
+            let token = sessions::for_replica(token.clone(), shard);
             self.with_member(shard, context, |member, around| member.request(request, token, around));
         }
     }
@@ -206,14 +209,14 @@ impl Sharded {
             let read = |request: &Request| matches!(request.call, Call::Read { .. });
             let harmless = match &job {
                 Job::One { request, .. } => read(request),
-                Job::Parts(parts) => parts.iter().all(read),
+                Job::Parts(parts, _) => parts.iter().all(read),
             };
             if harmless || self.remembers {
                 self.hold(job, false, context);
             } else {
                 let requests = match job {
                     Job::One { request, .. } => vec![request],
-                    Job::Parts(parts) => parts,
+                    Job::Parts(parts, _) => parts,
                 };
                 for request in requests {
                     let unknown = Answer::Unknown(texts::SHARD_REPLACED);
@@ -226,7 +229,7 @@ impl Sharded {
     fn give_up(&mut self, job: Job, why: &'static str, context: &mut Context<'_, Self>) {
         let requests = match job {
             Job::One { request, .. } => vec![request],
-            Job::Parts(parts) => parts,
+            Job::Parts(parts, _) => parts,
         };
         for request in requests {
             self.answer(request, Answer::Refused(why), None, &[], context);
@@ -249,9 +252,15 @@ impl Sharded {
         match (asking_node(request.client), elsewhere) {
             (Some(_), Some(node)) if node != self.me => {
                 let version = self.disk.records.map.version;
-                self.send(node, Message::Forward { job: Job::Parts(vec![request]), version }, context);
+                // A read that depends on its session token is never redirected.
+                let job = Job::Parts(vec![request], SessionToken::default());
+                self.send(node, Message::Forward { job, version }, context);
             }
-            (Some(node), _) => self.parts_done.or_default(node).push((request.op, answer)),
+            (Some(node), _) => {
+                let (answers, session) = self.parts_done.or_default(node);
+                answers.push((request.op, answer));
+                session.merge(&SessionToken::from_token(token.as_ref()));
+            }
             (None, Some(node)) => context.reply(request, Answer::Moved(node)),
             (None, None) => match token {
                 Some(token) => context.reply_with(request, answer, token),
@@ -262,11 +271,11 @@ impl Sharded {
 
     /// Sends the responses gathered in this handler.
     pub(super) fn finish_handler(&mut self, context: &mut Context<'_, Self>) {
-        while let Some((node, answers)) = self.parts_done.pop_first() {
+        while let Some((node, (answers, session))) = self.parts_done.pop_first() {
             if node == self.me {
-                self.take_parts(answers, context);
+                self.take_parts(answers, &session, context);
             } else {
-                self.send(node, Message::PartsDone(answers), context);
+                self.send(node, Message::PartsDone(answers, session), context);
             }
         }
     }

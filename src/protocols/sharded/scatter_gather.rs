@@ -8,7 +8,7 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::protocol::{Answer, Ask, Context, Protocol, Request};
+use netsplit_sim::protocol::{Answer, Ask, Context, Protocol, Request, SessionToken};
 use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::ShardId;
 
@@ -21,6 +21,8 @@ pub(super) struct Query {
     ask: Ask,
     pub(super) answers: OrderedMap<OpId, Answer>,
     shards: u32,
+    /// The positions that came with the responses.
+    session: SessionToken,
 }
 
 #[watched]
@@ -35,11 +37,15 @@ impl Sharded {
             ask.parts.iter().map(|part| Request { client: asker(self.me), ..*part }).collect();
         let shard = |part: &Request| map.owner(part.call.key()).map(|shard| shard.id);
         let shards = parts.iter().filter_map(shard).collect::<OrderedSet<ShardId>>().len() as u32;
-        self.queries.insert(query, Query { ask, answers: OrderedMap::new(), shards });
+        self.queries.insert(
+            query,
+            Query { ask, answers: OrderedMap::new(), shards, session: SessionToken::default() },
+        );
         context.set_timer(self.layout.deadline(), Timer::Deadline(query));
         // This node's own parts wait in its queue, so that the other shards don't wait for them.
         let queues_own = context.has_service_time() && context.revision().has(Fix::WorkIsChargedWhereDone);
-        for job in self.by_shard(Job::Parts(parts)) {
+        let session = SessionToken::from_token(context.token().as_ref());
+        for job in self.by_shard(Job::Parts(parts, session)) {
             if queues_own && job.key().is_some_and(|key| self.keeps_key(key)) {
                 context.send(self.me, Message::Forward { job, version: map.version });
             } else {
@@ -49,12 +55,18 @@ impl Sharded {
         self.tell_if_complete(query, context);
     }
 
-    pub(super) fn take_parts(&mut self, answers: Vec<(OpId, Answer)>, context: &mut Context<'_, Self>) {
+    pub(super) fn take_parts(
+        &mut self,
+        answers: Vec<(OpId, Answer)>,
+        session: &SessionToken,
+        context: &mut Context<'_, Self>,
+    ) {
         for (op, answer) in answers {
             let asks = |query: &&mut Query| query.ask.parts.iter().any(|part| part.op == op);
             let Some(query) = self.queries.values_mut().find(asks) else { continue };
             let id = query.ask.query;
             query.answers.or_insert_with(op, || answer);
+            query.session.merge(session);
             self.tell_if_complete(id, context);
         }
     }
@@ -74,7 +86,8 @@ impl Sharded {
 
     fn tell(&mut self, id: QueryId, context: &mut Context<'_, Self>) {
         if let Some(query) = self.queries.remove(&id) {
-            context.tell(query.ask.told(query.answers.into_iter().collect(), query.shards));
+            let told = query.ask.told(query.answers.into_iter().collect(), query.shards);
+            context.tell_in_session(told, query.session);
         }
     }
 }

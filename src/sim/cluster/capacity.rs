@@ -10,7 +10,7 @@ use super::Cluster;
 use crate::frame::ReplicaView;
 use crate::history::Call;
 use crate::ids::{EventId, Key, NodeId};
-use crate::protocol::{Answer, Ask, Request, Token};
+use crate::protocol::{Answer, Ask, Request, SessionToken, Token};
 use crate::reasons;
 use crate::replicas::Task;
 
@@ -33,12 +33,12 @@ impl Cluster {
     }
 
     /// Lets a replica handle a client's query, if there is room for everything that it writes.
-    pub(super) fn take_ask(&mut self, id: NodeId, cause: EventId, ask: Ask) {
+    pub(super) fn take_ask(&mut self, id: NodeId, cause: EventId, ask: Ask, session: SessionToken) {
         if self.admits(id, &ask.parts) {
-            self.run_handler(id, cause, None, Task::Ask(ask));
+            self.run_handler(id, cause, session.into_token(), Task::Ask(ask));
         } else {
             let refused = ask.parts.iter().map(|part| (part.op, FULL)).collect();
-            self.effects.tells.push(ask.told(refused, 0));
+            self.effects.tells.push((ask.told(refused, 0), SessionToken::default()));
         }
     }
 

@@ -406,7 +406,8 @@ impl Cluster {
         });
         let label = Label { kind: REQUEST, bytes: CLIENT_MESSAGE_BYTES, op: None, version: None };
         let ask = Ask { query, client: id, many, parts: Rc::from(parts) };
-        self.send(invoked_event, id.into(), node.into(), label, Payload::Ask(ask));
+        let session = self.state.clients[id.index()].session.clone();
+        self.send(invoked_event, id.into(), node.into(), label, Payload::Ask(ask, session));
         self.state.queue.push(self.state.now + timeout, Due::Deadline { query });
     }
 

@@ -192,13 +192,13 @@ impl Cluster {
     }
 
     fn tell(&mut self, id: NodeId, cause: EventId, lie: Option<Lie>) {
-        for mut told in take(&mut self.effects.tells) {
+        for (mut told, session) in take(&mut self.effects.tells) {
             if let Some(value) = forged_value(lie, id, told.client.0) {
                 told.answers.iter_mut().for_each(|(op, answer)| self.forge(answer, *op, value));
             }
             let bytes = CLIENT_MESSAGE_BYTES + 24 * told.answers.len() as u32;
             let label = Label { kind: RESPONSE, bytes, op: None, version: None };
-            self.send(cause, id.into(), told.client.into(), label, Payload::Told(told));
+            self.send(cause, id.into(), told.client.into(), label, Payload::Told(told, session));
         }
     }
 

@@ -27,7 +27,7 @@ impl Cluster {
                 executed(&mut requests.iter().map(|(request, _)| request))
             }
             // The node only scatters the query. Each shard then pays for its own part.
-            Some(Payload::Ask(_)) if is_sharded() => Load::Light,
+            Some(Payload::Ask(..)) if is_sharded() => Load::Light,
             _ => Load::Operations(payload.map_or(0, Payload::operations)),
         }
     }

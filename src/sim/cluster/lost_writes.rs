@@ -133,7 +133,7 @@ impl Cluster {
     #[cold]
     pub(super) fn settle_missing(&mut self) {
         let carries =
-            |payload: &Option<Payload>| !matches!(payload, Some(Payload::Answer(..) | Payload::Told(_)));
+            |payload: &Option<Payload>| !matches!(payload, Some(Payload::Answer(..) | Payload::Told(..)));
         let in_flight = self.state.flights.iter().filter(|flight| flight.stage != Stage::Free);
         let in_flight = in_flight.filter(|flight| carries(&flight.payload)).map(|flight| flight.message.0);
         let oldest = in_flight.min().unwrap_or(u32::MAX);

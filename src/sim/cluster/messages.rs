@@ -9,7 +9,7 @@ use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
 use crate::node::Work;
 use crate::observe::activity::{ActivityKind, Service};
-use crate::protocol::{Answer, Ask, Label, Request, Token, Told};
+use crate::protocol::{Answer, Ask, Label, Request, SessionToken, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;
 use crate::revision::Fix;
@@ -52,8 +52,8 @@ pub(super) enum Payload {
     Peer(MessageSlot),
     Request(Request, Option<Token>),
     Answer(OpId, Answer, Option<Token>),
-    Ask(Ask),
-    Told(Told),
+    Ask(Ask, SessionToken),
+    Told(Told, SessionToken),
     /// Several requests of a client in one message.
     Batch(Vec<(Request, Option<Token>)>),
     /// A redirect to this node, with the shard map for a client that caches it.
@@ -67,8 +67,8 @@ impl Payload {
         let operations = match self {
             Self::Request(..) => 1,
             Self::Batch(requests) => requests.len(),
-            Self::Ask(ask) => ask.parts.len(),
-            Self::Peer(_) | Self::Answer(..) | Self::Told(_) | Self::Moved(..) | Self::HealthCheck => 0,
+            Self::Ask(ask, _) => ask.parts.len(),
+            Self::Peer(_) | Self::Answer(..) | Self::Told(..) | Self::Moved(..) | Self::HealthCheck => 0,
         };
         u16::try_from(operations).unwrap_or(u16::MAX)
     }
@@ -165,8 +165,8 @@ impl Cluster {
             Payload::Peer(content) => self.state.replicas.carries(*content, &mut add),
             Payload::Batch(requests) => requests.iter().for_each(|(request, _)| add(request.op)),
             // A query is traced as a whole, so its first part identifies it.
-            Payload::Ask(ask) => ask.parts.iter().take(1).for_each(|part| add(part.op)),
-            Payload::Told(told) => {
+            Payload::Ask(ask, _) => ask.parts.iter().take(1).for_each(|part| add(part.op)),
+            Payload::Told(told, _) => {
                 self.history
                     .queries
                     .get(told.query.0 as usize)
@@ -279,10 +279,13 @@ impl Cluster {
                     Payload::Answer(op, answer, token) => {
                         self.answered(cause, from, client, op, answer, token);
                     }
-                    Payload::Told(told) => self.told(cause, told),
+                    Payload::Told(told, session) => {
+                        self.state.clients[client.index()].session.merge(&session);
+                        self.told(cause, told);
+                    }
                     Payload::Peer(_)
                     | Payload::Request(..)
-                    | Payload::Ask(_)
+                    | Payload::Ask(..)
                     | Payload::Batch(_)
                     | Payload::HealthCheck => {}
                 }

@@ -11,6 +11,8 @@ mod failover;
 
 mod rejoining;
 
+mod sessions;
+
 mod split_brain;
 
 mod waiting;

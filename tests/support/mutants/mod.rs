@@ -1,7 +1,7 @@
 //! Protocols with planted bugs of the kind that real implementations have. The swarm must catch every one, which shows that
 //! it can tell them from the correct protocols.
 //!
-//! Most are the deliberate flaws in the registry. Those of the sharding layer, and two that wrap any protocol, exist only here.
+//! Most are the deliberate flaws in the registry. Those of the sharding layer, and those that wrap a protocol, exist only here.
 
 use netsplit_protocols::flaws::Detection;
 use netsplit_sim::cluster::Cluster;
@@ -50,6 +50,7 @@ fn bug<P: Protocol>(
             by_hand: false,
             flaw: 0,
             choices: &[],
+            has_sessions: false,
         },
     }
 }

@@ -1,4 +1,4 @@
-//! Two flaws that wrap any protocol: a node that finds its disk empty, and an answer that is given too early.
+//! Flaws that wrap a protocol: a node that finds its disk empty, a response that comes too early, and a read without a token.
 
 use netsplit_protocols::{
     atomic_register, gossip, primary_backup, quorum, raft, single_copy, two_phase_commit,
@@ -14,7 +14,7 @@ use super::{Bug, bug};
 type ContractOf = fn(&[u64], u16) -> Contract;
 type CallsOf = fn(&[u64]) -> Vec<CallKind>;
 
-/// Both flaws in every protocol.
+/// Each flaw in every protocol that it can affect.
 pub(super) fn bugs() -> Vec<Bug> {
     fn of<P: Protocol>(contract: ContractOf, calls: CallsOf) -> [Bug; 2] {
         [
@@ -22,6 +22,12 @@ pub(super) fn bugs() -> Vec<Bug> {
             bug::<Mutant<P, Eager>>(Eager::NAME, contract, calls),
         ]
     }
+    let mut untracked = bug::<Mutant<primary_backup::PrimaryBackup, UntrackedReads>>(
+        UntrackedReads::NAME,
+        primary_backup::contract,
+        primary_backup::calls,
+    );
+    untracked.subject.has_sessions = true;
     [
         of::<single_copy::SingleCopy>(single_copy::contract, single_copy::calls),
         of::<primary_backup::PrimaryBackup>(primary_backup::contract, primary_backup::calls),
@@ -34,6 +40,7 @@ pub(super) fn bugs() -> Vec<Bug> {
     .flatten()
     // Gossip answers at once anyway, so for it the second is no flaw.
     .chain([bug::<Mutant<gossip::Gossip, Amnesia>>(Amnesia::NAME, gossip::contract, gossip::calls)])
+    .chain([untracked])
     .collect()
 }
 
@@ -45,6 +52,8 @@ pub(super) trait Flaw: Clone + 'static {
     const FORGETS: bool;
     /// Whether a write is acknowledged before anything is done about it.
     const ACKNOWLEDGES_EARLY: bool;
+    /// Whether a node that serves a read immediately leaves out its token.
+    const DROPS_READ_TOKENS: bool = false;
 }
 
 /// A restarted node finds its disk empty.
@@ -65,6 +74,17 @@ impl Flaw for Eager {
     const NAME: &'static str = "a write is acknowledged before anything is done about it";
     const FORGETS: bool = false;
     const ACKNOWLEDGES_EARLY: bool = true;
+}
+
+/// A session token covers its client's writes, but not its reads.
+#[derive(Clone)]
+pub(super) struct UntrackedReads;
+
+impl Flaw for UntrackedReads {
+    const NAME: &'static str = "a read doesn’t advance the session token";
+    const FORGETS: bool = false;
+    const ACKNOWLEDGES_EARLY: bool = false;
+    const DROPS_READ_TOKENS: bool = true;
 }
 
 /// A protocol with a flaw.
@@ -108,6 +128,17 @@ impl<P: Protocol, F: Flaw> Protocol for Mutant<P, F> {
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
+        if F::DROPS_READ_TOKENS && matches!(request.call, Call::Read { .. }) {
+            let token = context.token();
+            let effects = context.environment().within(token, |inner| self.inner.on_request(request, inner));
+            for (to, message) in effects.sends {
+                context.send(to, message);
+            }
+            for (request, answer, _) in effects.replies {
+                context.reply(request, answer);
+            }
+            return;
+        }
         if F::ACKNOWLEDGES_EARLY && !matches!(request.call, Call::Read { .. } | Call::Cas { .. }) {
             // The client takes the first answer and ignores the true one.
             let version = Version { counter: 0, node: NodeId(0) };

@@ -1,5 +1,8 @@
 //! The broadcast protocol: its logical clocks, its delivery orders and its flaws.
 
+mod recovery;
+mod settings;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_protocols::BROADCAST;

@@ -11,7 +11,7 @@ use netsplit_test_seeds::scaled;
 use netsplit_tests::scripted::{self, call, fault, notes, seek, violation};
 use netsplit_tests::trials::{Subject, Trial, TrialStep, broken};
 
-use super::broadcast_settings::recorded_tickets;
+use super::settings::recorded_tickets;
 
 const SEEDS: u64 = 100;
 
