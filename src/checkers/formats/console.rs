@@ -14,8 +14,9 @@ use std::fmt::Write;
 
 use clojure_reader::edn::{self, Edn};
 
+use super::edn::clojure;
 use super::jepsen::{self, Event};
-use super::{Name, Spelling, Unsayable, clojure, log, unsayable};
+use super::{Name, Spelling, Unsayable, log, unsayable};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;

@@ -5,13 +5,14 @@
 //! A non-recursive library parses the text one form at a time, so deep nesting can't overflow the stack, and
 //! every error has a line number.
 
+pub(super) mod clojure;
 mod writing;
 
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
 
 use super::jepsen::{self, Event};
-use super::{clojure, items, limits};
+use super::{items, limits};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
 use crate::texts::files as texts;

@@ -21,7 +21,7 @@ pub(super) struct Timing {
     pub(super) intervals: Vec<Interval>,
 }
 
-/// What a file's times are. Times on different scales can't be compared.
+/// The kind of timestamps in a file. Times on different scales can't be compared.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Scale {
     Dates,

@@ -1,6 +1,8 @@
 //! Parses a sequence of JSON objects, including Jepsen's events in JSON:
 //! `{"type":"invoke","f":"write","value":3,"process":0}`.
 
+pub(super) mod wrapper;
+
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 

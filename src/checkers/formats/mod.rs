@@ -17,7 +17,6 @@
 
 mod absent;
 mod builder;
-mod clojure;
 mod console;
 mod decimal;
 mod edn;
@@ -39,7 +38,6 @@ mod textbook;
 mod tidy;
 pub(crate) mod unsupported;
 mod untimed;
-mod wrapper;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -151,7 +149,8 @@ pub struct Reading<'a> {
 /// Parses a history in any of the formats.
 pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
     limits::check(text)?;
-    let text = &*contents(text);
+    let (text, note) = contents(text);
+    let text = &*text;
     let format = format_of(text, reading)?;
     let seen = match format {
         Format::Table => table::read(text, reading.columns),
@@ -164,13 +163,14 @@ pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), 
         Format::JsonLines | Format::JepsenJson | Format::JepsenEdn => with_hidden_character(problem, text),
         _ => problem,
     })?;
+    seen.notes.extend(note);
     set_initial_value(&mut seen, format, reading.initial);
     Ok((format, seen))
 }
 
-/// The part of a text that holds the history.
-fn contents(text: &str) -> Cow<'_, str> {
-    wrapper::unwrapped(tidy(text))
+/// The part of a text that holds the history, and a note if the rest may have operations too.
+fn contents(text: &str) -> (Cow<'_, str>, Option<String>) {
+    json::wrapper::unwrapped(tidy(text))
 }
 
 fn format_of(text: &str, reading: Reading<'_>) -> Result<Format, Problem> {
@@ -212,7 +212,7 @@ fn with_hidden_character(problem: Problem, text: &str) -> Problem {
 /// in [`Reading::columns`].
 pub fn columns(text: &str, told: &str) -> Option<Columns> {
     limits::check(text).ok()?;
-    let text = &*contents(text);
+    let text = &*contents(text).0;
     match format_of(text, Reading { columns: told, ..Reading::default() }).ok()? {
         Format::Table => table::columns(text, told).ok()?,
         Format::JsonLines if json::has_own_fields(text, told) => {
@@ -227,7 +227,7 @@ pub fn is_history(text: &str) -> bool {
     if limits::check(text).is_err() {
         return false;
     }
-    let text = &*contents(text);
+    let text = &*contents(text).0;
     match detect(text) {
         Some(Format::Table) => columns(text, "").is_some_and(|columns| columns.missing().is_none()),
         Some(Format::JsonLines | Format::JepsenJson) => {

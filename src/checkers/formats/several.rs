@@ -13,7 +13,7 @@ use super::decimal::PARTS;
 use super::instants::{self, Interval, Scale, Timing, Unit};
 use super::jsonl::{self, BYTES_LIMIT};
 use super::table::{self, Columns, Fields, objects};
-use super::{Builder, Format, Problem, Reading, absent, clojure, edn, jepsen, json, limits, textbook};
+use super::{Builder, Format, Problem, Reading, absent, edn, jepsen, json, limits, textbook};
 use crate::history::observation::Observations;
 use crate::texts::files as texts;
 
@@ -48,30 +48,31 @@ struct File<'t> {
     text: Cow<'t, str>,
     format: Format,
     has_own_fields: bool,
+    note: Option<String>,
 }
 
 impl<'t> File<'t> {
     fn new(name: &'t str, text: &'t str, reading: Reading<'_>) -> Result<Self, Problem> {
         limits::check(text)?;
-        let mut text = super::contents(text);
+        let (mut text, note) = super::contents(text);
         let format = super::format_of(&text, reading)?;
         let rewritten = match format {
             Format::JsonLines | Format::JepsenJson => json::without_trailing_commas(&text),
-            Format::JepsenEdn | Format::PorcupineKv => clojure::plain(&text),
+            Format::JepsenEdn | Format::PorcupineKv => edn::clojure::plain(&text),
             _ => Cow::Borrowed(""),
         };
         if let Cow::Owned(rewritten) = rewritten {
             text = Cow::Owned(rewritten);
         }
         let has_own_fields = format == Format::JsonLines && json::has_own_fields(&text, reading.columns);
-        Ok(Self { name, text, format, has_own_fields })
+        Ok(Self { name, text, format, has_own_fields, note })
     }
 
     fn has_events(&self) -> bool {
         !matches!(self.format, Format::JsonLines | Format::Table | Format::Textbook)
     }
 
-    /// The file's name stands for its client, unless an unused column might hold the client instead.
+    /// Without a client column, the client is named after the file, unless an unused column might name it.
     fn complete(&self, mut columns: Columns, has_unused: bool) -> Result<Columns, FileProblem> {
         columns.allow_no_client(!has_unused);
         let whole = columns.clone().whole();
@@ -102,7 +103,9 @@ pub fn open_all(
         if text.chars().all(|c| c.is_whitespace() || "[]\u{feff}".contains(c)) {
             notes.push(texts::empty_file(name));
         } else {
-            parsed.push(File::new(name, text, reading).map_err(in_file(name))?);
+            let file = File::new(name, text, reading).map_err(in_file(name))?;
+            notes.extend(file.note.iter().map(|note| format!("{name}: {note}")));
+            parsed.push(file);
         }
     }
     let format = parsed.first().map_or(Format::JsonLines, |file| file.format);
@@ -124,9 +127,10 @@ fn of_operations(files: &[File<'_>], mapping: &str) -> Result<Observations, File
     }
     let (mut builder, mut intervals, mut notes) = (Builder::default(), Vec::new(), Vec::new());
     let (mut first, mut owners, mut shared) = (None, BTreeMap::new(), None);
-    for file in files {
+    let (mut with_keys, mut without_keys) = (None, None);
+    for (number, file) in files.iter().enumerate() {
         let before = builder.observations.operations.len();
-        let mut timing = add(&mut builder, file, &mut fields, mapping)?;
+        let (mut timing, has_keys) = add(&mut builder, file, &mut fields, mapping)?;
         notes.extend(builder.observations.notes.drain(..).map(|note| format!("{}: {note}", file.name)));
         let added = &builder.observations.operations[before..];
         if added.is_empty() {
@@ -137,46 +141,68 @@ fn of_operations(files: &[File<'_>], mapping: &str) -> Result<Observations, File
         if scale != timing.scale {
             return expected(file.name, texts::same_times(scale.words(), other, timing.scale.words()));
         }
+        if has_keys {
+            with_keys = Some(file.name);
+        } else {
+            without_keys = Some(file.name);
+        }
         for operation in added {
-            let owner = *owners.entry(operation.session).or_insert(file.name);
-            if owner != file.name && shared.is_none() {
+            let owner = *owners.entry(operation.session).or_insert(number);
+            if owner != number && shared.is_none() {
                 let client = builder.observations.session_name(operation.session);
-                shared = Some(texts::shared_client(client, owner, file.name));
+                shared = Some(texts::shared_client(client, files[owner].name, file.name));
             }
         }
         intervals.append(&mut timing.intervals);
     }
     builder.observations.notes.extend(notes.into_iter().chain(shared));
-    if files.iter().any(|file| file.format == Format::Table) {
+    match (with_keys, without_keys) {
+        (Some(other), Some(name)) => return expected(name, texts::key_as_in(other)),
+        (None, Some(_)) => builder.observations.notes.push(texts::ONE_KEY_IN_ALL_FILES.to_owned()),
+        _ => {}
+    }
+    let has_table = files.iter().any(|file| file.format == Format::Table);
+    if has_table {
         absent::resolve(&mut builder.observations, absent::is_spelling);
     }
-    Ok(builder.finish_with(&Timing { scale: first.map_or(Scale::Untimed, |(_, scale)| scale), intervals }))
+    let mut seen =
+        builder.finish_with(&Timing { scale: first.map_or(Scale::Untimed, |(_, scale)| scale), intervals });
+    if has_table && !seen.texts.is_empty() {
+        seen.notes.push(texts::QUOTED_NUMBERS.to_owned());
+    }
+    Ok(seen)
 }
 
+/// Also returns whether the file names its keys.
 fn add(
     builder: &mut Builder,
     file: &File<'_>,
     fields: &mut Fields,
     mapping: &str,
-) -> Result<Timing, FileProblem> {
+) -> Result<(Timing, bool), FileProblem> {
     let (text, locate) = (&*file.text, in_file(file.name));
     let untimed = Timing { scale: Scale::Untimed, intervals: Vec::new() };
     file.name.clone_into(&mut builder.file);
+    let mut has_keys = true;
     let timing = match file.format {
         Format::Textbook => textbook::add(builder, text).map(|()| untimed),
         Format::Table => {
-            let Some(columns) = table::columns(text, mapping).map_err(&locate)? else { return Ok(untimed) };
+            let Some(columns) = table::columns(text, mapping).map_err(&locate)? else {
+                return Ok((untimed, false));
+            };
             let has_unused = columns.unused().next().is_some();
+            has_keys = columns.has_key();
             table::add(builder, text, file.complete(columns, has_unused)?)
         }
         _ if file.has_own_fields => {
             let columns = fields.columns(mapping).map_err(&locate)?;
             let has_unused = fields.ignored(&columns).next().is_some();
+            has_keys = columns.has_key();
             objects::add(builder, text, fields, &file.complete(columns, has_unused)?)
         }
         _ => jsonl::add(builder, text),
     };
-    timing.map_err(locate)
+    Ok((timing.map_err(locate)?, has_keys))
 }
 
 fn of_events(files: &[File<'_>]) -> Result<Observations, FileProblem> {

@@ -186,6 +186,8 @@ texts! {
     or_none(expected, mapping) = "{expected}, or use `--columns {mapping}` if there is none";
     READ_RESULT = "result of a read";
     PRESENT = "present, as it is in other operations";
+    VALUE_READ = "the value that was read, as it is in other reads";
+    lists_ignored(names) = "Only one list of operations is read. These lists were ignored: {names}";
     in_own_field(path, expected) = "`{path}` to be {expected}";
     at_most_fields(count, bytes) = "at most {count} different fields, with names of at most {bytes} bytes";
     object_per_operation(example) = "one object per operation, but found separate objects for calls and \
@@ -200,6 +202,10 @@ texts! {
     empty_file(name) = "{name} has no operations";
     same_times(expected, other, found) = "{expected}, as in {other}, but this file has {found}. The files of \
         one history must use the same clock";
+    key_as_in(other) = "a column or field called `key`, because the operations in {other} have keys";
+    ONE_KEY_IN_ALL_FILES = "No operation names a key, so all files are taken to use the same key";
+    QUOTED_NUMBERS = "A number in a table is treated as different from the same number in quotes in JSON, \
+        and these files have both";
     DATES = "times that are dates";
     TIMES_WITH_UNIT = "times with a unit";
     TIMES_WITHOUT_UNIT = "times without a unit";

@@ -186,7 +186,11 @@ impl Columns {
 
     /// The positions of the columns that have no meaning assigned.
     pub(in crate::formats) fn unused(&self) -> impl Iterator<Item = usize> {
-        (0..self.offered.len()).filter(|&place| !self.places.contains(&Some(place)))
+        (0..self.offered.len()).filter(|&place| self.is_unused(place))
+    }
+
+    pub(super) fn is_unused(&self, place: usize) -> bool {
+        !self.places.contains(&Some(place))
     }
 
     /// The name of a column that groups the rows into transactions.
@@ -258,6 +262,10 @@ impl Columns {
 
     pub(super) fn has(&self, column: Column) -> bool {
         self.places[column as usize].is_some()
+    }
+
+    pub(in crate::formats) fn has_key(&self) -> bool {
+        self.has(Column::Key)
     }
 
     pub(super) fn cell<'r>(&self, row: &'r Row<'_>, column: Column) -> &'r str {

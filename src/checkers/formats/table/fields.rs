@@ -6,7 +6,7 @@
 //! fit one meaning, the user has to choose.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value as Json};
 
@@ -23,7 +23,7 @@ const FIELDS_LIMIT: usize = 500;
 const PATH_LIMIT: usize = 1_000;
 pub(super) const RESPONSES: [&str; 9] =
     ["response", "resp", "res", "reply", "result", "output", "out", "return", "returned"];
-const ERRORS: [&str; 5] = ["error", "err", "exception", "errormessage", "errorcode"];
+const ERRORS: [&str; 7] = ["error", "err", "errmsg", "errormsg", "exception", "errormessage", "errorcode"];
 /// Names that mean something only together with their parent's, as in `client.id` or `request.time`.
 const GENERIC: [&str; 7] = ["id", "name", "time", "at", "ns", "us", "ms"];
 
@@ -35,13 +35,15 @@ pub(super) struct Field {
     /// The time unit in its name, in nanoseconds.
     pub(super) unit: Option<i128>,
     parent: String,
-    /// What was removed from the end of the name, such as `id` or `time`.
+    /// The suffix that was removed from the name, such as `id` or `time`.
     suffix: String,
     /// Its first value other than null.
     sample: Option<Json>,
     names_operations: bool,
     /// Whether a read has a value other than null here.
     is_in_reads: bool,
+    /// The same, but without the empty string, which Go writes for an unused field.
+    is_filled_in_a_read: bool,
     is_null_in_a_read: bool,
     is_ok_in_a_read: bool,
     /// Whether it has a value that isn't an outcome such as `ok`.
@@ -55,6 +57,8 @@ pub(in crate::formats) struct Fields {
     /// The line of the first object.
     line: Option<usize>,
     has_arguments: bool,
+    /// The written values that look like an outcome or an error, such as `done`, in lowercase letters.
+    pub(super) written_words: BTreeSet<String>,
 }
 
 /// A value as a table would have it in a cell.
@@ -94,6 +98,19 @@ impl Field {
         Self { path: path.to_owned(), name, unit, parent: letters(&parent), suffix, ..Self::default() }
     }
 
+    pub(super) fn is_in_response(&self) -> bool {
+        RESPONSES.contains(&&*self.parent)
+    }
+
+    /// Whether it has a name such as `reply`, as opposed to `reply_id` or `response_ms`.
+    pub(super) fn is_response(&self) -> bool {
+        RESPONSES.contains(&&*self.name) && self.suffix.is_empty() && self.unit.is_none()
+    }
+
+    pub(super) fn is_inside(&self, other: &Self) -> bool {
+        self.path.strip_prefix(&other.path).is_some_and(|rest| rest.starts_with('.'))
+    }
+
     fn is_flag(&self) -> bool {
         self.sample.as_ref().is_some_and(Json::is_boolean)
     }
@@ -110,7 +127,7 @@ impl Field {
     fn fits(&self, column: Column) -> bool {
         let name = &*self.name;
         let is_usual = USUAL[column as usize].2.contains(&name);
-        let is_in_response = RESPONSES.contains(&&*self.parent);
+        let is_in_response = self.is_in_response();
         let is_bare = self.suffix.is_empty();
         let is_outcome = self.is_in_reads && !self.has_data;
         match column {
@@ -175,8 +192,18 @@ impl Fields {
                 field.is_null_in_a_read |= is_read;
                 continue;
             }
-            field.is_ok_in_a_read |=
-                is_read && value.as_str().is_some_and(|word| word.eq_ignore_ascii_case("ok"));
+            field.is_ok_in_a_read |= is_read
+                && value
+                    .as_str()
+                    .is_some_and(|word| ["ok", "success"].iter().any(|ok| word.eq_ignore_ascii_case(ok)));
+            field.is_filled_in_a_read |= is_read && value != "";
+            if !is_read && (field.fits(Column::Value) || field.name == "new") {
+                let written = value.as_array().map_or(std::slice::from_ref(&value), Vec::as_slice);
+                let written = written.iter().filter_map(Json::as_str).map(letters);
+                self.written_words.extend(
+                    written.filter(|word| words::status(word).is_some() || words::mentions_error(word)),
+                );
+            }
             field.names_operations = field.names_operations || operation(&value).is_some();
             field.is_in_reads |= is_read;
             field.has_data = field.has_data
@@ -262,12 +289,17 @@ impl Fields {
         let is_in_reads = |place: usize| self.all[place].is_in_reads;
         let is_empty_response = |field: &Field| {
             field.is_null_in_a_read
-                && (RESPONSES.contains(&&*field.name)
-                    || RESPONSES.contains(&&*field.parent) && field.name == "value")
+                && (RESPONSES.contains(&&*field.name) || field.is_in_response() && field.name == "value")
+                && !self.ignored(&columns).any(|place| is_in_reads(place) && self.all[place].is_inside(field))
         };
-        if !self.all.iter().any(is_empty_response)
-            && !columns.place(Column::Value).is_some_and(is_in_reads)
-            && self.ignored(&columns).any(is_in_reads)
+        // If `done` was written, a read's `"result": "done"` may be that value and not an outcome.
+        let may_be_value = self.written_words.iter().any(|word| !word.is_empty())
+            && !columns.is_mapped(Column::Result)
+            && columns.place(Column::Result).is_some_and(|place| self.all[place].is_response());
+        let may_be_ignored =
+            !self.all.iter().any(is_empty_response) && self.ignored(&columns).any(is_in_reads);
+        if (may_be_value || may_be_ignored)
+            && !columns.place(Column::Value).is_some_and(|place| self.all[place].is_filled_in_a_read)
         {
             columns.require(Column::Found, !columns.is_mapped(Column::Found));
         }

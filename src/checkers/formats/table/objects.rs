@@ -2,16 +2,18 @@
 //!
 //! Times and outcomes are written as in a table, and values as in JSON lines.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value as Json;
 
 use super::columns::{Column, Columns};
-use super::fields::{Field, Fields, RESPONSES, cell};
+use super::fields::{Field, Fields, cell};
 use super::times::Clock;
 use super::words::{self, Status};
 use super::{letters, name};
 use crate::formats::instants::{Interval, Timing};
 use crate::formats::jsonl::{Problem, Values};
-use crate::formats::{Builder, Name, items, jepsen, json};
+use crate::formats::{Builder, Name, absent, items, jepsen, json};
 use crate::history::observation::{Call, Outcome};
 use crate::texts::files as texts;
 
@@ -27,7 +29,7 @@ pub(in crate::formats) fn add(
         let (object, after) = json::object(line, rest)?;
         builder.line = line;
         let values = fields.flatten(line, object)?;
-        let object = Object { values, fields: &fields.all, columns };
+        let object = Object { values, fields: &fields.all, written_words: &fields.written_words, columns };
         let interval =
             if columns.has(Column::Start) { object.interval(builder, &mut clock)? } else { (0, Some(0)) };
         object.add(builder, interval.1.is_some())?;
@@ -50,11 +52,8 @@ pub(in crate::formats) fn add(
 struct Object<'a> {
     values: Vec<(usize, Json)>,
     fields: &'a [Field],
+    written_words: &'a BTreeSet<String>,
     columns: &'a Columns,
-}
-
-fn is_timeout(word: &str) -> bool {
-    ["timeout", "timedout", "deadline"].iter().any(|part| word.contains(part))
 }
 
 impl Object<'_> {
@@ -67,6 +66,12 @@ impl Object<'_> {
     fn named(&self, names: &[&str]) -> Option<&Json> {
         let mut values = self.values.iter();
         values.find(|(place, _)| names.contains(&&*self.fields[*place].name)).map(|(_, value)| value)
+    }
+
+    /// The value of the request's field with this name. A response may have an `old` and a `new` value too.
+    fn argument(&self, name: &str) -> Option<&Json> {
+        let is_wanted = |field: &Field| field.name == name && !field.is_in_response();
+        self.values.iter().find(|(place, _)| is_wanted(&self.fields[*place])).map(|(_, value)| value)
     }
 
     /// An error that names the field as the file does.
@@ -125,8 +130,8 @@ impl Object<'_> {
             Some("delete") => return Ok(Call::Write(None)),
             Some("remove") if argument.is_none() => return Ok(Call::Write(None)),
             Some("cas")
-                if let Some(from) = self.named(&["expected", "old"])
-                    && let Some(to) = self.named(&["new"]).or(argument) =>
+                if let Some(from) = self.argument("expected").or_else(|| self.argument("old"))
+                    && let Some(to) = self.argument("new").or(argument) =>
             {
                 pair = Json::Array(vec![from.clone(), to.clone()]);
                 ("cas", &pair)
@@ -155,7 +160,7 @@ impl Object<'_> {
     fn status(&self, builder: &Builder, call: Call) -> Result<Status, Problem> {
         let errors = self.errors();
         // Harnesses often record a timeout as a failure, even though the operation may have taken effect.
-        if errors.iter().any(|error| is_timeout(error)) {
+        if errors.iter().any(|error| words::mentions_timeout(error)) {
             return Ok(Status::Unknown);
         }
         if errors.iter().any(|error| words::status(error) == Some(Status::NotFound)) {
@@ -174,31 +179,74 @@ impl Object<'_> {
         Ok(match recorded {
             Status::Succeeded if errors.is_empty() => self.status_of_response(call),
             Status::Succeeded => Status::Unknown,
+            Status::Failed if self.mentions_timeout() => Status::Unknown,
             other => other,
         })
     }
 
+    /// The values of the fields that have no column.
+    fn others(&self) -> impl Iterator<Item = (&Field, &Json)> {
+        let others = self.values.iter().filter(|(place, _)| self.columns.is_unused(*place));
+        others.map(|(place, value)| (&self.fields[*place], value))
+    }
+
+    /// Whether a field such as `reason` says that the operation timed out.
+    fn mentions_timeout(&self) -> bool {
+        let values = self.others().map(|(_, value)| value).chain(self.get(Column::Found));
+        values.filter_map(Json::as_str).any(|text| words::mentions_timeout(&letters(text)))
+    }
+
     /// One field may hold both the values of reads and the outcomes of updates.
     fn status_of_response(&self, call: Call) -> Status {
-        let response =
-            self.named(&["swapped"]).or_else(|| self.get(Column::Found)).or_else(|| self.named(&RESPONSES));
-        let word = letters(response.and_then(Json::as_str).unwrap_or_default());
+        let is_cas = matches!(call, Call::Cas { .. });
+        let response = self
+            .named(&["swapped", "applied"])
+            .filter(|_| is_cas)
+            .or_else(|| self.get(Column::Found))
+            .or_else(|| self.others().find(|(field, _)| field.is_response()).map(|(_, value)| value));
+        let word = letters(&response.filter(|value| !value.is_array()).map(cell).unwrap_or_default());
+        let is_error = || {
+            words::mentions_error(&word)
+                && !absent::is_not_found(&word)
+                && !self.written_words.contains(&word)
+        };
         match (call, words::status(&word)) {
             (Call::Cas { .. }, _) if response == Some(&Json::Bool(false)) => Status::Failed,
+            (Call::Read, _)
+                if self.named(&["found", "exists"]) == Some(&Json::Bool(false)) && !is_error() =>
+            {
+                Status::NotFound
+            }
             _ if self.columns.has(Column::Result) => Status::Succeeded,
-            (Call::Read, Some(Status::Unknown)) if is_timeout(&word) => Status::Unknown,
+            // Only a whole word counts for a read, because discarding a real value could hide a violation.
+            (Call::Read, Some(_)) if is_error() => Status::Unknown,
             (Call::Read, _) => Status::Succeeded,
-            // The word might be the key's previous value, so it doesn't prove that the update had no effect.
-            (_, Some(Status::Failed | Status::Unknown)) => Status::Unknown,
-            _ if response == Some(&Json::Bool(false)) => Status::Unknown,
+            // The response might be the key's previous value, so it doesn't prove that the update had no effect.
+            (_, Some(Status::Failed | Status::Unknown))
+            | (Call::Cas { .. }, None | Some(Status::NotFound)) => Status::Unknown,
+            _ if is_error() => Status::Unknown,
             _ => Status::Succeeded,
         }
+    }
+
+    /// Whether a read lacks the field for its result, and seems to have the result in another one.
+    fn has_result_elsewhere(&self) -> bool {
+        let Some(found) = self.columns.place(Column::Found) else { return false };
+        let is_inside =
+            |(field, _): (&Field, &Json)| field.is_inside(&self.fields[found]) && !field.is_error();
+        // Go fills an unused argument with zero.
+        let is_filled = |value: &Json| !matches!(&*cell(value), "" | "0");
+        self.get(Column::Found).is_none()
+            && (self.others().any(is_inside) || self.get(Column::Value).is_some_and(is_filled))
     }
 
     fn outcome(&self, builder: &mut Builder, call: Call) -> Result<Outcome, Problem> {
         Ok(match (self.status(builder, call)?, call) {
             (Status::Unknown, _) => Outcome::Unknown,
             (Status::NotFound, Call::Read) => Outcome::Read(None),
+            (Status::Succeeded, Call::Read) if self.has_result_elsewhere() => {
+                return Err(self.problem(builder, Column::Found, texts::VALUE_READ));
+            }
             (Status::Succeeded, Call::Read) => {
                 let column = if self.columns.has(Column::Found) { Column::Found } else { Column::Value };
                 let outcome = Values(builder).read(self.get(column).unwrap_or(&Json::Null));

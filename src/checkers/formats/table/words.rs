@@ -37,3 +37,14 @@ pub(super) fn status(word: &str) -> Option<Status> {
         _ => return None,
     })
 }
+
+pub(super) fn mentions_timeout(word: &str) -> bool {
+    ["timeout", "timedout", "deadline"].iter().any(|part| word.contains(part))
+}
+
+/// Whether a response looks like an error message, such as `ERR no leader` or `connection refused`.
+pub(super) fn mentions_error(word: &str) -> bool {
+    let parts =
+        ["error", "exception", "fail", "refused", "rejected", "unavailable", "connreset", "connectionreset"];
+    word.starts_with("err") || mentions_timeout(word) || parts.iter().any(|part| word.contains(part))
+}

@@ -84,11 +84,77 @@ fn an_error_is_not_taken_for_a_success() {
         (r#""timedOut":true"#, Outcome::Unknown),
         (r#""result":"timeout""#, Outcome::Unknown),
         (r#""ok":false,"error":{"message":"timed out"}"#, Outcome::Unknown),
+        (r#""result":"ERR no leader""#, Outcome::Unknown),
+        (r#""reply":"request timed out""#, Outcome::Unknown),
+        (r#""reply":"STORED""#, Outcome::Done),
+        (r#""reply_id":7,"result":"failed""#, Outcome::Unknown),
+        (r#""errMsg":"no leader""#, Outcome::Unknown),
+        (r#""ok":false,"reason":"timeout""#, Outcome::Unknown),
         (r#""success":false"#, Outcome::Refused),
     ] {
         let text = format!(r#"{{"client":0,"op":"set","value":1,"start":1,"end":2,{fields}}}"#);
         assert_eq!(opened(&text).operations[0].outcome, outcome, "{fields}");
     }
+}
+
+/// One client's operations, one after another.
+fn in_sequence(operations: &[&str]) -> String {
+    let line = |(at, fields)| format!(r#"{{"client":0,"start":{at}0,"end":{at}5,{fields}}}"#);
+    (1..).zip(operations).map(line).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn a_response_is_not_misread_as_a_violation() {
+    let (write, read) = (r#""op":"set","value":1"#, r#""op":"get","result":1"#);
+    for operations in [
+        &[write, r#""op":"get","result":"error""#, read][..],
+        &[write, r#""op":"cas","value":[7,8],"result":0"#, read],
+        &[write, r#""op":"cas","value":[7,8],"result":"mismatch""#, read],
+        &[write, r#""op":"cas","value":[7,8],"applied":false"#, read],
+        &[write, r#""op":"cas","value":[1,2],"response":{"old":1,"new":null}"#, r#""op":"get","value":2"#],
+        &[r#""op":"get","value":0,"found":false"#, write],
+        &[r#""op":"set","value":1,"reply":"success""#, r#""op":"get","value":1,"reply":"success""#],
+    ] {
+        assert_eq!(result(&opened(&in_sequence(operations))), "holds", "{operations:?}");
+    }
+    let stale = [r#""op":"set","value":"timeout""#, write, read, r#""op":"get","result":"timeout""#];
+    assert_eq!(result(&opened(&in_sequence(&stale))), "broken");
+}
+
+#[test]
+fn a_result_in_an_unexpected_field_is_not_taken_for_nothing() {
+    let (write, read) = (r#""op":"set","value":1"#, r#""op":"get","reply":1"#);
+    for (operations, columns) in [
+        (&[r#""op":"get","reply":null"#, write, r#""op":"get","reply":{"body":1}"#][..], "found=reply.body"),
+        (&[write, r#""op":"get","value":"","got":1"#], "found=got"),
+        (&[r#""op":"set","value":"done","result":"ok""#, r#""op":"get","result":"done""#], "found=result"),
+    ] {
+        let text = in_sequence(operations);
+        assert!(refused(&text).contains("the result of a read"), "{text}");
+        let (_, seen) = open(&text, Reading { columns, ..Reading::default() }).expect(columns);
+        assert_eq!(result(&seen), "holds", "{text}");
+    }
+    for other in [r#""op":"get","value":1"#, r#""op":"get","reply":{"code":503}"#] {
+        assert!(refused(&in_sequence(&[write, read, other])).starts_with("line 3: expected `reply`"));
+    }
+}
+
+#[test]
+fn assumptions_that_can_change_the_result_are_noted() {
+    let table = "start,end,op,value\n1,2,write,5";
+    let wrapped = format!(r#"{{"nodes":["n1"],"history":{NESTED},"final_reads":{NESTED}}}"#);
+    for (texts, note) in [
+        (&[&*wrapped][..], "ignored: `final_reads`"),
+        (&[NESTED, &wrapped], "ignored: `final_reads`"),
+        (&[table, table], "the same key"),
+        (&[table, &in_sequence(&[r#""op":"get","value":"5""#])], "in quotes"),
+    ] {
+        let notes = joined(texts).expect(note).notes;
+        assert!(notes.iter().any(|one| one.contains(note)), "{notes:?}");
+    }
+    let namesakes = [(); 2].map(|()| ("log".to_owned(), table.to_owned()));
+    let (_, seen) = open_all(&namesakes, Reading::default()).expect("a history");
+    assert!(seen.notes[0].contains("treated as one client"));
 }
 
 #[test]
@@ -125,6 +191,7 @@ fn files_that_do_not_fit_together_are_named() {
         ([table, "A: R(x)5"], "b: line 1: expected times without a unit, as in a, but"),
         ([table, &table.replace("write", "dance")], "b: line 2, field `op`"),
         ([table, &table.replace("client", "who")], "b: line 1: expected a column for the client"),
+        ([table, "client,start,end,op,key,value\nr,3,4,read,y,"], "a: line 1: expected a column or field"),
         ([table, event], "a: line 1: expected Jepsen's events"),
         ([event, "{:process 1 :type :invoke :f :read}"], "b: line 1, field `:time`"),
         ([event, "\n{:process 1 :type :ok :f :read :time 2}"], "b: line 2, field `process`"),

@@ -10,7 +10,7 @@ use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
 
 /// Parses a text. If that fails, rewrites the unsupported literals and tries again.
-pub(super) fn read(
+pub(in crate::formats) fn read(
     text: &str,
     read: impl Fn(&str) -> Result<Observations, Problem>,
 ) -> Result<Observations, Problem> {
@@ -21,7 +21,7 @@ pub(super) fn read(
 }
 
 /// The text with its unsupported literals rewritten. Comments are unchanged.
-pub(super) fn plain(text: &str) -> Cow<'_, str> {
+pub(in crate::formats) fn plain(text: &str) -> Cow<'_, str> {
     let mut all = Cow::Borrowed("");
     let (mut rest, mut kept) = (text, 0);
     while let Some(first) = rest.chars().next() {
