@@ -39,9 +39,16 @@ pub(crate) fn recent_request(run: &Run, keys: &[Key]) -> Option<OpId> {
             && !one.is_from_cache()
             && (keys.is_empty() || one.query.is_none() && keys.contains(&one.call.key()))
     };
-    let mut recent =
-        run.session.cluster().history().operations.iter().rev().take_while(is_recent).filter(fits);
-    recent.clone().find(|one| one.call.writes().is_some()).or_else(|| recent.next()).map(|one| one.id)
+    let all = run.session.cluster().history().operations.iter().rev().take_while(is_recent);
+    // A query in progress is more typical of the workload than the write that would be sent instead.
+    let query = || all.clone().find(|one| keys.is_empty() && one.query.is_some());
+    let mut recent = all.clone().filter(fits);
+    recent
+        .clone()
+        .find(|one| one.call.writes().is_some())
+        .or_else(|| recent.next())
+        .or_else(query)
+        .map(|one| one.id)
 }
 
 pub(super) fn spotlight(run: &Run, route: &Route) -> Option<Spotlight> {

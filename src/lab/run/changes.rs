@@ -3,7 +3,8 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{Endpoint, SiteId};
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{Endpoint, SiteId, Value};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
@@ -153,6 +154,15 @@ impl Run {
             Action::Site(site, SiteAction::Move(to)) => {
                 let is_renamed = self.site_name(site, to).0 != names.site(site);
                 is_renamed.then(|| texts::moved_to(names.site(site), self.site_title(site, to)))
+            }
+            Action::Operate(client, call) if self.has_shops() => {
+                let (name, seat) = (names.client(client), self.shown_key(call.key()));
+                match call {
+                    Call::Write { value: Value::TOMBSTONE, .. } => None,
+                    Call::Write { .. } | Call::Cas { .. } => Some(texts::asked_to_buy(name, seat)),
+                    Call::Read { .. } => Some(texts::asked_to_look(name, seat)),
+                    _ => None,
+                }
             }
             Action::Cut(a, b) => of_cable(a, b).map(texts::cut),
             Action::CutOneWay(a, b) => of_cable(a, b).map(texts::cut_one_way),

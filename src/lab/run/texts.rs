@@ -35,6 +35,8 @@ texts! {
     held(message) = "held the {message}";
 
     seat(number) = "seat {number}";
+    asked_to_buy(name, seat) = "asked {name} to buy {seat}";
+    asked_to_look(name, seat) = "asked {name} to look at {seat}";
     FREE = "free";
     SOLD = "sold";
     BOUGHT_IT = "bought it";

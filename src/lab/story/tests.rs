@@ -7,7 +7,7 @@ use netsplit_scenario::model::{Lock, Locks};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, Key, NodeId, SiteId};
+use netsplit_sim::ids::{ClientId, Key, NodeId, SiteId, Value};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
@@ -266,4 +266,14 @@ fn reset_drops_a_title_that_may_be_about_the_faults() {
         lab.apply(|lab| reset(&mut lab.workspace));
         assert_eq!(lab.run(Side::A).session.scenario().title, after, "{id}");
     }
+}
+
+#[test]
+fn requests_in_the_ticket_shops_are_about_seats() {
+    let (mut lab, key) = (example("two-shops"), Key(6));
+    for (client, call) in [(0, Call::Write { key, value: Value::FRESH }), (1, Call::Read { key })] {
+        assert!(lab.act(Action::Operate(ClientId(client), call)));
+        play_on(&mut lab, 100);
+    }
+    assert_eq!(told(&lab).as_deref(), Some("Asked Ada to buy seat 7, then asked Chie to look at seat 7."));
 }

@@ -1,4 +1,4 @@
-//! Decides which kind of run each number of the fault search stands for.
+//! Maps each run number of the fault search to a kind of run.
 //!
 //! Assignments depend on these runs. To strengthen the search, add runs after the default ones, and give new
 //! assignments a new edition of the tests.

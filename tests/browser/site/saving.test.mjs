@@ -1,5 +1,7 @@
 // Work is either saved or reported as unsaved, also with two tabs or full storage.
 
+import { readFileSync } from 'node:fs';
+
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
 import { drawn, finish, started } from '../support/scenes.mjs';
@@ -68,6 +70,9 @@ test('full storage is reported for a prediction, a finished scene and a practice
   for (await drawn(page); !(await page.getAttribute('html', 'data-prediction')); await drawn(page)) {
     await page.keyboard.press('PageDown');
   }
+  await warning.waitFor();
+  // A trial click fails if the warning covers the button.
+  await control(page, 'previous-step').click({ trial: true });
   await warning.getByRole('button', { name: 'Close' }).click();
   await expect(warning).toHaveCount(0);
   await page.goto(`${site.url}book/1/batching/`);
@@ -77,6 +82,18 @@ test('full storage is reported for a prediction, a finished scene and a practice
   await control(page, 'give-up').click();
   await warning.waitFor();
   await assertGood(page, '.unsaved');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('full storage is reported for a solved exercise', async () => {
+  const page = await open('exercises/survive-a-crash/');
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(readFileSync(new URL('../../exercises/survive-a-crash/reference.js', import.meta.url), 'utf8'));
+  await page.locator('[data-saved="true"]').waitFor();
+  await fillStorage(page);
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await page.getByRole('alert').filter({ hasText: WARNING }).waitFor();
   assertClean(page);
   await closePage(page);
 });

@@ -1,10 +1,11 @@
 //! Tests of following a request or a query through the shards.
 
 use netsplit_sim::action::Reshape;
-use netsplit_sim::history::Many;
+use netsplit_sim::history::{Many, Outcome};
 
 use super::*;
 use crate::follow::shards::is_offered;
+use crate::setup::headline::tests::begun;
 
 const PRIMARY_BACKUP: &str = r#"name = "primary-backup", acks = 1"#;
 
@@ -72,6 +73,18 @@ fn the_button_follows_a_recent_write_and_highlights_its_key_shard_and_nodes() {
     lab.act(Action::Crash(NodeId(2)));
     play_on(&mut lab, 100);
     assert!(!is_offered(lab.run(Side::A)));
+}
+
+#[test]
+fn in_the_example_of_queries_the_button_follows_one_that_finds_values() {
+    for ms in [20, 500, 3_000] {
+        let mut lab = begun("query-all-shards", ms);
+        press_button(&mut lab);
+        assert!(title(&lab).starts_with("60 keys from 4 shards"), "{ms}: {}", title(&lab));
+        let query = trace(&lab).operation.query;
+        let parts = operations(&lab).iter().filter(|one| one.query == query);
+        assert_eq!(parts.filter(|one| matches!(one.outcome, Outcome::Read(Some(_)))).count(), 8, "{ms}");
+    }
 }
 
 #[test]

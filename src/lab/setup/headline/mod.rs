@@ -99,12 +99,7 @@ pub fn parts(run: &Run, page: &Page) -> [Part; 4] {
     [
         part(Phrase::Nodes, !run.has_shops() && !page.forbids(Permission::NodeCount), nodes::phrase(run), ""),
         part(Phrase::Placement, is_free, placement::phrase(run), ","),
-        part(
-            Phrase::Replication,
-            !page.forbids(Permission::Replication),
-            replication::current(run).says,
-            ",",
-        ),
+        part(Phrase::Replication, !page.forbids(Permission::Replication), replication::phrase(run), ","),
         part(
             Phrase::Sharding,
             !run.has_shops() && !page.forbids(Permission::Sharding),

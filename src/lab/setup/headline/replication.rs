@@ -40,6 +40,15 @@ pub(super) fn return_to_script(workspace: &mut Workspace, side: Side) {
     workspace.edit_from_start(side, Scenario { protocol, ..scenario });
 }
 
+/// The ticket shops' story doesn't introduce symbols such as R and W, so there only the menu shows them.
+pub(super) fn phrase(run: &Run) -> String {
+    let says = current(run).says;
+    match says.split_once(" (") {
+        Some((name, detail)) if run.has_shops() && detail.contains('=') => name.to_owned(),
+        _ => says,
+    }
+}
+
 /// Describes the present settings, whether the menu offers them or not.
 pub(super) fn current(run: &Run) -> Choice {
     let session = &run.session;

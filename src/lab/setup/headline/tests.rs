@@ -129,7 +129,7 @@ fn every_protocol_has_its_phrases() {
 #[test]
 fn examples_without_sites_have_a_true_sentence() {
     for (example, sentence) in [
-        (BEGINNINGS[0], "2 ticket shops in London and Tokyo, leaderless (R = W = 1), no sharding."),
+        (BEGINNINGS[0], "2 ticket shops in London and Tokyo, leaderless, no sharding."),
         ("fifth-node-ring", "km, no replication, hash ring sharding."),
         ("three-shards", "2 nodes within 900 km, asynchronous replication, directory sharding."),
     ] {

@@ -5,7 +5,7 @@ const AIMS: [Aim; 3] = [Aim::MisleadRead, Aim::MisleadUpdate, Aim::ConfirmUpdate
 /// It isn't a multiple of three, so each node of the default cluster coordinates each case.
 const CASES: usize = 20;
 
-/// What the old replies should do to the later attempt.
+/// The intended effect of the old replies on the later attempt.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Aim {
     /// A first phase usually reads state, so its old replies hide another node's update.

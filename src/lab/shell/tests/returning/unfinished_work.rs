@@ -7,13 +7,15 @@ use netsplit_sim::ids::NodeId;
 
 use super::page;
 use super::tab::{STORAGE, Tab, stored};
-use crate::compare;
+use crate::page::effect::Effect;
 use crate::page::outbox::Offer;
 use crate::page::panels::Panel;
 use crate::run::side::Side;
+use crate::shell::texts::{PROGRESS_NOT_SAVED, SUBMISSIONS_NOT_SAVED};
 use crate::shell::{Exit, Lab};
 use crate::unfinished::STORED;
 use crate::unfinished::texts::NOT_STORED;
+use crate::{To, compare};
 
 impl Tab {
     fn crash(&mut self, node: u16) -> Scenario {
@@ -287,4 +289,35 @@ fn full_storage_is_reported_once_for_an_attempt_and_not_for_a_run() {
     let mut student = Tab::without_storage(&assignment("Full"));
     assert_eq!([0, 1].map(|node| warns(&mut student, node)), [true, false]);
     assert!(!warns(&mut Tab::without_storage("#/lab"), 0));
+}
+
+/// Whether an action leads to this warning in a browser that refuses every write.
+fn warns_when_full(lab: &mut Lab, warning: &str, action: impl Fn(&mut Lab)) -> bool {
+    lab.workspace.out.dismiss_all();
+    for effect in lab.dispatch(To::A, &|lab, _| action(lab)) {
+        if let Effect::Store(key, _) = effect {
+            lab.report_not_stored(key);
+        }
+    }
+    lab.workspace.out.notices().iter().any(|notice| notice.text == warning)
+}
+
+#[test]
+fn full_storage_is_reported_for_a_level_but_not_in_a_presentation() {
+    let win = |lab: &mut Lab| lab.guided.record_played(&mut lab.workspace.out, "level.shop".to_owned());
+    for is_presenting in [false, true] {
+        let mut lab = page("#/challenge/shop");
+        lab.workspace.page.mode.is_presenting = is_presenting;
+        assert_eq!(warns_when_full(&mut lab, PROGRESS_NOT_SAVED, win), !is_presenting);
+    }
+}
+
+#[test]
+fn full_storage_is_reported_for_submissions_but_not_for_clearing_them() {
+    let mut teacher = Tab::without_storage(&assignment("Full"));
+    let token = Token::new("Mina", &teacher.link()).to_string();
+    let paste = |lab: &mut Lab| lab.assignments.paste(&mut lab.workspace, token.clone());
+    assert!(warns_when_full(&mut teacher.lab, SUBMISSIONS_NOT_SAVED, paste));
+    let clear = |lab: &mut Lab| lab.assignments.clear_submissions(&mut lab.workspace.out);
+    assert!(!warns_when_full(&mut teacher.lab, SUBMISSIONS_NOT_SAVED, clear));
 }
