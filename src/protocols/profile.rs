@@ -169,6 +169,28 @@ impl Preset {
         offered: Offered::Always,
         min_replicas: 2,
     };
+
+    /// Whether the lab presents every node as a leader. The nodes themselves don't claim to lead, because several that do
+    /// would be a split brain.
+    pub fn is_multi_leader(&self) -> bool {
+        crate::gossip::profile::MULTI_LEADER.contains(&self.id)
+    }
+}
+
+/// The kinds of message that take a write to another replica under the protocol with this id, by name. The usual one comes
+/// first. The lab offers “Delay replication” only if there are any.
+pub fn replication_messages(protocol: &str) -> &'static [&'static str] {
+    match protocol {
+        "primary-backup" => &["Append", "Snapshot"],
+        "raft" => &["Append", "InstallSnapshot"],
+        "quorum" => &["Store", "Repair", "Handoff", "Exchange"],
+        "abd" => &["Store"],
+        "gossip" => &["News", "Rumours"],
+        "chain" => &["Update"],
+        "broadcast" => &["Broadcast"],
+        "paxos" => &["Accept", "Chosen"],
+        _ => &[],
+    }
 }
 
 /// A parameter's value in a cluster of any size.

@@ -212,7 +212,7 @@ mod tests {
     fn the_menu_lists_protocols_by_rank() {
         let scenario = templates::with_sites("raft", &[("oslo", 2), ("paris", 1)]);
         let ids: Vec<&str> = offered(&scenario).iter().map(|mode| mode.id).collect();
-        let first = "synchronous asynchronous read-replicas failover semisynchronous raft local-quorum quorum one gossip";
+        let first = "synchronous asynchronous read-replicas session-tokens failover semisynchronous raft local-quorum quorum one gossip";
         assert!(ids.join(" ").starts_with(first), "{ids:?}");
     }
 

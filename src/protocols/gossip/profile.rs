@@ -1,17 +1,49 @@
 //! How the lab and the command line present gossip replication.
 
-use crate::profile::{Counted, Preset, Profile, WriteCost};
+use crate::profile::{Counted, Offered, Preset, PresetValue, Profile, WriteCost};
+
+/// The ids of the presets in which every node exchanges its state with every other node.
+pub(crate) const MULTI_LEADER: [&str; 2] = ["multi-leader", "multi-leader-siblings"];
+
+const GOSSIP: Preset = Preset {
+    id: "gossip",
+    phrase: "gossip with CRDTs",
+    explanation: "Eventually consistent: each replica applies writes locally, and the replicas merge their updates later.",
+    system: "Akka Distributed Data",
+    settings: &[("fan_out", PresetValue::Exactly(1))],
+    ..Preset::DEFAULT
+};
+const EVERY_PEER: (&str, PresetValue) = ("fan_out", PresetValue::Max);
+const ANTI_ENTROPY: (&str, PresetValue) = ("mode", PresetValue::Exactly(0));
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("gossip"),
     menu_rank: 40,
-    presets: &[Preset {
-        id: "gossip",
-        phrase: "gossip with CRDTs",
-        explanation: "Eventually consistent: each replica applies writes locally, and the replicas merge their updates later.",
-        system: "Akka Distributed Data",
-        ..Preset::DEFAULT
-    }],
+    presets: &[
+        // With two nodes, one peer is every peer. Such a run is called gossip, so this preset comes first.
+        GOSSIP,
+        Preset {
+            id: MULTI_LEADER[0],
+            phrase: "multi-leader (last write wins)",
+            explanation: "Every node leads, and they exchange state rather than logs. In a conflict, the later timestamp wins.",
+            system: "DynamoDB global tables",
+            settings: &[EVERY_PEER, ANTI_ENTROPY, ("data", PresetValue::Exactly(0))],
+            offered: Offered::FromThreeNodes,
+            min_replicas: 3,
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: MULTI_LEADER[1],
+            phrase: "multi-leader (siblings)",
+            explanation: "Every node leads, and they exchange state rather than logs. In a conflict, both values are kept.",
+            system: "CouchDB",
+            settings: &[EVERY_PEER, ANTI_ENTROPY, ("data", PresetValue::Exactly(1))],
+            offered: Offered::FromThreeNodes,
+            min_replicas: 3,
+            ..Preset::DEFAULT
+        },
+        Preset { id: "custom-gossip", settings: &[], offered: Offered::Never, ..GOSSIP },
+    ],
     cost_rank: 60,
     write_costs: &[WriteCost {
         title: "anti-entropy",

@@ -4,6 +4,7 @@ use crate::profile::{Coordinator, CostValue, Counted, Offered, Preset, PresetVal
 
 const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
+const SESSION: PresetValue = PresetValue::Exactly(3);
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("primary-backup"),
@@ -49,6 +50,14 @@ pub(crate) static PROFILE: Profile = Profile {
             explanation: "Eventually consistent: backups serve reads too, so reads can be stale.",
             system: "PostgreSQL with hot standbys",
             settings: &[("acks", OFF), ("failover", OFF), ("reads", ONE)],
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: "session-tokens",
+            phrase: "read replicas with session tokens",
+            explanation: "A backup serves a read only if it has every write that the client has made or seen.",
+            system: "Azure Cosmos DB, session consistency",
+            settings: &[("acks", OFF), ("failover", OFF), ("reads", SESSION)],
             ..Preset::DEFAULT
         },
         Preset {
@@ -120,8 +129,13 @@ pub(crate) static PROFILE: Profile = Profile {
             source: "Distributed systems for fun and profit, chapter 4",
         },
     ],
-    // Only one preset each says that backups serve reads or that there is a controller, so the others must not inherit that.
-    reset_by_presets: &[("reads", "any"), ("failover", "controller"), ("in_sync", "on")],
+    // Only one preset names each of these choices, so the others must not inherit them.
+    reset_by_presets: &[
+        ("reads", "any"),
+        ("reads", "session"),
+        ("failover", "controller"),
+        ("in_sync", "on"),
+    ],
     advanced_parameters: &[
         "without_majority",
         "demotion",

@@ -99,6 +99,15 @@ fn every_protocol_has_complete_presets() {
 }
 
 #[test]
+fn replication_messages_are_messages_of_their_protocol() {
+    for about in ALL.iter().map(|entry| (entry.about)()) {
+        for name in crate::profile::replication_messages(about.id) {
+            assert!(about.messages.iter().any(|kind| kind.name == *name), "{}: no {name}", about.id);
+        }
+    }
+}
+
+#[test]
 fn every_profile_names_parameters_of_the_right_kind() {
     for entry in ALL {
         let (about, profile) = ((entry.about)(), entry.profile());

@@ -11,7 +11,7 @@ use crate::workspace::Workspace;
 
 /// The menu shows the protocols up to this `menu_rank` before “More”, and this many modes of each.
 const COMMON_RANK: u8 = 30;
-const COMMON_MODES: usize = 4;
+const COMMON_MODES: usize = 5;
 
 /// Whether each key has one replica, which leaves a replication protocol nothing to do.
 fn is_unreplicated(run: &Run) -> bool {

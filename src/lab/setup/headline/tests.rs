@@ -173,12 +173,12 @@ fn changing_one_phrase_keeps_the_others_and_the_faults() {
 }
 
 #[test]
-fn the_replication_menu_starts_with_eight_modes() {
+fn the_replication_menu_starts_with_the_common_modes() {
     let choices = headline::choices(begun(WELCOME, 0).run(Side::A), Phrase::Replication);
     let common: Vec<&str> = choices.iter().filter(|one| !one.is_under_more).map(|one| one.id).collect();
     assert_eq!(
         common.join(" "),
-        "synchronous asynchronous read-replicas failover raft local-quorum quorum one"
+        "synchronous asynchronous read-replicas session-tokens failover raft local-quorum quorum one"
     );
     assert!(choices.iter().any(|one| one.id == "paxos" && one.is_under_more));
 }
