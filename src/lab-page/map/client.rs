@@ -1,4 +1,4 @@
-//! A client on the map: a label with its name and latency, and any problem on a second line.
+//! A client on the map: a label with its name and its read and write latencies, and any problem below them.
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::Trouble;
@@ -9,13 +9,14 @@ use super::{menu_button, texts};
 use crate::browser::platform::element_id;
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{fitted, rect, symbol, translate};
+use crate::widgets::shapes::{fitted, px, rect, symbol, translate};
 
 pub(super) const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
 /// The width of the person icon, including the gap after it.
 const ICON: f64 = 18.0;
 const FONT_SIZE: f64 = 16.0;
-/// The maximum width of the second line. A longer one gets a smaller font.
+const LATENCY_SIZE: f64 = 15.0;
+/// The maximum width of the last line. A longer one gets a smaller font.
 const LABEL_ROOM: f64 = 110.0;
 
 pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
@@ -32,24 +33,17 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
         picture.dimmed.contains(&mark.client.into()).then_some("dimmed"),
     );
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.client.into()));
-    let latency = if mark.latency.is_empty() { String::new() } else { format!(" {}", mark.latency) };
-    let heading = ICON + text_width(&endpoint.name, FONT_SIZE) + text_width(&latency, FONT_SIZE);
-    let side = heading.max(text_width(&mark.label, FONT_SIZE).min(LABEL_ROOM)) / 2.0 + 8.0;
-    let (more, corner) = if mark.label.is_empty() { (0.0, first / 2.0) } else { (second / 2.0, 10.0) };
+    let (heading, width) = heading(mark, picture.detail.latency_room());
+    let side = width.max(text_width(&mark.label, FONT_SIZE).min(LABEL_ROOM)) / 2.0 + 7.0;
+    let (more, corner) = (if mark.label.is_empty() { 0.0 } else { second / 2.0 }, 10.0);
     let (body, corner, (heading, label, reach)) = match mark.area.zip(SHARDING.get()) {
         Some((area, code)) => {
             (area.centred_on(Point::default()), area.half_height().min(15.0), (code.client)(mark, area))
         }
         None => {
-            let heading = html! {
-                <>
-                    { symbol("person", PERSON, Point::new(7.0 - heading / 2.0, 0.0), 1.0) }
-                    <text class="name" x="9" y="5.5">{ endpoint.name.clone() }<tspan class="latency">{ latency }</tspan></text>
-                </>
-            };
-            let label = fitted("outcome", first / 2.0 + second - 9.0, &mark.label, FONT_SIZE, LABEL_ROOM);
+            let label = fitted("outcome", first / 2.0 + second - 5.0, &mark.label, FONT_SIZE, LABEL_ROOM);
             // The hit area extends below the label, so that it is large enough for a finger.
-            let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 4.0), side, second - 2.0);
+            let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 3.0), side, second + 1.0);
             (Rect::around(Point::new(0.0, more), side, first / 2.0 + more), corner, (heading, label, reach))
         }
     };
@@ -88,4 +82,32 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
             }
         </g>
     }
+}
+
+/// The icon, the name and the latencies, centred on the origin, and their width. The latencies get at most `room`.
+fn heading(mark: &ClientMark, room: f64) -> (Html, f64) {
+    let name = text_width(&mark.endpoint.name, FONT_SIZE);
+    let lines: Vec<[String; 2]> =
+        mark.latency.iter().map(|one| one.words(room / (LATENCY_SIZE - 1.0))).collect();
+    let ems = lines.iter().map(|words| text_width(&words.concat(), 1.0)).fold(1.0, f64::max);
+    let size = LATENCY_SIZE.min(room / ems);
+    // Beside the latencies, the icon is above the name to save width.
+    let (width, icon, icon_scale, name_at) = if lines.is_empty() {
+        (ICON + name, Point::new(7.0 - f64::midpoint(ICON, name), 0.0), 1.0, Point::new(ICON / 2.0, 5.5))
+    } else {
+        let x = -f64::midpoint(6.0, ems * size);
+        (name.max(ICON) - 2.0 * x, Point::new(x, -8.0), 0.75, Point::new(x, 13.0))
+    };
+    let baselines = if lines.len() == 1 { [5.0; 2] } else { [-3.0, 13.0] };
+    let line = |([start, now], y): ([String; 2], f64)| {
+        html! { <tspan x={px(width / 2.0)} y={px(y)}>{ start }<tspan class="latency">{ now }</tspan></tspan> }
+    };
+    let heading = html! {
+        <>
+            { symbol("person", PERSON, icon, icon_scale) }
+            <text class="name" x={px(name_at.x)} y={px(name_at.y)}>{ mark.endpoint.name.clone() }</text>
+            if !lines.is_empty() { <text class="latencies" font-size={px(size)}>{ for lines.into_iter().zip(baselines).map(line) }</text> }
+        </>
+    };
+    (heading, width)
 }

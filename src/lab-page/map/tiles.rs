@@ -2,7 +2,7 @@
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::detail::text_width;
-use netsplit_lab::map::picture::{ClientMark, NodeMark, joined};
+use netsplit_lab::map::picture::{ClientLatency, ClientMark, NodeMark, joined};
 use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::{Form, Tile};
 use netsplit_shards_page::tile::label;
@@ -50,8 +50,10 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
         return (symbol("person", PERSON, Point::default(), 0.75), Html::default(), Rect::default());
     }
     let (has_two_lines, is_roomy) = (height > ONE_LINE, area.width >= ONLY_NAME);
+    let latencies = ClientLatency::on_one_line(&mark.latency);
     let (class, note) = match mark.label.as_str() {
         _ if !is_roomy => ("", ""),
+        "" if has_two_lines && mark.route.is_empty() => ("latency", latencies[0].as_str()),
         "" => (if mark.has_moved { "outcome" } else { "route" }, mark.route.as_str()),
         trouble => ("outcome", trouble),
     };
@@ -64,9 +66,9 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
     );
     let ending = if has_two_lines { "" } else { note };
     let line = |latency: &str| joined(&[&mark.endpoint.name, latency, ending], " ");
-    let has_latency =
-        (has_two_lines || class == "route") && text_width(&line(&mark.latency), 13.0) <= first.width;
-    let latency = if has_latency { mark.latency.as_str() } else { "" };
+    let has_latency = class == "route" || has_two_lines && class != "latency";
+    let fits = |latency: &&String| has_latency && text_width(&line(latency), 13.0) <= first.width;
+    let latency = latencies.iter().find(fits).map_or("", String::as_str);
     let whole = Label::new("", &line(latency), 16.0, Align::Centre, first);
     // A long name is shortened to leave room for the text after it.
     let after = joined(&[latency, ending], " ");

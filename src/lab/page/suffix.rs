@@ -30,7 +30,6 @@ pub(crate) type Switch = (&'static str, &'static str, &'static str);
 
 pub(crate) const RING: Switch = ("show", "shards", "ring");
 pub(crate) const BY_CLIENT: Switch = ("meters", "shard", "client");
-pub(crate) const WRITE_LATENCY: Switch = ("latency", "reads", "writes");
 
 /// The parts, without the question mark before them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -46,9 +46,8 @@ impl Handout<'_> {
         let (mut map, mut meters) = (like.same_view(Side::A), Meters::default());
         map.follow(&mut run, false);
         map.fit_run(&run, workspace);
-        meters.invalidate(Side::A, &run);
         meters.update(Side::A, &run);
-        let picture = map.read_run(&run, workspace).picture(meters.latencies_ms(Side::A));
+        let picture = map.read_run(&run, workspace).picture(meters.latencies(Side::A));
         let mut diagram = SpaceTime::default();
         diagram.update(&run, workspace.watched(), false);
         Some(self.of_run(&run, &picture, &diagram))

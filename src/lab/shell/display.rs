@@ -65,7 +65,7 @@ impl Lab {
 
     /// The map as the page draws it.
     pub fn picture(&self, side: Side) -> MapPicture {
-        let picture = self.map(side).picture(self.meters.latencies_ms(side));
+        let picture = self.map(side).picture(self.meters.latencies(side));
         MapPicture { dimmed: self.follow.bystanders().to_vec(), ..picture }
     }
 

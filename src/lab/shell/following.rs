@@ -23,7 +23,7 @@ impl Lab {
         self.follow.open(workspace, choice);
     }
 
-    /// Follows a request of the kind whose latency the client's label shows, or else its latest request.
+    /// Follows the latest write that the client's label measures, or else such a read, or else its latest request.
     pub(crate) fn follow_client(&mut self, client: ClientId) {
         let marks = self.picture(Side::A).clients;
         let has_latency = marks.iter().any(|mark| mark.client == client && !mark.latency.is_empty());

@@ -50,7 +50,6 @@ impl Lab {
         view.add_index(selection, run.pointed.chosen.map(|key| key.0 as usize));
         view.add_switch(suffix::RING, run.prefers_ring);
         view.add_switch(suffix::BY_CLIENT, self.meters.chosen_rows().filter(|_| run.shows_shards()));
-        view.add_switch(suffix::WRITE_LATENCY, self.meters.chosen_latency());
         view
     }
 
@@ -88,9 +87,6 @@ impl Lab {
         }
         if let Some(is_by_client) = view.switch(suffix::BY_CLIENT) {
             self.meters.show_by_client(is_by_client);
-        }
-        if let Some(of_writes) = view.switch(suffix::WRITE_LATENCY) {
-            self.meters.choose_latency(&workspace.runs, of_writes);
         }
         self.open_linked_why();
     }

@@ -374,7 +374,7 @@ impl Lab {
         self.views[side].invalidate();
         self.setup.invalidate(side, run);
         self.sharding.invalidate(side);
-        self.meters.invalidate(side, run);
+        self.meters.invalidate(side);
         self.load_controls.cancel_drag();
         self.why.invalidate(side);
         self.follow.invalidate(&self.workspace.runs[Side::A]);

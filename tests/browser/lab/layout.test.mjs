@@ -16,7 +16,7 @@ async function open(options = {}) {
   return page;
 }
 
-const latency = (page) => page.locator('[data-meter="latency"] .meter-now [data-value]');
+const latency = (page) => page.locator('[data-latency="writes"] .meter-now [data-value]');
 
 test('a first visitor meets the sentence, the map, three meters, eight tabs, and at most eighteen other controls', async () => {
   const page = await open();

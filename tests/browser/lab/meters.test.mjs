@@ -162,7 +162,7 @@ test('during a drag the latency is labelled as an estimate, and is no metric', a
   await page.mouse.move(tokyo.x, tokyo.y);
   await page.mouse.down();
   await page.mouse.move(tokyo.x, tokyo.y + 260, { steps: 6 });
-  const meter = page.locator('[data-meter="latency"]');
+  const meter = page.locator('[data-latency="writes"]');
   await meter.getByText('estimate').waitFor();
   assert.equal(await meter.locator('b[data-window="meter"]').getAttribute('data-metric'), null);
   await page.mouse.up();
@@ -170,10 +170,9 @@ test('during a drag the latency is labelled as an estimate, and is no metric', a
   await closePage(page);
 });
 
-test('the latency meter switches to reads, and screen readers get the three numbers', async () => {
+test('the latency meter shows reads beside stalled writes, and screen readers get every number', async () => {
   const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`);
-  assert.match(await page.locator('[data-meters-spoken]').textContent(), /^Latency: stalled.*Consistency: 100%.*Availability: \d\d%/);
-  await control(page, 'meter-reads').click();
+  assert.match(await page.locator('[data-meters-spoken]').textContent(), /^Latency: writes stalled, reads \d+ ms.*Consistency: 100%.*Availability: \d\d%/);
   await page.waitForSelector('b[data-metric="meters.read_ms"][data-window="meter"][data-value]');
   await assertEqualToCommandLine(page);
   await closePage(page);
@@ -211,7 +210,7 @@ test('a comparison has both runs in each meter', async () => {
   const page = await open(`#/compare/${a}/${b}`);
   await page.waitForSelector('[data-metric="meters.availability"][data-window="meter"][data-value="1"]');
   assert.ok(Number(await page.locator('[data-metric="meters.availability"][data-window="before"]').getAttribute('data-value')) < 0.5);
-  assert.equal(await page.locator('[data-meter="latency"] :is(path.line, path.other)').count(), 2);
+  assert.equal(await page.locator('[data-meter="latency"] :is(path.line, path.other):not(.partial)').count(), 4);
   await assertGood(page);
   await closePage(page);
 });

@@ -39,14 +39,14 @@ for (const pauses of ['never', 'always']) {
     await expectPlaying(page, false);
     await dragTokyo(page);
     await expectPlaying(page, true);
-    await expect(meter(page, 'latency').locator('.meter-before')).toContainText('before');
+    await expect(meter(page, 'latency').locator('[data-latency="writes"] .meter-before')).toContainText('before');
     assertClean(page);
     await closePage(page);
 
     const guest = await openPage(site.browser, link, { ...VISITOR, pauses });
     await expectPlaying(guest, false);
     await cutAshburnLondon(guest);
-    await expect(meter(guest, 'latency').locator('.meter-now')).toContainText('stalled');
+    await expect(meter(guest, 'latency').locator('[data-latency="writes"] .meter-now')).toContainText('stalled');
     await share(guest);
     await control(guest, 'mend').click();
     await expect(meter(guest, 'availability').locator('b[data-window="meter"]')).toHaveText('100');
@@ -71,7 +71,7 @@ test('after Pause, the meters of the lab and of an embed say so and offer to pla
     await assertGood(page, '.meters');
     await control(page, 'meters-play').press('Enter');
     await expect(control(page, 'play')).toBeFocused();
-    await expect(meter(page, 'latency').locator('.meter-now')).toContainText('stalled');
+    await expect(meter(page, 'latency').locator('[data-latency="writes"] .meter-now')).toContainText('stalled');
     assertClean(page);
     await closePage(page);
   }

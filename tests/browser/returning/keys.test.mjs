@@ -89,7 +89,7 @@ test('a short screen has a time slider with a track, and three numbers, without 
     await page.evaluate(() => scrollTo(0, 0));
     assert.ok((await control(page, 'time').boundingBox()).width > 200, `${example} at ${width}`);
     for (const meter of ['latency', 'consistency', 'availability']) {
-      const box = await page.locator(`[data-meter="${meter}"] .meter-now`).boundingBox();
+      const box = await page.locator(`[data-meter="${meter}"] .meter-now`).first().boundingBox();
       assert.ok(box.x + box.width <= width && box.y + box.height <= height, `${meter} of ${example} at ${width}`);
     }
     await closePage(page);

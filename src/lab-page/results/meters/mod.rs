@@ -120,27 +120,77 @@ fn explain(handle: &Handle, (side, subject): (Side, Subject)) {
 }
 
 /// A number, with `data-*` attributes for its metric and its time window.
-fn number(number: &Number, role: &'static str) -> Html {
+fn number(tag: &'static str, number: &Number, role: &'static str) -> Html {
     let is_metric = !number.metric.is_empty();
     let hook = |value: String| is_metric.then_some(value);
     html! {
-        <@{if role == "client" { "tspan" } else { "b" }} class={number.tone} data-metric={hook(number.metric.clone())} data-window={role}
+        <@{tag} class={number.tone} data-metric={hook(number.metric.clone())} data-window={role}
             data-value={number.value().map(|value| value.to_string())}
             data-from-ns={hook(number.window.from.0.to_string())} data-to-ns={hook(number.window.to.0.to_string())}>{ number.text.clone() }</@>
+    }
+}
+
+/// A meter's large number, or the latencies of writes and of reads. Writes come first, because scripts take the first number.
+fn numbers(meter: &Meter, is_comparing: bool, handle: &Handle) -> Html {
+    let [name, ..] = meter.kind.words();
+    let of = |Headline { number: now, other, status, why, .. }: &Headline, suffix: &str| {
+        html! {
+            <>
+                if let Some((other, label)) = other {
+                    <span class={if is_comparing { classes!("meter-now", other.tone) } else { "meter-before".into() }}>
+                        <small>{ label.clone() }</small>{ number("b", other, "before") }if is_comparing { <i>{ other.unit }</i> }
+                    </span>
+                    if !is_comparing { <span class="meter-arrow">{ "→" }</span> }
+                } else if !status.is_empty() { <small class="meter-status">{ *status }</small> }
+                <span class={classes!("meter-now", now.tone)}>
+                    if other.is_some() { <small>{ *status }</small> }
+                    { number("b", now, "meter") }<i>{ now.unit }</i>
+                    if let Some(why) = *why {
+                        <button type="button" data-control={format!("why-{name}{suffix}")} title={texts::WHY} aria-label={texts::why_of(meter.title)}
+                            onclick={handle.listen(move |handle, _| explain(handle, why))} />
+                    }
+                </span>
+            </>
+        }
+    };
+    let hook = |headline: &Headline| match headline.kind {
+        Kind::Latency { of_writes } => Some(if of_writes { "writes" } else { "reads" }),
+        _ => None,
+    };
+    let Some(reads) = &meter.reads else {
+        return html! { <p class="meter-numbers" data-latency={hook(&meter.headline)}>{ of(&meter.headline, "") }</p> };
+    };
+    let part = |((headline, caption), suffix): ((&Headline, &'static str), &str)| {
+        html! {
+            <p class={classes!("meter-part", headline.is_measuring.then_some("measuring"))} data-latency={hook(headline)}>
+                <small class="meter-caption">{ caption }</small>{ of(headline, suffix) }
+            </p>
+        }
+    };
+    html! {
+        <div class={classes!("meter-numbers", "meter-pair", (reads.status == meter.headline.status).then_some("one-status"))}>
+            { for meter.parts().zip(["", "-reads"]).map(part) }
+        </div>
     }
 }
 
 /// `rows` is the markup for shards, and whether it replaces the strip.
 fn meter(
     rows: Option<(Html, bool)>,
-    Meter { kind, title, subtitle, headline, strip }: Meter,
+    meter: Meter,
     axis: Window,
     counts: &[Count],
     is_comparing: bool,
     handle: &Handle,
 ) -> Html {
+    let (numbers, is_plain) = (numbers(&meter, is_comparing, handle), meter.has_plain_subtitle());
+    let is_measuring = meter.parts().all(|(headline, _)| headline.is_measuring);
+    let length = |(Headline { number, other, .. }, _): (&Headline, &str)| {
+        number.text.chars().count() + other.as_ref().map_or(0, |(other, _)| other.text.chars().count())
+    };
+    let is_long = meter.parts().map(length).sum::<usize>() > 7;
+    let Meter { kind, title, subtitle, headline: Headline { warning, .. }, strip, .. } = meter;
     let [name, ..] = kind.words();
-    let Headline { number: now, other, status, is_measuring, warning, why, .. } = headline;
     let count = |count: &Count| {
         let why = (count.side, count.why);
         html! {
@@ -154,33 +204,12 @@ fn meter(
     let warns = !(warning.is_empty() && counts.is_empty());
     let is_uneventful = kind == Kind::Consistency && !strip.has_marks();
     let (rows, replaces_strip) = rows.unwrap_or_default();
-    let is_long =
-        now.text.chars().count() + other.as_ref().map_or(0, |(other, _)| other.text.chars().count()) > 7;
     html! {
         <div class={classes!("meter", is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), is_uneventful.then_some("uneventful"))} data-meter={name}>
             <h2>{ title }</h2>
-            <p class="meter-subtitle">
-                if let Kind::Latency { .. } = kind {
-                    <button type="button" class="text" data-control="meter-reads" title={texts::SWAP}
-                        onclick={handle.to(To::A).press(|lab, _| lab.meters.swap_latency(&lab.workspace.runs))}>{ subtitle }</button>
-                } else { { subtitle } }
-            </p>
-            <p class="meter-numbers">
-                if let Some((other, label)) = &other {
-                    <span class={if is_comparing { classes!("meter-now", other.tone) } else { "meter-before".into() }}>
-                        <small>{ label.clone() }</small>{ number(other, "before") }if is_comparing { <i>{ other.unit }</i> }
-                    </span>
-                    if !is_comparing { <span class="meter-arrow">{ "→" }</span> }
-                } else if !status.is_empty() { <small class="meter-status">{ status }</small> }
-                <span class={classes!("meter-now", now.tone)}>
-                    if other.is_some() { <small>{ status }</small> }
-                    { number(&now, "meter") }<i>{ now.unit }</i>
-                    if let Some(why) = why {
-                        <button type="button" data-control={format!("why-{name}")} title={texts::WHY} aria-label={texts::why_of(title)}
-                            onclick={handle.listen(move |handle, _| explain(handle, why))} />
-                    }
-                </span>
-            </p>
+            <p class={classes!("meter-subtitle", is_plain.then_some("brief"))}>{ subtitle }</p>
+            { numbers }
+            if !strip.by_client.is_empty() { <p hidden=true>{ for strip.by_client.iter().map(|one| number("span", one, "client")) }</p> }
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { rows }
             if !replaces_strip { { self::strip(strip, kind, axis, handle) } }
@@ -192,7 +221,7 @@ fn meter(
 fn strip(strip: Strip, kind: Kind, axis: Window, handle: &Handle) -> Html {
     let label = |Label { y, name, number: value }: &Label| {
         html! {
-            <text class="label" x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number(value, "client")) }</text>
+            <text class="label" x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number("tspan", value, "client")) }</text>
         }
     };
     let strip = Rc::new(strip);

@@ -6,7 +6,6 @@ texts! {
     METERS = "Meters";
     FLAGS = "Recent changes, faults and elections";
     FLAGS_APPEAR_HERE = "Moves, faults and elections appear here.";
-    SWAP = "Switch between writes and reads";
     PAUSED = "Paused";
     PLAY = "Play";
     SO_FAR = " so far";

@@ -243,7 +243,10 @@ fn a_point_on_a_meter_follows_the_nearest_request_of_its_row() {
             [(latency, on_line), (availability, top + 12.0)]
         };
         for (meter, y) in points {
-            follow(&mut lab, &Choice::Nearest(meter.strip.point_at(meter.kind, view.axis, x, y)));
+            let mut point = meter.strip.point_at(meter.kind, view.axis, x, y);
+            // A fast write may be nearer to the line of reads.
+            point.kind = meter.kind;
+            follow(&mut lab, &Choice::Nearest(point));
             assert_eq!(lab.follow.operation(), Some(operation.id), "{:?}", meter.kind);
         }
     }

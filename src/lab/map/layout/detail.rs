@@ -38,8 +38,8 @@ const COVERED_BY_RING: f64 = 0.3;
 const LOWEST_FOR_CARDS: f64 = 350.0;
 /// Without sites, this many nodes keep their names however small the map is.
 const ALWAYS_NAMED: usize = 16;
-/// The heights of the two lines of a client's label, at full size.
-pub const CLIENT_LINES: (f64, f64) = (30.0, 19.0);
+/// The heights of the two parts of a client's label, at full size: its name with its latencies, and its trouble.
+pub const CLIENT_LINES: (f64, f64) = (36.0, 16.0);
 
 /// How far a shape extends from its position.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -86,10 +86,16 @@ impl Detail {
         Extent { side: side.max(name / 2.0), above, below }
     }
 
+    /// The width of the latencies on a client's label, at full size.
+    pub fn latency_room(self) -> f64 {
+        if self == Self::Cards { 114.0 } else { 86.0 }
+    }
+
     /// The extent of a client, with room for its longest label.
-    fn client(self, name: &str) -> Extent {
+    fn client(self, name: &str, has_latency: bool) -> Extent {
         let (scale, (first, second)) = (self.client_scale(), CLIENT_LINES);
-        let side = (46.0 + text_width(name, 16.0) / 2.0).max(60.0);
+        let beside_name = if has_latency { self.latency_room() + 20.0 } else { 92.0 };
+        let side = f64::midpoint(beside_name, text_width(name, 16.0)).max(60.0);
         Extent { side: side * scale, above: first / 2.0 * scale, below: (first / 2.0 + second) * scale }
     }
 }
@@ -118,7 +124,7 @@ impl Map<'_> {
             let cell = detail.cell("");
             let cell = Extent { below: cell.below + self.extra_height(detail), ..cell };
             let covered = nodes as f64 * cell.area()
-                + clients as f64 * detail.client("").area()
+                + clients as f64 * detail.client("", false).area()
                 + headers as f64 * 100.0 * (SIGN + CROWN);
             !is_large_cluster(nodes)
                 && covered <= fraction * state.size.width * state.size.height
@@ -169,7 +175,7 @@ impl Map<'_> {
         }
         let (detail, name) = (self.detail(), self.run.names.endpoint(endpoint));
         if endpoint.client().is_some() {
-            return detail.client(name);
+            return detail.client(name, !self.run.is_from_scene());
         }
         let cell = detail.cell(name);
         // A shop has no role to show.

@@ -3,13 +3,12 @@
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
-use super::{SummaryLine, faults, texts, tiles};
+use super::{ClientLatency, SummaryLine, faults, texts, tiles};
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::on_demand::Opaque;
-use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::{describe, units};
 use netsplit_shards::load::NodeLoad;
@@ -75,8 +74,8 @@ pub struct NodeMark {
 pub struct ClientMark {
     pub client: ClientId,
     pub endpoint: EndpointMark,
-    /// Such as `156 ms`; empty while it is not served.
-    pub latency: String,
+    /// Of its reads, then of its writes, if it has made any. Empty while it is not served.
+    pub latency: Vec<ClientLatency>,
     /// Its trouble in words, or what it last read or wrote.
     pub label: String,
     pub trouble: Option<Trouble>,
@@ -93,7 +92,7 @@ pub struct ClientMark {
 /// The settings that all nodes and clients of one picture share.
 pub(super) struct Marks<'a> {
     map: Map<'a>,
-    latencies_ms: &'a [Option<f64>],
+    latencies: &'a [Vec<ClientLatency>],
     watched: Key,
     conceals: bool,
     /// Whether single values matter: who has the seat, or how far a single write has spread.
@@ -102,12 +101,12 @@ pub(super) struct Marks<'a> {
 }
 
 impl<'a> Marks<'a> {
-    pub(super) fn new(map: Map<'a>, latencies_ms: &'a [Option<f64>]) -> Self {
+    pub(super) fn new(map: Map<'a>, latencies: &'a [Vec<ClientLatency>]) -> Self {
         let (scenario, is_guided) = (map.run.session.scenario(), map.run.is_guided);
         let follows_writes = map.run.has_only_manual_requests() || is_guided && scenario.keys == 1;
         Self {
             map,
-            latencies_ms,
+            latencies,
             watched: map.workspace.watched(),
             conceals: map.hides_results(),
             shows_values: map.run.is_from_scene() || follows_writes && !map.run.session.is_sharded(),
@@ -246,13 +245,13 @@ impl<'a> Marks<'a> {
         let concealed = hidden || self.conceals;
         let trouble = map.client_trouble(client.id).filter(|_| !concealed);
         let is_served = !concealed && !trouble.is_some_and(Trouble::is_unserved);
-        let latency = self
-            .latencies_ms
-            .get(client.id.index())
-            .copied()
-            .flatten()
-            .filter(|_| is_served && !map.run.is_from_scene());
-        let latency = latency.map_or_else(String::new, |latency| texts::ms(milliseconds(latency)));
+        let latencies = self.latencies.get(client.id.index());
+        let mut latency =
+            latencies.filter(|_| is_served && !map.run.is_from_scene()).cloned().unwrap_or_default();
+        // Like the meters, a comparison sets the runs against each other and not against their past.
+        if map.workspace.runs.is_comparing() {
+            latency.iter_mut().for_each(|one| one.before_ms = None);
+        }
         let saw = if hidden { String::new() } else { self.last_outcome(client.id) };
         let label = match trouble {
             // The response about the seat is the point of that run.
@@ -263,7 +262,7 @@ impl<'a> Marks<'a> {
         };
         let spoken = [
             &texts::spoken_client(map.run.names.client(client.id), map.run.names.node(client.home))[..],
-            latency.as_str(),
+            &latency.iter().map(|one| one.spoken()).collect::<Vec<_>>().join(", "),
             &trouble.map(|trouble| trouble.label_in(map.run)).unwrap_or_default(),
             &if saw.is_empty() { saw } else { texts::last(saw) },
         ];

@@ -4,6 +4,7 @@
 mod endpoints;
 mod faults;
 mod lands;
+mod latency;
 mod links;
 mod summary;
 mod texts;
@@ -32,6 +33,7 @@ pub use crate::map::layout::detail::{CLIENT_RADIUS, NODE_RADIUS};
 pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
 pub use faults::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
 pub use lands::PartitionRegions;
+pub use latency::ClientLatency;
 pub(crate) use links::endpoint_areas;
 pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
 pub use summary::{ChainArrow, Emphasis, SummaryLine};
@@ -138,9 +140,9 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
 }
 
 impl Map<'_> {
-    /// `latencies_ms` has each client's recent latency, as the meters show it.
-    pub(crate) fn picture(&self, latencies_ms: &[Option<f64>]) -> MapPicture {
-        let mut picture = draw(*self, latencies_ms);
+    /// `latencies` has each client's recent latencies, as the meters measure them.
+    pub(crate) fn picture(&self, latencies: &[Vec<ClientLatency>]) -> MapPicture {
+        let mut picture = draw(*self, latencies);
         if let Some(code) = SHARDING.get() {
             (code.add_shards)(*self, &mut picture);
         }
@@ -157,11 +159,11 @@ impl Map<'_> {
     }
 }
 
-fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
+fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
     let frame = &map.run.frame;
     let sees_all = map.run.viewpoint.is_none();
     let (scale_km, scale_pixels) = map.state.view.scale_bar();
-    let marks = Marks::new(map, latencies_ms);
+    let marks = Marks::new(map, latencies);
     let drawn = frame.nodes.iter().filter(|node| map.is_drawn(node.id.into()));
     let nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
     let clients = frame.clients.iter().filter(|client| map.is_drawn(client.id.into()));

@@ -3,6 +3,13 @@
 use netsplit_texts::texts;
 
 texts! {
+    READ = "read";
+    WRITE = "write";
+    READ_INITIAL = "r";
+    WRITE_INITIAL = "w";
+    both_latencies(reads, writes) = "r {reads} · w {writes} ms";
+    instead_of(now, before) = "{now} instead of {before}";
+
     // Links
     ms(time) = "{time} ms";
     changed_ms(before, now) = "{before} → {now} ms";

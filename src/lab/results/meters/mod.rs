@@ -4,6 +4,8 @@
 //! compares them with earlier ones, and [`strips`] draws each client's requests over time. [`purpose`] adapts the meters to
 //! broadcast and consensus. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
 
+mod clients;
+mod latency;
 pub mod numbers;
 mod pairing;
 pub(crate) mod picture;
@@ -20,15 +22,16 @@ pub mod timeline;
 mod under_load;
 
 use netsplit_scenario::metrics::meters::{Reading, Request, Window};
-use netsplit_sim::history::History;
 use netsplit_sim::ids::{ClientId, Key, OpId};
 use netsplit_sim::time::{Span, Time};
 
+use crate::map::picture::ClientLatency;
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::side::{PerSide, Side};
 use crate::workspace::clock::Clock;
 use crate::workspace::runs::Runs;
+use clients::Clients;
 use numbers::{Count, Headline, Kind};
 use sharding_code::SHARDING;
 use shards::ByShard;
@@ -44,13 +47,43 @@ pub struct Meter {
     /// Says which quantity the number is, such as `mean of writes`.
     pub subtitle: String,
     pub headline: Headline,
+    /// The latency of reads, if the run has both kinds of request. `headline` is then the latency of writes, and has the warning.
+    pub reads: Option<Headline>,
+    /// The word that tells `headline` from `reads`.
+    caption: &'static str,
     pub strip: Strip,
 }
 
 impl Meter {
     fn new(headline: Headline, strip: Strip) -> Self {
         let [_, title, subtitle] = headline.kind.words();
-        Self { kind: headline.kind, title, subtitle: subtitle.to_owned(), headline, strip }
+        Self {
+            kind: headline.kind,
+            title,
+            subtitle: subtitle.to_owned(),
+            headline,
+            reads: None,
+            caption: "",
+            strip,
+        }
+    }
+
+    fn add_reads(&mut self, reads: Headline) {
+        if self.headline.warning.is_empty() {
+            self.headline.warning.clone_from(&reads.warning);
+        }
+        (self.subtitle, self.caption, self.reads) = (texts::MEAN.to_owned(), texts::WRITES, Some(reads));
+    }
+
+    /// Its one or two numbers, each with its caption. A single number has none.
+    pub fn parts(&self) -> impl Iterator<Item = (&Headline, &'static str)> {
+        std::iter::once((&self.headline, self.caption))
+            .chain(self.reads.iter().map(|reads| (reads, texts::READS)))
+    }
+
+    /// Whether the subtitle adds so little to the captions that a small meter can do without it.
+    pub fn has_plain_subtitle(&self) -> bool {
+        self.subtitle == texts::MEAN
     }
 
     /// Fresh reads are no good news while acknowledged writes are in conflict or gone.
@@ -74,23 +107,6 @@ impl Meter {
             && warning.is_empty()
             && counts.is_empty()
             && !self.strip.has_marks()
-    }
-
-    /// Says that its numbers leave out some shards, so that they are no longer metrics of the command line.
-    fn exclude(&mut self, shards: &str, is_comparing: bool) {
-        // In a comparison, a warning takes the place of the subtitle.
-        if is_comparing && !self.headline.warning.is_empty() {
-            self.headline.warning = texts::both_excluding(&self.headline.warning, shards);
-        } else {
-            self.subtitle = texts::excluding(&self.subtitle, shards);
-        }
-        self.headline.number.metric.clear();
-        self.headline.other.iter_mut().for_each(|(number, _)| number.metric.clear());
-        self.strip
-            .labels
-            .iter_mut()
-            .flat_map(|label| &mut label.number)
-            .for_each(|number| number.metric.clear());
     }
 }
 
@@ -124,7 +140,8 @@ pub struct MetersView {
 impl MetersView {
     /// Replaces “measuring…”, because nothing is measured while the run is paused.
     pub(crate) fn show_pause(&mut self) {
-        for Meter { headline, .. } in self.meters.iter_mut().chain(&mut self.throughput) {
+        let meters = self.meters.iter_mut().chain(&mut self.throughput);
+        for headline in meters.flat_map(|meter| meter.reads.iter_mut().chain([&mut meter.headline])) {
             self.offers_play |= headline.is_measuring;
             if headline.status == texts::MEASURING {
                 headline.status = texts::PAUSED;
@@ -153,57 +170,16 @@ fn operation_of(subject: Subject) -> Option<OpId> {
 
 #[derive(Default)]
 pub struct Meters {
-    runs: PerSide<RunMeters>,
+    runs: PerSide<Clients>,
     speech: Speech,
-    /// Whether the meters of a sharded cluster have a row and a line for each client. `None` until the user chooses.
+    /// Whether the meters of a sharded cluster have a row for each client. `None` until the user chooses.
     is_by_client: Option<bool>,
-}
-
-#[derive(Default)]
-struct RunMeters {
-    /// By client.
-    latencies_ms: Vec<Option<f64>>,
-    /// By client: the latest of the requests that its latency is the mean of.
-    measured: Vec<Option<OpId>>,
-    /// Whether the user switched the latency meter between writes and reads.
-    is_swapped: bool,
-    shows_writes: bool,
-}
-
-impl RunMeters {
-    /// Runs at every frame, so it looks only at the latest operations.
-    fn update(&mut self, run: &Run) {
-        let session = &run.session;
-
-        let (windows, clients) = (Windows::of(run, run.axis_span), session.scenario().clients.len());
-        let History { operations, queries, .. } = session.cluster().history();
-        let first = operations.partition_point(|operation| operation.invoked < windows.trailing.from);
-        let single = operations[first..].iter().filter(|operation| operation.query.is_none());
-        let queries = &queries[queries.partition_point(|query| query.invoked < windows.trailing.from)..];
-        let requests: Vec<Request> =
-            single.map(Request::of).chain(queries.iter().map(Request::of_query)).collect();
-        let readings =
-            [windows.recent, windows.trailing].map(|window| Reading::of(&requests, clients, window));
-        let latency = |client: ClientId| {
-            let is_shown =
-                |request: &Request| request.client == client && request.is_write == self.shows_writes;
-            // A client that only reads still has a latency to show.
-            let of_writes =
-                if requests.iter().any(is_shown) { self.shows_writes } else { !self.shows_writes };
-            let own = |reading: &Reading| reading.latency_ms(of_writes, &|other| other == client);
-            let measured = requests.iter().filter(|one| {
-                (one.client, one.is_write) == (client, of_writes) && one.succeeded && !one.is_outvoted
-            });
-            (readings.iter().find_map(own).map(|estimate| estimate.value), measured.map(|one| one.op).max())
-        };
-        (self.latencies_ms, self.measured) = (0..).map(ClientId).take(clients).map(latency).unzip();
-    }
 }
 
 impl Meters {
     /// Call it when a side's run is replaced.
     pub(crate) fn reset(&mut self, side: Side) {
-        self.runs[side] = RunMeters::default();
+        self.runs[side] = Clients::default();
         if side == Side::A {
             self.speech = Speech::default();
         }
@@ -215,21 +191,20 @@ impl Meters {
     }
 
     /// Call it when the run has a new scenario.
-    pub(crate) fn invalidate(&mut self, side: Side, run: &Run) {
-        let meters = &mut self.runs[side];
-        meters.shows_writes = timeline::is_read_only(run.session.scenario()) == meters.is_swapped;
+    pub(crate) fn invalidate(&mut self, side: Side) {
+        self.runs[side].invalidate();
     }
 
     pub(crate) fn update(&mut self, side: Side, run: &Run) {
         self.runs[side].update(run);
     }
 
-    /// Each client's recent mean latency, as the latency meter shows it.
-    pub(crate) fn latencies_ms(&self, side: Side) -> &[Option<f64>] {
-        &self.runs[side].latencies_ms
+    /// Each client's recent mean latencies.
+    pub(crate) fn latencies(&self, side: Side) -> &[Vec<ClientLatency>] {
+        &self.runs[side].latencies
     }
 
-    /// The latest of the requests that a client's latency is the mean of.
+    /// The latest of the writes that a client's label measures, or else of the reads.
     pub(crate) fn measured_request(&self, side: Side, client: ClientId) -> Option<OpId> {
         *self.runs[side].measured.get(client.index())?
     }
@@ -243,27 +218,6 @@ impl Meters {
         self.is_by_client
     }
 
-    /// Whether the latency meter shows writes. `None` unless the user has switched it.
-    pub(crate) fn chosen_latency(&self) -> Option<bool> {
-        let meters = &self.runs[Side::A];
-        meters.is_swapped.then_some(meters.shows_writes)
-    }
-
-    pub(crate) fn choose_latency(&mut self, runs: &Runs, of_writes: bool) {
-        if self.runs[Side::A].shows_writes != of_writes {
-            self.swap_latency(runs);
-        }
-    }
-
-    /// Switches the latency meter between writes and reads.
-    pub fn swap_latency(&mut self, runs: &Runs) {
-        for &side in runs.sides() {
-            self.runs[side].is_swapped ^= true;
-            self.invalidate(side, &runs[side]);
-            self.update(side, &runs[side]);
-        }
-    }
-
     /// `estimate_ms` is the write latency that a drag in progress predicts.
     pub(crate) fn view(
         &mut self,
@@ -273,8 +227,7 @@ impl Meters {
         problems: &PerSide<MapProblems>,
         shows_load: bool,
     ) -> MetersView {
-        let (a, of_writes, is_comparing) =
-            (&runs[Side::A], self.runs[Side::A].shows_writes, runs.is_comparing());
+        let (a, is_comparing) = (&runs[Side::A], runs.is_comparing());
         let (span, now) = (a.axis_span, a.session.now());
         let (windows, axis) = (Windows::of(a, span), timeline::axis(&a.session, span));
         let mut flags = timeline::gesture_flags(a, axis);
@@ -284,10 +237,11 @@ impl Meters {
             let run = &mut runs[side];
             let source = source(run, side, axis, &windows, &problems[side]);
             flags.extend(timeline::election_flags(run, axis, is_comparing.then_some(side)));
-            let mut own = numbers::headlines(&source, run.names.clients.len(), &windows, of_writes);
+            let mut own = [Kind::Consistency, Kind::Availability]
+                .map(|kind| numbers::headline(kind, &source, &windows));
             bases[side] = code
                 .filter(|_| shows_load)
-                .and_then(|code| (code.remeasure)(&mut own[2], run, side, &windows));
+                .and_then(|code| (code.remeasure)(&mut own[1], run, side, &windows));
             headlines.push(own);
             sources.push(source);
         }
@@ -296,73 +250,55 @@ impl Meters {
         let run = &mut runs[Side::A];
         let revision = run.session.edit_revision();
         run.previous_protocol.take_if(|previous| previous.revision != revision || is_comparing);
-        let (clients, has_one_protocol) = (run.names.clients.len(), run.previous_protocol.is_none());
-        let excluded = code
-            .filter(|_| has_one_protocol)
-            .and_then(|code| (code.excluded)(runs, windows.before, of_writes));
-        let included = excluded.as_ref().map(|excluded| {
-            let mut included = sources.clone();
-            for (source, [latency, ..]) in included.iter_mut().zip(&mut headlines) {
-                let run = &runs[source.side];
-                excluded.remove_from(&mut source.requests, run);
-                [*latency, ..] = numbers::headlines(source, run.names.clients.len(), &windows, of_writes);
-            }
-            included
-        });
-        let run = &mut runs[Side::A];
+        let clients = run.names.clients.len();
         let before = match (&run.previous_protocol, windows.before) {
             _ if is_comparing => None,
             (Some(previous), _) => {
                 let window = Windows::until(run, span, now.min(previous.until)).recent;
-                Some(Reading::of(&previous.requests, clients, window))
+                Some((Reading::of(&previous.requests, clients, window), texts::OLD_PROTOCOL.to_owned()))
             }
-            (None, before) => {
-                before.map(|window| Reading::of(&run.session.requests(window), clients, window))
-            }
+            (None, before) => before.map(|window| {
+                (
+                    Reading::of(&run.session.requests(window), clients, window),
+                    timeline::before_label(run, window),
+                )
+            }),
         };
-        let mut latest = headlines.pop().expect("there is at least one run");
-        let mut latency_before = before.clone();
-        if let Some(excluded) = excluded.as_ref().filter(|_| !is_comparing) {
-            latency_before = windows.before.map(|window| {
-                let mut requests = run.session.requests(window);
-                excluded.remove_from(&mut requests, run);
-                Reading::of(&requests, clients, window)
-            });
-        }
-        match (headlines.pop(), &before) {
-            (Some(of_a), _) => latest.iter_mut().zip(of_a).for_each(|(b, a)| b.put_beside(a)),
-            (None, Some(before)) => {
-                let label = match run.previous_protocol {
-                    Some(_) => texts::OLD_PROTOCOL.to_owned(),
-                    None => timeline::before_label(run, before.window),
-                };
-                latest[0].compare_with(latency_before.as_ref().unwrap_or(before), &label);
-                latest[1].compare_with(before, &label);
-                match bases[Side::A].as_mut().and_then(|basis| basis.before.take()) {
-                    Some(number) => latest[2].compare_with_number(number, &label),
-                    None => latest[2].compare_with(before, &label),
-                }
+        let [mut consistency, mut availability] = headlines.pop().expect("there is at least one run");
+        if let Some([consistency_of_a, availability_of_a]) = headlines.pop() {
+            consistency.put_beside(consistency_of_a);
+            availability.put_beside(availability_of_a);
+        } else if let Some((before, label)) = &before {
+            consistency.compare_with(before, label);
+            match bases[Side::A].as_mut().and_then(|basis| basis.before.take()) {
+                Some(number) => availability.compare_with_number(number, label),
+                None => availability.compare_with(before, label),
             }
-            (None, None) => {}
         }
-        if let Some(estimate_ms) = estimate_ms.filter(|_| of_writes && !is_comparing) {
-            latest[0].predict(estimate_ms, before.as_ref().filter(|_| !windows.is_settled));
+        let kinds = latency::kinds(runs, &sources).iter();
+        let mut latencies: Vec<_> =
+            kinds.map(|kind| latency::measure(*kind, runs, &sources, &windows, before.as_ref())).collect();
+        if let Some(estimate_ms) = estimate_ms.filter(|_| latencies[0].of_writes && !is_comparing) {
+            let before = before.as_ref().filter(|_| !windows.is_settled);
+            latencies[0].headline.predict(estimate_ms, before.map(|(reading, _)| reading));
         }
 
+        let run = &runs[Side::A];
         let previous = run.previous_protocol.as_ref().map_or(&[][..], |previous| &previous.requests);
         // The ring has no letters that the rows could refer to.
         let is_by_client = self.is_by_client.unwrap_or_else(|| run.shows_ring());
-        let drawing =
-            strips::Drawing { axis, now, of_writes, scenario: run.placed(), flags: &flags, is_by_client };
-        let mut strips = drawing.draw(&sources, previous, included.as_deref(), &latest[0]).into_iter();
+        let drawing = strips::Drawing { axis, now, scenario: run.placed(), flags: &flags, is_by_client };
+        let mut strips = drawing.draw(&sources, previous, &latencies).into_iter();
+        let mut latencies = latencies.into_iter().map(|latency| latency.headline);
+        let latest = [latencies.next().expect("at least one kind is shown"), consistency, availability];
         let mut meters =
             latest.map(|headline| Meter::new(headline, strips.next().expect("each meter has a strip")));
+        if let Some(reads) = latencies.next() {
+            meters[0].add_reads(reads);
+        }
         purpose::adapt(&mut meters, runs, axis);
         meters[1].qualify(&sources);
         meters.iter_mut().for_each(|meter| pairing::name_coverage(meter, &runs[Side::A].names, is_comparing));
-        if let Some(excluded) = excluded {
-            meters[0].exclude(&excluded.names, is_comparing);
-        }
         let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, &bases, is_by_client));
         let throughput =
             code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &windows, axis, &flags));
@@ -409,5 +345,6 @@ fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, problems: 
         _ => texts::conflicts(problems.conflicts.len()),
     };
     let gone = gone.into_iter().filter_map(in_view).collect();
-    Source { side, requests, gone, counts, unserved_clients: problems.unserved_clients, conflict }
+    let readings = numbers::readings(&requests, run.names.clients.len(), windows);
+    Source { side, requests, readings, gone, counts, unserved_clients: problems.unserved_clients, conflict }
 }

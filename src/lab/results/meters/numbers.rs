@@ -128,64 +128,65 @@ pub struct Headline {
     /// The reading that the number comes from.
     pub(super) reading: Reading,
     pub(super) coverage: Coverage,
+    /// The shards that the number leaves out, such as `B`.
+    pub(super) excluded: String,
 }
 
-/// Latency, consistency and availability of one run.
-pub(super) fn headlines(
-    source: &Source,
-    clients: usize,
-    windows: &Windows,
-    of_writes: bool,
-) -> [Headline; 3] {
-    let [recent, trailing] =
-        [windows.recent, windows.trailing].map(|window| Reading::of(&source.requests, clients, window));
-    [Kind::Latency { of_writes }, Kind::Consistency, Kind::Availability].map(|kind| {
-        let has_all_clients =
-            recent.measured_clients(of_writes).len() >= trailing.active_clients(of_writes).max(1);
-        let is_measuring = !(windows.is_settled || matches!(kind, Kind::Latency { .. }) && has_all_clients);
-        let reading = if is_measuring { &trailing } else { &recent };
-        let mut number = Number::of(kind, reading);
-        // The first requests of a run are still in flight, which is not an outage.
-        let is_starting = is_measuring && reading.window.from.0 == 0 && number.estimate.is_none();
-        if is_starting {
-            (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), "none");
+/// The readings of the recent window and of the trailing one.
+pub(super) fn readings(requests: &[Request], clients: usize, windows: &Windows) -> [Reading; 2] {
+    [windows.recent, windows.trailing].map(|window| Reading::of(requests, clients, window))
+}
+
+/// One number of one run.
+pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows) -> Headline {
+    let [recent, trailing] = &source.readings;
+    let has_all_clients =
+        |of_writes| recent.measured_clients(of_writes).len() >= trailing.active_clients(of_writes).max(1);
+    let is_measuring =
+        !(windows.is_settled || matches!(kind, Kind::Latency { of_writes } if has_all_clients(of_writes)));
+    let reading = if is_measuring { trailing } else { recent };
+    let mut number = Number::of(kind, reading);
+    // The first requests of a run are still in flight, which is not an outage.
+    let is_starting = is_measuring && reading.window.from.0 == 0 && number.estimate.is_none();
+    if is_starting {
+        (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), "none");
+    }
+    let status = match kind {
+        _ if is_measuring && reading.window.to.0 > 0 => texts::MEASURING,
+        _ if number.tone != "none" => "",
+        Kind::Latency { of_writes: true } if reading.has_outvoted_writes() => texts::ONLY_REFUSALS,
+        Kind::Latency { of_writes: true } => texts::NO_WRITES,
+        Kind::Latency { of_writes: false } => texts::NO_READS,
+        Kind::Consistency => texts::NO_CHECKED_READS,
+        Kind::Availability | Kind::Throughput => texts::NO_REQUESTS,
+    };
+    let warning = match kind {
+        Kind::Latency { .. } if source.unserved_clients > 0 => {
+            texts::unserved(units::count(source.unserved_clients as u64, texts::CLIENT))
         }
-        let status = match kind {
-            _ if is_measuring && reading.window.to.0 > 0 => texts::MEASURING,
-            _ if number.tone != "none" => "",
-            Kind::Latency { of_writes: true } if reading.has_outvoted_writes() => texts::ONLY_REFUSALS,
-            Kind::Latency { of_writes: true } => texts::NO_WRITES,
-            Kind::Latency { of_writes: false } => texts::NO_READS,
-            Kind::Consistency => texts::NO_CHECKED_READS,
-            Kind::Availability | Kind::Throughput => texts::NO_REQUESTS,
-        };
-        let warning = match kind {
-            Kind::Latency { .. } if source.unserved_clients > 0 => {
-                texts::unserved(units::count(source.unserved_clients as u64, texts::CLIENT))
-            }
-            // The counts need the same room, and already say what became of earlier conflicts.
-            Kind::Consistency if reading.forged_reads() == 0 && source.counts.is_empty() => {
-                source.conflict.clone()
-            }
-            _ if is_starting => String::new(),
-            _ => warning(kind, reading),
-        };
-        let has_forgery = kind == Kind::Consistency && reading.forged_reads() > 0;
-        let why = culprit(kind, &source.requests, reading.window)
-            .filter(|_| has_forgery || matches!(number.tone, "stale" | "failed"));
-        let why = why.map(|subject| (source.side, subject));
-        Headline {
-            kind,
-            number,
-            other: None,
-            status,
-            is_measuring,
-            warning,
-            why,
-            reading: reading.clone(),
-            coverage: Coverage::All,
+        // The counts need the same room, and already say what became of earlier conflicts.
+        Kind::Consistency if reading.forged_reads() == 0 && source.counts.is_empty() => {
+            source.conflict.clone()
         }
-    })
+        _ if is_starting => String::new(),
+        _ => warning(kind, reading),
+    };
+    let has_forgery = kind == Kind::Consistency && reading.forged_reads() > 0;
+    let why = culprit(kind, &source.requests, reading.window)
+        .filter(|_| has_forgery || matches!(number.tone, "stale" | "failed"));
+    let why = why.map(|subject| (source.side, subject));
+    Headline {
+        kind,
+        number,
+        other: None,
+        status,
+        is_measuring,
+        warning,
+        why,
+        reading: reading.clone(),
+        coverage: Coverage::All,
+        excluded: String::new(),
+    }
 }
 
 fn warning(kind: Kind, reading: &Reading) -> String {

@@ -2,7 +2,7 @@
 //!
 //! Both numbers must be about the same clients. Otherwise a cut that blocks the slowest client would seem to make the cluster faster.
 
-use netsplit_scenario::metrics::meters::Reading;
+use netsplit_scenario::metrics::meters::{Estimate, Reading};
 use netsplit_sim::ids::ClientId;
 
 use super::numbers::{Headline, Kind, Number};
@@ -78,16 +78,20 @@ impl Pair {
             return now.text != before.text;
         }
         let (Some(a), Some(b)) = (now.estimate, before.estimate) else { return true };
-        let noise = if let Kind::Latency { .. } = kind {
-            (SIGNIFICANT * libm::sqrt(a.variance + b.variance)).max(NOTICEABLE * b.value)
-        } else {
-            // The two-proportion z-test.
-            let (n, m) = (f64::from(a.samples), f64::from(b.samples));
-            let pooled = (a.value * n + b.value * m) / (n + m);
-            SIGNIFICANT * libm::sqrt(pooled * (1.0 - pooled) * (1.0 / n + 1.0 / m))
-        };
-        (a.value - b.value).abs() > noise
+        if let Kind::Latency { .. } = kind {
+            return latency_differs(b, a, SIGNIFICANT);
+        }
+        // The two-proportion z-test.
+        let (n, m) = (f64::from(a.samples), f64::from(b.samples));
+        let pooled = (a.value * n + b.value * m) / (n + m);
+        (a.value - b.value).abs() > SIGNIFICANT * libm::sqrt(pooled * (1.0 - pooled) * (1.0 / n + 1.0 / m))
     }
+}
+
+/// Whether a latency has changed noticeably, and by more than this many standard errors.
+pub(super) fn latency_differs(before: Estimate, now: Estimate, errors: f64) -> bool {
+    let noise = errors * libm::sqrt(before.variance + now.variance);
+    (now.value - before.value).abs() > noise.max(NOTICEABLE * before.value)
 }
 
 impl Headline {
@@ -154,25 +158,42 @@ impl Headline {
     }
 }
 
-/// Names the clients that a meter leaves out, or has gained.
-pub(super) fn name_coverage(Meter { subtitle, headline, .. }: &mut Meter, names: &Names, is_comparing: bool) {
+/// Names the clients and shards that a meter leaves out, and the clients that it has gained.
+pub(super) fn name_coverage(meter: &mut Meter, names: &Names, is_comparing: bool) {
     let who = |clients: &[ClientId]| match clients {
         [one] => names.client(*one).to_owned(),
         _ => units::count(clients.len() as u64, texts::CLIENT),
     };
-    let quantity = match subtitle.as_str() {
-        texts::MEAN_OF_WRITES => texts::WRITES,
-        texts::MEAN_OF_READS => texts::READS,
-        texts::FRESH_READS => texts::FRESH,
-        other => other,
-    };
-    match &headline.coverage {
-        Coverage::All => {}
-        // In a comparison, a warning takes the place of the subtitle.
-        Coverage::Without(clients) if is_comparing && !headline.warning.is_empty() => {
-            headline.warning = texts::both_without(&headline.warning, who(clients));
+    let qualified = |headline: &Headline, quantity: &str| {
+        let short = match quantity {
+            texts::MEAN_OF_WRITES => texts::WRITES,
+            texts::MEAN_OF_READS => texts::READS,
+            texts::FRESH_READS => texts::FRESH,
+            other => other,
+        };
+        let text = match &headline.coverage {
+            Coverage::All => None,
+            Coverage::Without(clients) => Some(texts::without(short, who(clients))),
+            Coverage::NowWith(clients) => Some(texts::now_with(short, who(clients))),
+        };
+        match headline.excluded.as_str() {
+            "" => text,
+            shards => Some(texts::excluding(text.as_deref().unwrap_or(quantity), shards)),
         }
-        Coverage::Without(clients) => *subtitle = texts::without(quantity, who(clients)),
-        Coverage::NowWith(clients) => *subtitle = texts::now_with(quantity, who(clients)),
+    };
+    let Meter { subtitle, headline, reads, .. } = meter;
+    // In a comparison, a warning takes the place of the subtitle.
+    let is_in_warning = is_comparing && !headline.warning.is_empty();
+    let notes = match reads {
+        Some(reads) if reads.coverage != headline.coverage || reads.excluded != headline.excluded => {
+            [qualified(reads, texts::READS), qualified(headline, texts::WRITES)]
+        }
+        _ => [qualified(headline, if is_in_warning { texts::BOTH } else { subtitle.as_str() }), None],
+    };
+    let notes: Vec<String> = notes.into_iter().flatten().collect();
+    match notes.join("; ") {
+        note if note.is_empty() => {}
+        note if is_in_warning => headline.warning = format!("{}; {note}", headline.warning),
+        note => *subtitle = note,
     }
 }

@@ -2,7 +2,7 @@
 
 use netsplit_geometry::text_width;
 
-use super::numbers::Kind;
+use super::numbers::{Headline, Kind};
 use super::strips::Strip;
 use super::{Meter, MetersView, shards};
 use crate::geometry::Size;
@@ -23,6 +23,7 @@ const STYLE: &str = ".m text{font-size:13px;font-family:Georgia,serif;text-ancho
 .m path{stroke-linecap:round;stroke-linejoin:round}.m path.stale{fill:#f2ac1d}.m .waiting{fill:#ecb9b0}.m .at-risk{fill:#f9dfa9}.m .served{fill:#cfe5da}.m path.outage{fill:#f3d5d0}\
 .m .line{fill:none;stroke:#0b64a0;stroke-width:3}.m .other{fill:none;stroke:#8d897f;stroke-width:2}.m .guide{stroke:#ddd7ca}.m .fresh{stroke:#00694d;stroke-width:4}\
 .m .rate{fill:none;stroke:#00694d;stroke-width:3}.m .offered{fill:none;stroke:#1d1c1a;stroke-width:1.5;stroke-dasharray:4 5}\
+.m .reads{stroke-dasharray:5 7}.m .partial{stroke-opacity:0.4}.m .pair{font-size:20px;font-weight:600}.m .pair .was{font-size:15px}\
 .m .gesture,.m .election{stroke:#1d1c1a;stroke-width:1.5}.m .election{stroke-dasharray:3 4}";
 
 /// The picture of the map with the meters to its right, and its new size.
@@ -91,15 +92,9 @@ fn text(x: f64, y: f64, class: &str, markup: &str) -> String {
     format!("<text x=\"{x:.0}\" y=\"{y:.0}\" class=\"{class}\">{markup}</text>")
 }
 
-fn draw(
-    out: &mut String,
-    Meter { title, subtitle, headline, .. }: &Meter,
-    strip: &Strip,
-    counts: &str,
-    top: f64,
-    height: f64,
-) {
-    let (number, right) = (&headline.number, WIDTH - 2.0 * MARGIN);
+/// A number with its unit, after its earlier value or its status.
+fn numbers(headline: &Headline) -> String {
+    let number = &headline.number;
     let was = match &headline.other {
         Some((other, label)) if headline.status.is_empty() => format!("{} →", other.text),
         Some((other, label)) => format!("{label} {}, {}", other.text, headline.status),
@@ -107,13 +102,24 @@ fn draw(
     };
     let unit = format!(" {}", number.unit);
     let [was, value, unit] = [was.as_str(), &number.text, unit.trim_end()].map(escaped);
-    let big = format!(
+    format!(
         "<tspan class=\"was\">{was} </tspan><tspan class=\"{}\">{value}</tspan><tspan class=\"was\">{unit}</tspan>",
         number.tone
-    );
+    )
+}
+
+fn draw(out: &mut String, meter: &Meter, strip: &Strip, counts: &str, top: f64, height: f64) {
+    let (Meter { title, subtitle, headline, .. }, right) = (meter, WIDTH - 2.0 * MARGIN);
     *out += &text(0.0, top + 36.0, "title", &escaped(title));
     *out += &text(0.0, top + 56.0, "", &escaped(subtitle));
-    *out += &text(right, top + 40.0, "big end", &big);
+    for ((headline, caption), y) in meter.parts().zip([top + 40.0, top + 19.0]) {
+        if caption.is_empty() {
+            *out += &text(right, y, "big end", &numbers(headline));
+        } else {
+            *out += &text(STRIP_WIDTH, y, "pair end", &numbers(headline));
+            *out += &text(STRIP_WIDTH + 6.0, y, "", caption);
+        }
+    }
     *out += &text(
         right,
         top + 58.0,

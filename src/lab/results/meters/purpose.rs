@@ -26,9 +26,13 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
         return;
     }
     if latency.kind == (Kind::Latency { of_writes: true }) && purpose != Purpose::Lock {
-        latency.subtitle =
-            if purpose == Purpose::Consensus { texts::TIME_TO_DECIDE } else { texts::TIME_TO_DELIVER }
-                .to_owned();
+        let is_consensus = purpose == Purpose::Consensus;
+        if latency.reads.is_some() {
+            latency.caption = if is_consensus { texts::TO_DECIDE } else { texts::TO_DELIVER };
+        } else {
+            latency.subtitle =
+                if is_consensus { texts::TIME_TO_DECIDE } else { texts::TIME_TO_DELIVER }.to_owned();
+        }
     }
     let is_violated =
         |property: &&Promise| sides.iter().any(|side| violated_at(&mut runs[*side], **property).is_some());

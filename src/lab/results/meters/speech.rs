@@ -1,6 +1,6 @@
-//! The three numbers as a sentence for screen readers.
+//! The meters' numbers as a sentence for screen readers.
 
-use super::numbers::{Count, Kind};
+use super::numbers::{Count, Headline, Kind};
 use super::{Meter, texts};
 
 /// While the run plays, the minimum time between two announcements, in milliseconds.
@@ -12,8 +12,8 @@ const SHARE_CHANGE: f64 = 0.15;
 #[derive(Default)]
 pub(super) struct Speech {
     sentence: String,
-    /// For each meter, the value and the tone that were last announced.
-    announced: [(Option<f64>, &'static str); 3],
+    /// For each number, the value and the tone that were last announced.
+    announced: Vec<(Option<f64>, &'static str)>,
     kinds_of_loss: usize,
     at_ms: f64,
 }
@@ -28,23 +28,24 @@ impl Speech {
         is_comparing: bool,
         playing_ms: Option<f64>,
     ) -> String {
-        let now = meters.each_ref().map(|meter| (meter.headline.number.value(), meter.headline.number.tone));
-        let has_changed = meters.iter().zip(now).zip(self.announced).any(|((meter, new), old)| {
-            let least = match meter.kind {
+        let headlines = || meters.iter().flat_map(Meter::parts).map(|(headline, _)| headline);
+        let now: Vec<_> = headlines().map(|one| (one.number.value(), one.number.tone)).collect();
+        let has_changed = headlines().zip(&now).zip(&self.announced).any(|((headline, new), old)| {
+            let least = match headline.kind {
                 Kind::Latency { .. } => LATENCY_CHANGE * old.0.unwrap_or(0.0),
                 _ => SHARE_CHANGE,
             };
             // A rare stale read flips the tone back and forth, which is not announced. The first failure is.
             let is_news =
-                new.1 != old.1 && (meter.kind != Kind::Consistency || old.0.is_none() || new.0.is_none());
+                new.1 != old.1 && (headline.kind != Kind::Consistency || old.0.is_none() || new.0.is_none());
             is_news || new.0.zip(old.0).is_some_and(|(new, old)| (new - old).abs() > least)
         });
         // A paused run never finishes measuring, and the earlier sentence may be about any other instant.
-        let is_ready = meters.iter().all(|Meter { headline, .. }| {
+        let is_ready = headlines().all(|headline| {
             (playing_ms.is_none() || !headline.is_measuring) && headline.status != texts::ESTIMATE
         });
         let is_due = playing_ms.is_none_or(|now_ms| {
-            (has_changed || counts.len() != self.kinds_of_loss)
+            (has_changed || now.len() != self.announced.len() || counts.len() != self.kinds_of_loss)
                 && (self.sentence.is_empty() || now_ms - self.at_ms >= EVERY_MS)
         });
         if is_ready && is_due {
@@ -59,13 +60,22 @@ impl Speech {
     }
 }
 
-fn describe(Meter { title, subtitle, headline, .. }: &Meter, is_comparing: bool) -> String {
-    let number = &headline.number;
-    let unit = if number.unit == "ms" { " ms" } else { number.unit };
-    let text = match &headline.other {
-        Some((a, _)) if is_comparing => texts::spoken_sides(title, &a.text, &number.text, unit, subtitle),
-        _ if number.tone == "none" => texts::of_side(title, headline.status),
-        _ => texts::spoken(title, &number.text, unit, subtitle),
+fn describe(meter: &Meter, is_comparing: bool) -> String {
+    let part = |(Headline { number, other, status, .. }, caption): (&Headline, &str)| {
+        let value = match other {
+            Some((a, _)) if is_comparing => texts::spoken_sides(&a.text, &number.text),
+            _ if number.tone == "none" => return (*status).to_owned(),
+            _ => number.text.clone(),
+        };
+        let unit = if number.unit == "ms" { " ms" } else { number.unit };
+        format!("{caption} {value}{unit}").trim_start().to_owned()
     };
-    if headline.warning.is_empty() { text } else { format!("{text}, {}", headline.warning) }
+    let mut parts: Vec<String> = meter.parts().map(part).collect();
+    parts.dedup();
+    if is_comparing || meter.parts().any(|(headline, _)| headline.number.tone != "none") {
+        parts.push(meter.subtitle.clone());
+    }
+    parts.push(meter.headline.warning.clone());
+    parts.retain(|part| !part.is_empty());
+    texts::of_side(meter.title, parts.join(", "))
 }

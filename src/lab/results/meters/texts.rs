@@ -6,6 +6,9 @@ texts! {
     LATENCY = "Latency";
     CONSISTENCY = "Consistency";
     AVAILABILITY = "Availability";
+    MEAN = "mean";
+    TO_DELIVER = "to deliver";
+    TO_DECIDE = "to decide";
     MEAN_OF_WRITES = "mean of writes";
     MEAN_OF_READS = "mean of reads";
     TIME_TO_DELIVER = "time to deliver locally";
@@ -28,9 +31,8 @@ texts! {
     SHARD = "shard";
     KEY = "key";
     excluding(quantity, shards) = "{quantity}, excluding {shards}";
-    both_excluding(warning, keys) = "{warning}; both exclude {keys}";
     now_with(quantity, clients) = "{quantity}, now with {clients}";
-    both_without(warning, clients) = "{warning}; both without {clients}";
+    BOTH = "both";
 
     STALLED = "stalled";
     BEFORE = "before";
@@ -61,7 +63,6 @@ texts! {
     overwritten(count) = "{count} overwritten";
 
     ALL_CLIENTS = "All";
-    EVERY_CLIENT = "all clients";
     OUTAGE = "outage";
     WRITES = "writes";
     READS = "reads";
@@ -70,8 +71,7 @@ texts! {
     election(name) = "Election: {name}";
     failover(name) = "Failover: {name}";
 
-    spoken(title, number, unit, subtitle) = "{title}: {number}{unit}, {subtitle}";
-    spoken_sides(title, a, b, unit, subtitle) = "{title}: A {a}, B {b}{unit}, {subtitle}";
+    spoken_sides(a, b) = "A {a}, B {b}";
     spoken_count(count) = "Acknowledged writes: {count}";
 
     THROUGHPUT = "Throughput";

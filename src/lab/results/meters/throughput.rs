@@ -140,6 +140,7 @@ pub(super) fn meter(
         warning,
         reading: Reading::default(),
         coverage: Coverage::All,
+        excluded: String::new(),
     };
     let strip = strip(run, sources, axis, flags, labels);
     Meter::new(headline, strip)

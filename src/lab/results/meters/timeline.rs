@@ -4,12 +4,11 @@ use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::metrics::meters::Window;
-use netsplit_scenario::model::{Client, StepAction};
+use netsplit_scenario::model::StepAction;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::setup::{Mix, Pace};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
@@ -28,12 +27,6 @@ const SHORT_TITLE: usize = 15;
 const LETTER: f64 = 2.5;
 /// The same on an upright phone and on a phone on its side, each with the class of a label that doesn't fit there.
 const LETTERS_OF_SHORT_AXES: [(f64, &str); 2] = [(4.4, "crowded-if-short"), (6.8, "crowded-if-tiny")];
-
-pub(super) fn is_read_only(scenario: &Scenario) -> bool {
-    let only_reads = |client: &Client| Mix { read: 0, scan: 0, query_all: 0, ..client.mix } == Mix::default();
-    let mut active = scenario.clients.iter().filter(|client| client.pace != Pace::Silent).peekable();
-    active.peek().is_some() && active.all(only_reads)
-}
 
 /// Ends at the playhead, once the run is long enough. Without a span it covers the whole run.
 pub(super) fn axis(session: &Session, span: Option<Span>) -> Window {

@@ -38,9 +38,13 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
     let history = run.session.cluster().history();
     let place = format!("{} at {} ms", run.session.about().id, run.session.now().as_ms());
     let [latency, consistency, availability] = &view.meters;
-    let excluded = excluded_keys(run, latency, &place);
-    let facts = Facts { run, history, requests: requests(history), excluded, results, marks, place };
-    facts.assert_latency(latency);
+    let mut facts =
+        Facts { run, history, requests: requests(history), excluded: Vec::new(), results, marks, place };
+    for (headline, _) in latency.parts() {
+        assert!(latency.subtitle.contains(&headline.excluded), "{}: {}", facts.place, latency.subtitle);
+        facts.excluded = excluded_keys(run, headline, &facts.place);
+        facts.assert_latency(headline, &latency.strip.by_client);
+    }
     facts.assert_red_clients(&view);
     facts.assert_consistency(&consistency.headline);
     facts.assert_losses(&view.counts);
@@ -54,8 +58,11 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
 
 /// By key: whether the latency meter's subtitle excludes its shard. Such a shard must have an outage now, or must have had one
 /// before the last change, in which it served no request of the meter's kind.
-fn excluded_keys(run: &Run, latency: &Meter, place: &str) -> Vec<bool> {
-    let Some((_, named)) = latency.subtitle.split_once("excluding ") else { return Vec::new() };
+fn excluded_keys(run: &Run, latency: &Headline, place: &str) -> Vec<bool> {
+    let named = latency.excluded.as_str();
+    if named.is_empty() {
+        return Vec::new();
+    }
     let (shards, now) = (run.shards().expect("it is sharded"), run.session.now());
     let of_writes = latency.kind == Kind::Latency { of_writes: true };
     let before = Windows::of(run, run.axis_span).before.map(|window| Time(window.to.0.saturating_sub(1)));
@@ -220,8 +227,9 @@ impl Facts<'_> {
     }
 
     /// Each latency is a mean over the clients. Two that are shown together have the same clients.
-    fn assert_latency(&self, Meter { kind, headline, strip, .. }: &Meter) {
-        let Kind::Latency { of_writes } = *kind else { panic!("the first meter is {kind:?}") };
+    fn assert_latency(&self, headline: &Headline, by_client: &[Number]) {
+        let kind = headline.kind;
+        let Kind::Latency { of_writes } = kind else { panic!("the first meter is {kind:?}") };
         if headline.status == texts::ESTIMATE {
             return;
         }
@@ -240,17 +248,13 @@ impl Facts<'_> {
             self.assert_value(number, mean(own));
         }
         for mark in &self.marks {
-            let suffix = format!(".client.{}", self.run.names.client(mark.client));
-            let mut numbers = strip.labels.iter().filter_map(|label| label.number.as_ref());
-            let Some(number) = numbers.find(|number| number.metric.ends_with(&suffix)) else { continue };
+            let name = self.run.names.client(mark.client);
+            let metric = format!("{}.client.{name}", headline.reading.latency_metric(of_writes));
+            let Some(number) = by_client.iter().find(|number| number.metric == metric) else { continue };
             self.assert_value(number, self.latency_ms(mark.client, of_writes, number.window));
             if !headline.is_measuring && number.value().is_some() && !mark.latency.is_empty() {
-                assert!(
-                    mark.latency.starts_with(&number.text),
-                    "{}: {} on the map, {number:?}",
-                    self.place,
-                    mark.latency
-                );
+                let on_map = mark.latency.iter().find(|one| one.of_writes == of_writes);
+                self.assert_value(number, on_map.map(|one| one.ms));
             }
         }
     }
@@ -268,7 +272,7 @@ impl Facts<'_> {
                     None => now.since(request.invoked) >= DEADLINE,
                 };
                 assert!(request.client == *client && is_unserved, "{place}: “{label}” for {request:?}");
-                assert!(latency.is_empty(), "{place}: {client:?} is red, but shows {latency}");
+                assert!(latency.is_empty(), "{place}: {client:?} is red, but shows {latency:?}");
                 red += 1;
             } else if !self.run.has_only_manual_requests() {
                 let ended = || {

@@ -1,6 +1,7 @@
 //! The meters in real runs.
 
 pub(crate) mod agreement;
+mod latency;
 mod one_screen;
 mod sharded;
 
@@ -59,12 +60,10 @@ fn path<'v>(meter: &'v Meter, class: &str) -> &'v str {
 }
 
 fn all_numbers(view: &MetersView) -> Vec<&Number> {
-    let of_meter = |meter| {
-        let Meter { headline, strip, .. }: &Meter = meter;
-        let labels = strip.labels.iter().filter_map(|label| label.number.as_ref());
-        labels.chain([&headline.number]).chain(headline.other.iter().map(|(number, _)| number))
-    };
-    view.meters.iter().flat_map(of_meter).collect()
+    let headlines = view.meters.iter().flat_map(Meter::parts);
+    let large =
+        headlines.flat_map(|(one, _)| one.other.iter().map(|(number, _)| number).chain([&one.number]));
+    large.chain(&view.meters[0].strip.by_client).collect()
 }
 
 #[test]
@@ -130,13 +129,8 @@ fn moving_a_replica_away_changes_only_the_latency() {
     assert!(latency.headline.number.value() > before.map(|ms| ms + 40.0));
     assert_eq!([consistency.headline.status, availability.headline.status], [texts::NO_CHANGE; 2]);
     assert_eq!(flags.iter().map(|flag| flag.label.as_str()).collect::<Vec<_>>(), ["Move to Singapore"]);
-    let chie = latency
-        .strip
-        .labels
-        .iter()
-        .find(|label| label.name == "Chie")
-        .and_then(|label| label.number.as_ref());
-    assert_eq!(chie.and_then(Number::value), lab.meters.latencies_ms(Side::A)[2]);
+    let chie = latency.strip.by_client.iter().find(|number| number.metric == "meters.write_ms.client.Chie");
+    assert_eq!(chie.and_then(Number::value), Some(lab.meters.latencies(Side::A)[2][1].ms));
 }
 
 #[test]
@@ -179,7 +173,7 @@ fn an_outage_of_writes_is_stalled_and_not_fast() {
     assert!(!path(availability, "waiting").is_empty(), "the first second is not green");
     assert_eq!(availability.headline.other.as_ref().map(|(_, label)| label.as_str()), Some("before Cut"));
     assert!(matches!(availability.headline.why, Some((Side::A, Subject::Unserved(_)))));
-    assert!(view.spoken.starts_with("Latency: stalled"), "{}", view.spoken);
+    assert!(view.spoken.starts_with("Latency: writes stalled, reads "), "{}", view.spoken);
 }
 
 fn cut(a: u16, b: u16) -> Action {
@@ -195,12 +189,12 @@ fn blocking_the_slowest_client_does_not_lower_the_latency_and_healing_does_not_r
     let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
     let [latency, ..] = after(&mut lab, cut(0, 2), 4_000).meters;
     assert_eq!((&latency.headline.other, latency.headline.status), (&None, texts::NO_CHANGE));
-    assert_eq!([latency.subtitle, latency.headline.warning], ["writes without Chie", "1 client unserved"]);
+    assert_eq!([latency.subtitle, latency.headline.warning], ["mean without Chie", "1 client unserved"]);
     let [latency, ..] = after(&mut lab, Action::HealAll, 4_000).meters;
     assert_eq!((&latency.headline.other, latency.headline.status), (&None, texts::OTHERS_UNCHANGED));
     assert_eq!(
         [latency.subtitle, latency.headline.number.metric],
-        ["writes, now with Chie", "meters.write_ms"]
+        ["mean, now with Chie", "meters.write_ms"]
     );
 }
 
@@ -211,20 +205,9 @@ fn a_change_for_the_other_clients_is_shown_without_the_one_that_returned() {
     assert!(lab.act(Action::HealAll));
     let singapore = netsplit_scenario::model::cities::City::find("singapore").expect("a city").site().place;
     let [latency, ..] = after(&mut lab, Action::Site(SiteId(1), SiteAction::Move(singapore)), 4_000).meters;
-    assert_eq!(latency.subtitle, "writes without Chie");
+    assert_eq!(latency.subtitle, "mean without Chie");
     assert!(latency.headline.other.is_some() && latency.headline.number.metric.is_empty());
     assert_agree(&mut lab);
-}
-
-#[test]
-fn the_label_of_a_blocked_client_stays_at_its_own_line() {
-    let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
-    let from_the_top = |view: MetersView| {
-        view.meters[0].strip.labels.iter().map(|label| label.name.clone()).collect::<Vec<_>>()
-    };
-    assert_eq!(from_the_top(after(&mut lab, cut(0, 2), 4_000)), ["Chie", "Bo", "Ada"]);
-    play_on(&mut lab, 10_000);
-    assert_eq!(from_the_top(lab.meters_view()), ["Bo", "Ada"], "Chie's line has scrolled away");
 }
 
 #[test]
@@ -291,8 +274,8 @@ fn no_client_of_paxos_decides_faster_than_a_round_trip_to_its_nearest_peer() {
     let mut lab = playing(switched_to("paxos", &three_cities("raft", &[])));
     let view = lab.meters_view();
     assert_eq!(view.meters[0].headline.number.metric, "meters.decision_ms");
-    let on_strip = view.meters[0].strip.labels.iter().filter_map(|label| label.number.as_ref()?.value());
-    let all: Vec<f64> = on_strip.chain(lab.meters.latencies_ms(Side::A).iter().flatten().copied()).collect();
+    let writes = lab.meters.latencies(Side::A).iter().flatten().filter(|one| one.of_writes);
+    let all: Vec<f64> = writes.map(|one| one.ms).collect();
     assert!(!all.is_empty() && all.iter().all(|ms| *ms > 59.0), "{all:?}");
 }
 
@@ -305,7 +288,7 @@ fn a_comparison_is_about_the_same_clients_and_uses_the_availability_of_the_meter
     assert!(lab.apply(|lab| lab.workspace.edit(Side::B, raft)));
     settle(&mut lab);
     let [latency, _, availability] = lab.meters_view().meters;
-    assert_eq!(latency.headline.warning, "A: 1 client unserved; both without Chie");
+    assert_eq!(latency.headline.warning, "A: 1 client unserved; writes without Chie");
     let table = crate::compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     let first = table.gist()[0];
     assert_eq!((first.values[1], availability.headline.number.value()), (Some(1.0), Some(1.0)));
@@ -510,7 +493,7 @@ fn paxos_gets_unused_keys_and_shows_agreement() {
     let paxos = switched_to("paxos", &three_cities("raft", &[]));
     let mut lab = playing(paxos.clone());
     let [latency, consistency, availability] = lab.meters_view().meters;
-    assert_eq!(latency.subtitle, "time to decide");
+    assert_eq!(latency.caption, "to decide");
     assert!(latency.headline.number.value().is_some_and(|ms| ms > 50.0), "{:?}", latency.headline.number);
     assert_eq!(words(&consistency), ("agreement", "holds"));
     assert!(availability.headline.number.value() > Some(0.9), "{:?}", availability.headline.number);
@@ -547,10 +530,7 @@ fn broadcast_retransmits_when_it_is_chosen_in_the_lab() {
 fn broadcast_shows_and_explains_its_delivery_order() {
     let mut scenario = switched_to("total-order-broadcast", &three_cities("raft", &[]));
     let [latency, consistency, _] = playing(scenario.clone()).meters_view().meters;
-    assert_eq!(
-        (latency.subtitle.as_str(), words(&consistency)),
-        ("time to deliver locally", ("of all broadcasts", "holds"))
-    );
+    assert_eq!((latency.caption, words(&consistency)), ("to deliver", ("of all broadcasts", "holds")));
     assert_eq!(consistency.title, "Delivery order");
 
     let immediate = netsplit_scenario::model::ParameterValue::Choice("immediate".to_owned());

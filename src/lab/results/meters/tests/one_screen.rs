@@ -111,16 +111,13 @@ fn an_arrow_names_its_shard_and_keeps_away_from_the_bar() {
 }
 
 #[test]
-fn a_click_on_a_client_follows_the_kind_of_request_that_its_label_measures() {
+fn a_click_on_a_client_follows_a_write_that_its_label_measures() {
     let mut lab = synchronous();
-    for kind in [CallKind::Write, CallKind::Read] {
-        for client in (0..3).map(ClientId) {
-            lab.apply(|lab| lab.follow_client(client));
-            lab.tick(0.0, &mut || true);
-            let followed = &lab.follow.trace().expect("it is followed").operation;
-            assert_eq!((followed.client, followed.call.kind()), (client, kind));
-        }
-        lab.meters.swap_latency(&lab.workspace.runs);
+    for client in (0..3).map(ClientId) {
+        lab.apply(|lab| lab.follow_client(client));
+        lab.tick(0.0, &mut || true);
+        let followed = &lab.follow.trace().expect("it is followed").operation;
+        assert_eq!((followed.client, followed.call.kind()), (client, CallKind::Write));
     }
 }
 

@@ -120,12 +120,9 @@ fn the_meters_have_a_row_for_each_shard_and_compare_the_latency_of_the_same_shar
     let mut lab = after_two_crashes();
     let view = lab.meters_view();
     let [latency, ..] = &view.meters;
-    assert_eq!(latency.subtitle, "mean of writes, excluding B");
+    assert_eq!(latency.subtitle, "mean, excluding B");
     assert_eq!((latency.headline.number.tone, latency.headline.number.metric.as_str()), ("latency", ""));
-    assert_eq!(
-        latency.strip.labels.iter().map(|label| label.name.as_str()).collect::<Vec<_>>(),
-        ["all clients"]
-    );
+    assert!(latency.strip.labels.len() == 2 && latency.strip.by_client.is_empty());
     assert!(
         view.flags.iter().all(|flag| flag.label.starts_with("Crash")) && !view.flags.is_empty(),
         "{:?}",

@@ -43,9 +43,8 @@ fn a_link_opens_the_tab_the_selection_and_the_meters_of_its_sender() {
     sender.run_mut(Side::A).pointed.select_shard(Key(4));
     ring::show(&mut sender.workspace, Side::A, true);
     sender.meters.show_by_client(true);
-    sender.meters.swap_latency(&sender.workspace.runs);
     let hash = share(&mut sender);
-    let view = "node=2&key=3&selected-shard=5&show=ring&meters=client&latency=reads";
+    let view = "node=2&key=3&selected-shard=5&show=ring&meters=client";
     assert_eq!(suffix(&hash), format!("raft&sharding&tab=data&{view}"));
     let snippet = sender.snippet(Side::A).expect("the card is open").replace("&amp;", "&");
     assert!(snippet.contains(&format!("?raft&sharding&{view}\"")), "{snippet}");
@@ -63,6 +62,9 @@ fn unknown_and_invalid_values_are_ignored() {
         "tab=nothing&node=0&key=0&show=&meters=both&latency&why=stale-99999&side=b&later=1",
         "tab=grades&node=4&key=99999999999999999999&selected-key=1&why=&=&&",
         "tab=compare&node=-1&key=7&why=b-shard-1",
+        // Earlier versions wrote these.
+        "latency=reads",
+        "latency=writes",
     ] {
         let mut lab = open(&format!("{plain}?{view}"));
         assert!(lab.workspace.out.notices().is_empty(), "{view}");

@@ -48,9 +48,10 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
     }
     let view = lab.meters_view();
     for meter in view.meters.iter().chain(&view.throughput) {
-        let Headline { kind, number, other, status, warning, why, .. } = &meter.headline;
-        let shown = (number, other, status, warning, why, &meter.subtitle, &meter.strip);
-        parts.push((format!("the meter of {kind:?}"), format!("{shown:?}")));
+        for (Headline { kind, number, other, status, warning, why, .. }, _) in meter.parts() {
+            let shown = (number, other, status, warning, why, &meter.subtitle, &meter.strip);
+            parts.push((format!("the meter of {kind:?}"), format!("{shown:?}")));
+        }
     }
     let moves = sharding::moves::meters(&lab.workspace);
     let rest =

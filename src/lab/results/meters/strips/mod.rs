@@ -3,22 +3,21 @@
 //! Requests are aggregated in slots that are fixed in the run's time, and a request is drawn when its outcome is known. So the
 //! strip scrolls, but its past doesn't change. The exception is a lost write, which is drawn where it was acknowledged.
 
+mod lines;
+
 use std::fmt::Write;
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::describe::round::round_up;
-use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
-use netsplit_sim::collections::sorting::InOrder;
+use netsplit_scenario::metrics::meters::{DEADLINE, Reading, Request, Window};
 use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::time::{Span, Time};
 
-use super::numbers::{Count, Headline, Kind, Number};
+use super::latency::Latency;
+use super::numbers::{Count, Kind, Number};
 use super::texts;
 use super::timeline::{Flag, position};
 use crate::run::causes::Subject;
 use crate::run::side::Side;
-use crate::run::time_scale::round_trip_ms;
-use crate::units;
 
 /// The number of slots along the axis.
 const SLOTS: u64 = 50;
@@ -27,19 +26,15 @@ const SLOT_WIDTH: f64 = 100.0 / SLOTS as f64;
 const CLIENT_ROWS: usize = 4;
 /// With more rows than this, there is one row for all clients.
 const MOST_ROWS: usize = 9;
-/// A latency line is interrupted after this many slots without a success.
-const LONGEST_GAP: usize = 9;
-/// With sharding, a point of the latency line is the mean of this many slots, because each shard has its own latency.
-const POOLED_SLOTS: usize = 8;
 const LONGEST_NAME: usize = 7;
-/// The height of a label, in percent of the latency strip.
-const LABEL_HEIGHT: f64 = 17.0;
 
 /// The data of one run.
 #[derive(Clone)]
 pub(super) struct Source {
     pub(super) side: Side,
     pub(super) requests: Vec<Request>,
+    /// Of the recent window and of the trailing one.
+    pub(super) readings: [Reading; 2],
     /// The lost and overwritten writes that are in view.
     pub(super) gone: Vec<(Request, Subject)>,
     pub(super) counts: Vec<Count>,
@@ -58,6 +53,10 @@ pub struct Strip {
     /// Inside the strip: x, y, a class and a text.
     pub notes: Vec<(f64, f64, &'static str, String)>,
     marks: Vec<(f64, f64, Side, Subject)>,
+    /// The points of the latency lines: x, y, and whether the line is that of writes.
+    line_points: Vec<(f64, f64, bool)>,
+    /// The latencies of each client or site, for scripts. Readers find them on the map.
+    pub by_client: Vec<Number>,
     /// The latency at the top of the latency strip.
     pub(crate) ceiling_ms: f64,
 }
@@ -87,7 +86,11 @@ impl Strip {
         near.min_by(|a, b| distance(a).total_cmp(&distance(b))).map(|mark| (mark.2, mark.3))
     }
 
+    /// On the latency strip, the nearest line decides between reads and writes.
     pub fn point_at(&self, kind: Kind, axis: Window, x: f64, y: f64) -> StripPoint {
+        let distance = |point: &(f64, f64, bool)| (point.0 - x).abs() + (point.1 - y).abs();
+        let nearest = self.line_points.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)));
+        let kind = nearest.map_or(kind, |point| Kind::Latency { of_writes: point.2 });
         StripPoint { kind, axis, ceiling_ms: self.ceiling_ms, x, y }
     }
 
@@ -210,7 +213,6 @@ enum State {
 pub(super) struct Drawing<'a> {
     pub(super) axis: Window,
     pub(super) now: Time,
-    pub(super) of_writes: bool,
     pub(super) scenario: &'a Scenario,
     pub(super) flags: &'a [Flag],
     /// Whether the user has chosen to see a sharded cluster by client.
@@ -218,15 +220,8 @@ pub(super) struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    /// `previous` holds the requests that were made under the previous protocol, and `included` those that the latency meter
-    /// counts, if it leaves out some.
-    pub(super) fn draw(
-        &self,
-        sources: &[Source],
-        previous: &[Request],
-        included: Option<&[Source]>,
-        latency: &Headline,
-    ) -> [Strip; 3] {
+    /// `previous` holds the requests that were made under the previous protocol.
+    pub(super) fn draw(&self, sources: &[Source], previous: &[Request], latencies: &[Latency]) -> [Strip; 3] {
         let groups = groups(self.scenario);
         let (mut consistency, mut availability) = (Strip::default(), Strip::default());
         let (is_comparing, mut labels) = (sources.len() > 1, Vec::new());
@@ -255,10 +250,7 @@ impl Drawing<'_> {
             }
         }
         (consistency.labels, availability.labels) = (labels.clone(), labels);
-        let together = [all_clients(texts::EVERY_CLIENT, self.scenario)];
-        let lines = if self.has_one_line() { &together[..] } else { &groups };
-        let mut strips =
-            [self.latency(included.unwrap_or(sources), previous, lines, latency), consistency, availability];
+        let mut strips = [self.latency(sources, previous, &groups, latencies), consistency, availability];
         for strip in &mut strips {
             for flag in self.flags {
                 let class = if flag.is_election { "election" } else { "gesture" };
@@ -267,10 +259,6 @@ impl Drawing<'_> {
             }
         }
         strips
-    }
-
-    fn has_one_line(&self) -> bool {
-        self.scenario.partitioning.is_some() && !self.is_by_client
     }
 
     fn slot_ns(&self) -> u64 {
@@ -402,120 +390,6 @@ impl Drawing<'_> {
             }
         }
     }
-
-    fn latency(
-        &self,
-        sources: &[Source],
-        previous: &[Request],
-        groups: &[Group],
-        headline: &Headline,
-    ) -> Strip {
-        let (kind, mut strip) = (usize::from(self.of_writes), Strip::default());
-        let last = sources.last().map_or(&[][..], |source| &source.requests);
-        let is_sharded = self.scenario.partitioning.is_some();
-        let other = if sources.len() > 1 { &sources[0].requests } else { previous };
-        let (mut points, mut is_out) = (Vec::new(), Vec::new());
-        // By group: the latency at which its line ends, if that is in view.
-        let mut line_ends = vec![None; groups.len()];
-        for (class, requests) in [("other", other), ("line", last)] {
-            is_out.clear();
-            for (group, line_end) in groups.iter().zip(&mut line_ends) {
-                *line_end = None;
-                let slots = self.slots(requests, &[], group);
-                let states = states(&slots, kind);
-                is_out.resize(slots.len(), None);
-                let mut joins_until = 0;
-                for (index, slot) in slots.iter().enumerate() {
-                    let ((sum, count), (x, width)) = (slot.latency[kind], self.extent(index));
-                    if let Some(state) = states[index] {
-                        is_out[index] = Some(
-                            is_out[index] != Some(false) && state == State::Unserved && !slot.is_served[kind],
-                        );
-                    }
-                    if count > 0 {
-                        let earlier = if is_sharded {
-                            &slots[(index + 1).saturating_sub(POOLED_SLOTS)..index]
-                        } else {
-                            &[]
-                        };
-                        let pooled = earlier.iter().map(|slot| slot.latency[kind]);
-                        let (sum, count) =
-                            pooled.fold((sum, count), |all, one| (all.0 + one.0, all.1 + one.1));
-                        points.push((class, index < joins_until, x + width / 2.0, sum / f64::from(count)));
-                        joins_until = index + LONGEST_GAP;
-                        *line_end = (x >= 0.0).then_some(sum / f64::from(count));
-                    } else if states[index] != Some(State::Served) {
-                        joins_until = 0;
-                    }
-                }
-            }
-        }
-        self.outages(&mut strip, &is_out);
-
-        // A label without a value stays at the end of its line. Without a line it is left out, because it would seem to name another.
-        let numbers: Vec<(String, Number, f64)> = match headline.other.as_ref().filter(|_| sources.len() > 1)
-        {
-            Some((a, _)) => {
-                let of_side = |(side, number): (Side, &Number)| {
-                    Some((side.letter().to_owned(), number.clone(), number.value()?))
-                };
-                Side::BOTH.into_iter().zip([a, &headline.number]).filter_map(of_side).collect()
-            }
-            None => {
-                let of_group = |(group, line_end): (&Group, Option<f64>)| {
-                    let includes = |client| group.clients.contains(&client);
-                    let number = Number::latency(&headline.reading, self.of_writes, &group.suffix, &includes);
-                    let ms = number.value().or(line_end)?;
-                    Some((group.name.clone(), number, ms))
-                };
-                groups.iter().zip(line_ends).filter_map(of_group).collect()
-            }
-        };
-        // A few requests that waited through an outage would flatten everything else, so they are drawn at the top edge.
-        let mut values: Vec<f64> =
-            points.iter().filter(|point| point.2 >= 0.0).map(|point| point.3).collect();
-        values.put_in_order_by(f64::total_cmp);
-        let typical = values.get(values.len() * 9 / 10).copied().unwrap_or(0.0);
-        // Local latencies are a flat line at the bottom, instead of their jitter filling the strip.
-        let least = round_trip_ms(self.scenario, ClientId(0)).max(typical).max(0.1);
-        let highest = numbers.iter().filter_map(|(_, number, _)| number.value()).fold(least, f64::max);
-        let step = round_up(highest / 3.5);
-        let ceiling = step * libm::ceil(highest * 1.05 / step);
-        strip.ceiling_ms = ceiling;
-        let y = |ms: f64| latency_y(ms, ceiling);
-        for line in (0..).map(|count| f64::from(count) * step).take_while(|line| *line <= ceiling * 1.001) {
-            strip.point("guide", false, 0.0, y(line));
-            strip.point("guide", true, 100.0, y(line));
-        }
-        strip.notes.push((0.0, y(ceiling), "scale", format!("{} ms", units::tick(ceiling))));
-        for (class, joins, x, ms) in points {
-            strip.point(class, joins, x, y(ms));
-        }
-        // The one line of a sharded cluster has its number in the meter's head.
-        let has_numbers = !self.has_one_line() || sources.len() > 1;
-        let label = |(name, number, ms): (String, Number, f64)| Label {
-            y: y(ms),
-            name,
-            number: has_numbers.then_some(number),
-        };
-        strip.labels = spread(numbers.into_iter().map(label).collect());
-        strip
-    }
-
-    /// Draws a band wherever no client is served.
-    fn outages(&self, strip: &mut Strip, is_out: &[Option<bool>]) {
-        let mut start = 0;
-        for run in is_out.chunk_by(|a, b| a == b) {
-            let (from, (x, width)) = (self.extent(start).0.max(0.0), self.extent(start + run.len() - 1));
-            start += run.len();
-            if run[0] == Some(true) && x + width > from {
-                strip.rect("outage", from, 0.0, x + width - from, 100.0);
-                if x + width - from > 18.0 {
-                    strip.notes.push((from, 16.0, "outage", texts::OUTAGE.to_owned()));
-                }
-            }
-        }
-    }
 }
 
 /// For each slot, the state of the latest reads (0) or writes (1); `None` before the first one.
@@ -532,18 +406,4 @@ fn states(slots: &[Slot], kind: usize) -> Vec<Option<State>> {
         state
     };
     slots.iter().map(next).collect()
-}
-
-/// Moves labels apart. If there are many, only the slowest and the fastest are kept.
-fn spread(mut labels: Vec<Label>) -> Vec<Label> {
-    labels.put_in_order_by(|a, b| a.y.total_cmp(&b.y));
-    if labels.len() > CLIENT_ROWS {
-        labels.drain(1..labels.len() - 1);
-    }
-    let (count, mut free) = (labels.len(), LABEL_HEIGHT / 2.0);
-    for (index, label) in labels.iter_mut().enumerate() {
-        label.y = label.y.min(100.0 - LABEL_HEIGHT * ((count - index) as f64 - 0.5)).max(free);
-        free = label.y + LABEL_HEIGHT;
-    }
-    labels
 }
