@@ -63,6 +63,7 @@ pub(super) fn labels(mark: &LinkMark, handle: Option<&Handle>) -> Option<Html> {
     }
     let class = classes!(
         "link-label",
+        mark.delay.map(|_| "delayed"),
         (mark.cut != Cut::No || mark.is_partly_cut).then_some("cut"),
         mark.lit.then_some("lit")
     );
@@ -76,7 +77,7 @@ pub(super) fn labels(mark: &LinkMark, handle: Option<&Handle>) -> Option<Html> {
     Some(html! {
         <g key={format!("label-{}", mark.id)} {class} aria-hidden="true">
             if let Some(at) = mark.cross { { circle("cross-ground", at, 12.0) }{ symbol("cut-cross", CROSS, at, 1.0) } }
-            if let Some((at, words)) = &mark.label { { opener(mark.is_cable, text("trip", at.x, at.y + 5.0, words)) } }
+            if let Some((at, words)) = &mark.label { { opener(mark.is_cable || mark.delay.is_some(), text("trip", at.x, at.y + 5.0, words)) } }
             if let Some(limit) = &mark.limit { { limit_label(limit, handle.map(|_| &opener as _)) } }
         </g>
     })

@@ -133,7 +133,7 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
     let (name, Extent { side, above, .. }) = (mark.endpoint.name.as_str(), mark.cell);
     let queue = if mark.queue > 1 { texts::queued(mark.queue) } else { String::new() };
     if picture.detail != Detail::Cards {
-        let note = if mark.leads { "" } else { &queue };
+        let note = if mark.has_crown { "" } else { &queue };
         return html! { <>{ text("name", 0.0, 28.0, name) }{ text("queue", 0.0, -19.0, note) }</> };
     }
     let has_header = mark.housing == Housing::Card;
@@ -160,13 +160,13 @@ fn rank(mark: &NodeMark, detail: Detail) -> Html {
         _ => (-detail.radius() - 1.0, 0.62),
     };
     let term = mark.term.as_deref().filter(|_| detail == Detail::Cards).unwrap_or_default();
-    let (left, right) = match (mark.leads, term.is_empty()) {
+    let (left, right) = match (mark.has_crown, term.is_empty()) {
         (true, false) => (-text_width(term, 13.0) / 2.0 - 2.0, 15.0),
         _ => (0.0, 0.0),
     };
     html! {
         <>
-            if mark.leads { { symbol("crown", CROWN, Point::new(left, y), scale) } }
+            if mark.has_crown { { symbol("crown", CROWN, Point::new(left, y), scale) } }
             { text("term", right, y - 2.0, term) }
         </>
     }

@@ -3,6 +3,7 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, SiteId, Value};
 use netsplit_sim::sites::SiteAction;
@@ -148,6 +149,15 @@ impl Run {
         let action = match &step.action {
             StepAction::Do(action) => action,
             StepAction::SetLink { between: [a, b], .. } => return of_cable(*a, *b).map(texts::changed_link),
+            &StepAction::EditMessage { from, to, edit: MessageEdit::Delay(delay), .. } if is_group => {
+                self.replication_edit(&step.action)?;
+                let link = of_cable(from, to)
+                    .unwrap_or_else(|| format!("{}–{}", names.endpoint(to), names.endpoint(from)));
+                return Some(match delay {
+                    Span::ZERO => texts::restored_replication(link),
+                    _ => texts::delayed_replication(link, units::span(delay)),
+                });
+            }
             _ => return None,
         };
         match *action {
@@ -205,6 +215,15 @@ fn is_one_gesture(scenario: &Scenario, earlier: usize, step: &Step) -> bool {
         | (&StepAction::Do(Action::Heal(a, b)), &StepAction::Do(Action::Heal(c, d)))
         | (&StepAction::SetLink { between: [a, b], .. }, &StepAction::SetLink { between: [c, d], .. }) => {
             is_one_cable([a, b], [c, d])
+        }
+        // “Delay replication” has a step for each direction and each kind of message.
+        (
+            &StepAction::EditMessage {
+                from: a, to: b, nth: None, edit: first @ MessageEdit::Delay(_), ..
+            },
+            &StepAction::EditMessage { from: c, to: d, nth: None, edit: second, .. },
+        ) if first == second && before.at == step.at => {
+            [[c, d], [d, c]].contains(&[a, b]) || is_one_cable([a, b], [c, d])
         }
         // A repeated move marks the start of another drag: see `Workspace::record_move`.
         (StepAction::Do(first), StepAction::Do(second)) => {

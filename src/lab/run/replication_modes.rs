@@ -30,6 +30,7 @@ pub(crate) struct ReplicationMode {
     phrase_with_values: fn(ParameterLookup<'_>, usize) -> Option<String>,
     settings: &'static [(&'static str, PresetValue)],
     pub(crate) offered: Offered,
+    pub(crate) is_multi_leader: bool,
 }
 
 /// The presets of all protocols, in the order of the menu. The first one that matches a run describes it.
@@ -80,6 +81,7 @@ impl ReplicationMode {
             phrase_with_values: preset.phrase_with_values,
             settings: preset.settings,
             offered: preset.offered,
+            is_multi_leader: preset.is_multi_leader(),
         }
     }
 
@@ -176,6 +178,13 @@ pub(crate) fn replication_factor(session: &Session) -> u64 {
 
 pub(crate) fn current(session: &Session) -> Option<&'static ReplicationMode> {
     current_among(session, session.group_size())
+}
+
+/// Whether the map presents every node as a leader. It asks at every frame, so other protocols skip the search for their mode.
+pub(crate) fn is_multi_leader(session: &Session) -> bool {
+    session.profile().presets.iter().any(Preset::is_multi_leader)
+        && !session.is_sharded()
+        && current(session).is_some_and(|mode| mode.is_multi_leader)
 }
 
 /// The mode that the current settings amount to in a group of this many nodes.

@@ -27,6 +27,8 @@ texts! {
     cut(link) = "cut {link}";
     cut_one_way(link) = "cut {link} in one direction";
     healed(link) = "healed {link}";
+    delayed_replication(link, delay) = "delayed replication on {link} by {delay}";
+    restored_replication(link) = "stopped delaying replication on {link}";
     changed_link(link) = "changed the link {link}";
     set_load(rate) = "set the load to {rate} requests a second";
     CHANGED_THE_LOAD = "changed the load";

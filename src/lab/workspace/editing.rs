@@ -2,6 +2,7 @@
 
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::action::Action;
+use netsplit_sim::faults::edit::Messages;
 
 use super::clock::SEEK;
 use super::locks::lock_of;
@@ -189,6 +190,13 @@ impl Workspace {
 fn translate(action: &Action, here: &Session, there: &Session) -> Result<Action, Problem> {
     let different_messages = || Problem::general(texts::MESSAGES_DIFFER);
     match action {
+        &Action::EditMessage(messages, None, edit) => {
+            let kind =
+                here.about().messages.get(usize::from(messages.label)).ok_or_else(different_messages)?;
+            let label = there.about().messages.iter().position(|other| other.name == kind.name);
+            let label = label.ok_or_else(different_messages)? as u8;
+            Ok(Action::EditMessage(Messages { label, ..messages }, None, edit))
+        }
         Action::DropMessage(_)
         | Action::DuplicateMessage(_)
         | Action::EditMessage(..)

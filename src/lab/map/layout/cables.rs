@@ -80,6 +80,12 @@ impl Map<'_> {
             .filter(move |link| link.b.node().is_some() && (joins(link.a, link.b) || joins(link.b, link.a)))
     }
 
+    /// Whether messages between these two endpoints, in either direction, use the link or cable from `a` to `b`.
+    pub(crate) fn passes_along(&self, [from, to]: [Endpoint; 2], a: Endpoint, b: Endpoint) -> bool {
+        let is_at = |one, end| one == end || self.is_cable(a, b) && self.is_with(one, end);
+        is_at(from, a) && is_at(to, b) || is_at(from, b) && is_at(to, a)
+    }
+
     /// The number of node-to-node links in a cable.
     pub(crate) fn link_count(&self, a: Endpoint, b: Endpoint) -> usize {
         let count = |end| self.card_of(end).map_or(1, |site| self.run.placed().nodes_at(site).count());

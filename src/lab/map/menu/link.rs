@@ -1,9 +1,11 @@
 //! The menus of a link, and of a message in flight.
 
 use netsplit_sim::action::Action;
+use netsplit_sim::faults::edit::{MessageEdit, Messages};
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::{Endpoint, MessageId};
 use netsplit_sim::setup::LinkQuality;
+use netsplit_sim::time::Span;
 
 use super::model::{Command, Menu};
 use super::texts;
@@ -14,6 +16,10 @@ use crate::{describe, units};
 
 /// The most links of a cable that are listed: those between two sites of 16 nodes.
 const MOST_LISTED_LINKS: usize = 256;
+/// The delay of replication. A run that is watched in slow motion gets a shorter one.
+const REPLICATION_DELAY: Span = Span::from_ms(300);
+/// A delay needs steps for each pair of nodes, which between large sites would fill the script.
+const MOST_DELAY_STEPS: usize = 128;
 
 impl Map<'_> {
     pub(super) fn link_menu(&self, a: Endpoint, b: Endpoint) -> Menu {
@@ -33,6 +39,7 @@ impl Map<'_> {
         if cut != Cut::Both {
             menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Command::All(self.cut_actions(a, b, true)));
         }
+        self.replication_delay(a, b, &mut menu);
         if is_cable && (2..=MOST_LISTED_LINKS).contains(&self.link_count(a, b)) {
             self.single_links(a, b, &mut menu);
         }
@@ -61,6 +68,34 @@ impl Map<'_> {
             }
         }
         menu
+    }
+
+    /// Adds an item that delays replication, or ends its delay. It covers both directions, because the leader may change.
+    fn replication_delay(&self, a: Endpoint, b: Endpoint, menu: &mut Menu) {
+        let delay_all = |all: Vec<Messages>, delay| {
+            Command::All(
+                all.into_iter()
+                    .map(|one| Action::EditMessage(one, None, MessageEdit::Delay(delay)))
+                    .collect(),
+            )
+        };
+        let delayed = self.run.replication_delays().into_iter().map(|(messages, _)| messages);
+        let delayed: Vec<_> = delayed.filter(|one| self.passes_along([one.from, one.to], a, b)).collect();
+        if !delayed.is_empty() {
+            menu.item("restore-replication", texts::RESTORE_REPLICATION, "", delay_all(delayed, Span::ZERO));
+            return;
+        }
+        let mut all = Vec::new();
+        for (a, b) in self.in_cable(a, b).into_iter().filter(|(a, b)| a.node().and(b.node()).is_some()) {
+            for (label, _) in self.run.replication_kinds() {
+                all.extend([Messages { from: a, to: b, label }, Messages { from: b, to: a, label }]);
+            }
+        }
+        if (1..=MOST_DELAY_STEPS).contains(&all.len()) {
+            let delay = self.run.scaled(REPLICATION_DELAY);
+            let hint = texts::delay_replication_hint(units::span(delay));
+            menu.item("delay-replication", texts::DELAY_REPLICATION, hint, delay_all(all, delay));
+        }
     }
 
     /// Adds items that cut or heal the individual links of a cable.

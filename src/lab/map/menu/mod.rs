@@ -43,3 +43,6 @@ impl Map<'_> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -109,6 +109,9 @@ texts! {
     restart_site(site) = "Restart {site}";
 
     site_link(one, other) = "Link from {one} to {other}";
+    DELAY_REPLICATION = "Delay replication";
+    delay_replication_hint(delay) = "by {delay}";
+    RESTORE_REPLICATION = "Stop delaying replication";
     CUT_ONE = "Cut one of its links";
     HEAL_ONE = "Heal one of its links";
     link(from, to) = "Link {from}–{to}";

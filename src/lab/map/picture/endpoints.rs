@@ -9,6 +9,7 @@ use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::on_demand::Opaque;
+use crate::run::replication_modes;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::{describe, units};
 use netsplit_shards::load::NodeLoad;
@@ -53,6 +54,8 @@ pub struct NodeMark {
     /// How many values of the watched key it holds.
     pub values: usize,
     pub leads: bool,
+    /// Whether it leads, or is one of the leaders of multi-leader replication.
+    pub has_crown: bool,
     /// Such as `term 2` or `epoch 2`. A node that follows the leader of its term doesn't repeat it.
     pub term: Option<String>,
     /// Its role.
@@ -98,6 +101,7 @@ pub(super) struct Marks<'a> {
     /// Whether single values matter: who has the seat, or how far a single write has spread.
     shows_values: bool,
     leader_term: Option<u64>,
+    is_multi_leader: bool,
 }
 
 impl<'a> Marks<'a> {
@@ -110,6 +114,7 @@ impl<'a> Marks<'a> {
             watched: map.workspace.watched(),
             conceals: map.hides_results(),
             shows_values: map.run.is_from_scene() || follows_writes && !map.run.session.is_sharded(),
+            is_multi_leader: replication_modes::is_multi_leader(&map.run.session),
             leader_term: map.run.leader().and_then(|leader| map.run.frame.nodes[leader.index()].replica.term),
         }
     }
@@ -145,6 +150,7 @@ impl<'a> Marks<'a> {
             value: Some("?".to_owned()),
             values: 0,
             leads: false,
+            has_crown: false,
             term: None,
             badge: String::new(),
             summary: Vec::new(),
@@ -174,6 +180,7 @@ impl<'a> Marks<'a> {
             _ if !has_role => String::new(),
             Some(label) => shortened(label),
             None if map.run.is_scripted() => String::new(),
+            None if self.is_multi_leader => texts::LEADER.to_owned(),
             None => node.replica.role.to_owned(),
         };
         let mut faults: Vec<String> =
@@ -211,6 +218,7 @@ impl<'a> Marks<'a> {
             value: self.shows_values.then_some(value),
             values,
             leads,
+            has_crown: leads || self.is_multi_leader && node.status != Status::Down,
             term: term.filter(|_| shows_term),
             badge,
             summary: map.summary_lines(node),

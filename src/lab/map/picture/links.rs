@@ -3,6 +3,7 @@
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::Endpoint;
+use netsplit_sim::time::Span;
 
 use super::{Cut, shown_links, texts};
 use crate::geometry::{Curve, Line, Point, Rect, place_labels};
@@ -39,6 +40,8 @@ pub struct LinkMark {
     /// Whether it represents all links to a site, and whether only some of those are cut.
     pub is_cable: bool,
     pub is_partly_cut: bool,
+    /// The longest delay of replication, unless the link is cut.
+    pub delay: Option<Span>,
     pub label: Option<(Point, String)>,
     pub limit: Option<LimitMark>,
     /// Whether it belongs to the endpoint that is dragged or selected.
@@ -76,6 +79,9 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
     let trip = trip.filter(|trip| trip.ms >= LOCAL_MS);
     let limit = trip.and_then(|trip| Some((place_among(map, trip, &mut shown)?, trip)));
     let mut marks: Vec<LinkMark> = shown.iter().map(|link| mark(map, link, chosen, stop)).collect();
+    if map.run.viewpoint.is_none() {
+        add_delays(map, &mut marks);
+    }
     if map.is_crowded() && !map.shows_world() {
         marks.iter_mut().for_each(|mark| mark.label = None);
         return marks;
@@ -86,7 +92,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
         let limit = limit_mark(map, trip, &marks, place, &taken);
         let mark = &mut marks[place];
         mark.spoken.push_str(texts::LIMITS_WRITES);
-        mark.label.take_if(|_| !mark.is_partly_cut && limit.area.is_some());
+        mark.label.take_if(|_| !mark.is_partly_cut && mark.delay.is_none() && limit.area.is_some());
         taken.extend(limit.area);
         mark.limit = Some(limit);
     }
@@ -99,6 +105,19 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
     }
     label(&mut marks, map, taken);
     marks
+}
+
+fn add_delays(map: Map<'_>, marks: &mut [LinkMark]) {
+    let delays = map.run.replication_delays();
+    for mark in marks.iter_mut().filter(|mark| mark.cut == Cut::No && !mark.is_partly_cut) {
+        let own = delays.iter().filter(|(one, _)| map.passes_along([one.from, one.to], mark.a, mark.b));
+        mark.delay = own.map(|(_, delay)| *delay).max();
+        if let Some(delay) = mark.delay {
+            let text = texts::replication_delayed(texts::ms(ms(delay.as_ms())));
+            mark.spoken = format!("{}, {text}", mark.spoken);
+            mark.label = Some((mark.curve.at(0.5), text));
+        }
+    }
 }
 
 /// Finds the link that carries a round trip, and adds it if it is not drawn yet. A trip within a site has no link on the map.
@@ -160,6 +179,7 @@ fn mark(
         cross: None,
         is_cable,
         is_partly_cut: cut_count > 0,
+        delay: None,
         label: is_labelled.then(|| (curve.at(0.5), label)),
         limit: None,
         lit,
@@ -234,9 +254,11 @@ fn limit_mark(map: Map<'_>, trip: RoundTrip, marks: &[LinkMark], place: usize, t
 /// room, the time alone may fit.
 fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
     let is_busy = marks.len() > LABELLED_LINKS;
-    let mut order: Vec<usize> = (0..marks.len()).filter(|&i| marks[i].lit || !is_busy).collect();
-    order
-        .put_in_order_by_key(|&i| (!marks[i].lit, marks[i].cut == Cut::No, marks[i].b.client().is_some(), i));
+    let mut order: Vec<usize> =
+        (0..marks.len()).filter(|&i| marks[i].lit || marks[i].delay.is_some() || !is_busy).collect();
+    order.put_in_order_by_key(|&i| {
+        (!marks[i].lit, marks[i].cut == Cut::No && marks[i].delay.is_none(), marks[i].b.client().is_some(), i)
+    });
     let is_moving = map.state.moving.is_some();
     let mut texts: Vec<Option<String>> =
         marks.iter_mut().map(|mark| mark.label.take().map(|(_, text)| text)).collect();
@@ -245,6 +267,9 @@ fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
     for short in [false, true] {
         for &i in order.iter().filter(|_| short) {
             texts[i] = texts[i].take().and_then(|text| {
+                if let Some(delay) = marks[i].delay {
+                    return Some(texts::delayed(texts::ms(ms(delay.as_ms()))));
+                }
                 Some(text.split(" · ").nth(1)?.trim_end_matches(texts::ROUND_TRIP).to_owned())
             });
         }
@@ -256,6 +281,7 @@ fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
             half_height: LABEL.1,
             must: marks[i].lit && is_moving && !marks[i].is_cable
                 || marks[i].is_partly_cut
+                || short && marks[i].delay.is_some()
                 || marks[i].is_cable && marks[i].cut != Cut::No && marks[i].cross.is_none(),
         };
         let lines: Vec<Line> = todo.iter().map(line).collect();

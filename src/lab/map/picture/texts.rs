@@ -8,6 +8,9 @@ texts! {
     READ_INITIAL = "r";
     WRITE_INITIAL = "w";
     both_latencies(reads, writes) = "r {reads} · w {writes} ms";
+    LEADER = "leader";
+    replication_delayed(delay) = "replication delayed by {delay}";
+    delayed(delay) = "delayed {delay}";
     instead_of(now, before) = "{now} instead of {before}";
 
     // Links

@@ -3,6 +3,7 @@
 use netsplit_scenario::describe::fault_spans::Fault as Kind;
 use netsplit_scenario::model::{Overrides, Step, StepAction};
 use netsplit_sim::action::Action;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
@@ -101,6 +102,11 @@ impl Run {
             StepAction::Do(Action::DropMessage(_)) => texts::drop_flag(message()?),
             StepAction::Do(Action::DuplicateMessage(_)) => texts::duplicate_flag(message()?),
             StepAction::Do(Action::HoldMessage(_)) => texts::delay_flag(message()?),
+            StepAction::EditMessage { .. } => match self.replication_edit(&step.action)?.1 {
+                MessageEdit::Delay(delay) if delay.0 > 0 => texts::DELAY_REPLICATION.to_owned(),
+                MessageEdit::Delay(_) => texts::RESTORE_REPLICATION.to_owned(),
+                _ => return None,
+            },
             StepAction::SetNetwork { ref quality } | StepAction::SetLink { ref quality, .. } => {
                 let (kind, fraction) = unreliability(quality)?;
                 let fraction = units::percent(fraction);

@@ -1,5 +1,6 @@
 //! Finds out why a request failed or a write was lost.
 
+mod delays;
 pub(crate) mod faults;
 pub(crate) mod labels;
 pub(crate) mod losses;

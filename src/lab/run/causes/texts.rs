@@ -70,6 +70,8 @@ texts! {
     drift_flag(node, rate) = "Drift: {node} {rate}";
     drop_flag(message) = "Drop {message}";
     duplicate_flag(message) = "Duplicate {message}";
+    DELAY_REPLICATION = "Delay replication";
+    RESTORE_REPLICATION = "Restore replication";
     delay_flag(message) = "Delay {message}";
     loss_flag(percent) = "Loss {percent}";
     duplication_flag(percent) = "Duplication {percent}";

@@ -1,5 +1,6 @@
-//! The cluster in one sentence: nodes, placement, replication and sharding. Each of the four phrases opens a menu.
+//! The cluster in one sentence: nodes, placement, replication, sharding, and any caches. Each phrase opens a menu.
 
+mod cache;
 pub(crate) mod nodes;
 pub(crate) mod placement;
 mod replication;
@@ -8,6 +9,7 @@ pub(crate) mod texts;
 
 use netsplit_gradebook::assignment::Permission;
 use netsplit_scenario::Scenario;
+use netsplit_sim::time::Span;
 
 use crate::examples;
 use crate::page::Page;
@@ -28,6 +30,7 @@ pub enum Phrase {
     Placement,
     Replication,
     Sharding,
+    Cache,
 }
 
 impl Phrase {
@@ -38,6 +41,7 @@ impl Phrase {
             Self::Placement => "word-places",
             Self::Replication => "word-rule",
             Self::Sharding => "word-sharding",
+            Self::Cache => "word-cache",
         }
     }
 }
@@ -74,6 +78,8 @@ enum Change {
     EarlierScript,
     /// The id of a scheme, or `None` for no sharding.
     Sharding(Option<&'static str>),
+    /// The lifetime of cached values. Zero turns the caches off.
+    Cache(Span),
 }
 
 impl Choice {
@@ -92,11 +98,12 @@ impl Choice {
     }
 }
 
-pub fn parts(run: &Run, page: &Page) -> [Part; 4] {
+pub fn parts(run: &Run, page: &Page) -> Vec<Part> {
     let part = |word, is_menu: bool, text, end| Part { text, word: is_menu.then_some(word), end };
     // The ticket shops are a fixed story, and another placement would replace an assignment's clients.
     let is_free = !run.has_shops() && page.assignment().is_none();
-    [
+    let cache = cache::phrase(run).map(|text| part(Phrase::Cache, page.assignment().is_none(), text, "."));
+    let mut parts = vec![
         part(Phrase::Nodes, !run.has_shops() && !page.forbids(Permission::NodeCount), nodes::phrase(run), ""),
         part(Phrase::Placement, is_free, placement::phrase(run), ","),
         part(Phrase::Replication, !page.forbids(Permission::Replication), replication::phrase(run), ","),
@@ -104,14 +111,17 @@ pub fn parts(run: &Run, page: &Page) -> [Part; 4] {
             Phrase::Sharding,
             !run.has_shops() && !page.forbids(Permission::Sharding),
             sharding::current(run).says,
-            ".",
+            if cache.is_some() { "," } else { "." },
         ),
-    ]
+    ];
+    parts.extend(cache);
+    parts
 }
 
 /// The headline as plain text, with the warning about a deliberate flaw.
 pub(crate) fn sentence(run: &Run, page: &Page) -> String {
-    let sentence = parts(run, page).map(|part| part.text + part.end).join(" ");
+    let sentence =
+        parts(run, page).into_iter().map(|part| part.text + part.end).collect::<Vec<_>>().join(" ");
     match run.session.flaw() {
         Some(flaw) => super::texts::with_a_flaw(sentence, flaw),
         None => sentence,
@@ -136,6 +146,7 @@ pub fn choices(run: &Run, word: Phrase) -> Vec<Choice> {
         Phrase::Placement => (placement::choices(run), Choice::custom(placement::phrase(run), "", "")),
         Phrase::Replication => (replication::choices(run), replication::current(run)),
         Phrase::Sharding => (sharding::choices(run), sharding::current(run)),
+        Phrase::Cache => (cache::choices(run), cache::current(run)),
     };
     if choices.iter().all(|choice| !choice.is_chosen) {
         choices.push(current);
@@ -200,6 +211,13 @@ impl Headline {
             Change::Replication(mode) => return Some(mode),
             Change::EarlierScript => replication::return_to_script(workspace, Side::A),
             Change::Sharding(scheme) => sharding::shard_by(workspace, Side::A, scheme),
+            Change::Cache(lifetime) => {
+                cache::set_lifetime(workspace, Side::A, lifetime);
+                // Without a cache its phrase disappears, so the keyboard's focus needs a new place.
+                workspace
+                    .out
+                    .extend((lifetime == Span::ZERO).then(|| Effect::Show(Phrase::Replication.name())));
+            }
         }
         None
     }

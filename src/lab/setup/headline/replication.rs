@@ -9,7 +9,7 @@ use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
-/// The menu shows the protocols up to this `menu_rank` before “More”, and this many modes of each.
+/// The menu shows the protocols up to this `menu_rank` before “More”, and this many modes of each. It adds the multi-leader modes.
 const COMMON_RANK: u8 = 30;
 const COMMON_MODES: usize = 5;
 
@@ -80,7 +80,10 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
             .is_some_and(|protocol| protocol.profile().menu_rank <= COMMON_RANK)
             && modes[..place].iter().filter(|earlier| earlier.protocol == mode.protocol).count()
                 < COMMON_MODES;
-        choices.push(Choice { is_under_more: !is_common, ..entry(mode, mode.id == chosen) });
+        choices.push(Choice {
+            is_under_more: !is_common && !mode.is_multi_leader,
+            ..entry(mode, mode.id == chosen)
+        });
     }
     choices
 }

@@ -61,7 +61,7 @@ fn every_entry_of_every_example_leads_to_its_phrase() {
                 play_on(&mut lab, 100);
                 let sentence = sentence_of(&lab);
                 assert!(
-                    sentence.contains(&choice.says),
+                    word == Phrase::Cache || sentence.contains(&choice.says),
                     "{}: no {} in {sentence}",
                     example.title,
                     choice.says
@@ -103,6 +103,7 @@ fn every_protocol_has_its_phrases() {
         ("quorum", &[("n", 1), ("r", 1), ("w", 1)], "no replication, each key on 1 node."),
         ("abd", &[], "atomic register (ABD), no sharding."),
         ("gossip", &[], "gossip with CRDTs, no sharding."),
+        ("gossip", &[("fan_out", 2)], "gossip with CRDTs, no sharding."),
         ("raft", &[], "Raft consensus, no sharding."),
         ("masking", &[], "Byzantine quorums, no sharding."),
         ("two-phase-commit", &[], "two-phase commit, one shard per node."),
@@ -178,7 +179,7 @@ fn the_replication_menu_starts_with_the_common_modes() {
     let common: Vec<&str> = choices.iter().filter(|one| !one.is_under_more).map(|one| one.id).collect();
     assert_eq!(
         common.join(" "),
-        "synchronous asynchronous read-replicas session-tokens failover raft local-quorum quorum one"
+        "synchronous asynchronous read-replicas session-tokens failover raft local-quorum quorum one multi-leader multi-leader-siblings"
     );
     assert!(choices.iter().any(|one| one.id == "paxos" && one.is_under_more));
 }
@@ -273,7 +274,14 @@ fn no_menu_bypasses_a_lock() {
 #[test]
 fn backups_serve_reads_only_under_the_entry_that_says_so() {
     let mut lab = begun(WELCOME, 0);
-    for (id, reads) in [("read-replicas", 1), ("synchronous", 0), ("read-replicas", 1), ("asynchronous", 0)] {
+    for (id, reads) in [
+        ("read-replicas", 1),
+        ("synchronous", 0),
+        ("session-tokens", 3),
+        ("synchronous", 0),
+        ("read-replicas", 1),
+        ("asynchronous", 0),
+    ] {
         let index = headline::choices(lab.run(Side::A), Phrase::Replication)
             .iter()
             .position(|choice| choice.id == id)
@@ -282,6 +290,36 @@ fn backups_serve_reads_only_under_the_entry_that_says_so() {
         crate::shell::tests::settle(&mut lab);
         assert_eq!(replication_modes::setting(&lab.run(Side::A).session, "reads"), Some(reads), "{id}");
         assert_eq!(replication_modes::current(&lab.run(Side::A).session).map(|rule| rule.id), Some(id));
+    }
+}
+
+#[test]
+fn the_sentence_names_a_cache_until_it_is_turned_off() {
+    let mut scenario = five_nodes("raft", &[]);
+    scenario.clients[1].cache = Span::from_s(1);
+    let mut lab = opened(scenario);
+    choose(&mut lab, Phrase::Cache, "10s");
+    assert!(sentence_of(&lab).ends_with("no sharding, a cache."));
+    let clients = &lab.run(Side::A).session.scenario().clients;
+    assert_eq!([clients[0].cache, clients[1].cache], [Span::ZERO, Span::from_s(10)]);
+    choose(&mut lab, Phrase::Cache, "off");
+    assert!(sentence_of(&lab).ends_with("no sharding."));
+}
+
+#[test]
+fn every_node_has_a_crown_under_multi_leader_replication() {
+    let mut lab = begun(WELCOME, 100);
+    for (word, id, phrase, crowns) in [
+        (Phrase::Replication, "multi-leader", "multi-leader (last write wins)", 3),
+        (Phrase::Replication, "multi-leader-siblings", "multi-leader (siblings)", 3),
+        (Phrase::Nodes, "5", "multi-leader (siblings)", 5),
+        (Phrase::Replication, "gossip", "gossip with CRDTs", 0),
+    ] {
+        choose(&mut lab, word, id);
+        assert!(sentence_of(&lab).contains(phrase), "{}", sentence_of(&lab));
+        let nodes = lab.picture(Side::A).nodes;
+        assert_eq!(nodes.iter().filter(|node| node.has_crown && node.badge == "leader").count(), crowns);
+        assert!(nodes.iter().all(|node| !node.leads));
     }
 }
 

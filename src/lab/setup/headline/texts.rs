@@ -40,6 +40,18 @@ texts! {
     within(distance) = "within {distance}";
     IN_ONE_PLACE = "in one place";
 
+    A_CACHE = "a cache";
+    caches(count) = "{count} caches";
+    cache_for(lifetime) = "cache for {lifetime}";
+    MIXED_CACHES = "caches with different lifetimes";
+    NO_CACHE = "no cache";
+    NO_CACHE_EXPLAINED = "Every read goes to a node. You can turn a client’s cache on again in Settings.";
+    SHORT_CACHE = "cache for 200 ms";
+    SHORT_CACHE_EXPLAINED = "A stale value expires soon, but fewer reads hit the cache.";
+    MEDIUM_CACHE = "cache for 2 s";
+    MEDIUM_CACHE_EXPLAINED = "A client reuses a value for two seconds, even if another client has overwritten it.";
+    LONG_CACHE = "cache for 10 s";
+    LONG_CACHE_EXPLAINED = "More reads hit the cache, but a stale value lasts longer.";
 
     NO_SHARDING = "no sharding";
     NO_SHARDING_EXPLAINED = "Every replica stores every key.";

@@ -23,6 +23,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
         let run = lab.run_mut(side);
         (run.selected, run.previous_protocol, run.load_view.earlier) = (None, None, None);
         run.pointed = Pointed::default();
+        lab.meters.update(side, &lab.workspace.runs[side]);
         lab.maps[side].resize(&lab.workspace, SIZE);
         lab.maps[side].fit(&lab.workspace);
         let (mut map, mut flights) = (lab.picture(side), Vec::new());
