@@ -16,6 +16,8 @@ pub(super) const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
 const ICON: f64 = 18.0;
 const FONT_SIZE: f64 = 16.0;
 const LATENCY_SIZE: f64 = 15.0;
+/// Latencies are abbreviated rather than set smaller than this, which is 11 px on a phone.
+const SMALLEST_SIZE: f64 = 14.1;
 /// The maximum width of the last line. A longer one gets a smaller font.
 const LABEL_ROOM: f64 = 110.0;
 
@@ -88,7 +90,7 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
 fn heading(mark: &ClientMark, room: f64) -> (Html, f64) {
     let name = text_width(&mark.endpoint.name, FONT_SIZE);
     let lines: Vec<[String; 2]> =
-        mark.latency.iter().map(|one| one.words(room / (LATENCY_SIZE - 1.0))).collect();
+        mark.latency.iter().map(|one| one.words(room / SMALLEST_SIZE)).collect();
     let ems = lines.iter().map(|words| text_width(&words.concat(), 1.0)).fold(1.0, f64::max);
     let size = LATENCY_SIZE.min(room / ems);
     // Beside the latencies, the icon is above the name to save width.

@@ -5,7 +5,6 @@ use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
-use super::*;
 use crate::Lab;
 use crate::geometry::Size;
 use crate::map::health::tests::{running, world};

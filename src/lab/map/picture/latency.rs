@@ -22,13 +22,15 @@ impl ClientLatency {
             [texts::READ, texts::READ_INITIAL]
         };
         let now = milliseconds(self.ms);
-        let Some(before) = self.before_ms.map(milliseconds) else {
-            return [format!("{kind} "), texts::ms(now)];
+        let fits = |words: &[String; 2]| text_width(&words.concat(), 1.0) <= room;
+        let (full, tight) = match self.before_ms.map(milliseconds) {
+            Some(before) => (format!("{before} → "), format!("{before}→")),
+            None => Default::default(),
         };
-        [[format!("{kind} {before} → "), texts::ms(&now)], [format!("{kind} {before}→"), now.clone()]]
+        [[format!("{kind} {full}"), texts::ms(&now)], [format!("{kind} {tight}"), now.clone()]]
             .into_iter()
-            .find(|words| text_width(&words.concat(), 1.0) <= room)
-            .unwrap_or_else(|| [format!("{initial} {before}→"), now])
+            .find(fits)
+            .unwrap_or_else(|| [format!("{initial} {tight}"), now])
     }
 
     /// Such as `r 57 · w 167 ms`, for a label that has one line for both. A shorter form follows.
