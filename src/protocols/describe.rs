@@ -35,7 +35,7 @@ pub(crate) fn tolerance(fault: Fault, survives: Survives, then: Text) -> Toleran
 }
 
 pub(crate) fn key_name(key: Key) -> String {
-    format!("k{}", key.0 + 1)
+    key.to_string()
 }
 
 pub(crate) fn value_name(value: Value) -> String {

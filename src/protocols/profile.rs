@@ -4,6 +4,8 @@
 //! It is separate from [`About`](netsplit_sim::protocol::About) because every page that runs a protocol links its `About`,
 //! and the start page and the scenes page must not download the lab's texts.
 
+pub mod alternatives;
+
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Level, Promise};
 use netsplit_sim::revision::Fix;

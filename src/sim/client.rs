@@ -61,7 +61,7 @@ pub(crate) struct Kept {
     pub(crate) version: Option<Version>,
     /// With which event it came, and when.
     pub(crate) event: EventId,
-    at: Time,
+    pub(crate) at: Time,
 }
 
 #[derive(Clone, Debug)]

@@ -9,6 +9,7 @@
 mod actions;
 mod capacity;
 mod clients;
+mod copies;
 mod diagram;
 mod edits;
 mod effects;
@@ -49,6 +50,7 @@ use crate::time::{Span, Time};
 use crate::trace::{Event, EventKind, TRACE_LIMIT, Trace};
 use messages::{Flight, Payload};
 
+pub use copies::Cached;
 pub use diagram::Observed;
 pub(crate) use routing::Routing;
 pub use thinning::Extent;

@@ -73,6 +73,19 @@ impl Call {
         }
     }
 
+    /// The same call for another key.
+    #[must_use]
+    pub fn with_key(mut self, other: Key) -> Self {
+        let (Self::Read { key }
+        | Self::Write { key, .. }
+        | Self::Cas { key, .. }
+        | Self::Add { key, .. }
+        | Self::Insert { key, .. }
+        | Self::Remove { key, .. }) = &mut self;
+        *key = other;
+        self
+    }
+
     /// Replaces [`Value::FRESH`].
     pub(crate) fn with_value(self, fresh: Value) -> Self {
         match self {

@@ -30,6 +30,18 @@ pub struct EventId(pub u32);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(pub u32);
 
+impl Key {
+    /// The key `x`. It comes after the highest key of any workload, so only scripted requests use it. Its writes get the
+    /// values 1, 2, 3 and so on.
+    pub const QUIET: Self = Self(1_000);
+}
+
+impl fmt::Display for Key {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if *self == Self::QUIET { f.write_str("x") } else { write!(f, "k{}", self.0 + 1) }
+    }
+}
+
 /// Clients write a different value every time, so a read shows which write it saw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value(pub u64);

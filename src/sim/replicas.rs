@@ -84,7 +84,7 @@ pub(crate) trait Replicas: Any {
     /// Drops a message that will not be handled.
     fn discard(&mut self, slot: MessageSlot);
     /// Describes a node's replica. For a crashed node, it describes the replica that would boot from its
-    /// disk. Only the first `keys` keys are considered for [`ReplicaView::foreign_keys`].
+    /// disk. Only the first `keys` keys and the quiet one are considered for [`ReplicaView::foreign_keys`].
     fn view(&self, node: NodeId, parameters: &[u64], keys: u32, view: &mut ReplicaView);
     fn inspect(&self, node: NodeId, parameters: &[u64], inspection: &mut Inspection);
     fn lane(&self, node: NodeId, parameters: &[u64], key: Key) -> Lane;
@@ -315,7 +315,9 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         self.with_replica(node, parameters, |replica| {
             replica.view(view);
             if view.sharding.is_none() {
-                view.foreign_keys.extend((0..keys).map(Key).filter(|&key| !replica.keeps_key(key)));
+                let quiet = (1..=Key::QUIET.0).contains(&keys).then_some(Key::QUIET);
+                view.foreign_keys
+                    .extend((0..keys).map(Key).chain(quiet).filter(|&key| !replica.keeps_key(key)));
             }
         });
     }

@@ -325,7 +325,7 @@ impl Observations {
     }
 
     pub fn key_name(&self, key: Key) -> Cow<'_, str> {
-        name(&self.keys, u64::from(key.0), "k", 1)
+        if self.keys.is_empty() { key.to_string().into() } else { name(&self.keys, u64::from(key.0), "k", 1) }
     }
 
     pub fn value_name(&self, value: Value) -> Cow<'_, str> {

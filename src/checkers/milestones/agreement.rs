@@ -43,7 +43,7 @@ impl Agreement {
         };
         let first = *self.decided.or_insert_with(key, || decision);
         (first.value != decision.value).then(|| {
-            let sentence = texts::two_values(key.0 + 1, first.describe(run), decision.describe(run));
+            let sentence = texts::two_values(key, first.describe(run), decision.describe(run));
             witness(reached, first.node, &[first.op, decision.op], sentence)
         })
     }

@@ -70,7 +70,7 @@ texts! {
     // Milestones.
     NEEDS_MILESTONES = "Clients can’t see this property, so it can’t be checked from a history.";
     NEEDS_A_HISTORY = "This property is checked from the history.";
-    two_values(key, first, second) = "Two different values were chosen for k{key}: {first}, and then {second}.";
+    two_values(key, first, second) = "Two different values were chosen for {key}: {first}, and then {second}.";
     reused_token(service, token, last) = "{service} granted token {token}, even though it had already granted token {last}.";
     two_holders(worker, token, other, its_token) = "{worker} took the lock with token {token} before {other} had released token {its_token}, and neither lease had expired.";
     unfenced(storage, worker, token, other, last) = "{storage} accepted a write from {worker} with token {token} after one from {other} with token {last}.";

@@ -19,6 +19,12 @@ impl Scenario {
         netsplit_protocols::find(&self.protocol.name).is_some_and(|entry| self.has_controller_with(entry))
     }
 
+    /// The key that requests for `x` go to. A shard map and a user's script know only the numbered keys, so there it is the
+    /// first of those. That keeps the steps valid when a run is sharded.
+    pub fn quiet_key(&self) -> Key {
+        if self.protocol.script.is_some() || self.has_controller() { Key(0) } else { Key::QUIET }
+    }
+
     pub(crate) fn has_controller_with(&self, entry: &Entry) -> bool {
         let is_chosen = |(id, choice): &(&str, &str)| matches!(self.protocol.parameters.get(*id), Some(ParameterValue::Choice(chosen)) if chosen == choice);
         self.partitioning.is_some() || entry.controller_choices().iter().any(is_chosen)

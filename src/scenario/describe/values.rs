@@ -6,7 +6,7 @@ use netsplit_sim::ids::{Key, Value};
 use super::texts;
 
 pub fn key(key: Key) -> String {
-    format!("k{}", key.0 + 1)
+    key.to_string()
 }
 
 /// A written value, such as `v7`. A value that a Byzantine node forged is shown without its number.

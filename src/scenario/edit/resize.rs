@@ -2,7 +2,7 @@
 //! stays valid.
 
 use netsplit_sim::action::{Action, Reshape};
-use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
+use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 use netsplit_sim::protocol::Parameter;
 use netsplit_sim::setup::{Mix, Position};
 
@@ -52,7 +52,7 @@ impl Scenario {
         let keys = count.clamp(1, limits::KEYS);
         self.keys = keys;
         self.script.retain(|step| match &step.action {
-            StepAction::Do(action) => action.keys().iter().all(|key| key.0 < keys),
+            StepAction::Do(action) => action.keys().iter().all(|key| key.0 < keys || *key == Key::QUIET),
             _ => true,
         });
         if let Some(partitioning) = &mut self.partitioning {

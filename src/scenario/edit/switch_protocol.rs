@@ -3,6 +3,7 @@
 use netsplit_protocols::Entry;
 use netsplit_protocols::profile::Purpose;
 use netsplit_sim::action::Action;
+use netsplit_sim::ids::Key;
 use netsplit_sim::protocol::{About, Level};
 use netsplit_sim::setup::{KeyPick, Mix, Pace};
 
@@ -84,7 +85,7 @@ impl Scenario {
                 (self.keys, client.keys) = (limits::KEYS, KeyPick::Sequential);
             } else if old == Purpose::Consensus && has_unused_keys {
                 let scripted = self.script.iter().map(|step| match step.action {
-                    StepAction::Do(Action::Operate(_, call)) => call.key().0 + 1,
+                    StepAction::Do(Action::Operate(_, call)) if call.key() != Key::QUIET => call.key().0 + 1,
                     _ => 1,
                 });
                 (self.keys, client.keys) = (scripted.max().unwrap_or(1), KeyPick::Uniform);

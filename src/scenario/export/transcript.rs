@@ -63,7 +63,7 @@ pub(crate) fn event_text(
             format!("{}  operation {} ends: {ended}{cached}", name(client.into()), op.0)
         }
         EventKind::Visible { node, op, key } => {
-            format!("{}  shows operation {} on k{}", name(node.into()), op.0, key.0 + 1)
+            format!("{}  shows operation {} on {key}", name(node.into()), op.0)
         }
         EventKind::Started { node } => format!("{}  starts", name(node.into())),
         EventKind::Noted { node, note } => {
@@ -112,15 +112,15 @@ fn value(value: Option<Value>) -> String {
 fn call(operation: &Operation) -> String {
     let id = operation.id.0;
     match operation.call {
-        Call::Read { key } => format!("operation {id}: read k{}", key.0 + 1),
-        Call::Write { key, value: Value::TOMBSTONE } => format!("operation {id}: delete k{}", key.0 + 1),
-        Call::Write { key, value } => format!("operation {id}: write k{} = v{}", key.0 + 1, value.0),
+        Call::Read { key } => format!("operation {id}: read {key}"),
+        Call::Write { key, value: Value::TOMBSTONE } => format!("operation {id}: delete {key}"),
+        Call::Write { key, value } => format!("operation {id}: write {key} = v{}", value.0),
         Call::Cas { key, from, to } => {
-            format!("operation {id}: compare-and-set k{} from {} to v{}", key.0 + 1, value(from), to.0)
+            format!("operation {id}: compare-and-set {key} from {} to v{}", value(from), to.0)
         }
-        Call::Add { key, amount } => format!("operation {id}: add {amount} to k{}", key.0 + 1),
-        Call::Insert { key, value } => format!("operation {id}: insert v{} into k{}", value.0, key.0 + 1),
-        Call::Remove { key, value } => format!("operation {id}: remove v{} from k{}", value.0, key.0 + 1),
+        Call::Add { key, amount } => format!("operation {id}: add {amount} to {key}"),
+        Call::Insert { key, value } => format!("operation {id}: insert v{} into {key}", value.0),
+        Call::Remove { key, value } => format!("operation {id}: remove v{} from {key}", value.0),
     }
 }
 

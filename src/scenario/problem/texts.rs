@@ -90,6 +90,7 @@ texts! {
     CAPTION = "a caption";
     FIRST_KEY = "the block's first key (1 or more)";
     ZIPF_OR_KEYS = "either zipf or keys (not both)";
+    key_or_x(most) = "a whole number from 1 to {most}, or \"x\"";
     A_KEY = "a key (1 or more)";
     A_MESSAGE = "the number of a message (0 or more)";
     NUMBER_OR_ADDRESS = "the number of a message (0 or more), or instead the fields from, to and kind";

@@ -1,7 +1,6 @@
 //! Applies an [`Action`] to a running cluster.
 
 use super::Cluster;
-use super::clients::fresh_value;
 use super::messages::{Flight, Stage};
 use crate::action::Action;
 use crate::collections::sorting::InOrder;
@@ -111,7 +110,7 @@ impl Cluster {
             Action::SetLink(a, b, quality) => self.state.network.set_quality(*a, *b, *quality),
             Action::SetNetwork(quality) => self.state.network.set_all_qualities(*quality),
             Action::Operate(client, call) => {
-                let call = call.with_value(fresh_value(&self.history));
+                let call = call.with_value(self.next_value(call.key()));
                 self.invoke(cause, *client, call, false);
             }
             Action::Ask(client, many) => self.ask(cause, *client, *many, false),

@@ -17,7 +17,7 @@ use netsplit_protocols::parts::regions;
 use netsplit_protocols::sharded::with_layer;
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::gathered;
-use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::ids::{Endpoint, Key, NodeId};
 use netsplit_sim::protocol::{About, Parameter};
 use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::setup::{LinkQuality, Setup};
@@ -48,6 +48,8 @@ pub struct ScriptState {
     layout: Option<Layout>,
     has_leader: bool,
     has_controller: bool,
+    /// See [`Scenario::quiet_key`].
+    quiet_key: Key,
     /// See [`Entry::controller_choices`].
     controller_choices: &'static [(&'static str, &'static str)],
     revision: Revision,
@@ -72,6 +74,7 @@ impl ScriptState {
             layout: layout.cloned(),
             has_leader: entry.has_leader(),
             has_controller: scenario.has_controller_with(entry),
+            quiet_key: scenario.quiet_key(),
             controller_choices: entry.controller_choices(),
             revision: scenario.revision,
         }
@@ -203,7 +206,12 @@ impl ScriptState {
         let one = match step {
             StepAction::Do(action) => {
                 self.check(check, field, about, keys, action);
-                Some(action.clone())
+                Some(match *action {
+                    Action::Operate(client, call) if call.key() == Key::QUIET => {
+                        Action::Operate(client, call.with_key(self.quiet_key))
+                    }
+                    _ => action.clone(),
+                })
             }
             StepAction::Command { node, command: id, target } => {
                 let command = command(check, field, about, id, target.is_some());

@@ -37,7 +37,9 @@ impl ScriptState {
             _ => ["key"; 2],
         };
         for (key, field) in action.keys().iter().zip(fields) {
-            check.key(&at(field), key.0, keys);
+            if !(*key == Key::QUIET && matches!(action, Action::Operate(..))) {
+                check.key(&at(field), key.0, keys);
+            }
         }
         match action {
             Action::Cut(a, b) | Action::Heal(a, b) => check.pair(&at("between"), *a, *b),

@@ -74,7 +74,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
     let endpoint =
         |fields: &mut Fields<'_>, name| require_named(fields, name, names, texts::AN_ENDPOINT, Some);
     // Files count keys from 1. Key 0 maps to a key that no scenario has, so it is rejected later.
-    let key = |fields: &mut Fields<'_>| {
+    let numbered_key = |fields: &mut Fields<'_>| {
         let key = fields.integer::<u32>("key", 1..=limits::KEYS.into());
         Key(key.map_or(0, |key| key.wrapping_sub(1)))
     };
@@ -213,7 +213,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
             value: Value(fields.require_integer("value", texts::ELEMENT)),
         }),
         "scan" => asks(fields, &|fields| Many::Scan {
-            from: key(fields),
+            from: numbered_key(fields),
             count: fields.require_integer("count", texts::KEY_COUNT),
         }),
         "query-all" => asks(fields, &|_| Many::All),
@@ -347,4 +347,13 @@ fn configure(fields: &mut Fields<'_>, names: &Names) -> Option<StepAction> {
     };
     let parameters = own.map(|tree| given(fields, "parameters", tree)).unwrap_or_default();
     Some(StepAction::Configure { node, parameters, partitioning: partitioning.unwrap_or_default() })
+}
+
+/// The key of an operation: a number counted from 1, or `"x"`.
+fn key(fields: &mut Fields<'_>) -> Key {
+    let read = |value: &Written| match value {
+        Written::Text(name) => (*name == Key::QUIET.to_string()).then_some(Key::QUIET),
+        _ => whole(value).map(|number: u32| Key(number.wrapping_sub(1))).filter(|key| *key != Key::QUIET),
+    };
+    fields.value("key", &texts::key_or_x(limits::KEYS), read).unwrap_or(Key(0))
 }

@@ -228,7 +228,9 @@ fn operate(fields: &mut Writer, call: &Call) {
 
 /// Left out for the first key.
 fn key(fields: &mut Writer, key: Key) {
-    if key != Key(0) {
+    if key == Key::QUIET {
+        fields.put("key", Written::Text(key.to_string()));
+    } else if key != Key(0) {
         key_of(fields, "key", key.0);
     }
 }

@@ -147,7 +147,10 @@ fn records(moment: &Moment<'_>, node: &NodeFrame) -> usize {
             .filter(|shard| shard.members.contains(&node.id))
             .map(|shard| shard.keys.len())
             .sum(),
-        None => moment.session.setup().keys as usize - node.replica.foreign_keys.len(),
+        None => {
+            let keys = moment.session.setup().keys;
+            keys as usize - node.replica.foreign_keys.partition_point(|key| key.0 < keys)
+        }
     }
 }
 
