@@ -51,3 +51,9 @@ fn a_controller_that_never_aborts_a_handover_is_caught() {
 fn clients_of_a_spare_raft_node_are_served_while_a_member_is_down() {
     assert_eq!(failures(&Subject::from(&netsplit_protocols::RAFT), 60_075..60_076).0, [""; 0]);
 }
+
+#[test]
+#[ignore = "slow"]
+fn the_contract_of_local_writes_with_version_vectors_requires_a_replica_at_each_site() {
+    assert_eq!(failures(&Subject::from(&netsplit_protocols::QUORUM), 80..81).0, [""; 0]);
+}

@@ -23,7 +23,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     if compares && rules.n == nodes {
         promises.push(Promise::Converges);
     }
-    let (reads, writes) = needs(&rules, overlap.spare, nodes);
+    let (reads, writes) = needs(&rules, &overlap, nodes);
     Contract {
         // Without anti-entropy, copies of a key that nobody reads may differ forever.
         consistency: if compares { Consistency::Eventual } else { Consistency::None },
@@ -108,15 +108,18 @@ struct Overlap {
     at_a_site: u16,
     /// How many replicas any one site can lose and still have a majority.
     spare: u16,
+    /// The fewest replicas that a coordinator can forward a write to. With LOCAL_QUORUM, only those at its own site count.
+    coordinators: u16,
 }
 
 impl Overlap {
     fn of(rules: &Rules, parameters: &[u64], nodes: u16) -> Self {
         let levels = [rules.reads, rules.writes];
-        let mut overlap = Self { everywhere: u16::MAX, at_a_site: u16::MAX, spare: u16::MAX };
+        let mut overlap =
+            Self { everywhere: u16::MAX, at_a_site: u16::MAX, spare: u16::MAX, coordinators: rules.n };
         if let [Level::Any(r), Level::Any(w)] = levels {
             let found = (r + w).saturating_sub(rules.n);
-            overlap = Self { everywhere: found, at_a_site: found, spare: 0 };
+            overlap = Self { everywhere: found, at_a_site: found, spare: 0, ..overlap };
         } else {
             let regions = regions(parameters, nodes);
             // If every node stores every key, all keys have the same replicas, so one ring position is
@@ -126,6 +129,10 @@ impl Overlap {
                 let counts = by_region(&regions, ring::list(start, rules.n, nodes, &regions));
                 let spare = counts.iter().map(|(_, count)| count - majority(*count)).min();
                 overlap.spare = overlap.spare.min(spare.unwrap_or(0));
+                if rules.writes == Level::LocalQuorum {
+                    overlap.coordinators =
+                        counts.iter().map(|(_, count)| *count).fold(overlap.coordinators, u16::min);
+                }
                 let found =
                     (0..counts.len()).map(|here| min_overlap(rules, &counts, here)).min().unwrap_or(0);
                 overlap.at_a_site = overlap.at_a_site.min(found);
@@ -169,7 +176,7 @@ fn min_overlap(rules: &Rules, counts: &[(u16, u16)], here: usize) -> u16 {
 }
 
 /// How many nodes must be reachable for a read and for a write to succeed, whichever nodes and key they are.
-fn needs(rules: &Rules, spare: u16, nodes: u16) -> (Needs, Needs) {
+fn needs(rules: &Rules, overlap: &Overlap, nodes: u16) -> (Needs, Needs) {
     let outside = nodes - rules.n;
     let vectors = rules.versions == Versions::Vectors;
     let of_list = |count: u16| outside + count;
@@ -180,10 +187,14 @@ fn needs(rules: &Rules, spare: u16, nodes: u16) -> (Needs, Needs) {
         (true, ..) => 1,
         (false, true, Level::Any(count)) => count.max(nodes.saturating_sub(tries)),
         (false, false, Level::Any(count)) => of_list(count),
-        (false, ..) => nodes - spare,
+        (false, ..) => nodes - overlap.spare,
     };
     // Only a node in the preference list can create a dot.
-    let writes = if vectors { of_any(rules.writes).max(of_list(1)) } else { of_any(rules.writes) };
+    let writes = if vectors {
+        of_any(rules.writes).max(nodes + 1 - overlap.coordinators)
+    } else {
+        of_any(rules.writes)
+    };
     (Needs::Any(of_any(rules.reads)), Needs::Any(writes))
 }
 
