@@ -27,6 +27,7 @@ mod shell;
 mod story;
 mod unfinished;
 mod views;
+mod watch;
 mod widgets;
 
 fn main() {

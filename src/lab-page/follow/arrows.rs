@@ -1,12 +1,10 @@
 //! Draws the followed request's messages on the map. The waterfall has the same content as text.
 
 use netsplit_lab::follow::arrows::{Arrow, Arrows, Look, Plan, StopMark};
-use netsplit_lab::geometry::{Curve, Point, Rect};
+use netsplit_lab::geometry::{Curve, Rect};
 
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{path, px, rect, symbol, text};
-
-const CROSS: &str = "M-7-7l14 14m0-14l-14 14";
+use crate::widgets::shapes::{CROSS, head, path, rect, shaft, symbol, text};
 
 #[component]
 pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
@@ -37,22 +35,6 @@ pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
             <g class="numbers">{ for arrows.iter().filter_map(|arrow| arrow.badge.as_ref()).map(|(words, area)| badge(words, *area)) }</g>
         </svg>
     }
-}
-
-fn coordinates(point: Point) -> String {
-    format!("{} {}", px(point.x), px(point.y))
-}
-
-fn shaft(Curve { from, control, to }: Curve) -> String {
-    format!("M{}Q{} {}", coordinates(from), coordinates(control.unwrap_or(from)), coordinates(to))
-}
-
-fn head(Curve { from, control, to }: Curve, length: f64) -> Html {
-    let behind = control.unwrap_or(from);
-    let base = to.lerp(behind, length / to.distance(behind).max(1.0));
-    let (x, y) = ((to.y - base.y) * 0.45, (base.x - to.x) * 0.45);
-    let [left, right] = [1.0, -1.0].map(|side| coordinates(Point::new(base.x + side * x, base.y + side * y)));
-    path("head", format!("M{}L{left} {right}z", coordinates(to)))
 }
 
 fn badge(words: &str, area: Rect) -> Html {

@@ -37,6 +37,7 @@ pub(crate) fn buttons(handle: &Handle, can_resize: bool) -> Html {
     let both = handle.to(To::Each);
     html! {
         <>
+            if handle.read().map(Side::A).is_tiled() { { crate::watch::start_button(handle, &|_| "in-row") } }
             { crate::sharding::band::split_button(handle) }
             if can_resize {
                 { pill("add-node", texts::ADD_NODE, both.press(|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side))) }

@@ -89,8 +89,7 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
 /// The icon, the name and the latencies, centred on the origin, and their width. The latencies get at most `room`.
 fn heading(mark: &ClientMark, room: f64) -> (Html, f64) {
     let name = text_width(&mark.endpoint.name, FONT_SIZE);
-    let lines: Vec<[String; 2]> =
-        mark.latency.iter().map(|one| one.words(room / SMALLEST_SIZE)).collect();
+    let lines: Vec<[String; 2]> = mark.latency.iter().map(|one| one.words(room / SMALLEST_SIZE)).collect();
     let ems = lines.iter().map(|words| text_width(&words.concat(), 1.0)).fold(1.0, f64::max);
     let size = LATENCY_SIZE.min(room / ems);
     // Beside the latencies, the icon is above the name to save width.

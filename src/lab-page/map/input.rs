@@ -131,7 +131,7 @@ fn down(map: &MapEvents, event: &PointerEvent) {
 }
 
 fn presses_itself(element: &Element) -> bool {
-    matches!(element.closest("button, [data-menu], [data-why], .menu"), Ok(Some(_)))
+    matches!(element.closest("button, [data-menu], [data-why], [data-send], .menu"), Ok(Some(_)))
 }
 
 pub(crate) fn target_under(element: &Element) -> Option<Target> {

@@ -3,6 +3,7 @@
 pub(crate) mod background;
 pub(crate) mod canvas;
 mod client;
+mod client_card;
 mod fault;
 pub(crate) mod host;
 pub(crate) mod input;
@@ -12,6 +13,7 @@ mod node;
 mod summary;
 pub(crate) mod texts;
 pub(crate) mod tiles;
+mod values;
 
 use std::rc::Rc;
 
@@ -24,7 +26,6 @@ use crate::widgets::buttons::press;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
-use crate::widgets::select::options;
 use crate::widgets::shapes::{self, px};
 use background::site_card;
 use client::client;
@@ -119,6 +120,7 @@ pub(crate) fn lower_layer(picture: &MapPicture, prefix: &str) -> Html {
                     </marker>
                 </defs>
             }
+            <g>{ for picture.sets.iter().map(values::outline) }</g>
             <g>{ for picture.ghost.iter().map(ghost) }</g>
             { for picture.links.iter().filter(|mark| mark.is_cable).map(|mark| link(mark, prefix)) }
             { for picture.cards.iter().map(|one| site_card(one, prefix)) }
@@ -136,9 +138,13 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
     html! {
         <>
             { for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }
-            { for picture.clients.iter().map(|mark| client(mark, picture, prefix, handle)) }
+            { for picture.clients.iter().map(|mark| match &mark.card {
+                Some(values) => client_card::card(mark, values, picture.detail.client_scale(), prefix, handle),
+                None => client(mark, picture, prefix, handle),
+            }) }
             { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
             { for picture.faults.iter().map(fault::tag) }
+            <g aria-hidden="true">{ for picture.value_arrows.iter().map(values::arrow) }</g>
             { for picture.tolerance.iter().map(summary::tolerance) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
             if picture.is_tiled { { for SHARDING.get().map(|code| (code.legend)(&picture.legend)) } }
@@ -179,24 +185,5 @@ fn scale(picture: &MapPicture) -> Html {
             <path d={path} />
             <text x={px(22.0 + length)} y={px(y + 4.0)}>{ text.clone() }</text>
         </g>
-    }
-}
-
-/// Chooses the key that a client's menu reads and writes.
-#[component]
-pub(crate) fn WatchedKey(HandleProps { handle }: &HandleProps) -> Html {
-    let (keys, watched) =
-        handle.look(|lab, side| (lab.run(side).session.scenario().keys, lab.workspace.watched().0));
-    // Both maps of a comparison use the same key.
-    let choose = handle.to(To::A).enter(|lab, _, key| lab.workspace.watch(Key(key.parse().unwrap_or(0))));
-    html! {
-        if keys > 1 {
-            <label class="watched">
-                { texts::WATCHED_KEY }
-                <select data-control="watched" onchange={choose}>
-                    { options((0..keys).map(|key| (key.to_string(), describe::key(Key(key)))), &watched.to_string()) }
-                </select>
-            </label>
-        }
     }
 }

@@ -8,7 +8,7 @@ use netsplit_lab::map::picture::{Housing, MapPicture, NodeMark, joined};
 use netsplit_shards::tile::Tile;
 use netsplit_shards_page::load;
 
-use super::{menu_button, summary, texts};
+use super::{menu_button, summary, texts, values};
 use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::lazy::SHARDING;
@@ -33,7 +33,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
         (picture.detail == Detail::Dots).then_some("disc"),
         mark.state.map(ReplicaState::id),
         mark.leads.then_some("leads"),
-        owner_class(mark),
+        mark.shown.as_ref().map(|_| "with-value"),
         endpoint.selected.then_some("selected"),
         endpoint.moving.then_some("moving"),
         mark.standing_by.then_some("standing-by"),
@@ -60,6 +60,8 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                 if mark.housing == Housing::Card { { card(own_card, "") } }
                 if let Some((tile, _)) = tile {
                     { tile_halo(tile) }
+                } else if mark.shown.is_some() {
+                    { rect("halo", Rect::around(CENTRE, mark.cell.side - 2.0, radius + 4.0), 8.0) }
                 } else {
                     { circle("halo", CENTRE, radius + 4.5) }{ circle("body", CENTRE, radius) }
                 }
@@ -68,29 +70,18 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
             // The label says all this already; a screen reader need not read it twice.
             if picture.detail != Detail::Dots && !picture.is_tiled {
                 <g aria-hidden="true">
-                    { face(mark, picture.detail) }
+                    if mark.shown.is_none() { { face(mark, picture.detail) } }
                     { words(mark, picture) }
                     { summary::lines(mark, picture.detail) }
                     { rank(mark, picture.detail) }
                     { load(mark, picture.detail) }
                 </g>
             }
+            { for mark.shown.iter().map(|shown| values::at_node(mark, shown, picture.detail)) }
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
                 { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, corner, handle) }
             }
         </g>
-    }
-}
-
-/// A shop's disc names the character who has the seat, and takes that character's colour from the scene.
-/// Otherwise the amber of a shop that is behind would look like Chie's colour.
-fn owner_class(mark: &NodeMark) -> Option<&'static str> {
-    match mark.value.as_deref()? {
-        _ if matches!(mark.state, Some(ReplicaState::Down | ReplicaState::Paused)) => None,
-        "Ada" => Some("owned by-ada"),
-        "Bo" => Some("owned by-bo"),
-        "Chie" => Some("owned by-chie"),
-        _ => None,
     }
 }
 
@@ -100,7 +91,7 @@ fn tile_halo(tile: &Tile) -> Html {
     rect("halo", Rect::around(Point::default(), half_width, half_height), 9.0)
 }
 
-/// The content of the disc: a value, a number of writes, or a symbol.
+/// The content of the disc: a number of writes, or a symbol.
 fn face(mark: &NodeMark, detail: Detail) -> Html {
     let (radius, has_words) = (detail.radius(), detail == Detail::Cards);
     let sign = |d| symbol("glyph", d, CENTRE, radius / Detail::Cards.radius());
@@ -108,24 +99,19 @@ fn face(mark: &NodeMark, detail: Detail) -> Html {
         let size = radius.min(1.7 * radius / text_width(words, 1.0));
         fitted("figure", size * 0.34, words, size, f64::MAX)
     };
-    match (mark.state, &mark.value, &mark.key) {
-        (Some(ReplicaState::Paused), ..) => sign(PAUSE),
-        (_, Some(value), Some(key)) if has_words => {
-            html! { <>{ fitted("figure key", -5.0, key, 12.0, 36.0) }{ fitted("figure", 12.0, value, 16.0, 40.0) }</> }
-        }
-        (_, Some(value), _) => figure(value),
-        (None, ..) => Html::default(),
-        (Some(ReplicaState::UpToDate), ..) => sign(CHECK),
-        (Some(ReplicaState::Lagging), ..) => sign(WAVE),
-        (Some(ReplicaState::Down), ..) => sign(CROSS),
-        (Some(ReplicaState::Unreachable), ..) => figure("?"),
-        (Some(ReplicaState::Disagrees), ..) => figure("≠"),
-        (Some(ReplicaState::Uncommitted(writes)), ..) => figure(&format!("+{writes}")),
+    match mark.state {
+        _ if mark.is_hidden => figure("?"),
+        Some(ReplicaState::Paused) => sign(PAUSE),
+        None => Html::default(),
+        Some(ReplicaState::UpToDate) => sign(CHECK),
+        Some(ReplicaState::Lagging) => sign(WAVE),
+        Some(ReplicaState::Down) => sign(CROSS),
+        Some(ReplicaState::Unreachable) => figure("?"),
+        Some(ReplicaState::Disagrees) => figure("≠"),
+        Some(ReplicaState::Uncommitted(writes)) => figure(&format!("+{writes}")),
         // Without a label, only the minus sign distinguishes it from a diverged replica for users who can't see the colour.
-        (Some(ReplicaState::Behind(writes)), ..) if !has_words => figure(&format!("−{writes}")),
-        (Some(ReplicaState::Behind(writes) | ReplicaState::Diverged(writes)), ..) => {
-            figure(&writes.to_string())
-        }
+        Some(ReplicaState::Behind(writes)) if !has_words => figure(&format!("−{writes}")),
+        Some(ReplicaState::Behind(writes) | ReplicaState::Diverged(writes)) => figure(&writes.to_string()),
     }
 }
 
@@ -146,7 +132,9 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
         <>
             if has_header { { fitted("title", -above - 7.0, name, 16.0, 2.0 * side) } }
             if has_header && picture.has_shops { { symbol("awning", AWNING, Point::new(0.0, -above), side / 53.0) } }
-            { fitted("state", 42.0, &mark.label, 14.5, 2.0 * side - 8.0) }
+            if let Some((label, look)) = mark.shown.as_ref().and_then(|shown| shown.label.as_ref()) {
+                <g class={classes!("value-label", look.id())}>{ fitted("", 42.0, label, 15.5, 2.0 * side - 8.0) }</g>
+            } else { { fitted("state", 42.0, &mark.label, 14.5, 2.0 * side - 8.0) } }
             { fitted("badge", 58.0, &role, 13.0, 2.0 * side - 8.0) }
         </>
     }

@@ -18,7 +18,10 @@ texts! {
     menu_of(endpoint) = "Menu for {endpoint}";
     DATA_AND_STATE = "Data and state";
     scale(distance) = "Scale: this line is {distance}";
-    WATCHED_KEY = "Key to read and write ";
+    key_is(key) = "{key} =";
+    WRITE_SET = "W";
+    READ_SET = "R";
+    send(action, client) = "{action}, as {client}";
 
     RENAME = "Name";
     MOVE_TO = "Move to…";

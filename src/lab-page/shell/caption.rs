@@ -1,7 +1,6 @@
-//! The line under the map: the key that clients use, the latest event, and the button that inspects the selection.
+//! The line under the map: the latest event, and the button that inspects the selection.
 
 use super::texts;
-use crate::map::WatchedKey;
 use crate::widgets::prelude::*;
 
 #[component]
@@ -13,7 +12,6 @@ pub(crate) fn Caption(HandleProps { handle }: &HandleProps) -> Html {
         !page.shows_all_controls() && (run.has_sites() || run.shows_shards() || run.is_from_scene());
     html! {
         <>
-            if page.shows_all_controls() { <WatchedKey handle={handle.clone()} /> }
             if lab.has_caption(side) { <p class="caption" aria-hidden="true">{ lab.caption(side) }</p> }
             if page.has_tools() && page.panel.is_none() && !is_plain { { selection(lab, handle) } }
         </>

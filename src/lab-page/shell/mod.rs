@@ -52,6 +52,8 @@ use crate::shell::frame_rate::FrameRate;
 use crate::shell::header::Header;
 use crate::shell::tabs::Tabs;
 use crate::story;
+use crate::watch::WatchBar;
+use crate::watch::rows::ClientRows;
 use crate::widgets::handle::Request;
 use crate::widgets::lazy::{self, SCRIPTING, SHARDING, Services};
 use crate::widgets::prelude::*;
@@ -170,6 +172,7 @@ impl Component for Shell {
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
             lab.why.subject().map(|_| "why-open"),
             lab.follow.is_open().then_some("following"),
+            lab.workspace.is_watching().then_some("watching"),
             lab.story.has_room().then_some("from-link"),
             lab.story.banner(&lab.workspace).map(|_| "with-story"),
             has_tools.then_some("with-tools"),
@@ -205,12 +208,13 @@ impl Component for Shell {
                         if has_tools && titles.is_none() { <Headline handle={handle.clone()} /> }
                         if !has_tools && titles.is_none() && !route.is_chapter() { { flaw::warning(&lab, handle) } }
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
+                        if !embeds_diagram { <WatchBar handle={page.clone()} /> }
                         <div class="stages">
                             { for self.maps.iter().enumerate().map(|(side, host)| {
                                 host.view(handle, titles.as_ref().map(|titles| &titles[side]))
                             }) }
                         </div>
-                        if !embeds_diagram { <ControlRow handle={page.clone()} /> }
+                        if !embeds_diagram { <ClientRows handle={handle.clone()} /><ControlRow handle={page.clone()} /> }
                         if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) }{ story::banner(&lab, &page) } }
                         if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>

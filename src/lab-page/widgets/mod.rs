@@ -15,3 +15,4 @@ pub(crate) mod tables;
 pub(crate) mod terms;
 pub(crate) mod texts;
 pub(crate) mod timeline;
+pub(crate) mod value_tile;

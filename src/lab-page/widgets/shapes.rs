@@ -1,9 +1,12 @@
 //! SVG elements with a class. Functions keep the page's code smaller than an `html!` for each use.
 
-use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::geometry::{Curve, Point, Rect};
 use netsplit_lab::map::layout::detail::text_width;
 
 use crate::widgets::prelude::*;
+
+/// It marks a lost message.
+pub(crate) const CROSS: &str = "M-7-7l14 14m0-14l-14 14";
 
 pub(crate) fn translate(at: Point) -> String {
     format!("translate({} {})", px(at.x), px(at.y))
@@ -48,4 +51,20 @@ pub(crate) fn line(class: &'static str, from: Point, to: Point) -> Html {
 /// A fixed shape, moved and scaled.
 pub(crate) fn symbol(class: &'static str, d: &'static str, at: Point, scale: f64) -> Html {
     html! { <path {class} {d} transform={format!("{} scale({scale:.2})", translate(at))} /> }
+}
+
+pub(crate) fn coordinates(point: Point) -> String {
+    format!("{} {}", px(point.x), px(point.y))
+}
+
+pub(crate) fn shaft(Curve { from, control, to }: Curve) -> String {
+    format!("M{}Q{} {}", coordinates(from), coordinates(control.unwrap_or(from)), coordinates(to))
+}
+
+pub(crate) fn head(Curve { from, control, to }: Curve, length: f64) -> Html {
+    let behind = control.unwrap_or(from);
+    let base = to.lerp(behind, length / to.distance(behind).max(1.0));
+    let (x, y) = ((to.y - base.y) * 0.45, (base.x - to.x) * 0.45);
+    let [left, right] = [1.0, -1.0].map(|side| coordinates(Point::new(base.x + side * x, base.y + side * y)));
+    path("head", format!("M{}L{left} {right}z", coordinates(to)))
 }

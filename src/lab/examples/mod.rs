@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::format::tree::{Tree, field};
 use netsplit_scenario::format::{plain, read};
+use netsplit_scenario::model::Step;
 
 use self::checksum::checksum;
 
@@ -24,7 +25,7 @@ pub const WELCOME: &str = "three-cities";
 pub const BEGINNINGS: [&str; 3] = ["two-shops", "first-one-fails", "five-on-three-continents"];
 
 /// The groups that a browser's menu shows without scrolling.
-const FIRST_GROUPS: [&str; 2] = ["Replication", "Sharding"];
+const FIRST_GROUPS: [&str; 3] = ["Consistency", "Replication", "Sharding"];
 
 pub struct Example {
     /// The name of its file in `static/runs`, without `.toml`.
@@ -86,6 +87,10 @@ impl Example {
         (&own.protocol, &own.partitioning, own.nodes.len())
             == (&scenario.protocol, &scenario.partitioning, scenario.nodes.len())
             && self.is_played_in(scenario)
+    }
+
+    pub(crate) fn steps(&self) -> &[Step] {
+        &self.unpacked().script
     }
 
     /// Whether a scenario still has all of the example's steps.

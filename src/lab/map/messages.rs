@@ -39,6 +39,10 @@ impl Map<'_> {
 
     /// Fills `into` with the messages in flight, reusing its allocation.
     pub fn flights(&self, into: &mut Vec<Flight>) {
+        // The background traffic would hide the messages of the watched key.
+        if self.run.is_watched {
+            return into.clear();
+        }
         // A paused run looks the same whatever the speed at which it got there.
         let clock = &self.workspace.clock;
         let speed = if clock.playing { clock.speed } else { self.workspace.default_speed() };

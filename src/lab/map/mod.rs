@@ -69,6 +69,8 @@ pub struct MapState {
     tiles: TileState,
     /// The members of the sites for which the layout was made.
     membership: Vec<SiteId>,
+    /// Whether it was made for watching a key.
+    is_watched: bool,
 }
 
 /// A map with the run that it shows.
@@ -109,6 +111,7 @@ impl MapState {
             detail: Cell::default(),
             tiles: TileState::default(),
             membership: Vec::new(),
+            is_watched: false,
         }
     }
 
@@ -178,6 +181,14 @@ impl MapState {
         let has_moved =
             self.membership.len() == run.frame.membership.len() && self.membership != run.frame.membership;
         self.follow(run, workspace.clock.playing);
+        if std::mem::replace(&mut self.is_watched, run.is_watched) != run.is_watched {
+            self.forget_layout();
+            self.endpoint_stop =
+                self.endpoint_stop.filter(|stop| stop.node().is_some()).or(Some(NodeId(0).into()));
+            if self.fitted {
+                self.fit(workspace);
+            }
+        }
         self.follow_sites(workspace, has_moved);
         let run = &workspace.runs[self.side];
         if let Some(Target::Message(message)) = self.menu

@@ -22,6 +22,7 @@ const CLOSEST_TILES: f64 = 1.0;
 fn margin(map: Map<'_>) -> Margin {
     let (Size { width, height }, has_cards) = (map.state.size, map.detail() == Detail::Cards);
     match (map.shows_world(), has_cards) {
+        (false, _) if map.has_client_cards() => Margin { side: 112.0, top: 84.0, bottom: 100.0 },
         (true, true) => Margin { side: (width * 0.3 - 90.0).max(66.0), top: 105.0, bottom: 105.0 },
         (true, false) => Margin { side: (width * 0.1).max(50.0), top: 50.0, bottom: 50.0 },
         (false, true) => Margin { side: (width * 0.12).clamp(66.0, 100.0), top: 84.0, bottom: 84.0 },

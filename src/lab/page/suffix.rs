@@ -18,8 +18,10 @@ pub(crate) const WHY: &str = "why";
 pub(crate) const SIDE: &str = "side";
 /// The selected node.
 pub(crate) const NODE: &str = "node";
-/// The key whose value the map shows.
+/// The watched key: a number, [`QUIET_KEY`] or [`NO_KEY`].
 pub(crate) const KEY: &str = "key";
+pub(crate) const QUIET_KEY: &str = "x";
+pub(crate) const NO_KEY: &str = "none";
 /// The key that is selected on the bar or the ring.
 pub(crate) const SELECTED_KEY: &str = "selected-key";
 /// A key of the selected shard.

@@ -2,6 +2,7 @@
 
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
+use netsplit_sim::ids::Key;
 
 use super::replay::texts;
 use crate::examples::{self, Example};
@@ -28,7 +29,9 @@ pub fn reset(workspace: &mut Workspace) {
     if !examples::origin(&scenario).is_some_and(is_true) {
         scenario.title.clear();
     }
+    let key = workspace.chosen_key();
     if workspace.load(scenario) {
+        workspace.choose_key(key);
         workspace.clock.speed = speed;
         workspace.warm_up();
         workspace.push_address();
@@ -36,8 +39,15 @@ pub fn reset(workspace: &mut Workspace) {
     }
 }
 
-/// Scripted requests are the workload, so they stay. In the ticket shops, they are what the user did.
+/// Scripted requests are the workload, so they stay. In the ticket shops and for `x`, they are what the user did.
 fn is_reset(run: &Run, step: &Step) -> bool {
+    // An example about `x` starts again where its note applies.
+    if run.uses_quiet_key()
+        && examples::origin(run.session.scenario()).is_some_and(|example| example.steps().contains(step))
+    {
+        return false;
+    }
     run.has_shops()
+        || matches!(step.action, StepAction::Do(Action::Operate(_, call)) if call.key() == Key::QUIET)
         || !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..) | Action::SetPace(..)))
 }

@@ -26,6 +26,7 @@ pub(crate) mod spotlight;
 pub(crate) mod texts;
 pub mod time_scale;
 pub mod value_colours;
+pub mod values;
 
 use netsplit_protocols::partitioning;
 use netsplit_scenario::metrics::lost_writes::LostWrites;
@@ -64,6 +65,12 @@ pub struct Run {
     /// See [`Self::placed`]. `None` while everything is at the site where it started.
     relocated: Option<Scenario>,
     pub versions: ValueColours,
+    /// `None` unless the map shows the values of the watched key.
+    pub(crate) values: Option<values::Values>,
+    /// Whether the user is watching that key, so that the clients have buttons for it.
+    pub(crate) is_watched: bool,
+    /// See [`Scenario::quiet_key`].
+    pub(crate) quiet_key: Key,
     pub(crate) sides: Partition,
     /// The events that are marked on the time bar.
     pub markers: Markers,
@@ -110,6 +117,9 @@ impl Run {
             names: Names::of(session.scenario()),
             frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
             axis_span: time_scale::axis_span(session.scenario()),
+            quiet_key: session.scenario().quiet_key(),
+            values: None,
+            is_watched: false,
             session: session.with_thinning(),
             relocated: None,
             versions: ValueColours::default(),
@@ -154,6 +164,7 @@ impl Run {
             self.versions.make_distinct(&held_writes(&self.frame, watched));
         }
         self.markers.follow(cluster.trace());
+        self.update_values(watched);
     }
 
     /// Call it when the script has a new step at the playhead, which may start clients that were silent.
@@ -167,6 +178,7 @@ impl Run {
     /// Drops the derived data, because the run now has a different past.
     pub(crate) fn invalidate(&mut self) {
         self.versions = ValueColours::default();
+        (self.values, self.quiet_key) = (None, self.session.scenario().quiet_key());
         self.markers = Markers::default();
         self.relocated = None;
         self.traces = Traces::default();

@@ -6,7 +6,7 @@ use netsplit_sim::ids::{ClientId, Key, OpId};
 
 use super::value_colours::Seen;
 use super::{Run, texts};
-use crate::{describe, units};
+use crate::describe;
 
 /// The characters' hues, as in the style sheet of the scenes page.
 const CAST: [(&str, u8); 3] = [("Ada", 0), ("Bo", 2), ("Chie", 1)];
@@ -47,8 +47,6 @@ impl Run {
     pub(crate) fn holder(&self, op: Option<OpId>) -> String {
         let client = op.map(|op| self.session.cluster().history().operations[op.index()].client);
         match client {
-            // With sharding, the seat is on another node.
-            None if self.session.is_sharded() => units::NO_SAMPLE.to_owned(),
             None => texts::FREE.to_owned(),
             Some(client) if self.is_client_shown(client) => self.names.client(client).to_owned(),
             Some(_) => texts::SOLD.to_owned(),
@@ -62,8 +60,8 @@ impl Run {
     }
 
     /// Such as “seat 7”.
-    pub(crate) fn shown_key(&self, key: Key) -> String {
-        if self.has_shops() { texts::seat(key.0 + 1) } else { describe::key(key) }
+    pub fn shown_key(&self, key: Key) -> String {
+        if self.has_shops() && key != Key::QUIET { texts::seat(key.0 + 1) } else { describe::key(key) }
     }
 
     /// Describes the response that a character got about the seat.

@@ -39,6 +39,7 @@ texts! {
     seat(number) = "seat {number}";
     asked_to_buy(name, seat) = "asked {name} to buy {seat}";
     asked_to_look(name, seat) = "asked {name} to look at {seat}";
+    DELETED = "deleted";
     FREE = "free";
     SOLD = "sold";
     BOUGHT_IT = "bought it";

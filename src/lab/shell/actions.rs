@@ -1,7 +1,8 @@
 //! The user's actions that involve more than one feature.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{ClientId, NodeId};
 
 use super::Lab;
 use crate::geometry::Point;
@@ -56,6 +57,14 @@ impl Lab {
             Command::GoTo(event) => playback::go_to(workspace, side, *event),
             Command::OneOf(_) => {}
         }
+    }
+
+    /// Sends a request for the watched key. “Why?” and a followed request would hide its arrows, so they close.
+    pub fn send_watched(&mut self, client: ClientId, call: Call) {
+        self.why.dismiss();
+        self.follow.dismiss();
+        self.maps[Side::A].dismiss_menu(&mut self.workspace.clock);
+        self.watch.send(&mut self.workspace, client, call);
     }
 
     /// Opens the first of a tab's panels, or closes the tab if it is open. The tab for comparisons starts one.

@@ -19,6 +19,7 @@ use crate::run::selection::Pointed;
 use crate::run::side::{PerSide, Side};
 use crate::sharding::actions::SplitDrag;
 use crate::views::Views;
+use crate::watch;
 use crate::workspace::clock::Clock;
 
 impl Lab {
@@ -65,8 +66,13 @@ impl Lab {
 
     /// The map as the page draws it.
     pub fn picture(&self, side: Side) -> MapPicture {
-        let picture = self.map(side).picture(self.meters.latencies(side));
-        MapPicture { dimmed: self.follow.bystanders().to_vec(), ..picture }
+        let mut picture = self.map(side).picture(self.meters.latencies(side));
+        if self.follow.is_open() {
+            picture.dimmed = self.follow.bystanders().to_vec();
+        } else {
+            self.watch.draw(side, self.map(side), !self.page().reduced_motion, &mut picture);
+        }
+        picture
     }
 
     /// The map at the moment of the question, as large as the lab's map is now. It replays the run, so keep the result.
@@ -103,7 +109,8 @@ impl Lab {
     }
 
     pub fn status(&mut self, side: Side) -> Option<Status> {
-        status::status(&mut self.workspace, side, &self.maps[side], &self.replay)
+        watch::caption(self.run(side))
+            .or_else(|| status::status(&mut self.workspace, side, &self.maps[side], &self.replay))
     }
 
     /// False while a class predicts the result, in guided scenes, and from the viewpoint of one node.

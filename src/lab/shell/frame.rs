@@ -42,6 +42,9 @@ impl Lab {
         self.deliver_events();
         self.guided.measure(&mut self.workspace);
         self.tick_panels(has_time);
+        if !self.is_holding() {
+            self.watch.find_offer(&self.workspace);
+        }
 
         if self.is_comparing() {
             self.maps[Side::B].tick(&mut self.workspace);
@@ -58,7 +61,7 @@ impl Lab {
     fn advance_playhead(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
         if self.workspace.clock.rebuilding {
             playback::rebuild(&mut self.workspace, has_time);
-        } else if self.workspace.clock.playing {
+        } else if self.workspace.clock.playing && !self.watch.play(&mut self.workspace, real_ms, has_time) {
             let now = self.run(Side::A).session.now();
             let limits =
                 self.story.limits(&self.workspace).unwrap_or_else(|| self.replay.limits(now, self.clock()));

@@ -45,7 +45,11 @@ impl Lab {
             }
         }
         view.add_index(suffix::NODE, run.selected_node().map(NodeId::index));
-        view.add_index(suffix::KEY, workspace.chosen_key().map(|key| key.0 as usize));
+        match workspace.chosen_key() {
+            Some(Key::QUIET) => view.add(suffix::KEY, &suffix::QUIET_KEY),
+            None if self.run(Side::A).uses_quiet_key() => view.add(suffix::KEY, &suffix::NO_KEY),
+            key => view.add_index(suffix::KEY, key.map(|key| key.0 as usize)),
+        }
         let selection = if run.pointed.chose_shard { suffix::SELECTED_SHARD } else { suffix::SELECTED_KEY };
         view.add_index(selection, run.pointed.chosen.map(|key| key.0 as usize));
         view.add_switch(suffix::RING, run.prefers_ring);
@@ -66,8 +70,11 @@ impl Lab {
         let (side, workspace) = (self.shown_side(), &mut self.workspace);
         let keys = workspace.runs[side].session.scenario().keys as usize;
         let key = |name| view.index(name, keys).map(|index| Key(index as u32));
-        if let Some(key) = key(suffix::KEY) {
-            workspace.watch(key);
+        match (view.get(suffix::KEY), key(suffix::KEY)) {
+            (Some(suffix::NO_KEY), _) => workspace.choose_key(None),
+            (Some(suffix::QUIET_KEY), _) => workspace.watch(Key::QUIET),
+            (_, Some(key)) => workspace.watch(key),
+            _ => {}
         }
         let run = &mut workspace.runs[side];
         if let Some(index) = view.index(suffix::NODE, run.names.nodes.len()) {

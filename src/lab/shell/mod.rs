@@ -61,6 +61,7 @@ use crate::share::Share;
 use crate::story::Story;
 use crate::unfinished::Unfinished;
 use crate::views::Views;
+use crate::watch::Watch;
 use crate::workspace::saved_runs::StoredRuns;
 use crate::workspace::{Event, Workspace};
 
@@ -78,6 +79,7 @@ pub struct Lab {
     pub models: Models,
     pub why: Why,
     pub follow: Follow,
+    pub watch: Watch,
     pub replay: Replay,
     later_changes: LaterChanges,
     titles: Titles,
@@ -196,6 +198,7 @@ impl Lab {
             models: Models::default(),
             why: Why::default(),
             follow: Follow::default(),
+            watch: Watch::default(),
             replay: Replay::default(),
             later_changes: LaterChanges::default(),
             titles: Titles::default(),
@@ -271,6 +274,7 @@ impl Lab {
                 if events.contains(&Event::Updated(side)) {
                     self.views[side].update(&self.workspace.runs[side]);
                     self.meters.update(side, &self.workspace.runs[side]);
+                    self.watch.update(side, &self.workspace.runs[side]);
                     self.maps[side].update(&mut self.workspace);
                 }
                 if events.contains(&Event::Refit(side)) {
@@ -321,7 +325,7 @@ impl Lab {
                 self.headline.dismiss_menu();
                 self.why.dismiss();
                 self.follow.dismiss();
-                (self.checks, self.replay) = Default::default();
+                (self.checks, self.replay, self.watch) = Default::default();
             }
             Event::ComparisonStarted => {
                 self.reset(Side::B);
@@ -344,8 +348,8 @@ impl Lab {
                 self.maps[Side::A].forget_menu();
                 self.share.dismiss();
             }
+            Event::Acted(_) => self.watch.forget_future(&self.workspace.runs[Side::A]),
             Event::Updated(_)
-            | Event::Acted(_)
             | Event::Refit(_)
             | Event::Stepped(_)
             | Event::Reverted(_)
@@ -377,6 +381,7 @@ impl Lab {
         self.meters.invalidate(side);
         self.load_controls.cancel_drag();
         self.why.invalidate(side);
+        self.watch.invalidate(side, run);
         self.follow.invalidate(&self.workspace.runs[Side::A]);
     }
 }

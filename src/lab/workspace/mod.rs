@@ -18,6 +18,7 @@ pub mod runs;
 pub mod saved_runs;
 pub(crate) mod texts;
 mod undo;
+mod watching;
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::{Scenario, Session};
@@ -87,10 +88,8 @@ pub struct Workspace {
     pub clock: Clock,
     pub page: Page,
     pub out: Outbox,
-    /// The key whose value the map shows.
-    watched: Key,
-    /// Whether the user chose it for this run.
-    is_key_chosen: bool,
+    /// The key that the user is watching.
+    chosen_key: Option<Key>,
     /// The example that the run started from, until the run is changed into something else.
     pub(crate) example: Option<usize>,
     pub(crate) branches: Branches,
@@ -116,8 +115,7 @@ impl Workspace {
             None => (Run::new(examples::ALL[0].scenario()).expect("the first example is valid"), None),
         };
         let mut workspace = Self {
-            watched: run.first_key(),
-            is_key_chosen: false,
+            chosen_key: watching::initial_key(&run),
             runs: Runs::new(run),
             clock: Clock::new(!page.reduced_motion),
             page,
@@ -141,22 +139,6 @@ impl Workspace {
             workspace.play_link(until, hash, false);
         }
         (workspace, opening.is_some())
-    }
-
-    pub fn watched(&self) -> Key {
-        self.watched
-    }
-
-    /// The watched key, if the user chose it.
-    pub fn chosen_key(&self) -> Option<Key> {
-        self.is_key_chosen.then_some(self.watched)
-    }
-
-    pub fn watch(&mut self, key: Key) {
-        (self.watched, self.is_key_chosen) = (key, true);
-        for &side in self.runs.sides() {
-            self.refresh(side);
-        }
     }
 
     pub fn example(&self) -> Option<usize> {
@@ -228,10 +210,12 @@ impl Workspace {
     /// Call it after the session has advanced or received an action.
     pub(crate) fn refresh(&mut self, side: Side) {
         self.clock.rebuilding &= self.runs.is_replaying();
+        let watched = self.watched();
+        self.runs[side].is_watched = self.is_watching();
         if self.clock.is_at_rest() {
-            self.runs[side].update_exactly(self.watched);
+            self.runs[side].update_exactly(watched);
         } else {
-            self.runs[side].update(self.watched);
+            self.runs[side].update(watched);
         }
         self.events.push(Event::Updated(side));
     }
@@ -243,7 +227,10 @@ impl Workspace {
         self.clock.rebuilding |= !self.clock.playing && self.runs.is_replaying();
         for &side in self.runs.sides() {
             let run = &self.runs[side];
-            if run.is_outdated() || self.clock.is_at_rest() && !run.is_exact {
+            if run.is_outdated()
+                || run.is_watched != self.is_watching()
+                || self.clock.is_at_rest() && !run.is_exact
+            {
                 self.refresh(side);
             }
         }
@@ -255,9 +242,6 @@ impl Workspace {
         self.events.push(Event::Rewritten(side));
         self.clock.remainder = 0.0;
         self.clock.rebuilding = true;
-        if self.watched.0 >= self.runs[side].session.scenario().keys {
-            self.watched = Key(0);
-        }
         self.refresh(side);
     }
 
@@ -312,7 +296,7 @@ impl Workspace {
 
     fn install(&mut self, run: Run, branches: Branches) {
         self.drop_comparison(Side::A);
-        (self.watched, self.is_key_chosen) = (run.first_key(), false);
+        self.chosen_key = watching::initial_key(&run);
         self.runs[Side::A] = run;
         self.restart_count();
         (self.branches, self.opening, self.clock.paused_by) = (branches, None, None);

@@ -76,6 +76,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/sharding/compact",
     "lab/short",
     "lab/follow",
+    "lab/watch",
     "lab/story",
     "lab/guarantees",
     "lab/fallbacks",

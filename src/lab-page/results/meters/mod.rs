@@ -17,9 +17,11 @@ use netsplit_lab::results::meters::strips::{Label, Strip};
 use netsplit_lab::results::meters::timeline::Flag;
 use netsplit_lab::results::meters::{Meter, MetersView};
 use netsplit_lab::run::causes::Subject;
+use netsplit_lab::watch::strip::ValueStrip;
 use netsplit_scenario::metrics::meters::Window;
 use web_sys::Element;
 
+use super::status::marked;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
@@ -27,7 +29,37 @@ use crate::widgets::prelude::*;
 #[component]
 pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
     let view = handle.write().meters_view();
-    draw(view, handle)
+    let values = handle.look(|lab, _| {
+        let has_room = !lab.is_comparing() && has_strips(&lab.page().route) && view.throughput.is_none();
+        (has_room && lab.workspace.is_watching())
+            .then(|| (lab.watch.strip(&lab.workspace.runs[Side::A]), lab.watch.price(&lab.workspace)))
+    });
+    match values {
+        Some((strip, price)) => {
+            with_values(view, strip.as_ref(), price.as_deref().unwrap_or_default(), handle)
+        }
+        None => draw(view, handle),
+    }
+}
+
+/// A scene and a plain embed have room for only the numbers.
+fn has_strips(route: &Route) -> bool {
+    !route.is_chapter() && !matches!(route, Route::Embed(_, shown) if *shown != Embedded::Meters)
+}
+
+/// While a key is watched, its strip takes the room of the three others.
+fn with_values(view: MetersView, strip: Option<&ValueStrip>, price: &str, handle: &Handle) -> Html {
+    let MetersView { axis, meters, counts, spoken, .. } = view;
+    html! {
+        <section class="meters with-values" aria-label={texts::METERS}>
+            <div class="meters-grid">
+                { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), one, axis, &counts, false, handle)) }
+                <div class="key-values">{ for strip.map(crate::watch::strip::view) }<p class="watch-price">{ marked(price) }</p></div>
+                <p class="all-keys">{ texts::ALL_KEYS }</p>
+            </div>
+            <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
+        </section>
+    }
 }
 
 pub(crate) fn draw(
@@ -41,11 +73,7 @@ pub(crate) fn draw(
         .into_iter()
         .chain(meters)
         .filter(|one| chosen.is_empty() || chosen.iter().any(|name| name == one.kind.words()[0]));
-    // A scene and a plain embed have room for only the numbers.
-    let route = &lab.page().route;
-    let has_strips =
-        !route.is_chapter() && !matches!(route, Route::Embed(_, shown) if *shown != Embedded::Meters);
-    let by_shard = by_shard.filter(|_| has_strips);
+    let by_shard = by_shard.filter(|_| has_strips(&lab.page().route));
     let lines: Vec<f64> = flags.iter().map(|flag| flag.x).collect();
     let rows = |kind: Kind| {
         let by_shard = by_shard.as_ref().filter(|_| kind == Kind::Availability)?;

@@ -49,12 +49,16 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row" onclick={hold}>
                 { each }
-                { for code.map(|code| (code.status_button)(lab, handle)) }
+                if let Some(price) = lab.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price) }</p> }
+                if let Some(label) = lab.watch.offer() {
+                    <button type="button" class="pill main" data-control="watch-offer" onclick={handle.press(|lab, _| lab.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
+                }
+                { for code.filter(|_| !lab.workspace.is_watching()).map(|code| (code.status_button)(lab, handle)) }
                 { for restart.clone() }
                 if shows_heal {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
                 }
-                if reset::can_reset(&lab.workspace) {
+                if reset::can_reset(&lab.workspace) && lab.watch.offer().is_none() {
                     <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
                 }
             </div>

@@ -134,7 +134,8 @@ fn shard(replica: &ShardReplica) -> Html {
 fn key_choice(run: &Run, key: Key, handle: &Handle) -> Html {
     let keys = run.session.scenario().keys;
     let choose = handle.to(To::A).enter(|lab, _, key| lab.workspace.watch(Key(key.parse().unwrap_or(0))));
-    let all = (0..keys).map(|key| (key.to_string(), describe::key(Key(key))));
+    let quiet = (key == Key::QUIET).then_some(key.0);
+    let all = quiet.into_iter().chain(0..keys).map(|key| (key.to_string(), describe::key(Key(key))));
     html! {
         if keys > 1 {
             <label>{ texts::VALUE_OF }<select data-control="state-key" onchange={choose}>{ options(all, &key.0.to_string()) }</select></label>

@@ -231,7 +231,7 @@ fn a_single_write_is_seen_to_spread() {
     assert_eq!(replicas(&lab), ["up-to-date", "up-to-date", "behind"]);
     let stage = lab.picture(Side::A);
     assert_eq!(
-        stage.nodes.iter().flat_map(|node| node.value.as_deref()).collect::<Vec<_>>(),
+        stage.nodes.iter().flat_map(|node| &node.shown).map(|shown| &shown.tiles[0].text).collect::<Vec<_>>(),
         ["v7", "v7", "–"]
     );
     assert_eq!(stage.clients[0].label, "wrote v7");

@@ -133,6 +133,9 @@ impl Map<'_> {
                 card.above += SIGN;
                 card.around(at).edge(towards)
             }
+            None if endpoint.client().is_some() && self.has_client_cards() => {
+                self.footprint(endpoint).edge(towards)
+            }
             None if endpoint.client().is_some() => step(at, towards, CLIENT_LINES.0 / 2.0),
             None => step(at, towards, self.radius_of(endpoint) + 2.0),
         };

@@ -6,6 +6,7 @@ use netsplit_sim::ids::{Endpoint, SiteId};
 use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
+use crate::map::layout::watching::client_card;
 use crate::run::large_cluster::{SMALL_RADIUS, is_large_cluster};
 
 /// A level of detail and its inputs: the size of the map, the site that fills it, the number of nodes, and the
@@ -32,6 +33,8 @@ pub const SUMMARY_LINE: f64 = 17.0;
 pub(crate) const CROWN: f64 = 21.0;
 /// The largest fraction of the map that nodes and clients may cover. The rest is for the links.
 const COVERED: f64 = 0.39;
+/// Values are worth covering this much more.
+const FOR_VALUES: f64 = 0.12;
 /// Nodes without positions are placed in a ring, which leaves the middle of the map empty.
 const COVERED_BY_RING: f64 = 0.3;
 /// On a lower map, cards would push each other far from their true positions.
@@ -117,6 +120,13 @@ impl Map<'_> {
             nodes = self.run.placed().nodes_at(site).count();
             clients = self.run.placed().members(site).len() - nodes;
         }
+        clients -= self
+            .run
+            .frame
+            .clients
+            .iter()
+            .filter(|client| self.shows_world() && self.is_only_in_row(client.id))
+            .count();
         let sites = if self.shows_world() { self.run.occupied_sites().len() } else { 0 };
         let has_room = |detail: Detail, headers: usize, fraction: f64| {
             // The layout is tried out with this detail.
@@ -127,7 +137,10 @@ impl Map<'_> {
                 + clients as f64 * detail.client("", false).area()
                 + headers as f64 * 100.0 * (SIGN + CROWN);
             !is_large_cluster(nodes)
-                && covered <= fraction * state.size.width * state.size.height
+                && covered
+                    <= (fraction + if self.run.is_watched { FOR_VALUES } else { 0.0 })
+                        * state.size.width
+                        * state.size.height
                 && (sites == 0 || self.sites_fit())
         };
         let is_too_low = sites == 0 && nodes > 2 && state.size.height < LOWEST_FOR_CARDS;
@@ -174,6 +187,15 @@ impl Map<'_> {
             return Extent { side: area.half_width(), above: area.half_height(), below: area.half_height() };
         }
         let (detail, name) = (self.detail(), self.run.names.endpoint(endpoint));
+        match endpoint.client() {
+            Some(client) if self.is_only_in_row(client) => return Extent::default(),
+            Some(client) if self.has_client_cards() => {
+                let (Extent { side, above, below }, scale) =
+                    (client_card(self.run.has_cache(client)), detail.client_scale());
+                return Extent { side: side * scale, above: above * scale, below: below * scale };
+            }
+            _ => {}
+        }
         if endpoint.client().is_some() {
             return detail.client(name, !self.run.is_from_scene());
         }

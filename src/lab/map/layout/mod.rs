@@ -7,6 +7,7 @@ pub(crate) mod placement;
 pub(crate) mod shops;
 pub(crate) mod sites;
 pub mod tiles;
+pub mod watching;
 
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::Endpoint;

@@ -38,7 +38,9 @@ impl Map<'_> {
     }
 
     pub(crate) fn is_drawn(&self, endpoint: Endpoint) -> bool {
-        endpoint.client().is_none_or(|client| self.run.is_client_shown(client))
+        endpoint
+            .client()
+            .is_none_or(|client| self.run.is_client_shown(client) && !self.is_only_in_row(client))
             && self.inside().is_none_or(|site| self.run.site_of(endpoint) == Some(site))
     }
 

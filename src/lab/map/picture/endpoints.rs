@@ -3,7 +3,9 @@
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
+use super::values::{ClientValues, NodeValues};
 use super::{ClientLatency, SummaryLine, faults, texts, tiles};
+use crate::describe;
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
@@ -11,7 +13,6 @@ use crate::map::layout::detail::Extent;
 use crate::on_demand::Opaque;
 use crate::run::replication_modes;
 use crate::run::value_colours::{Seen, last_seen};
-use crate::{describe, units};
 use netsplit_shards::load::NodeLoad;
 use netsplit_shards::tile::Tile;
 
@@ -49,8 +50,10 @@ pub struct NodeMark {
     pub label: String,
     /// The watched key, if there are others.
     pub key: Option<String>,
-    /// The value of the watched key, if the disc shows that in place of the state.
-    pub value: Option<String>,
+    /// The values of the watched key, if they are shown in place of the disc.
+    pub shown: Option<NodeValues>,
+    /// Whether the viewpoint hides it.
+    pub is_hidden: bool,
     /// How many values of the watched key it holds.
     pub values: usize,
     pub leads: bool,
@@ -90,6 +93,8 @@ pub struct ClientMark {
     pub route: String,
     /// Whether it has failed over to another node.
     pub has_moved: bool,
+    /// It is drawn in place of the label, if the map has room for that.
+    pub card: Option<ClientValues>,
 }
 
 /// The settings that all nodes and clients of one picture share.
@@ -98,7 +103,6 @@ pub(super) struct Marks<'a> {
     latencies: &'a [Vec<ClientLatency>],
     watched: Key,
     conceals: bool,
-    /// Whether single values matter: who has the seat, or how far a single write has spread.
     shows_values: bool,
     leader_term: Option<u64>,
     is_multi_leader: bool,
@@ -106,14 +110,12 @@ pub(super) struct Marks<'a> {
 
 impl<'a> Marks<'a> {
     pub(super) fn new(map: Map<'a>, latencies: &'a [Vec<ClientLatency>]) -> Self {
-        let (scenario, is_guided) = (map.run.session.scenario(), map.run.is_guided);
-        let follows_writes = map.run.has_only_manual_requests() || is_guided && scenario.keys == 1;
         Self {
             map,
             latencies,
             watched: map.workspace.watched(),
             conceals: map.hides_results(),
-            shows_values: map.run.is_from_scene() || follows_writes && !map.run.session.is_sharded(),
+            shows_values: map.run.values.is_some(),
             is_multi_leader: replication_modes::is_multi_leader(&map.run.session),
             leader_term: map.run.leader().and_then(|leader| map.run.frame.nodes[leader.index()].replica.term),
         }
@@ -147,7 +149,8 @@ impl<'a> Marks<'a> {
             state: None,
             label: texts::STATE_UNKNOWN.to_owned(),
             key: None,
-            value: Some("?".to_owned()),
+            shown: None,
+            is_hidden: map.run.hides(id),
             values: 0,
             leads: false,
             has_crown: false,
@@ -189,7 +192,9 @@ impl<'a> Marks<'a> {
         // A crashed node may still have this on its disk, but it isn't leading.
         let leads = node.replica.leads && node.status != Status::Down;
         let term = node.replica.term.map(|term| map.run.describe_term(term));
-        let (value, holds, values) = self.held(node);
+        let (holds, values) = self.held(node);
+        let mut shown = map.node_values(node.id);
+        shown.iter_mut().filter(|_| node.status != Status::Up).for_each(|shown| shown.label = None);
         let load = tiles::notable_load(map, node);
         let queue = match &load {
             Some(load) if !map.run.shows_shards() => load.spoken(),
@@ -205,6 +210,7 @@ impl<'a> Marks<'a> {
             &map.spoken_summary(node),
             &faults.join(", "),
             &holds,
+            shown.as_ref().and_then(|shown| shown.label.as_ref()).map_or("", |(label, _)| label),
             &queue,
         ];
         let spoken = joined(&spoken, ", ");
@@ -213,9 +219,9 @@ impl<'a> Marks<'a> {
             status: node.status,
             state,
             label,
-            key: (map.run.session.scenario().keys > 1 || map.run.is_from_scene())
+            key: (map.run.session.scenario().keys > 1 || map.run.is_from_scene() || map.run.is_watched)
                 .then(|| map.run.shown_key(self.watched)),
-            value: self.shows_values.then_some(value),
+            shown,
             values,
             leads,
             has_crown: leads || self.is_multi_leader && node.status != Status::Down,
@@ -228,30 +234,32 @@ impl<'a> Marks<'a> {
         }
     }
 
-    /// The node's value of the watched key: for the disc, for screen readers, and the number of values.
-    fn held(&self, node: &NodeFrame) -> (String, String, usize) {
+    /// The node's value of the watched key for screen readers, and the number of values.
+    fn held(&self, node: &NodeFrame) -> (String, usize) {
         let (map, watched) = (self.map, self.watched);
         let held: Vec<_> = node.replica.keys.iter().filter(|held| held.key == watched).collect();
         let (values, key): (Vec<_>, _) =
             (held.iter().map(|held| held.value).collect(), map.run.shown_key(watched));
-        let single = |value: String| (texts::is_value(&key, &value), value);
-        let (spoken, value) = match values[..] {
-            _ if map.run.is_from_scene() => single(map.run.holder(held.last().map(|held| held.op))),
-            [] => (texts::no_value(&key), units::NO_SAMPLE.to_owned()),
-            [one] => single(describe::stored_value(map.run.session.cluster().history(), watched, one)),
-            _ => {
-                let count = values.len();
-                (texts::has_values(&key, count, describe::values(&values)), texts::several_values(count))
+        let single = |value: String| texts::is_value(&key, value);
+        let spoken = match values[..] {
+            _ if map.run.is_from_scene() && map.run.is_replica_of(node, watched) => {
+                single(map.run.holder(held.last().map(|held| held.op)))
             }
+            [] => texts::no_value(&key),
+            [one] => single(describe::stored_value(map.run.session.cluster().history(), watched, one)),
+            _ => texts::has_values(&key, values.len(), describe::values(&values)),
         };
-        (value, spoken, values.len())
+        (spoken, values.len())
     }
 
     pub(super) fn client(&self, client: &ClientFrame) -> ClientMark {
         let map = self.map;
         let hidden = map.run.hides(client.id.into());
         let concealed = hidden || self.conceals;
-        let trouble = map.client_trouble(client.id).filter(|_| !concealed);
+        // Stale reads of other keys would distract from the watched one.
+        let is_shown =
+            |trouble: &Trouble| !map.run.is_watched || map.run.is_from_scene() || trouble.is_unserved();
+        let trouble = map.client_trouble(client.id).filter(|trouble| !concealed && is_shown(trouble));
         let is_served = !concealed && !trouble.is_some_and(Trouble::is_unserved);
         let latencies = self.latencies.get(client.id.index());
         let mut latency =
@@ -260,7 +268,12 @@ impl<'a> Marks<'a> {
         if map.workspace.runs.is_comparing() {
             latency.iter_mut().for_each(|one| one.before_ms = None);
         }
-        let saw = if hidden { String::new() } else { self.last_outcome(client.id) };
+        let values = map.client_values(client.id);
+        let saw = match &values {
+            _ if hidden => String::new(),
+            Some(values) if !map.run.is_from_scene() => values.summary(),
+            _ => self.last_outcome(client.id),
+        };
         let label = match trouble {
             // The response about the seat is the point of that run.
             Some(Trouble::Stale(_)) if map.run.is_from_scene() && !saw.is_empty() => texts::stale(&saw),
@@ -285,6 +298,7 @@ impl<'a> Marks<'a> {
             area: None,
             route: String::new(),
             has_moved: false,
+            card: values.filter(|_| map.has_client_cards()),
         }
     }
 

@@ -10,6 +10,7 @@ mod summary;
 mod texts;
 mod tiles;
 mod tolerance;
+pub mod values;
 
 use netsplit_sim::frame::{LinkFrame, Status};
 use netsplit_sim::ids::{Endpoint, NodeId};
@@ -53,6 +54,9 @@ pub struct MapPicture {
     pub faults: Vec<FaultTag>,
     pub moves: Vec<MoveMark>,
     pub chain: Vec<ChainArrow>,
+    /// The messages and the quorums of the user’s requests for the watched key.
+    pub value_arrows: Vec<values::ValueArrow>,
+    pub sets: Vec<values::SetOutline>,
     pub tolerance: Option<ToleranceNote>,
     /// Why there is no leader; empty if there is one or none is needed.
     pub leaderless: String,
@@ -154,8 +158,8 @@ impl Map<'_> {
     }
 
     pub(crate) fn link_marks(&self) -> Vec<LinkMark> {
-        // In a guided scene the limiting round trip would give away the answer.
-        links::links(*self, !self.hides_results() && !self.run.is_guided)
+        // In a guided scene the limiting round trip would give away the answer. Values need its room.
+        links::links(*self, !self.hides_results() && !self.run.is_guided && !self.run.is_watched)
     }
 }
 
@@ -186,6 +190,8 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         chain: map.chain_arrows(&links),
         tolerance: tolerance::note(map, || endpoint_areas(map)),
         links,
+        value_arrows: Vec::new(),
+        sets: Vec::new(),
         legend: Vec::new(),
         nodes,
         faults: map.fault_tags(),

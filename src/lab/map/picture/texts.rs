@@ -47,7 +47,6 @@ texts! {
     queued(count) = "{count} messages queued";
     no_value(key) = "{key} has no value here";
     is_value(key, value) = "{key} is {value}";
-    several_values(count) = "{count} values";
     has_values(key, count, values) = "{key} has {count} values: {values}";
     UNKNOWN = "unknown";
     behind(writes) = "{writes} behind";
@@ -60,6 +59,38 @@ texts! {
     at_least(number) = "≥ {number}";
     held(count) = "{count} held";
     spoken_column(title, facts) = "{title}: {facts}";
+
+    // The watched key
+    NEWEST = "newest";
+    PREVIOUS = "previous";
+    OLD = "old";
+    NO_VALUE_YET = "no value yet";
+    UNCOMMITTED = "uncommitted";
+    UNACKNOWLEDGED = "unacknowledged";
+    NOT_APPLIED = "not applied yet";
+    IN_CONFLICT = "in conflict";
+    SIBLINGS = "siblings";
+    OVERWRITTEN = "overwritten";
+    ROLLED_BACK = "rolled back";
+    IS_OLD = "(old)";
+    IS_GONE = "(lost)";
+    READING = "reading…";
+    WRITING = "writing";
+    READ_FAILED = "read failed";
+    REFUSED = "refused";
+    HAS_READ = "read";
+    HAS_WRITTEN = "wrote";
+    ADDED = "added";
+    REMOVED = "removed";
+    CACHE_IS_EMPTY = "cache is empty";
+    cache_expires(time) = "cache expires in {time}";
+    READ = "Read";
+    WRITE = "Write";
+    write_value(value) = "Write {value}";
+    ADD_ONE = "Add 1";
+    INSERT = "Insert";
+    BUY = "Buy";
+    LOOK = "Look";
 
     // Tolerance of Byzantine nodes
     BYZANTINE_NODE = "Byzantine node";

@@ -1,0 +1,47 @@
+//! The controls of “Watch one key”: the button that starts it, and the bar above the map. The map draws the values.
+
+pub(crate) mod rows;
+pub(crate) mod strip;
+mod texts;
+
+use netsplit_lab::watch;
+
+use crate::widgets::prelude::*;
+use crate::widgets::select::options;
+
+/// `place` returns the class that positions it.
+pub(crate) fn start_button(handle: &Handle, place: &dyn Fn(&Lab) -> &'static str) -> Html {
+    let lab = handle.read();
+    let is_busy = lab.workspace.is_watching() || lab.follow.is_open() || lab.assignment().is_some();
+    html! {
+        if lab.page().has_tools() && lab.workspace.can_watch() && !is_busy {
+            <button type="button" id="watch" class={classes!("pill", "watch-start", place(&lab))} data-control="watch" title={texts::WATCH_SAYS}
+                onclick={handle.to(To::A).press(|lab, _| lab.watch.start(&mut lab.workspace))}>{ texts::WATCH_ONE_KEY }</button>
+        }
+    }
+}
+
+#[component]
+pub(crate) fn WatchBar(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
+    if !lab.workspace.is_watching() {
+        return Html::default();
+    }
+    let keys = watch::keys(&lab.workspace).map(|key| (key.0.to_string(), lab.run(Side::A).shown_key(key)));
+    let choose = handle.enter(|lab, _, key| lab.workspace.watch(Key(key.parse().unwrap_or(0))));
+    let arrows = [("request", texts::REQUEST), ("reply", texts::REPLY), ("replication", texts::REPLICATION)];
+    let sets = if lab.is_comparing() { Vec::new() } else { watch::quorum_legend(lab.run(Side::A)) };
+    html! {
+        <section class="watch-bar" id="watch" tabindex="-1" aria-label={texts::WATCH_ONE_KEY}>
+            <label>{ texts::WATCHING }<select data-control="watched" onchange={choose}>{ options(keys, &lab.workspace.watched().0.to_string()) }</select></label>
+            if lab.page().has_tools() {
+                <button type="button" class="pill" data-control="watch-done" onclick={handle.press(|lab, _| lab.watch.stop(&mut lab.workspace))}>{ texts::DONE }</button>
+            }
+            <span class="slowdown">{ for lab.watch.slowdown(&lab.workspace) }</span>
+            <div class="watch-legend">
+                <p>{ for arrows.map(|(class, name)| html! { <span {class}>{ name }</span> }) }</p>
+                <p>{ for sets.into_iter().map(|(class, name)| html! { <span {class}>{ name }</span> }) }</p>
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,56 @@
+//! A value of the watched key. Each look has a shape or a pattern of its own, so that it doesn't depend on colour.
+
+use netsplit_geometry::text_width;
+use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::run::values::{Look, ValueTile};
+
+use crate::widgets::prelude::*;
+use crate::widgets::shapes::{fitted, line, path, px, rect, translate};
+
+/// The distance between the lines of the hatching.
+const HATCH: f64 = 9.0;
+
+pub(crate) fn tile(ValueTile { text, look }: &ValueTile, area: Rect) -> Html {
+    let own = area.centred_on(Point::default());
+    let (corner, inner) = (own.height / 7.0, own.grown(-2.0));
+    let size = (0.72 * own.height).min((own.width - 6.0) / text_width(text, 1.0));
+    html! {
+        <g class={classes!("value-tile", look.id())} data-look={look.id()} transform={translate(area.centre())}>
+            { rect("face", own, corner) }
+            if *look == Look::Old { { path("hatch", hatching(inner)) } }
+            if *look == Look::Conflicting { { rect("inner", own.grown(-3.0), corner / 2.0) } }
+            { fitted("digits", 0.34 * size, text, size, f64::MAX) }
+            if *look == Look::Overwritten { { line("strike", Point::new(inner.x, inner.y), Point::new(inner.right(), inner.bottom())) } }
+        </g>
+    }
+}
+
+/// Tiles that share an area equally.
+pub(crate) fn side_by_side(tiles: &[ValueTile], area: Rect) -> Html {
+    let gap = area.height / 10.0;
+    let step = (area.width + gap) / tiles.len().max(1) as f64;
+    let one = |(index, one)| tile(one, Rect { x: area.x + index as f64 * step, width: step - gap, ..area });
+    tiles.iter().enumerate().map(one).collect()
+}
+
+/// The width that tiles of this height need.
+pub(crate) fn width(tiles: &[ValueTile], height: f64) -> f64 {
+    let widest = tiles.iter().map(|tile| text_width(&tile.text, height / 2.0) + 6.0).fold(height, f64::max);
+    tiles.len() as f64 * widest
+}
+
+/// Lines instead of a pattern, which a saved picture would have to define.
+fn hatching(area: Rect) -> String {
+    let line = |number: u32| {
+        let along = f64::from(number) * HATCH;
+        let (right, down) = (along.min(area.width), along.min(area.height));
+        format!(
+            "M{} {}L{} {}",
+            px(area.x + right),
+            px(area.y + along - right),
+            px(area.x + along - down),
+            px(area.y + down)
+        )
+    };
+    (1..=((area.width + area.height) / HATCH) as u32).map(line).collect()
+}

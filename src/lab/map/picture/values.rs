@@ -1,0 +1,237 @@
+//! The values of the watched key on the map: at the nodes, at the clients, and on their way between them.
+
+use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
+use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
+
+use super::{joined, texts};
+use crate::geometry::{Curve, Point};
+use crate::map::Map;
+use crate::run::Run;
+use crate::run::values::copies::{Held, is_confirmed};
+use crate::run::values::history::Content;
+use crate::run::values::{Look, Loss, ValueTile, Values};
+use crate::units;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct NodeValues {
+    pub tiles: Vec<ValueTile>,
+    /// Such as `old`, and the look whose colour it has. `None` if the replica's state says more.
+    pub label: Option<(String, Look)>,
+    /// Whether it is in the write set, and in the read set.
+    pub sets: [bool; 2],
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClientValues {
+    pub client: ClientId,
+    pub name: String,
+    /// Its last write and its last read in the order of their calls, each with a verb.
+    pub results: Vec<(&'static str, Vec<ValueTile>)>,
+    /// The look of a stale read or a lost write among those.
+    pub alarm: Option<Look>,
+    pub cache: Option<CacheMark>,
+    pub buttons: Vec<(String, Call)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct CacheMark {
+    pub tiles: Vec<ValueTile>,
+    pub text: String,
+    /// The percentage of its lifetime that is left.
+    pub left: u8,
+    /// Whether the client's last read came from it.
+    pub was_hit: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ArrowKind {
+    Request,
+    Reply,
+    Replication,
+}
+
+impl ArrowKind {
+    /// The value of `data-arrow`, and the class in style sheets.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Request => "request",
+            Self::Reply => "reply",
+            Self::Replication => "replication",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ValueArrow {
+    pub kind: ArrowKind,
+    /// It ends where the message is now.
+    pub curve: Curve,
+    pub is_lost: bool,
+    pub tile: Option<(Point, ValueTile)>,
+    pub note: Option<(Point, String)>,
+}
+
+/// The outline of the replicas that a request waited for.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SetOutline {
+    pub is_write: bool,
+    pub corners: Vec<Point>,
+}
+
+impl ClientValues {
+    /// Such as `wrote 2, read 1 (old)`.
+    pub fn summary(&self) -> String {
+        let result = |(verb, tiles): &(&str, Vec<ValueTile>)| {
+            let values: Vec<&str> = tiles.iter().map(|tile| tile.text.as_str()).collect();
+            let remark = match tiles.first().map(|tile| tile.look) {
+                Some(Look::Old) => texts::IS_OLD,
+                Some(Look::Overwritten) => texts::IS_GONE,
+                _ => "",
+            };
+            joined(&[verb, &values.join(", "), remark], " ")
+        };
+        self.results.iter().map(result).collect::<Vec<_>>().join(", ")
+    }
+}
+
+impl Map<'_> {
+    /// `None` unless the map shows values, and the node is a replica of the key.
+    pub(super) fn node_values(&self, node: NodeId) -> Option<NodeValues> {
+        let (run, values) = (self.run, self.run.values.as_ref()?);
+        let copy = values.copy_at(node)?;
+        let mut held = copy.held.clone();
+        // No node knows whether its value is old.
+        if self.hides_results() || run.viewpoint.is_some() {
+            held.iter_mut().for_each(|held| held.look = Look::Plain);
+            return Some(NodeValues { tiles: run.tiles(values, &held), ..NodeValues::default() });
+        }
+        let loss = copy.op.and_then(|op| values.loss_of(values.history.replaced_by(op, node)?));
+        let (label, look) = match (copy.logged, loss, copy.look()) {
+            (Some((op, logged)), ..) => {
+                held.push(logged);
+                let is_committed = is_confirmed(run.session.cluster(), op);
+                (if is_committed { texts::NOT_APPLIED } else { texts::UNCOMMITTED }, Look::Uncommitted)
+            }
+            (_, Some(loss), Look::Newest) => {
+                held.insert(
+                    0,
+                    Held { value: run.operation(loss.op())?.call.writes(), look: Look::Overwritten },
+                );
+                (
+                    if let Loss::Overwritten(_) = loss { texts::OVERWRITTEN } else { texts::ROLLED_BACK },
+                    Look::Overwritten,
+                )
+            }
+            (.., look @ Look::Conflicting) if copy.has_siblings() => (texts::SIBLINGS, look),
+            (.., look @ Look::Conflicting) => (texts::IN_CONFLICT, look),
+            (.., look @ Look::Old) => (texts::OLD, look),
+            (.., look @ Look::Newest) => (texts::NEWEST, look),
+            (.., look @ Look::Uncommitted) => (texts::UNACKNOWLEDGED, look),
+            (.., look) if copy.op.is_none() => (texts::NO_VALUE_YET, look),
+            (.., look) => (texts::PREVIOUS, look),
+        };
+        let label = (run.is_watched && values.history.is_register()).then(|| (label.to_owned(), look));
+        Some(NodeValues { tiles: run.tiles(values, &held), label, sets: [false; 2] })
+    }
+
+    /// `None` unless the user is watching a key.
+    pub fn client_values(&self, client: ClientId) -> Option<ClientValues> {
+        let run = self.run;
+        let values = run.values.as_ref().filter(|_| run.is_watched && run.is_client_shown(client))?;
+        let is_read = |request: &Operation| request.call.kind() == CallKind::Read;
+        let mut own = values
+            .history
+            .requests
+            .iter()
+            .filter_map(|op| run.operation(*op))
+            .filter(|one| one.client == client);
+        let last = own.next_back();
+        let before = last.and_then(|last| own.rfind(|other| is_read(other) != is_read(last)));
+        let result =
+            |request: &Operation| (verb(request), run.tiles(values, &run.result_of(values, request)));
+        let results: Vec<_> = before.into_iter().chain(last).map(result).collect();
+        let looks = || results.iter().flat_map(|(_, tiles)| tiles).map(|tile| tile.look);
+        Some(ClientValues {
+            client,
+            name: run.names.client(client).to_owned(),
+            alarm: looks()
+                .next_back()
+                .filter(|look| *look == Look::Old)
+                .or_else(|| looks().find(|look| *look == Look::Overwritten)),
+            cache: run
+                .has_cache(client)
+                .then(|| cache(run, values, client, last.is_some_and(Operation::is_from_cache))),
+            buttons: buttons(run, values, client),
+            results,
+        })
+    }
+}
+
+fn verb(request: &Operation) -> &'static str {
+    match (request.outcome, request.call.kind()) {
+        (Outcome::Pending, CallKind::Read) => texts::READING,
+        (Outcome::Pending, _) => texts::WRITING,
+        (Outcome::Unknown(_), CallKind::Read) => texts::READ_FAILED,
+        (Outcome::Unknown(_), _) => texts::UNKNOWN,
+        (Outcome::Refused(_) | Outcome::NotSwapped, _) => texts::REFUSED,
+        (_, CallKind::Read) => texts::HAS_READ,
+        (_, CallKind::Add | CallKind::Insert) => texts::ADDED,
+        (_, CallKind::Remove) => texts::REMOVED,
+        _ => texts::HAS_WRITTEN,
+    }
+}
+
+fn cache(run: &Run, values: &Values, client: ClientId, was_hit: bool) -> CacheMark {
+    let cluster = run.session.cluster();
+    let Some(entry) = cluster.cached(client, values.history.key) else {
+        return CacheMark {
+            tiles: Vec::new(),
+            text: texts::CACHE_IS_EMPTY.to_owned(),
+            left: 0,
+            was_hit: false,
+        };
+    };
+    // The countdown moves in steps, so that the map isn't drawn again in every frame.
+    let lifetime = entry.expires.since(entry.stored);
+    let steps = (entry.expires.since(cluster.now()).0 * 20).div_ceil(lifetime.0);
+    CacheMark {
+        tiles: run.tiles(values, &values.history.cached(cluster, client)),
+        text: texts::cache_expires(units::ms(lifetime.as_ms() * steps as f64 / 20.0)),
+        left: 5 * steps as u8,
+        was_hit,
+    }
+}
+
+/// A change that suits the key's content, and a read, as far as the protocol supports them.
+fn buttons(run: &Run, values: &Values, client: ClientId) -> Vec<(String, Call)> {
+    let (key, value, supported) = (values.history.key, Value::FRESH, run.session.supported_calls());
+    let mut changes = [Call::Write { key, value }, Call::Add { key, amount: 1 }, Call::Insert { key, value }];
+    changes.rotate_left(match values.history.content {
+        Content::Register => 0,
+        Content::Counter => 1,
+        Content::Set => 2,
+    });
+    let is_supported = |call: &Call| supported.contains(&call.kind());
+    // No shop sells a seat that it knows to be sold.
+    let home = values.copy_at(run.frame.clients[client.index()].home);
+    let is_sold = run.has_shops() && home.is_some_and(|copy| copy.op.is_some());
+    let change = changes.into_iter().find(is_supported).filter(|_| !is_sold);
+    let label = |call: Call| match call.kind() {
+        CallKind::Read if run.has_shops() => texts::LOOK.to_owned(),
+        CallKind::Read => texts::READ.to_owned(),
+        CallKind::Add => texts::ADD_ONE.to_owned(),
+        CallKind::Insert => texts::INSERT.to_owned(),
+        _ if run.has_shops() => texts::BUY.to_owned(),
+        _ if key == Key::QUIET => {
+            let earlier =
+                values.history.writes.iter().filter_map(|write| run.operation(write.op)?.call.writes());
+            texts::write_value(earlier.count() + 1)
+        }
+        _ => texts::WRITE.to_owned(),
+    };
+    change
+        .into_iter()
+        .chain(Some(Call::Read { key }).filter(is_supported))
+        .map(|call| (label(call), call))
+        .collect()
+}

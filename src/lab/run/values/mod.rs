@@ -1,0 +1,185 @@
+//! The values of the watched key: which one each replica and cache has, and which one each client got.
+
+pub(crate) mod copies;
+pub(crate) mod history;
+
+use netsplit_scenario::metrics::lost_writes::LostWrite;
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::KeyView;
+use netsplit_sim::history::{Call, Operation, Outcome};
+use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId, Value};
+use netsplit_sim::observe::lost_writes::Overwrite;
+use netsplit_sim::setup::Pace;
+use netsplit_sim::time::Span;
+
+pub use self::copies::Look;
+use self::copies::{Held, KeyCopy};
+use self::history::{Content, KeyHistory};
+use super::{Run, texts};
+use crate::{describe, units};
+
+/// A value as it is drawn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ValueTile {
+    pub text: String,
+    pub look: Look,
+}
+
+/// The way in which an acknowledged write disappeared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Loss {
+    Overwritten(Overwrite),
+    Discarded(LostWrite),
+}
+
+impl Loss {
+    pub(crate) fn op(self) -> OpId {
+        let (Self::Overwritten(Overwrite { op, .. }) | Self::Discarded(LostWrite { op, .. })) = self;
+        op
+    }
+
+    pub(crate) fn event(self) -> EventId {
+        let (Self::Overwritten(Overwrite { event, .. }) | Self::Discarded(LostWrite { event, .. })) = self;
+        event
+    }
+}
+
+pub(crate) struct Values {
+    pub(crate) history: KeyHistory,
+    /// Only the key's replicas have a copy.
+    pub(crate) copies: Vec<KeyCopy>,
+    losses: Vec<Loss>,
+    /// How many writes of all keys were overwritten and discarded when `losses` was collected.
+    counted: (usize, usize),
+}
+
+impl Values {
+    pub(crate) fn copy_at(&self, node: NodeId) -> Option<&KeyCopy> {
+        self.copies.iter().find(|copy| copy.node == node)
+    }
+
+    pub(crate) fn loss_of(&self, op: OpId) -> Option<Loss> {
+        self.losses.iter().rfind(|loss| loss.op() == op).copied()
+    }
+}
+
+/// The entries of one key, in a list that is ordered by key.
+pub(crate) fn entries_of(all: &[KeyView], key: Key) -> &[KeyView] {
+    &all[all.partition_point(|held| held.key < key)..all.partition_point(|held| held.key <= key)]
+}
+
+impl Run {
+    /// Whether single values matter even if the user isn't watching: who has the seat, or how far one write has spread.
+    fn is_about_values(&self) -> bool {
+        let follows_writes =
+            self.has_only_manual_requests() || self.is_guided && self.session.scenario().keys == 1;
+        self.is_from_scene() || follows_writes && !self.session.is_sharded()
+    }
+
+    pub(super) fn update_values(&mut self, key: Key) {
+        let known = self.values.take().filter(|known| known.history.continues(&self.session, key));
+        if !self.is_watched && !self.is_about_values() {
+            return;
+        }
+        let mut values = known.unwrap_or_else(|| Values {
+            history: KeyHistory::new(&self.session, key),
+            copies: Vec::new(),
+            losses: Vec::new(),
+            counted: (0, 0),
+        });
+        let lost = self.lost_writes();
+        let counted = (lost.overwritten.len(), lost.discarded.len());
+        if std::mem::replace(&mut values.counted, counted) != counted {
+            let overwritten = lost.overwritten.iter().copied().map(Loss::Overwritten);
+            values.losses = overwritten.chain(lost.discarded.iter().copied().map(Loss::Discarded)).collect();
+            values
+                .losses
+                .retain(|loss| self.operation(loss.op()).is_some_and(|write| write.call.key() == key));
+        }
+        values.history.follow(self.session.cluster());
+        let replicas = self.frame.nodes.iter().filter(|node| self.is_replica_of(node, key));
+        let stored: Vec<_> = replicas.map(|node| (node.id, entries_of(&node.replica.keys, key))).collect();
+        values.copies = values.history.copies(self.session.cluster(), &stored);
+        self.values = Some(values);
+    }
+
+    /// Only a script knows where it keeps its values and which is the newest.
+    pub(crate) fn can_be_watched(&self) -> bool {
+        !self.is_scripted() && !self.names.clients.is_empty()
+    }
+
+    /// The calls that the script makes, which include the user's.
+    fn scripted_calls(&self) -> impl DoubleEndedIterator<Item = Call> {
+        self.session.scenario().script.iter().filter_map(|step| match step.action {
+            StepAction::Do(Action::Operate(_, call)) => Some(call),
+            _ => None,
+        })
+    }
+
+    pub(crate) fn uses_quiet_key(&self) -> bool {
+        self.scripted_calls().any(|call| call.key() == Key::QUIET)
+    }
+
+    /// The key that “Watch one key” starts with.
+    pub(crate) fn key_to_watch(&self) -> Key {
+        let scenario = self.session.scenario();
+        let is_quiet = scenario.clients.iter().all(|client| client.pace == Pace::Silent);
+        let scripted = self.scripted_calls().next_back().filter(|_| is_quiet).map(Call::key);
+        let usual = if self.session.has_registers() { Key::QUIET } else { Key(0) };
+        self.pointed.chosen.or(scenario.seat).or(scripted).unwrap_or(usual)
+    }
+
+    pub(crate) fn has_cache(&self, client: ClientId) -> bool {
+        self.session.setup().clients.get(client.index()).is_some_and(|client| client.cache > Span::ZERO)
+    }
+
+    /// A value of the watched key in as few letters as possible. In a ticket shop, it is the seat's owner.
+    pub(crate) fn value_text(&self, values: &Values, value: Option<Value>) -> String {
+        let key = values.history.key;
+        match value {
+            Some(Value::TOMBSTONE) => texts::DELETED.to_owned(),
+            Some(forged) if forged.is_forged() => describe::value(forged),
+            None if self.is_from_scene() => self.holder(None),
+            None => units::NO_SAMPLE.to_owned(),
+            Some(value) => match self.versions.writer(key, value).filter(|_| self.is_from_scene()) {
+                Some(sale) => self.holder(Some(sale)),
+                None if key == Key::QUIET || values.history.content == Content::Counter => {
+                    describe::value(value).trim_start_matches('v').to_owned()
+                }
+                None => describe::value(value),
+            },
+        }
+    }
+
+    /// There is room for two tiles, so the second counts any further values.
+    pub(crate) fn tiles(&self, values: &Values, held: &[Held]) -> Vec<ValueTile> {
+        let tile = |held: &Held| ValueTile { text: self.value_text(values, held.value), look: held.look };
+        let mut tiles: Vec<ValueTile> = held.iter().take(2).map(tile).collect();
+        if held.len() > 2 {
+            tiles[1].text = format!("+{}", held.len() - 1);
+        }
+        tiles
+    }
+
+    /// The values that a request wrote or returned. A read keeps its look when later writes make its value old.
+    pub(crate) fn result_of(&self, values: &Values, request: &Operation) -> Vec<Held> {
+        let cluster = self.session.cluster();
+        let current = |value| {
+            let mut held = values.copies.iter().flat_map(|copy| &copy.held);
+            let is_current = |held: &&Held| matches!(held.look, Look::Newest | Look::Conflicting);
+            held.find(|held| held.value == value && is_current(held)).map_or(Look::Plain, |held| held.look)
+        };
+        let look = |value| match request.outcome {
+            _ if values.history.is_stale(request.id) => Look::Old,
+            _ if values.loss_of(request.id).is_some() => Look::Overwritten,
+            Outcome::Pending | Outcome::Unknown(_) => Look::Uncommitted,
+            _ => current(value),
+        };
+        let found = match request.call {
+            Call::Read { .. } => copies::returned(cluster, request.outcome),
+            call => call.writes().map(Some).into_iter().collect(),
+        };
+        found.into_iter().map(|value| Held { value, look: look(value) }).collect()
+    }
+}

@@ -1,0 +1,152 @@
+//! Places the arrows of the user's latest write and of the read after it.
+
+use netsplit_scenario::request_trace::{Fate, Hop};
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::Endpoint;
+
+use super::finding::{is_write, latest};
+use super::spread::{Spread, Stage, Transfer};
+use super::{route, texts};
+use crate::geometry::{Curve, Point, step};
+use crate::map::Map;
+use crate::map::picture::values::{ArrowKind, ValueArrow};
+use crate::run::Run;
+use crate::run::values::{ValueTile, Values};
+use crate::units;
+
+/// More arrows than this would hide the values.
+const MOST: usize = 24;
+/// How far requests and replies bend away from their link, in pixels.
+const BEND: f64 = 46.0;
+/// A shorter arrow has no room for a value.
+const SHORTEST_WITH_TILE: f64 = 64.0;
+
+/// Unless `moves`, a message in flight stays in the middle of its link.
+pub(super) fn arrows(map: Map<'_>, values: &Values, spread: &Spread, moves: bool) -> Vec<ValueArrow> {
+    let run = map.run;
+    let [write, read] = latest(run, values);
+    let tile_of = |request: &Operation| run.tiles(values, &run.result_of(values, request)).pop();
+    let mut messages: Vec<_> =
+        spread.transfers.iter().map(|one| (*one, ArrowKind::Replication, write.and_then(tile_of))).collect();
+    for request in write.into_iter().chain(read) {
+        for (hop, kind) in route::hops(run, request) {
+            let stage = match hop.fate {
+                Fate::InFlight => Stage::InFlight,
+                Fate::Lost { .. } => Stage::Lost,
+                Fate::Queued { .. } | Fate::Handled { .. } => Stage::Arrived,
+            };
+            let (kind, tile) = match (kind, is_write(&request)) {
+                (ArrowKind::Replication, true) => continue,
+                (ArrowKind::Reply, true) if read.is_some() => continue,
+                (ArrowKind::Reply, true) => (kind, None),
+                (ArrowKind::Request, true) => (kind, tile_of(request)),
+                (ArrowKind::Reply, false) => {
+                    (kind, tile_of(request).filter(|_| has_result(run, values, request, &hop)))
+                }
+                (_, false) => (ArrowKind::Request, None),
+            };
+            messages.push((Transfer { message: hop.message, from: hop.from, to: hop.to, stage }, kind, tile));
+        }
+    }
+    // One arrow represents all messages of its kind on a path, and a message in flight comes first.
+    let (flying, landed): (Vec<_>, Vec<_>) =
+        messages.into_iter().partition(|(one, ..)| one.stage == Stage::InFlight);
+    let (mut paths, mut arrows) = (Vec::new(), Vec::new());
+    for (message, kind, tile) in flying.into_iter().chain(landed) {
+        if let Some(path) =
+            path(map, message.from, message.to, kind).filter(|path| !paths.contains(&(*path, kind)))
+        {
+            paths.push((path, kind));
+            arrows.push(arrow(run, path, message, kind, tile, moves));
+        }
+    }
+    arrows.truncate(MOST);
+    arrows.reverse();
+    arrows
+}
+
+/// Whether a reply comes from a node that had the value which the read returned.
+fn has_result(run: &Run, values: &Values, read: &Operation, reply: &Hop) -> bool {
+    let applied = || {
+        let write = run.versions.writer(values.history.key, run.result_of(values, read).pop()?.value?)?;
+        values.history.write(write)?.applied_at(reply.from.node()?)
+    };
+    let is_own = run.session.cluster().activity().carried_by(reply.message).any(|op| op == read.id);
+    is_own && applied().is_some_and(|applied| applied < reply.sent_event)
+}
+
+fn path(map: Map<'_>, from: Endpoint, to: Endpoint, kind: ArrowKind) -> Option<Curve> {
+    if map.is_with(from, to) && !(map.is_drawn(from) && map.is_drawn(to)) {
+        return None;
+    }
+    let (node, client) = (from.min(to), from.max(to));
+    if client.client().is_some() && map.has_client_cards() && map.is_with(from, to) && map.is_its_site(node) {
+        // The client is directly below its node, so its request goes up on the left, and the reply comes down on the right.
+        let (side, card) = (if from == client { -1.0 } else { 1.0 }, map.card(map.card_of(node)?)?);
+        let at_node = Point::new(card.centre().x + side * (card.half_width() + 1.0), map.point_of(node).y);
+        let at_client = Point::new(at_node.x + side * 24.0, map.footprint(client).y - 1.0);
+        let (from, to) = if from == client { (at_client, at_node) } else { (at_node, at_client) };
+        return Some(Curve { from, control: Some(Point::new(at_client.x, at_node.y)), to });
+    }
+    let link = map.curve(from, to);
+    let length = link.from.distance(link.to);
+    if kind == ArrowKind::Replication || length < 1.0 {
+        return (length >= 1.0).then_some(link);
+    }
+    // Requests keep to one side of the link and replies to the other, whatever their direction.
+    let is_above = (kind == ArrowKind::Request) == (link.from.x < link.to.x);
+    let across = (link.to - link.from).turn_90() / length * if is_above { -1.0 } else { 1.0 };
+    let control = link.control.unwrap_or(link.at(0.5)) + across * BEND.min(length / 3.0);
+    Some(Curve { from: link.from + across * 11.0, control: Some(control), to: link.to + across * 11.0 })
+}
+
+fn arrow(
+    run: &Run,
+    path: Curve,
+    message: Transfer,
+    kind: ArrowKind,
+    tile: Option<ValueTile>,
+    moves: bool,
+) -> ValueArrow {
+    let now = run.frame.now;
+    let flight = run
+        .frame
+        .flights
+        .iter()
+        .find(|flight| flight.message == message.message && message.stage == Stage::InFlight);
+    let length = path.from.distance(path.to);
+    let share = match flight {
+        Some(flight) if moves => {
+            let flown = flight.held.unwrap_or(now).since(flight.sent).as_ms()
+                / flight.arrives.since(flight.sent).as_ms().max(1e-6);
+            // It starts far enough out for its value to be seen beside the sender.
+            let start = (46.0 / length).min(0.6);
+            start + (1.0 - start) * flown.min(1.0)
+        }
+        Some(_) => 0.6,
+        None if message.stage == Stage::Lost => 0.35,
+        None => 1.0,
+    };
+    let curve = Curve {
+        control: path.control.map(|control| path.from.lerp(control, share)),
+        to: path.at(share),
+        ..path
+    };
+    let at = if flight.is_some() { step(curve.to, curve.at(-0.2), 27.0) } else { curve.at(0.5) };
+    let has_room = flight.is_some()
+        || message.stage == Stage::Arrived && length >= SHORTEST_WITH_TILE && kind != ArrowKind::Replication;
+    let is_local =
+        length < 2.0 * SHORTEST_WITH_TILE && kind == ArrowKind::Request && message.from.client().is_some();
+    let waits = flight.filter(|flight| {
+        kind == ArrowKind::Replication && flight.held.is_none() && length > 2.0 * SHORTEST_WITH_TILE
+    });
+    let note =
+        |arrives| (path.at(share.clamp(0.35, 0.65)) + (0.0, 34.0), texts::arrives_in(units::span(arrives)));
+    ValueArrow {
+        kind,
+        curve,
+        is_lost: message.stage == Stage::Lost,
+        tile: tile.filter(|_| has_room && !is_local).map(|tile| (at, tile)),
+        note: waits.map(|flight| note(flight.arrives.since(now))),
+    }
+}

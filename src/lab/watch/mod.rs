@@ -1,0 +1,108 @@
+//! “Watch one key”: the user writes and reads one key, and sees its values spread through the cluster.
+//!
+//! The values themselves are in [`crate::run::values`], and the map draws them. This feature adds everything that concerns
+//! the user's own requests: slow motion, arrows, quorums, the caption, the strip, and the offer of a fix.
+
+mod arrows;
+mod caption;
+mod finding;
+mod offer;
+mod pace;
+mod quorums;
+mod replay;
+mod route;
+mod spread;
+pub mod strip;
+mod tape;
+#[cfg(test)]
+mod tests;
+mod texts;
+
+use netsplit_sim::action::Action;
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{ClientId, Key};
+
+pub(crate) use self::caption::caption;
+use self::offer::Offers;
+use self::pace::Pace;
+pub use self::quorums::legend as quorum_legend;
+use self::spread::Spread;
+use self::tape::Tape;
+use crate::map::Map;
+use crate::map::picture::MapPicture;
+use crate::page::effect::Effect;
+use crate::run::Run;
+use crate::run::side::{PerSide, Side};
+use crate::run::values::Values;
+use crate::workspace::Workspace;
+
+#[derive(Default)]
+pub struct Watch {
+    pace: Option<Pace>,
+    spread: PerSide<Spread>,
+    tape: Option<Tape>,
+    offers: Offers,
+}
+
+/// `None` unless the user is watching a key.
+fn values(run: &Run) -> Option<&Values> {
+    run.values.as_ref().filter(|_| run.is_watched)
+}
+
+/// The keys that can be watched.
+pub fn keys(workspace: &Workspace) -> impl Iterator<Item = Key> {
+    let numbered = (0..workspace.runs[Side::A].session.scenario().keys).map(Key);
+    [Key::QUIET].into_iter().chain(numbered).filter(|key| workspace.has_key(*key))
+}
+
+impl Watch {
+    pub fn start(&mut self, workspace: &mut Workspace) {
+        workspace.watch(workspace.runs[Side::A].key_to_watch());
+        workspace.out.push(Effect::Show("watch"));
+    }
+
+    pub fn stop(&mut self, workspace: &mut Workspace) {
+        *self = Self::default();
+        workspace.choose_key(None);
+        workspace.resume_after_gesture();
+        workspace.out.push(Effect::Show("watch"));
+    }
+
+    /// Sends a request, and plays it in slow motion.
+    pub fn send(&mut self, workspace: &mut Workspace, client: ClientId, call: Call) {
+        if workspace.act(Side::A, Action::Operate(client, call)) {
+            let sent = values(&workspace.runs[Side::A])
+                .and_then(|values| values.history.requests.len().checked_sub(1));
+            self.pace = sent.map(|number| Pace::start(workspace, number));
+        }
+    }
+
+    /// Catches up with the run's new frame.
+    pub(crate) fn update(&mut self, side: Side, run: &Run) {
+        if let Some(values) = values(run) {
+            self.spread[side].follow(run, values);
+        }
+    }
+
+    /// Call it when a step has been added at the playhead, which changes the run from there on.
+    pub(crate) fn forget_future(&mut self, run: &Run) {
+        self.tape.take_if(|tape| tape.is_after(run.session.now()));
+    }
+
+    /// Call it when a run's past has changed.
+    pub(crate) fn invalidate(&mut self, side: Side, run: &Run) {
+        (self.spread[side], self.tape) = Default::default();
+        self.pace.take_if(|pace| pace.revision != run.session.edit_revision());
+        self.offers.invalidate();
+    }
+
+    /// Adds the arrows and the quorums of the user's latest requests.
+    pub(crate) fn draw(&self, side: Side, map: Map<'_>, moves: bool, picture: &mut MapPicture) {
+        if let Some(values) = values(map.run) {
+            picture.value_arrows = arrows::arrows(map, values, &self.spread[side], moves);
+            quorums::draw(map, values, picture);
+            let others = picture.nodes.iter().filter(|mark| mark.shown.is_none());
+            picture.dimmed = others.map(|mark| mark.node.into()).collect();
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Records each copy's value over time, by replaying the run on a copy. The trace alone doesn't say when a replica dropped a
+//! sibling or rolled a write back.
+
+use netsplit_scenario::session::Replay;
+use netsplit_sim::frame::{KeyView, Status};
+use netsplit_sim::ids::{Endpoint, Key};
+use netsplit_sim::observe::stamp::Stamp;
+use netsplit_sim::time::{Span, Time};
+
+use crate::run::Run;
+use crate::run::values::copies::Held;
+use crate::run::values::history::KeyHistory;
+use crate::run::values::{Look, entries_of};
+
+/// To skip more of the run than this, it is faster to start again from a checkpoint.
+const LONGEST_GAP: Span = Span::from_s(30);
+
+/// A replica, or a client's cache.
+pub(super) struct Track {
+    pub(super) owner: Endpoint,
+    /// Its values from each time on. They are empty while a node is down or a cache has no entry.
+    pub(super) changes: Vec<(Time, Vec<Held>)>,
+    stamp: Option<Stamp>,
+    entries: Vec<KeyView>,
+}
+
+pub(super) struct Tape {
+    replay: Replay,
+    history: KeyHistory,
+    from: Time,
+    pub(super) tracks: Vec<Track>,
+}
+
+impl Tape {
+    pub(super) fn new(run: &Run, key: Key, owners: &[Endpoint], from: Time) -> Self {
+        let track =
+            |owner: &Endpoint| Track { owner: *owner, changes: Vec::new(), stamp: None, entries: Vec::new() };
+        let mut replay = run.session.replay_from(from);
+        while run.session.step_replay(&mut replay, from) {}
+        let mut tape = Self {
+            replay,
+            history: KeyHistory::new(&run.session, key),
+            from,
+            tracks: owners.iter().map(track).collect(),
+        };
+        tape.history.follow(&tape.replay.cluster);
+        tape.sample();
+        tape
+    }
+
+    pub(super) fn covers(&self, run: &Run, key: Key, owners: &[Endpoint], from: Time) -> bool {
+        let cluster = &self.replay.cluster;
+        self.history.key == key
+            && self.tracks.iter().map(|track| &track.owner).eq(owners)
+            && (self.from..=cluster.now().max(self.from) + LONGEST_GAP).contains(&from)
+            // The replay doesn't thin out its trace as the session does, so it would run out of room.
+            && cluster.trace().whole_from() == run.session.cluster().trace().whole_from()
+    }
+
+    pub(super) fn is_after(&self, time: Time) -> bool {
+        self.replay.cluster.now() > time
+    }
+
+    pub(super) fn record(&mut self, run: &Run, to: Time) {
+        // Reading a replica takes longer the more keys it has, so with many keys not every event is followed by a look.
+        let stride = 1 + u64::from(run.session.scenario().keys / 8);
+        while run.session.step_replay(&mut self.replay, to) {
+            if self.history.follow(&self.replay.cluster)
+                || self.replay.cluster.totals().events.is_multiple_of(stride)
+            {
+                self.sample();
+            }
+        }
+    }
+
+    fn sample(&mut self) {
+        let cluster = &self.replay.cluster;
+        for track in &mut self.tracks {
+            let Some(node) = track.owner.node() else { continue };
+            let (_, stamp) = cluster.status(node);
+            if !track.stamp.replace(stamp).is_some_and(|known| known.is(stamp)) {
+                track.entries = entries_of(&cluster.view(node).keys, self.history.key).to_vec();
+            }
+        }
+        let stored: Vec<_> =
+            self.tracks.iter().filter_map(|track| Some((track.owner.node()?, &track.entries[..]))).collect();
+        let mut copies = self.history.copies(cluster, &stored).into_iter();
+        for track in &mut self.tracks {
+            let held = match track.owner.client() {
+                Some(client) => self.history.cached(cluster, client),
+                None => match copies.next().filter(|copy| cluster.status(copy.node).0 != Status::Down) {
+                    Some(copy) => copy
+                        .logged
+                        .filter(|_| copy.look() != Look::Old)
+                        .map_or(copy.held, |(_, held)| vec![held]),
+                    None => Vec::new(),
+                },
+            };
+            // An entry expires without an event, so its end is recorded in advance.
+            track.changes.pop_if(|(since, _)| *since > cluster.now());
+            if track.changes.last().is_none_or(|(_, last)| *last != held) {
+                track.changes.push((cluster.now(), held));
+            }
+            let entry = track.owner.client().and_then(|client| cluster.cached(client, self.history.key));
+            track.changes.extend(entry.map(|entry| (entry.expires, Vec::new())));
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! The texts of “Watch one key”. Captions and prices have the markup of [`crate::page::emphasis`].
+
+use netsplit_texts::texts;
+
+// The caption.
+texts! {
+    START_QUIET = "Only you use the key x. «Write it» at one client, and then «read it» at another.";
+    start(key) = "The map shows the value of {key} at each of its replicas. «Write it» at one client, and then «read it» at another.";
+    WRITE = "write";
+    READ = "read";
+    NO_VALUE = "no value";
+    many_values(count) = "{count} values";
+    cache_of(client) = "{client}’s cache";
+    still_has(copy, value) = "{copy} still has {value}";
+    in_progress(client, kind) = "{client}’s {kind} is in progress.";
+    not_acknowledged(client) = "«{client}’s write wasn’t acknowledged.» It may or may not take effect.";
+    read_failed(client) = "«{client}’s read failed,» so it returned no value.";
+    refused(client, kind, reason) = "«{client}’s {kind} was refused:» {reason}.";
+    acknowledged(client, time) = "«{client}’s write was acknowledged after {time}.»";
+    try_a_read(old) = "But {old}. What does a read return there?";
+    HAS_SPREAD = "Every replica has it now.";
+    LATER_WRITES = "The background traffic has written this key since.";
+    read_in(client, value, time) = "«{client} read {value} in {time}.»";
+    read_although(client, value, old) = "«{client} read {value}, although {old}.»";
+    CAME_FROM_CACHE = "The value came from the cache.";
+    now_cached(client) = "The result is now in {client}’s cache. What if another client writes?";
+    in_both_sets(node) = "{node} is in both the write set and the read set.";
+    served_by(node) = "{node} served the read.";
+    stale_cache(client, value) = "«{client} read {value} from the cache,» although a newer write was acknowledged.⟦ No replica is asked until the entry expires.⟧";
+    wrote_then_read(client, written, read) = "«{client} wrote {written}, but then read {read}.»";
+    read_after(client, read, writer, written) = "«{client} read {read},» although {writer}’s {written} was already acknowledged.";
+    read_stale(client, value) = "«{client} read {value},» although a newer write was already acknowledged.";
+    NO_OVERLAP = "No replica is in both the write set and the read set.";
+    served_too_early(node) = "{node} served the read without that write.";
+    conflict(one, value, other, other_value) = "«{one} has {value}, but {other} has {other_value}.» Both writes were acknowledged.";
+    TRY_HEALING = "What happens when you heal the network?";
+    overwritten(client, value, winner, kept) = "«{client}’s write of {value} was acknowledged, and then overwritten»⟦ by {winner}’s {kept}, which was written without seeing it⟧.";
+    lost(client, value, reason) = "«{client}’s write of {value} was acknowledged, and then lost,» because {reason}.";
+    siblings(values) = "«{values} were written concurrently, and are kept as siblings»⟦ until a client reads them and writes a new value⟧.";
+}
+
+// Offers and their prices.
+texts! {
+    TURN_CACHE_OFF = "Turn the cache off";
+    WITHOUT_CACHE = "Without the cache";
+    price_fresh(value, new, old) = "this read returns {value}, and takes «{new} instead of {old}».";
+    price_stale(value, new, old) = "this read takes «{new} instead of {old}», but it returns {value}, which is stale.";
+    price_failure(new, old) = "this read «fails after {new}» instead of returning a stale value in {old}.";
+    write_is_slower(new, old) = " The write takes {new} instead of {old}.";
+    price_unacknowledged(new, old) = "this write «fails after {new}» instead of being acknowledged in {old}.";
+    price_kept(new, old) = "this write survives, and takes «{new} instead of {old}».";
+    price_siblings(values) = "no write is lost, but a reader has to «merge {values}» instead of getting one value.";
+    price_overwritten(client, value) = "a reader gets one value, but «{client}’s write of {value} is overwritten».";
+    was_replayed(price) = "Your clicks were replayed. {price}";
+}
+
+// The map and the strip.
+texts! {
+    slower(times) = "{times}× slower";
+    arrives_in(time) = "arrives in {time}";
+    IN_BOTH_SETS = "in both sets";
+    write_set(size) = "write set, W = {size}";
+    read_set(size) = "read set, R = {size}";
+    must_overlap(w, r, n) = "{w} + {r} > {n}, so they overlap";
+    may_not_overlap(w, r, n) = "{w} + {r} ≤ {n}, so they can miss";
+    flag_acknowledged(client, value) = "{client}’s {value} is acknowledged";
+    flag_read(client, value) = "{client} reads {value}";
+    flag_failed(client, kind) = "{client}’s {kind} fails";
+}
