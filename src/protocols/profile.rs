@@ -179,6 +179,10 @@ impl Preset {
     }
 }
 
+/// The choices, as parameter id and choice id, with which clients carry a session token. Switching to or from one during a run
+/// ends the session guarantees.
+pub const SESSION_CHOICES: &[(&str, &str)] = &[("reads", "session")];
+
 /// The kinds of message that take a write to another replica under the protocol with this id, by name. The usual one comes
 /// first. The lab offers “Delay replication” only if there are any.
 pub fn replication_messages(protocol: &str) -> &'static [&'static str] {

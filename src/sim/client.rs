@@ -369,7 +369,10 @@ impl Client {
         // Of two answers on their way at once, either may be the older one. If they differ, neither is kept.
         let overlaps = self.cache.get(&key).filter(|kept| kept.event > ended.invoked_event);
         let outcome = match overlaps.map(|kept| kept.outcome) {
-            Some(Outcome::Pending) if matches!(ended.call, Call::Read { .. }) => return,
+            // In a session, a later read may still be at a replica that is further behind, so this response counts as an overlap.
+            Some(Outcome::Pending) if matches!(ended.call, Call::Read { .. }) && self.session.is_empty() => {
+                return;
+            }
             Some(other) if other != told => Outcome::Pending,
             _ => told,
         };

@@ -47,7 +47,9 @@ pub(super) fn at_levels(
     // A write that waits for no backup has the guarantees of asynchronous replication.
     if write == Level::One && parameters[IN_SYNC] == 1 {
         parameters[IN_SYNC] = 0;
-        parameters[FAILOVER] = if parameters[FAILOVER] == 0 { 0 } else { BY_CONTROLLER };
+        // The controller replaces a removed primary even with manual failover, which can lose a session’s writes.
+        let is_manual = parameters[FAILOVER] == 0 && parameters[1] != ReadAt::Session as u64;
+        parameters[FAILOVER] = if is_manual { 0 } else { BY_CONTROLLER };
     }
     if let Some(nodes) = write.of(nodes) {
         parameters[0] = parameters[0].min(u64::from(nodes) - 1);

@@ -61,7 +61,10 @@ impl PrimaryBackup {
         fields.push(("commit index", self.disk.committed.get().to_string()));
         fields.push(("last applied", self.applied.to_string()));
         match self.role {
-            Role::Primary => fields.push(("clients waiting", self.leading.clients_waiting().to_string())),
+            Role::Primary => fields.push((
+                "clients waiting",
+                (self.leading.clients_waiting() + self.session_reads.len()).to_string(),
+            )),
             Role::Candidate => fields.push(("votes", self.takeover.votes.len().to_string())),
             Role::Backup => {
                 fields.push(("matches the primary up to", self.following.verified.to_string()));

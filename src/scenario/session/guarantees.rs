@@ -1,6 +1,6 @@
 //! Determines which guarantees apply to a session, given its current parameters, commands and faults.
 
-use netsplit_protocols::profile::Purpose;
+use netsplit_protocols::profile::{Purpose, SESSION_CHOICES};
 use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
@@ -61,6 +61,13 @@ impl Session {
         {
             ended.push((contract.promises.remove(place), texts::SETTINGS_CHANGED));
         }
+        if self.switches_sessions(applied) {
+            let is_session =
+                |one: &mut Promise| matches!(one, Promise::ReadYourWrites | Promise::MonotonicReads);
+            ended.extend(
+                contract.promises.extract_if(.., is_session).map(|one| (one, texts::SESSIONS_SWITCHED)),
+            );
+        }
         for timed in applied {
             if let Action::Command(_, command, _) = timed.action {
                 let before = contract.promises.clone();
@@ -71,6 +78,23 @@ impl Session {
             }
         }
         (contract, ended)
+    }
+
+    /// Whether these actions switch session tokens on or off after the start.
+    fn switches_sessions(&self, actions: &[TimedAction]) -> bool {
+        let has_tokens = |values: &[u64]| {
+            self.about()
+                .parameters
+                .iter()
+                .zip(values)
+                .any(|(one, value)| one.is_one_of(SESSION_CHOICES, *value))
+        };
+        let mut before = has_tokens(&self.runner.built.parameters);
+        actions.iter().any(|timed| {
+            let Action::Configure(only, words) = &timed.action else { return false };
+            let after = has_tokens(&self.runner.script_state.split_parameters(words).1);
+            std::mem::replace(&mut before, after) != after && (timed.at > Time::ZERO || only.is_some())
+        })
     }
 
     /// The title of the deliberate flaw that is on now, on any node. A flaw doesn't change the contract.

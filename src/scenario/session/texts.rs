@@ -41,6 +41,7 @@ texts! {
     WEAKER_LEVEL = "A client’s read or write level makes its requests wait for fewer replicas than this guarantee needs.";
     NO_TRANSACTIONS = "This protocol has no transactions, so each key is read and written separately.";
     LAST_WRITE_WINS = "Last-write-wins keeps only the write with the higher timestamp, even if the other one was acknowledged.";
+    SESSIONS_SWITCHED = "Session tokens were switched on or off during the run, so a read can miss what its client saw before.";
     SETTINGS_CHANGED = "The settings changed during the run, so nodes may have applied the same writes differently.";
     CACHED = "A client serves reads from its cache, which can be stale.";
     CHANGES_SITES = "LOCAL_QUORUM covers only one site, and some clients may send requests to more than one.";

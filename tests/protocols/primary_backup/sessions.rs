@@ -159,3 +159,28 @@ fn the_guarantees_depend_on_the_failover() {
         assert!(BOTH.iter().all(|one| !contract.promises.contains(one)));
     }
 }
+
+#[test]
+fn a_switch_or_a_controller_that_can_lose_writes_ends_the_guarantees() {
+    let switch = |to| format!("{{ at_ms = 50, action = 'configure', parameters = {{ reads = '{to}' }} }}");
+    for (settings, step, is_guaranteed) in [
+        ("reads = 'session'", String::new(), true),
+        ("reads = 'session'", switch("primary"), false),
+        ("reads = 'primary'", switch("session"), false),
+        ("reads = 'session', in_sync = 'on'", String::new(), false),
+    ] {
+        let source = format!(
+            "protocol = {{ name = 'primary-backup', {settings} }}
+            nodes = [{{ name = 'n1' }}, {{ name = 'n2' }}, {{ name = 'n3' }}]
+            clients = [{{ name = 'c1', write_level = 'one' }}]
+            script = [{step}]"
+        );
+        let mut session = Session::new(text::parse(&source).expect("a valid file")).expect("valid");
+        seek(&mut session, 100);
+        assert_eq!(
+            BOTH.map(|one| session.guarantee_status()(one.checker()).0),
+            [is_guaranteed; 2],
+            "{source}"
+        );
+    }
+}
