@@ -11,6 +11,7 @@ const SECONDS = 4;
 const FRAMES_TO_FOLLOW = 6;
 const SHARDED_RATIO = 1.2;
 const DIAGRAM_RATIO = 1.2;
+const WATCHING_RATIO = 1.1;
 
 function crowded(perSecond) {
   const lines = ['title = "A crowd"', 'keys = 4', '[protocol]\nname = "quorum"\nr = 5\nw = 5'];
@@ -71,7 +72,7 @@ async function frames(page) {
   };
 }
 
-async function measure(browser, url, { scenario, view = '', newcomer = false }) {
+async function measure(browser, url, { scenario, view = '', newcomer = false, watches = false }) {
   const page = await openLab(browser, `${url}lab/`, scenario, { viewport: { width: 1280, height: 720 }, newcomer, pauses: 'natural' });
   await page.waitForSelector('[data-replaying="false"]');
   // An older build refuses a link of a newer revision, and shows its first example instead.
@@ -80,6 +81,11 @@ async function measure(browser, url, { scenario, view = '', newcomer = false }) 
   // The link opens at ten seconds; from the start there is less of a past. Raft needs its leader.
   if (!scenario.includes('raft')) await goTo(page, 0);
   if (view) await openTool(page, view);
+  if (watches) {
+    await page.click('[data-control="watch"]');
+    await page.click('[data-send="write"]');
+    await page.locator('#status').filter({ hasText: 'acknowledged' }).waitFor();
+  }
   await play(page, true);
   await page.waitForTimeout(3000);
   const inFlight = await page.locator('[data-in-flight]').first().getAttribute('data-in-flight');
@@ -138,6 +144,7 @@ const RUNS = [
   { name: '32 nodes at 9 sites, the first screen', scenario: worldwide(3), newcomer: true },
 ];
 
+const THREE_CITIES = readFileSync(new URL('../../../static/runs/replication/three-cities.toml', import.meta.url), 'utf8');
 const SIX_SHARDS = readFileSync(new URL('../../../static/runs/sharding/six-shards.toml', import.meta.url), 'utf8');
 const HUNDRED_RANGES = Array.from({ length: 100 }, (_, n) => `{ first = ${n * 4 + 1} }`).join(', ');
 
@@ -181,6 +188,13 @@ try {
     `${DIAGRAM_RUN.name}: main thread busy ${open.toFixed(1)} ms a frame, closed ${closed.toFixed(1)} ms, ` +
       `ratio ${(open / closed).toFixed(2)}; the aim is at most ${DIAGRAM_RATIO}`,
   );
+  for (const run of [{ name: '3 cities', scenario: THREE_CITIES, newcomer: true }, RUNS[0]]) {
+    const [watching, ordinary] = await busyTimes(browser, servers[0].url, [{ ...run, watches: true }, run]);
+    console.log(
+      `${run.name}, watching a key: main thread busy ${watching.toFixed(1)} ms a frame, otherwise ${ordinary.toFixed(1)} ms, ` +
+        `ratio ${(watching / ordinary).toFixed(2)}; the aim is at most ${WATCHING_RATIO}`,
+    );
+  }
   const openings = [];
   for (let round = 0; round < ROUNDS; round++) openings.push(await framesToFollow(browser, servers[0].url));
   const { count, ms } = openings.toSorted((a, b) => a.count - b.count)[ROUNDS >> 1];
