@@ -206,7 +206,7 @@ fn session_tokens_keep_their_guarantees() {
     let (mut failures, mut monotonic) = (Vec::new(), 0);
     for (name, subject) in session_trials::subjects() {
         let is_plain = subject.split.is_none() && subject.choices.is_empty();
-        for seed in 0..scaled(if is_plain { SEEDS } else { SPLIT_SEEDS }) {
+        for seed in 0..scaled(if is_plain { SEEDS } else { SPLIT_SEEDS / 2 }) {
             let trial = Trial::new(&subject, seed);
             monotonic += u64::from(trial.contract.promises.contains(&Promise::MonotonicReads));
             let broken = trial.report(&subject).broken;

@@ -184,3 +184,32 @@ fn a_switch_or_a_controller_that_can_lose_writes_ends_the_guarantees() {
         );
     }
 }
+
+/// With a controller, a handover seals only the primary, so n4 keeps serving its old replica.
+#[test]
+fn a_backup_that_missed_a_move_does_not_serve_a_client_of_the_new_shard() {
+    for (reads, at_old_backup) in [("any", NOTHING), ("session", FIRST)] {
+        let source = format!(
+            "keys = 1
+            protocol = {{ name = 'primary-backup', failover = 'controller', reads = '{reads}' }}
+            partitioning = {{ scheme = 'directory', replicas = 2 }}
+            nodes = [{{ name = 'n1' }}, {{ name = 'n2' }}, {{ name = 'n3' }}, {{ name = 'n4' }}]
+            clients = [{{ name = 'c1', home = 'round-robin', timeout_ms = 9000, pace = {{ kind = 'silent' }} }}]
+            script = [
+                {{ at_ms = 1000, action = 'assign', key = 1, owners = ['n1', 'n4'] }},
+                {{ at_ms = 3000, action = 'cut', between = ['n1', 'n4'] }},
+                {{ at_ms = 3000, action = 'cut', between = ['n2', 'n4'] }},
+                {{ at_ms = 3000, action = 'cut', between = ['n3', 'n4'] }},
+                {{ at_ms = 4000, action = 'assign', key = 1, owners = ['n2', 'n3'] }},
+                {{ at_ms = 8000, action = 'write', client = 'c1' }},
+                {{ at_ms = 8100, action = 'read', client = 'c1' }},
+                {{ at_ms = 8200, action = 'read', client = 'c1' }},
+                {{ at_ms = 8300, action = 'read', client = 'c1' }},
+                {{ at_ms = 9000, action = 'heal-all' }},
+            ]"
+        );
+        let mut session = Session::new(text::parse(&source).expect("a valid file")).expect("valid");
+        seek(&mut session, 12_000);
+        assert_eq!(outcomes(&session), [Outcome::Written, FIRST, FIRST, at_old_backup], "{reads}");
+    }
+}
