@@ -84,8 +84,8 @@ texts! {
     REMOVED = "removed";
     CACHE_IS_EMPTY = "cache is empty";
     cache_expires(time) = "cache expires in {time}";
-    READ = "Read";
-    WRITE = "Write";
+    READ_BUTTON = "Read";
+    WRITE_BUTTON = "Write";
     write_value(value) = "Write {value}";
     ADD_ONE = "Add 1";
     INSERT = "Insert";

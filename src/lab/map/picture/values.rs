@@ -218,7 +218,7 @@ fn buttons(run: &Run, values: &Values, client: ClientId) -> Vec<(String, Call)> 
     let change = changes.into_iter().find(is_supported).filter(|_| !is_sold);
     let label = |call: Call| match call.kind() {
         CallKind::Read if run.has_shops() => texts::LOOK.to_owned(),
-        CallKind::Read => texts::READ.to_owned(),
+        CallKind::Read => texts::READ_BUTTON.to_owned(),
         CallKind::Add => texts::ADD_ONE.to_owned(),
         CallKind::Insert => texts::INSERT.to_owned(),
         _ if run.has_shops() => texts::BUY.to_owned(),
@@ -227,7 +227,7 @@ fn buttons(run: &Run, values: &Values, client: ClientId) -> Vec<(String, Call)> 
                 values.history.writes.iter().filter_map(|write| run.operation(write.op)?.call.writes());
             texts::write_value(earlier.count() + 1)
         }
-        _ => texts::WRITE.to_owned(),
+        _ => texts::WRITE_BUTTON.to_owned(),
     };
     change
         .into_iter()
