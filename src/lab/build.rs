@@ -64,7 +64,10 @@ fn example(entry: &DeValue<'_>) -> Result<String, String> {
     let field = |name| entry.get(name).map(Spanned::get_ref);
     let id = field("run").and_then(DeValue::as_str).ok_or("run: expected the id of a run")?;
     let group = field("group").and_then(DeValue::as_str).filter(|group| !group.is_empty());
-    let group = group.ok_or("group: expected a heading of the menu, such as \"Replication\"")?;
+    let group = match field("retired") {
+        Some(DeValue::Boolean(true)) => None,
+        _ => Some(group.ok_or("group: expected a heading of the menu, such as \"Replication\"")?),
+    };
     let speed = field("ms_per_second").and_then(DeValue::as_integer);
     let speed = speed.and_then(|speed| u64::from_str_radix(speed.as_str(), speed.radix()).ok());
     let speed = speed.filter(|speed| *speed > 0).ok_or("ms_per_second: expected a whole number above 0")?;

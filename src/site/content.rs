@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use netsplit_exercises::Exercise;
 use netsplit_scenario::format::files::FileProblem;
 use netsplit_scenario::format::toml_tree;
-use netsplit_scenario::format::tree::{Value, field, text_field};
+use netsplit_scenario::format::tree::{Tree, Value, field, text_field};
 use netsplit_scenes::Scene;
 use netsplit_scenes::chapters::{Book, Chapter, Placed};
 use netsplit_scenes::course::{self, Lesson};
@@ -37,6 +37,12 @@ pub(crate) struct Example {
     pub(crate) id: String,
     pub(crate) title: String,
     pub(crate) note: String,
+    /// The names of the terms whose pages link to it.
+    pub(crate) terms: Vec<String>,
+    /// The ids of the scenes whose end cards link to it.
+    pub(crate) scenes: Vec<String>,
+    /// The ids of the lesson plans that link to it.
+    pub(crate) lessons: Vec<String>,
 }
 
 impl Content {
@@ -128,6 +134,10 @@ impl Content {
 }
 
 impl Example {
+    pub(crate) fn summary(&self) -> String {
+        format!("{}. {}", self.title, self.note)
+    }
+
     pub(crate) fn path(&self) -> String {
         format!("lab/#/example/{}", self.id)
     }
@@ -149,7 +159,13 @@ pub(crate) fn lines(problems: Vec<FileProblem>) -> String {
     problems.into_iter().map(|problem| format!("{problem}\n")).collect()
 }
 
-/// The lab's build checks this list, so only the ids are read here.
+fn names(entry: &Tree, name: &str) -> Vec<String> {
+    let Some(Value::List(list)) = field(entry, name) else { return Vec::new() };
+    let text = |item: &Tree| if let Value::Text(text) = &item.value { Some(text.clone()) } else { None };
+    list.iter().filter_map(text).collect()
+}
+
+/// The examples that aren't retired. The lab's build checks the list.
 fn examples(folder: &Path) -> Result<Vec<Example>, String> {
     let file = folder.join("examples.toml");
     let tree = toml_tree::read(&read_file(&file)?).map_err(|problems| {
@@ -157,9 +173,11 @@ fn examples(folder: &Path) -> Result<Vec<Example>, String> {
     })?;
     let runs = Runs::for_folder(&file).map_err(lines)?;
     let Some(Value::List(list)) = field(&tree, "examples") else { return Ok(Vec::new()) };
-    let example = |id: &str| {
+    let example = |(id, entry): (&str, &Tree)| {
+        let [terms, scenes, lessons] = ["terms", "scenes", "lessons"].map(|name| names(entry, name));
         let run = runs.find(id).map_err(|problems| format!("{}: {}", file.display(), problems.join("\n")))?;
-        Ok(Example { id: id.to_owned(), title: run.title, note: run.note })
+        Ok(Example { id: id.to_owned(), title: run.title, note: run.note, terms, scenes, lessons })
     };
-    list.iter().filter_map(|entry| text_field(entry, "run")).map(example).collect()
+    let listed = list.iter().filter(|entry| !matches!(field(entry, "retired"), Some(Value::Boolean(true))));
+    listed.filter_map(|entry| Some((text_field(entry, "run")?, entry))).map(example).collect()
 }

@@ -100,6 +100,10 @@ pub(crate) const HELP_SAYS: &[(&str, &str)] = &[
         "Colours",
         " have one meaning each. Blue is latency, green is up to date, amber is stale or behind, purple is lost or diverged, and red is no response.",
     ),
+    (
+        "Watch one key",
+        " shows a key’s value at every replica, and lets you write and read it. A hatched value is old, a dashed one is uncommitted, one with a double border is in conflict, and one that is struck out was overwritten.",
+    ),
     ("A small cross", " is a lost message."),
     ("Everything you do", " becomes part of the run. You can rewind it, undo it, or share it as a link."),
     (

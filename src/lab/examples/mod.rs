@@ -24,14 +24,14 @@ pub const WELCOME: &str = "three-cities";
 /// The ids of the other introductory examples. Like that of [`WELCOME`], their note is a hint for the first step.
 pub const BEGINNINGS: [&str; 3] = ["two-shops", "first-one-fails", "five-on-three-continents"];
 
-/// The groups that a browser's menu shows without scrolling.
-const FIRST_GROUPS: [&str; 3] = ["Consistency", "Replication", "Sharding"];
+/// A browser's menu shows the first two groups and the start of the third without scrolling.
+const FIRST_GROUPS: [&str; 3] = ["Consistency", "Sharding", "Replication"];
 
 pub struct Example {
     /// The name of its file in `static/runs`, without `.toml`.
     pub id: &'static str,
-    /// The heading that the menu lists it under.
-    group: &'static str,
+    /// The heading that the menu lists it under. A retired example has none, and opens only from its address or a link.
+    group: Option<&'static str>,
     pub title: &'static str,
     note: &'static str,
     /// The checksums of the titles and notes that it used to have, which older links still contain.
@@ -47,7 +47,7 @@ pub struct Example {
 impl Example {
     const fn new(
         id: &'static str,
-        group: &'static str,
+        group: Option<&'static str>,
         title: &'static str,
         note: &'static str,
         former_texts: &'static [u32],
@@ -59,6 +59,10 @@ impl Example {
 
     pub fn scenario(&self) -> Scenario {
         self.unpacked().clone()
+    }
+
+    pub fn is_listed(&self) -> bool {
+        self.group.is_some()
     }
 
     /// Whether this is the example's title, now or in an older link.
@@ -103,9 +107,12 @@ impl Example {
 pub fn menu() -> Vec<(&'static str, Vec<usize>)> {
     let mut groups: Vec<(&str, Vec<usize>)> = FIRST_GROUPS.map(|group| (group, Vec::new())).into();
     for (number, example) in ALL.iter().enumerate() {
-        match groups.iter_mut().find(|(group, _)| *group == example.group) {
+        let Some(heading) = example.group else { continue };
+        match groups.iter_mut().find(|(group, _)| *group == heading) {
+            // A browser scrolls its menu to the open example, which would hide the first group.
+            Some((_, numbers)) if example.id == WELCOME => numbers.insert(0, number),
             Some((_, numbers)) => numbers.push(number),
-            None => groups.push((example.group, vec![number])),
+            None => groups.push((heading, vec![number])),
         }
     }
     groups

@@ -63,21 +63,31 @@ fn every_protocol_has_an_example_that_fills_the_meters_within_five_seconds() {
 fn the_menu_lists_every_example_once_in_a_few_short_groups() {
     let groups = menu();
     assert!(
-        groups.len() <= 7 && groups.iter().all(|(_, numbers)| (2..=9).contains(&numbers.len())),
+        groups.len() <= 8 && groups.iter().all(|(_, numbers)| (2..=9).contains(&numbers.len())),
         "{groups:?}"
     );
     let mut listed: Vec<usize> = groups.into_iter().flat_map(|(_, numbers)| numbers).collect();
     listed.sort_unstable();
-    assert_eq!(listed, Vec::from_iter(0..ALL.len()));
+    assert_eq!(listed, (0..ALL.len()).filter(|number| ALL[*number].is_listed()).collect::<Vec<_>>());
 }
 
 #[test]
-fn the_menu_shows_the_sharding_examples_without_scrolling() {
-    // Chrome shows 20 rows, and the first may be the user's own run.
+fn a_retired_example_still_opens_from_its_address() {
+    for id in ["answer-first", "quorum-of-three"] {
+        let lab = crate::shell::tests::page(&format!("#/example/{id}"));
+        assert_eq!(lab.run(Side::A).session.scenario(), &scenario(id));
+        assert!(!ALL[place_of(id)].is_listed());
+    }
+}
+
+#[test]
+fn the_menu_shows_consistency_sharding_and_the_first_screens_example_without_scrolling() {
+    // Chrome shows 20 rows, and the first two may be the challenges and the user's own run.
     let groups = menu();
     let sharding = groups.iter().position(|(heading, _)| *heading == "Sharding").expect("it is a group");
     let rows: usize = groups[..=sharding].iter().map(|(_, numbers)| 1 + numbers.len()).sum();
-    assert!(rows < 20, "{rows}");
+    assert_eq!((groups[0].0, groups[sharding + 1].1[0]), ("Consistency", place_of(WELCOME)));
+    assert!(rows + 2 <= 18, "{rows}");
 }
 
 #[test]
@@ -91,7 +101,7 @@ fn every_example_fills_the_meters_within_five_seconds() {
         lab.open_example(number);
         settle(&mut lab);
         // Each scripted fault starts a new measurement, so a provisional number is enough, except in a sharding example.
-        let may_be_provisional = example.group != "Sharding" && !example.scenario().script.is_empty();
+        let may_be_provisional = example.group != Some("Sharding") && !example.scenario().script.is_empty();
         let is_filled = (0..5).any(|_| {
             play_on(&mut lab, example.ms_per_second);
             lab.meters_view().meters.iter().all(|meter| {

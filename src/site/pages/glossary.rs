@@ -11,7 +11,7 @@ use netsplit_scenes::terms::{See, Term, plain, slug};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 
-use crate::content::{Content, lesson_path, term_path};
+use crate::content::{Content, Example, lesson_path, term_path};
 use crate::document::{Page, to_text};
 use crate::widgets::footer::footer;
 use crate::widgets::{Links, capitalised};
@@ -82,7 +82,12 @@ pub(super) fn term(content: &Content, term: &Term) -> Page {
     let scenes = cards
         .iter()
         .map(|one| appearance(&one.path(), format!("Scene, chapter {}", one.chapter.number), &one.card.term));
-    let examples = content.examples.iter().filter(|example| mentions(&example.title));
+    let (to_try, others): (Vec<&Example>, Vec<&Example>) =
+        content.examples.iter().partition(|example| example.terms.contains(&term.name));
+    let invitation = |example: &Example| {
+        html! { <p class="example"><span>{ example.summary() }</span><a class="action filled" href={links.to(&example.path())}>{ "Try it in the lab →" }</a></p> }
+    };
+    let examples = others.into_iter().filter(|example| mentions(&example.title));
     let lessons =
         content.lessons.iter().filter(|lesson| mentions(&lesson.title) || mentions(&lesson.summary));
     let appearances: Vec<Html> = scenes
@@ -108,6 +113,7 @@ pub(super) fn term(content: &Content, term: &Term) -> Page {
                     <p class="intro">{ term.says.clone() }</p>
                     <div class="examples">
                         { scene.map(|scene| figure(&links, scene)) }
+                        { for to_try.into_iter().map(invitation) }
                         { for other_places.map(place) }
                     </div>
                     <div class="prose">

@@ -18,6 +18,8 @@ pub(super) fn page(content: &Content, lesson: &Lesson) -> Page {
     let exercise = |(ask, solution): &(String, String)| {
         html! { <li>{ ask.clone() }<details><summary>{ "Solution" }</summary><p>{ solution.clone() }</p></details></li> }
     };
+    let examples: Vec<_> =
+        content.examples.iter().filter(|example| example.lessons.contains(&lesson.id)).collect();
     let body = html! {
         <>
             <main class="column narrow prose">
@@ -29,6 +31,10 @@ pub(super) fn page(content: &Content, lesson: &Lesson) -> Page {
                     <a class="action" href={short}>{ "Present one question (5 min)" }</a>
                 </p>
                 { for lesson.questions.iter().zip(1..).map(|(question, number)| notes(&links, question, number)) }
+                if !examples.is_empty() {
+                    <h2>{ "Live demonstrations in the lab" }</h2>
+                    { links.list(examples.iter().map(|example| (example.path(), example.summary()))) }
+                }
                 if !lesson.see.is_empty() {
                     <h2>{ "More to show in a 90-minute class" }</h2>
                     { links.list(lesson.see.iter().map(|see| (content.path_of(see), see.say.clone()))) }

@@ -213,6 +213,10 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
     let algorithms = links.content.algorithms_of([one]).into_iter().map(|algorithm| {
         html! { <span class="to-algorithm">{ " · " }{ algorithm_link(links, algorithm) }</span> }
     });
+    let examples = links.content.examples.iter().filter(|example| example.scenes.contains(&scene.slug));
+    let examples = examples.map(|example| {
+        html! { <span class="to-example">{ " · " }<a href={links.to(&example.path())}>{ format!("Try “{}” in the lab", example.title) }</a></span> }
+    });
     // Paragraphs with measured values need the run, so only the lab can show them.
     let why: Vec<&String> = scene.why.iter().filter(|text| !text.contains('{')).collect();
     html! {
@@ -224,6 +228,7 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
                     if !plain(&scene.terms).is_empty() { { "In the glossary: " }{ links.text(&scene.terms) }{ ". " } }
                     { external(&scene.section.1, "In the book") }
                     { for algorithms }
+                    { for examples }
                     { for levels.map(level_link) }
                 </p>
                 if !scene.after.is_empty() { <p>{ links.text(&scene.after) }</p> }

@@ -4,6 +4,7 @@ mod algorithms;
 mod assets;
 mod cache;
 mod challenges;
+mod examples;
 mod exercises;
 mod retired;
 mod search;

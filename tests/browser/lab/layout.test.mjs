@@ -101,9 +101,9 @@ test('a notice covers neither the map nor the line below it', async () => {
 test('the Guarantees tab counts the violated guarantees', async () => {
   const page = await openFirstExample(site.browser, site.url);
   assert.equal(await page.locator('[data-violated]').count(), 0);
-  await control(page, 'example').selectOption('1');
+  await control(page, 'example').selectOption({ label: 'Read your own write' });
   await settled(page);
-  await playUntil(page, 3000);
+  await playUntil(page, 9000);
   const count = Number(await page.locator('[data-violated]').getAttribute('data-violated'));
   await openTool(page, 'clients');
   assert.equal(await page.locator('[data-verdict][data-state="broken"]').count(), count);

@@ -33,13 +33,13 @@ test('a link says what happened, plays it, and nothing moves when its banner goe
     await waitForApp(page);
     const text = page.locator('[data-story] p');
     await expect(text).toHaveText(SUMMARY);
-    await expect(control(page, 'watch')).toBeInViewport();
+    await expect(control(page.locator('[data-story]'), 'watch')).toBeInViewport();
     await assertGood(page, '[data-story]');
     if (route.startsWith('lab')) {
       await page.waitForSelector('[data-view="spacetime"]');
       await expect(control(page, 'reset')).toBeHidden();
       const shared = await run(page);
-      await control(page, 'watch').click();
+      await control(page.locator('[data-story]'), 'watch').click();
       await expect(text).toHaveText('Change 2 of 2: cut Ashburn–London');
       await page.waitForSelector(AT_THE_SHARED_MOMENT);
       await expect(text).toHaveText(SUMMARY);

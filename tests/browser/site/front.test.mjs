@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { says } from '../support/scenes.mjs';
 import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite({ page: '' });
 
@@ -36,13 +37,27 @@ journey('a click cuts the cable, both are promised the seat, and the page leads 
   await page.mouse.click(x + width / 2, y + height - 20);
   await playOn(page);
   assert.equal(await page.locator('.comes .seat').count(), 2);
-  assert.match(await page.getAttribute('.strip a', 'href'), /^lab\/#\/lab\//);
+  assert.match(await page.getAttribute('.strip a', 'href'), /^lab\/#\/lab\/.*\?key=7$/);
   await page.click('.strip button.main:not([data-control=skip])');
   await says(page, 'Your database grows');
   assert.match(page.url(), /book\/1\/horizontal-scaling\/$/);
   await page.goBack();
   await page.getByRole('button', { name: 'Start chapter 1' }).waitFor();
   assert.ok(await page.isHidden('[data-if-returning]'), 'no scene is finished yet');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('“Open in the lab” watches the seat that was sold twice', async () => {
+  const page = await openPage(site.browser, site.url, { newcomer: true });
+  await alive(page);
+  await page.keyboard.press('Enter');
+  await playOn(page);
+  await page.click('.strip a');
+  await expect(page.locator('[data-control="watched"] option:checked')).toHaveText('seat 7');
+  await expect(page.locator('[data-held="Tokyo"] .value-tile').last()).toHaveText(/Ada|Chie/);
+  await page.click('[data-requests="Ada"] [data-send="read"]');
+  await page.waitForSelector('[data-client="Ada"][aria-label*="saw it sold"]');
   assertClean(page);
   await closePage(page);
 });

@@ -322,6 +322,14 @@ fn the_menu_of_examples_has_headings_and_selects_the_open_example() {
 }
 
 #[test]
+fn the_menu_names_a_retired_example_only_while_it_is_open() {
+    let title = "A quorum of three";
+    assert!(!html(&mut open("Paxos"), "top").contains(title));
+    let top = html(&mut open(title), "top");
+    assert!(tags(&top, "selected").iter().any(|tag| tag.ends_with(title)), "{top}");
+}
+
+#[test]
 #[ignore = "slow"]
 fn the_map_has_hooks_for_the_state_of_each_protocol() {
     use netsplit_lab::geometry::Size;

@@ -52,7 +52,8 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
         .to(To::A)
         .needing(Needs::ALL_PROTOCOLS)
         .enter(|lab, _, number| setup::examples::open(&mut lab.workspace, number.parse().unwrap_or(0)));
-    let chosen = lab.workspace.example().map(|number| number.to_string()).unwrap_or_default();
+    let listed = lab.workspace.example().filter(|number| examples::ALL[*number].is_listed());
+    let chosen = listed.map(|number| number.to_string()).unwrap_or_default();
     let previous = chosen.clone();
     let choose = move |event: Event| {
         // A `<select>` isn't an `<input>`, but its value is read the same way.

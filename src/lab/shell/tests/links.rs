@@ -132,12 +132,15 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
         play_to(&mut lab, Time(4_321_987_654));
         lab
     };
-    let (_, real) =
-        examples::menu().into_iter().find(|(group, _)| *group == "Real systems").expect("a group");
-    let others = (0..examples::ALL.len()).filter(|number| !real.contains(number)).collect();
-    let [real, presets] = [real, others].map(|numbers| lengths(numbers.into_iter().map(open)));
+    let [real, watched] = ["Real systems", "Consistency"]
+        .map(|heading| examples::menu().into_iter().find(|(group, _)| *group == heading).expect("a group").1);
+    let others = (0..examples::ALL.len())
+        .filter(|number| !real.contains(number) && !watched.contains(number))
+        .collect();
+    let [real, watched, presets] =
+        [real, watched, others].map(|numbers| lengths(numbers.into_iter().map(open)));
     let built = lengths((0..30).map(Lecturer::builds));
-    println!("presets: {presets:?}\nreal systems: {real:?}\nbuilt: {built:?}");
+    println!("presets: {presets:?}\nreal systems: {real:?}\nconsistency: {watched:?}\nbuilt: {built:?}");
     // The link prefixes are frozen, so a new or reworded preset has a longer link. That is not a bug.
     assert!(
         presets[presets.len() / 2] <= 130
@@ -147,5 +150,7 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
     );
     // Their advanced parameters are newer than the prefixes, so each name is spelled out.
     assert!(real.iter().all(|length| *length <= 240), "{real:?}");
+    // The notes and the steps of these are newer than the prefixes too.
+    assert!(watched.iter().all(|length| *length <= 300), "{watched:?}");
     assert!(built[15] <= 200 && built[26] <= 245, "{built:?}");
 }

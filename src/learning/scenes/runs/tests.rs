@@ -75,9 +75,11 @@ fn the_claims_of_the_examples_hold() {
     let checks = items(&mut fields, "examples", |fields| {
         let id = fields.require_text("run", "the id of a run");
         let run = read_tree(runs.shared_file(&id).expect("the id names one run"));
-        fields.require("group", "a heading of the menu");
         fields.require("ms_per_second", "the playback speed");
-        fields.get("former_texts");
+        // The lab's build and the site's tests check these.
+        for name in ["group", "retired", "former_texts", "terms", "scenes", "lessons"] {
+            fields.get(name);
+        }
         items(fields, "checks", |fields| check_example(fields, run.clone())).len()
     });
     fields.finish();

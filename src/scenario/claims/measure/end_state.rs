@@ -3,10 +3,17 @@
 
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{CallKind, Operation, Outcome};
-use netsplit_sim::ids::Value;
+use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::trace::EventKind;
 
 use super::Window;
+
+fn key_called(name: &str) -> Option<Key> {
+    if name == "x" {
+        return Some(Key::QUIET);
+    }
+    name.strip_prefix('k')?.parse::<u32>().ok()?.checked_sub(1).map(Key)
+}
 
 impl Window<'_> {
     pub(super) fn end_state(&self, name: &[&str]) -> Option<f64> {
@@ -18,7 +25,10 @@ impl Window<'_> {
                 Some(f64::from(node.status == Status::Up && node.replica.leads))
             }
             ["holds", node, key, ref statistic @ ..] => counted(&self.stored_values(node, key)?, statistic),
-            ["told", client, ref statistic @ ..] => counted(&self.last_read(client)?, statistic),
+            ["told", client, ref rest @ ..] => match rest.first().and_then(|name| key_called(name)) {
+                Some(key) => counted(&self.last_read(client, Some(key))?, &rest[1..]),
+                None => counted(&self.last_read(client, None)?, rest),
+            },
             ["unsure", client] => {
                 let is_unsure = |operation: &&Operation| matches!(operation.outcome, Outcome::Unknown(_));
                 Some(self.ended(client)?.filter(is_unsure).count() as f64)
@@ -37,20 +47,16 @@ impl Window<'_> {
     /// The values that a replica has for a key such as `k1`.
     fn stored_values(&self, node: &str, key: &str) -> Option<Vec<Value>> {
         let node = self.session.find(node)?.node()?;
-        let number: u32 = key.strip_prefix('k')?.parse().ok()?;
+        let key = key_called(key)?;
         let frame = self.last_frame();
         let keys = &frame.nodes.get(node.index())?.replica.keys;
-        Some(
-            keys.iter()
-                .filter(|view| view.key.0 + 1 == number)
-                .filter_map(|view| view.value.live())
-                .collect(),
-        )
+        Some(keys.iter().filter(|view| view.key == key).filter_map(|view| view.value.live()).collect())
     }
 
-    /// The values that a client's last read returned.
-    fn last_read(&self, client: &str) -> Option<Vec<Value>> {
+    /// The values that a client's last read returned, of one key or of any.
+    fn last_read(&self, client: &str, key: Option<Key>) -> Option<Vec<Value>> {
         let reads = self.ended(client)?.filter(|operation| operation.call.kind() == CallKind::Read);
+        let reads = reads.filter(|operation| key.is_none_or(|key| operation.call.key() == key));
         let answers = reads.filter(|operation| operation.outcome.is_success());
         match answers.max_by_key(|operation| operation.returned_event)?.outcome {
             Outcome::Read(value) => Some(value.into_iter().collect()),

@@ -32,7 +32,8 @@
 //! - `broken.CHECKER`: 1 if the guarantee is known to be violated by the end of the window, else 0;
 //!   in words, `verdict.CHECKER` and `witness.CHECKER`, the sentence that describes the violation;
 //! - the state at the end of the window (`end_state`): `leads.NODE`, 1 if it runs and acts as leader; `holds.NODE.KEY`, the value
-//!   in its copy, such as 2 for v2, or 0; `told.CLIENT`, the value that its last read returned, or 0; `holds.NODE.KEY.count` and
+//!   in its copy, such as 2 for v2, or 0; `told.CLIENT`, the value that its last read returned, or 0;
+//!   `told.CLIENT.KEY`, the same for its last read of that key; `holds.NODE.KEY.count` and
 //!   `told.CLIENT.count`, how many values that were; `unsure.CLIENT`, of how many operations it can't know whether they worked;
 //!   and `noted.NODE.WHAT`, how often the protocol noted something there, such as `noted.n1.became-leader`.
 //!

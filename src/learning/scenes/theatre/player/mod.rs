@@ -470,6 +470,11 @@ impl Performer for Player {
     fn link(&self) -> Option<String> {
         self.link()
     }
+
+    /// The start page's run opens by watching its seat.
+    fn lab_view(&self) -> String {
+        if self.scene.slug == "start" { format!("?key={}", self.recorder.seat() + 1) } else { String::new() }
+    }
 }
 
 /// A change that makes the first person wait for every answer.

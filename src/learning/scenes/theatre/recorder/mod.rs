@@ -186,7 +186,7 @@ impl Recorder {
     }
 
     /// The seat that it is about: the one that was sold last, or else the one that somebody would buy now.
-    fn seat(&self) -> u32 {
+    pub(crate) fn seat(&self) -> u32 {
         let history = &self.play.cluster().history().operations;
         let sells = |op: &&Operation| op.call.writes().is_some() && op.client.index() < self.purchases.len();
         let sold = history.iter().rev().find(sells).map(|op| op.call.key().0);
