@@ -113,7 +113,9 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
 fn invitation(workspace: &Workspace) -> Option<Status> {
     let run = &workspace.runs[Side::A];
     let (scenario, note) = (run.session.scenario(), note(run));
-    let first_step = scenario.script.first().map_or(Time::MAX, |step| step.at);
+    // Steps before the workload starts only prepare the run.
+    let start = run.session.setup().clients.iter().map(|client| client.starts).min().unwrap_or(Time::ZERO);
+    let first_step = scenario.script.iter().find(|step| step.at >= start).map_or(Time::MAX, |step| step.at);
     if first_step <= run.session.now() || !workspace.page.has_tools() || workspace.runs.is_comparing() {
         return None;
     }

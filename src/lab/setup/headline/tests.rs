@@ -60,8 +60,11 @@ fn every_entry_of_every_example_leads_to_its_phrase() {
                 choose(&mut lab, word, choice.id);
                 play_on(&mut lab, 100);
                 let sentence = sentence_of(&lab);
+                // The ticket shops leave out symbols such as R and W.
+                let short = choice.says.split_once(" (").filter(|_| lab.run(Side::A).has_shops());
+                let phrase = short.map_or(choice.says.as_str(), |(name, _)| name);
                 assert!(
-                    word == Phrase::Cache || sentence.contains(&choice.says),
+                    word == Phrase::Cache || sentence.contains(phrase),
                     "{}: no {} in {sentence}",
                     example.title,
                     choice.says
