@@ -35,7 +35,7 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
         picture.dimmed.contains(&mark.client.into()).then_some("dimmed"),
     );
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.client.into()));
-    let (heading, width) = heading(mark, picture.detail.latency_room());
+    let (heading, width) = heading(mark, picture.detail.latency_room(picture.size));
     let side = width.max(text_width(&mark.label, FONT_SIZE).min(LABEL_ROOM)) / 2.0 + 7.0;
     let (more, corner) = (if mark.label.is_empty() { 0.0 } else { second / 2.0 }, 10.0);
     let (body, corner, (heading, label, reach)) = match mark.area.zip(SHARDING.get()) {

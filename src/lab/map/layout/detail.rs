@@ -89,15 +89,15 @@ impl Detail {
         Extent { side: side.max(name / 2.0), above, below }
     }
 
-    /// The width of the latencies on a client's label, at full size.
-    pub fn latency_room(self) -> f64 {
-        if self == Self::Cards { 114.0 } else { 86.0 }
+    /// The width of the latencies on a client's label, at full size. A small map needs the room for its cards.
+    pub fn latency_room(self, map: Size) -> f64 {
+        if self == Self::Cards && map.width >= 700.0 && map.height >= LOWEST_FOR_CARDS { 114.0 } else { 86.0 }
     }
 
     /// The extent of a client, with room for its longest label.
-    fn client(self, name: &str, has_latency: bool) -> Extent {
+    fn client(self, name: &str, latency_room: Option<f64>) -> Extent {
         let (scale, (first, second)) = (self.client_scale(), CLIENT_LINES);
-        let beside_name = if has_latency { self.latency_room() + 20.0 } else { 92.0 };
+        let beside_name = latency_room.map_or(92.0, |room| room + 20.0);
         let side = f64::midpoint(beside_name, text_width(name, 16.0)).max(60.0);
         Extent { side: side * scale, above: first / 2.0 * scale, below: (first / 2.0 + second) * scale }
     }
@@ -134,7 +134,7 @@ impl Map<'_> {
             let cell = detail.cell("");
             let cell = Extent { below: cell.below + self.extra_height(detail), ..cell };
             let covered = nodes as f64 * cell.area()
-                + clients as f64 * detail.client("", false).area()
+                + clients as f64 * detail.client("", None).area()
                 + headers as f64 * 100.0 * (SIGN + CROWN);
             !is_large_cluster(nodes)
                 && covered
@@ -197,7 +197,8 @@ impl Map<'_> {
             _ => {}
         }
         if endpoint.client().is_some() {
-            return detail.client(name, !self.run.is_from_scene());
+            return detail
+                .client(name, (!self.run.is_from_scene()).then(|| detail.latency_room(self.state.size)));
         }
         let cell = detail.cell(name);
         // A shop has no role to show.

@@ -213,7 +213,8 @@ fn position(map: Map<'_>, place: Place, half_width: f64, taken: &[Rect]) -> (Rec
         let sides = [(0.0, -y), (x, 0.0), (-x, 0.0), (0.0, y), (x, -y), (-x, -y), (x, y), (-x, y)];
         // A tag is wider than a card, so it may have to slide a little to clear the next card.
         let slid = [(x / 6.0, -y), (-x / 6.0, -y), (x / 6.0, y), (-x / 6.0, y)];
-        for &(x, y) in sides.iter().chain(&slid) {
+        let beside = [-0.7, -0.35, 0.35, 0.7].map(|share| [(x, share * y), (-x, share * y)]);
+        for &(x, y) in sides.iter().chain(&slid).chain(beside.as_flattened()) {
             let within = |at: f64, half: f64, whole: f64| at.min(whole - half - 2.0).max(half + 2.0);
             let centre = Point::new(
                 within(around.centre().x + x, half_width, size.width),

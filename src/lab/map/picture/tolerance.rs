@@ -19,7 +19,7 @@ pub struct ToleranceNote {
     pub area: Rect,
 }
 
-/// The note goes along the upper or lower edge of the map, where it covers the least of `taken`.
+/// The note goes where it covers the least of `taken`, as near as possible to the upper or lower edge of the map.
 pub(super) fn note(map: Map<'_>, taken: impl FnOnce() -> Vec<Rect>) -> Option<ToleranceNote> {
     let nodes = &map.run.frame.nodes;
     // No node knows which others lie, and a scene or a class has to work out the limit for itself.
@@ -38,7 +38,8 @@ pub(super) fn note(map: Map<'_>, taken: impl FnOnce() -> Vec<Rect>) -> Option<To
     let (size, taken) = (map.state.size, taken());
     let half_width = (text_width(&text, TAG_FONT_SIZE) / 2.0 + 14.0).min(size.width / 2.0 - EDGE);
     let (x, y) = (half_width + EDGE, TAG_HEIGHT / 2.0 + EDGE);
-    let spots = [y, size.height - y].into_iter().flat_map(|y| {
+    let insets = (0..6).map(|row| y + f64::from(row) * size.height / 12.0);
+    let spots = insets.flat_map(|y| [y, size.height - y]).flat_map(|y| {
         [size.width / 2.0, x, size.width - x]
             .map(|x| Rect::around(Point::new(x, y), half_width, TAG_HEIGHT / 2.0))
     });

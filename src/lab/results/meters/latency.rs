@@ -26,9 +26,11 @@ pub(super) fn kinds(runs: &Runs, sources: &[Source]) -> &'static [bool] {
             writes != if of_writes { Mix::default() } else { mix }
         };
         sources.iter().any(|source| {
-            let mut clients = runs[source.side].session.scenario().clients.iter();
-            clients.any(|client| client.pace != Pace::Silent && is_in(client.mix))
-                || source.requests.iter().any(|request| request.is_write == of_writes)
+            let clients = &runs[source.side].session.scenario().clients;
+            // A silent client's mix says nothing about the requests that the user or the script sends through it.
+            let mut sent = source.requests.iter().filter(|request| request.is_write == of_writes);
+            clients.iter().any(|client| client.pace != Pace::Silent && is_in(client.mix))
+                || sent.any(|request| clients[request.client.index()].pace == Pace::Silent)
         })
     };
     match (occurs(true), occurs(false)) {
