@@ -178,14 +178,14 @@ fn a_query_in_a_comparison_is_sent_but_not_followed() {
 #[test]
 fn the_numbers_stay_clear_of_each_other_and_of_the_tiles_that_took_part() {
     let range = sharded(PRIMARY_BACKUP, SILENT, 9);
-    let examples = ["six-shards", "scaling-out", "fifth-node-ring"].map(|id| {
+    let examples = ["six-shards", "scaling-out", "fifth-node-ring"].into_iter().map(|id| {
         let mut lab = lab();
         lab.open_example(crate::examples::ALL.iter().position(|example| example.id == id).expect(id));
         settle(&mut lab);
         play_on(&mut lab, 2_000);
         (id, lab)
     });
-    for (name, mut lab) in examples.into_iter().chain([("range", range)]) {
+    for (name, mut lab) in examples.chain([("range", range)]) {
         for key in [0, 9, 16, 23].map(Key) {
             lab.dispatch(To::A, &|lab, _| lab.send_and_follow(ADA, Call::Write { key, value: Value::FRESH }));
             draw(&mut lab);
