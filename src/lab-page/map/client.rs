@@ -96,7 +96,7 @@ fn heading(mark: &ClientMark, room: f64) -> (Html, f64) {
     let (width, icon, icon_scale, name_at) = if lines.is_empty() {
         (ICON + name, Point::new(7.0 - f64::midpoint(ICON, name), 0.0), 1.0, Point::new(ICON / 2.0, 5.5))
     } else {
-        let x = -f64::midpoint(6.0, ems * size);
+        let x = -f64::midpoint(10.0, ems * size);
         (name.max(ICON) - 2.0 * x, Point::new(x, -8.0), 0.75, Point::new(x, 13.0))
     };
     let baselines = if lines.len() == 1 { [5.0; 2] } else { [-3.0, 13.0] };

@@ -79,7 +79,7 @@ fn results(values: &ClientValues, right: f64, room: f64) -> Html {
     let mut x = 0.0;
     let mut parts = Vec::new();
     for (verb, tiles) in &values.results {
-        let area = Rect::new(x + text_width(verb, VERB_SIZE) + 7.0, -TILE / 2.0, width(tiles, TILE), TILE);
+        let area = Rect::new(x + text_width(verb, VERB_SIZE) + 11.0, -TILE / 2.0, width(tiles, TILE), TILE);
         parts.push(html! { <>{ text("verb", x + 5.0, 5.0, verb) }{ side_by_side(tiles, area) }</> });
         x = area.right();
     }

@@ -138,13 +138,13 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
     html! {
         <>
             { for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }
+            <g aria-hidden="true">{ for picture.value_arrows.iter().map(values::arrow) }</g>
             { for picture.clients.iter().map(|mark| match &mark.card {
                 Some(values) => client_card::card(mark, values, picture.detail.client_scale(), prefix, handle),
                 None => client(mark, picture, prefix, handle),
             }) }
             { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
             { for picture.faults.iter().map(fault::tag) }
-            <g aria-hidden="true">{ for picture.value_arrows.iter().map(values::arrow) }</g>
             { for picture.tolerance.iter().map(summary::tolerance) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
             if picture.is_tiled { { for SHARDING.get().map(|code| (code.legend)(&picture.legend)) } }

@@ -15,7 +15,8 @@ use crate::widgets::value_tile::{side_by_side, tile, width};
 
 pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Html {
     let (is_single, radius) = (shown.tiles.len() == 1, detail.radius());
-    let key = mark.key.as_ref().filter(|_| is_single && detail == Detail::Cards);
+    let key =
+        mark.key.as_ref().filter(|_| is_single && detail == Detail::Cards && mark.cell.side > 2.0 * radius);
     let area = match (&mark.tile, key) {
         (Some(tile), _) => {
             let height = tile.shape.height.min(28.0);
@@ -29,11 +30,15 @@ pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Ht
         }
         (None, Some(_)) => Rect::new(-12.0, -radius, 56.0, 2.0 * radius),
         (None, None) if is_single => Rect::around(Point::default(), 1.15 * radius, radius),
-        (None, None) => Rect::around(Point::default(), (1.9 * radius).min(mark.cell.side), 0.9 * radius),
+        (None, None) => {
+            Rect::around(Point::default(), (1.9 * radius).min(mark.cell.side - 2.0), 0.9 * radius)
+        }
     };
     let badge = |(is_member, (class, letter, side)): (bool, (&'static str, &str, f64))| {
-        let at =
-            Point::new(side * mark.cell.side, if mark.tile.is_some() { mark.cell.below } else { radius });
+        let at = Point::new(
+            side * mark.cell.side,
+            if mark.tile.is_some() { mark.cell.below } else { 0.8 * radius },
+        );
         is_member.then(|| html! { <g {class} transform={translate(at)}>{ circle("", Point::default(), 10.0) }{ text("", 0.0, 4.5, letter) }</g> })
     };
     let badges =
@@ -56,7 +61,7 @@ pub(super) fn arrow(ValueArrow { kind, curve, is_lost, tile: value, note }: &Val
             { path("shaft", shaft(*curve)) }
             if *is_lost { { symbol("cross", CROSS, curve.to, 0.8) } } else { { head(*curve, 12.0) } }
             if let Some((at, value)) = value { { tile(value, Rect::around(*at, width(std::slice::from_ref(value), 28.0) / 2.0, 14.0)) } }
-            if let Some((at, note)) = note { { text("arrival", at.x, at.y, note) } }
+            if let Some((at, note)) = note { { text("arrival", at.x, at.y + 5.0, note) } }
         </g>
     }
 }

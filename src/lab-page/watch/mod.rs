@@ -15,8 +15,10 @@ pub(crate) fn start_button(handle: &Handle, place: &dyn Fn(&Lab) -> &'static str
     let is_busy = lab.workspace.is_watching() || lab.follow.is_open() || lab.assignment().is_some();
     html! {
         if lab.page().has_tools() && lab.workspace.can_watch() && !is_busy {
-            <button type="button" id="watch" class={classes!("pill", "watch-start", place(&lab))} data-control="watch" title={texts::WATCH_SAYS}
-                onclick={handle.to(To::A).press(|lab, _| lab.watch.start(&mut lab.workspace))}>{ texts::WATCH_ONE_KEY }</button>
+            <button type="button" id="watch" class={classes!("pill", "watch-start", place(&lab))} data-control="watch-key" title={texts::WATCH_SAYS}
+                onclick={handle.to(To::A).press(|lab, _| lab.watch.start(&mut lab.workspace))}>
+                <span class="if-wide">{ texts::WATCH_ONE_KEY }</span><span class="if-narrow">{ texts::WATCH }</span>
+            </button>
         }
     }
 }

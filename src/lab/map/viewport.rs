@@ -23,6 +23,8 @@ fn margin(map: Map<'_>) -> Margin {
     let (Size { width, height }, has_cards) = (map.state.size, map.detail() == Detail::Cards);
     match (map.shows_world(), has_cards) {
         (false, _) if map.has_client_cards() => Margin { side: 112.0, top: 84.0, bottom: 100.0 },
+        (true, _) if map.has_client_cards() => Margin { side: 112.0, top: 20.0, bottom: 20.0 },
+        (true, true) if map.has_slim_cards() => Margin { side: 50.0, top: 60.0, bottom: 60.0 },
         (true, true) => Margin { side: (width * 0.3 - 90.0).max(66.0), top: 105.0, bottom: 105.0 },
         (true, false) => Margin { side: (width * 0.1).max(50.0), top: 50.0, bottom: 50.0 },
         (false, true) => Margin { side: (width * 0.12).clamp(66.0, 100.0), top: 84.0, bottom: 84.0 },

@@ -44,6 +44,7 @@ impl Lab {
         self.tick_panels(has_time);
         if !self.is_holding() {
             self.watch.find_offer(&self.workspace);
+            self.watch.announce(&mut self.workspace);
         }
 
         if self.is_comparing() {

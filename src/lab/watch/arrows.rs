@@ -6,7 +6,10 @@ use netsplit_sim::ids::Endpoint;
 
 use super::finding::{is_write, latest};
 use super::spread::{Spread, Stage, Transfer};
-use super::{route, texts};
+use super::{
+    route::{self, is_own},
+    texts,
+};
 use crate::geometry::{Curve, Point, step};
 use crate::map::Map;
 use crate::map::picture::values::{ArrowKind, ValueArrow};
@@ -37,6 +40,8 @@ pub(super) fn arrows(map: Map<'_>, values: &Values, spread: &Spread, moves: bool
             };
             let (kind, tile) = match (kind, is_write(&request)) {
                 (ArrowKind::Replication, true) => continue,
+                _ if map.is_cramped() && !is_own(run, request, &hop) => continue,
+                (_, true) if map.is_cramped() && read.is_some() => continue,
                 (ArrowKind::Reply, true) if read.is_some() => continue,
                 (ArrowKind::Reply, true) => (kind, None),
                 (ArrowKind::Request, true) => (kind, tile_of(request)),
@@ -71,8 +76,7 @@ fn has_result(run: &Run, values: &Values, read: &Operation, reply: &Hop) -> bool
         let write = run.versions.writer(values.history.key, run.result_of(values, read).pop()?.value?)?;
         values.history.write(write)?.applied_at(reply.from.node()?)
     };
-    let is_own = run.session.cluster().activity().carried_by(reply.message).any(|op| op == read.id);
-    is_own && applied().is_some_and(|applied| applied < reply.sent_event)
+    is_own(run, read, reply) && applied().is_some_and(|applied| applied < reply.sent_event)
 }
 
 fn path(map: Map<'_>, from: Endpoint, to: Endpoint, kind: ArrowKind) -> Option<Curve> {
@@ -81,10 +85,13 @@ fn path(map: Map<'_>, from: Endpoint, to: Endpoint, kind: ArrowKind) -> Option<C
     }
     let (node, client) = (from.min(to), from.max(to));
     if client.client().is_some() && map.has_client_cards() && map.is_with(from, to) && map.is_its_site(node) {
-        // The client is directly below its node, so its request goes up on the left, and the reply comes down on the right.
-        let (side, card) = (if from == client { -1.0 } else { 1.0 }, map.card(map.card_of(node)?)?);
-        let at_node = Point::new(card.centre().x + side * (card.half_width() + 1.0), map.point_of(node).y);
-        let at_client = Point::new(at_node.x + side * 24.0, map.footprint(client).y - 1.0);
+        // The client is directly below its node, so both arrows go around the side where its card sticks out.
+        let (card, below) = (map.card(map.card_of(node)?)?, map.footprint(client));
+        let side = if below.centre().x < card.centre().x { -1.0 } else { 1.0 };
+        let (out, down) = if from == client { (18.0, 14.0) } else { (46.0, -12.0) };
+        let at_node =
+            Point::new(card.centre().x + side * (card.half_width() + 1.0), map.point_of(node).y + down);
+        let at_client = Point::new(at_node.x + side * out, below.y - 1.0);
         let (from, to) = if from == client { (at_client, at_node) } else { (at_node, at_client) };
         return Some(Curve { from, control: Some(Point::new(at_client.x, at_node.y)), to });
     }
@@ -132,7 +139,11 @@ fn arrow(
         to: path.at(share),
         ..path
     };
-    let at = if flight.is_some() { step(curve.to, curve.at(-0.2), 27.0) } else { curve.at(0.5) };
+    let at = if flight.is_some() {
+        step(curve.to, curve.at(-0.2), 27.0)
+    } else {
+        curve.at(if length < 2.0 * SHORTEST_WITH_TILE { 0.5 } else { 0.25 })
+    };
     let has_room = flight.is_some()
         || message.stage == Stage::Arrived && length >= SHORTEST_WITH_TILE && kind != ArrowKind::Replication;
     let is_local =
@@ -141,7 +152,7 @@ fn arrow(
         kind == ArrowKind::Replication && flight.held.is_none() && length > 2.0 * SHORTEST_WITH_TILE
     });
     let note =
-        |arrives| (path.at(share.clamp(0.35, 0.65)) + (0.0, 34.0), texts::arrives_in(units::span(arrives)));
+        |arrives| (path.at(share.clamp(0.35, 0.65)) + (0.0, 28.0), texts::arrives_in(units::span(arrives)));
     ValueArrow {
         kind,
         curve,

@@ -6,14 +6,15 @@ use netsplit_sim::ids::{Key, NodeId};
 
 use super::finding::{Finding, finding, is_write, latest, old_replicas, requests};
 use super::{quorums, route, texts, values};
+use crate::examples;
 use crate::results::status::{Status, Tone, can_heal};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::causes::unserved::is_unserved;
+use crate::run::time_scale::milliseconds;
 use crate::run::values::copies::Held;
 use crate::run::values::{Look, Loss, Values};
 use crate::setup::headline::{listed, note};
-use crate::{examples, units};
 
 /// `None` where the ordinary status line says more, as in the ticket shops.
 pub(crate) fn caption(run: &Run) -> Option<Status> {
@@ -82,7 +83,7 @@ pub(super) fn kind(request: &Operation) -> &'static str {
 }
 
 pub(super) fn latency(request: &Operation) -> String {
-    units::span(request.returned.unwrap_or(request.invoked).since(request.invoked))
+    texts::ms(milliseconds(request.returned.unwrap_or(request.invoked).since(request.invoked).as_ms()))
 }
 
 pub(super) struct Words<'a> {

@@ -6,6 +6,7 @@
 mod arrows;
 mod caption;
 mod finding;
+mod labels;
 mod offer;
 mod pace;
 mod quorums;
@@ -23,14 +24,17 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key};
 
 pub(crate) use self::caption::caption;
+use self::finding::{Finding, finding};
 use self::offer::Offers;
 use self::pace::Pace;
 pub use self::quorums::legend as quorum_legend;
 use self::spread::Spread;
 use self::tape::Tape;
+use crate::describe;
 use crate::map::Map;
 use crate::map::picture::MapPicture;
 use crate::page::effect::Effect;
+use crate::page::emphasis::plain;
 use crate::run::Run;
 use crate::run::side::{PerSide, Side};
 use crate::run::values::Values;
@@ -40,8 +44,9 @@ use crate::workspace::Workspace;
 pub struct Watch {
     pace: Option<Pace>,
     spread: PerSide<Spread>,
-    tape: Option<Tape>,
-    offers: Offers,
+    tape: Option<Box<Tape>>,
+    offers: Box<Offers>,
+    announced: Option<Finding>,
 }
 
 /// `None` unless the user is watching a key.
@@ -84,6 +89,19 @@ impl Watch {
         }
     }
 
+    /// Tells screen readers about each new result. The announcement also makes the page render it without delay.
+    pub(crate) fn announce(&mut self, workspace: &mut Workspace) {
+        let run = &workspace.runs[Side::A];
+        let Some(values) = values(run).filter(|_| !workspace.clock.rebuilding) else { return };
+        let found = finding(run, values);
+        if let Some(last) = finding::requests(run, values).next_back()
+            && std::mem::replace(&mut self.announced, found) != found
+        {
+            let outcome = || describe::outcome(last, run.session.cluster().history(), &run.names);
+            workspace.out.announce(caption(run).map_or_else(outcome, |status| plain(&status.text)));
+        }
+    }
+
     /// Call it when a step has been added at the playhead, which changes the run from there on.
     pub(crate) fn forget_future(&mut self, run: &Run) {
         self.tape.take_if(|tape| tape.is_after(run.session.now()));
@@ -100,6 +118,7 @@ impl Watch {
     pub(crate) fn draw(&self, side: Side, map: Map<'_>, moves: bool, picture: &mut MapPicture) {
         if let Some(values) = values(map.run) {
             picture.value_arrows = arrows::arrows(map, values, &self.spread[side], moves);
+            labels::avoid_arrows(map, picture);
             quorums::draw(map, values, picture);
             let others = picture.nodes.iter().filter(|mark| mark.shown.is_none());
             picture.dimmed = others.map(|mark| mark.node.into()).collect();

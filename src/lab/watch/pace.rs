@@ -5,8 +5,7 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::time::{Span, Time};
 
 use super::finding::has_old_copy;
-use super::{Watch, caption, texts, values};
-use crate::page::emphasis::plain;
+use super::{Watch, texts, values};
 use crate::run::Run;
 use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
@@ -97,9 +96,6 @@ impl Watch {
             let is_cached = run.session.cluster().cached(response.client, response.call.key()).is_some();
             workspace.clock.playing = !(has_old_copy(run) || is_cached || workspace.clock.stays_paused);
             pace.awaited = None;
-            if let Some(status) = caption(run) {
-                workspace.out.announce(plain(&status.text));
-            }
         }
         true
     }

@@ -20,7 +20,8 @@ pub(super) fn sets(run: &Run, values: &Values) -> [Vec<NodeId>; 2] {
     let profile = run.session.profile();
     let has_quorums = matches!(profile.coordinator, Coordinator::AnyReplica | Coordinator::Client)
         && run.session.purpose() == Purpose::Store
-        && !profile.merges_states;
+        && !profile.merges_states
+        && !run.has_shops();
     latest(run, values).map(|request| match request {
         Some(request) if has_quorums && request.outcome.is_success() => members(run, values, request),
         _ => Vec::new(),

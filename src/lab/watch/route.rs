@@ -24,22 +24,42 @@ pub(super) fn hops(run: &Run, request: &Operation) -> Vec<(Hop, ArrowKind)> {
         };
         hops.push((*hop, kind));
     }
-    hops.retain(|(hop, _)| hop.role != HopRole::NotWaitedFor || !request.outcome.is_success());
+    // A request that waited behind another has that one's messages on its critical path, instead of its own.
+    let responder = hops.iter().rfind(|(hop, _)| is_response(hop)).map(|(hop, _)| hop.from);
+    hops.retain(|(hop, kind)| {
+        hop.role != HopRole::NotWaitedFor
+            || !request.outcome.is_success()
+            || *kind == ArrowKind::Request && Some(hop.to) == responder
+    });
     hops
 }
 
-/// The last node that a request was passed to.
+fn is_response(hop: &Hop) -> bool {
+    hop.role == HopRole::Critical && hop.to.client().is_some()
+}
+
+/// The node where the response began. Other nodes may have passed it on.
 pub(super) fn server(run: &Run, request: &Operation) -> Option<NodeId> {
-    let activity = run.session.cluster().activity();
-    let is_passed_on = |(hop, kind): &(Hop, ArrowKind)| {
-        *kind == ArrowKind::Request
-            && hop.role == HopRole::Critical
-            && activity.carried_by(hop.message).any(|op| op == request.id)
-    };
-    hops(run, request).into_iter().rfind(is_passed_on)?.0.to.node()
+    let hops = hops(run, request);
+    let (mut reply, _) = *hops.iter().rfind(|(hop, _)| is_response(hop))?;
+    for (hop, kind) in hops.iter().rev() {
+        let is_asked = |(other, kind): &(Hop, ArrowKind)| {
+            *kind == ArrowKind::Request && other.to == hop.from && is_own(run, request, other)
+        };
+        let is_source = *kind == ArrowKind::Reply && hop.role == HopRole::Critical && hop.to == reply.from;
+        if is_source && is_own(run, request, hop) && hops.iter().any(is_asked) {
+            reply = *hop;
+        }
+    }
+    reply.from.node()
 }
 
 pub(super) fn is_replication(run: &Run, label: u8) -> bool {
     let about = run.session.about();
     replication_messages(about.id).contains(&describe::message_kind(label, about))
+}
+
+/// Whether a message carries the request or its result, unlike a heartbeat that the request only waited for.
+pub(super) fn is_own(run: &Run, request: &Operation, hop: &Hop) -> bool {
+    run.session.cluster().activity().carried_by(hop.message).any(|op| op == request.id)
 }

@@ -58,7 +58,7 @@ impl Watch {
         let replicas = values.copies.iter().take(MOST_REPLICAS).map(|copy| Endpoint::from(copy.node));
         let owners: Vec<Endpoint> = replicas.chain(caches.map(|client| client.id.into())).collect();
         self.tape.take_if(|tape| !tape.covers(run, key, &owners, from));
-        let tape = self.tape.get_or_insert_with(|| Tape::new(run, key, &owners, from));
+        let tape = self.tape.get_or_insert_with(|| Box::new(Tape::new(run, key, &owners, from)));
         tape.record(run, to);
         // The values at the end get some width, or one that has just become old couldn't be seen.
         let x = |at: Time| {

@@ -8,6 +8,7 @@ texts! {
     start(key) = "The map shows the value of {key} at each of its replicas. «Write it» at one client, and then «read it» at another.";
     WRITE = "write";
     READ = "read";
+    ms(time) = "{time}\u{a0}ms";
     NO_VALUE = "no value";
     many_values(count) = "{count} values";
     cache_of(client) = "{client}’s cache";

@@ -82,7 +82,7 @@ async function measure(browser, url, { scenario, view = '', newcomer = false, wa
   if (!scenario.includes('raft')) await goTo(page, 0);
   if (view) await openTool(page, view);
   if (watches) {
-    await page.click('[data-control="watch"]');
+    await page.click('[data-control="watch-key"]');
     await page.click('[data-send="write"]');
     await page.locator('#status').filter({ hasText: 'acknowledged' }).waitFor();
   }

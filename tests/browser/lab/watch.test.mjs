@@ -30,7 +30,7 @@ const STORIES = {
     ['[data-control="mend"]', 'then overwritten'],
     [OFFER, 'kept as siblings'],
   ],
-  'Overlapping quorums': [
+  'Overlapping quorums, no read repair': [
     [send('Ada', 'write'), 'Tokyo still has 1'],
     [send('Chie', 'read'), 'London is in both'],
     [OFFER, 'Chie read 1'],
@@ -66,7 +66,7 @@ journey('a key is watched from the first screen, through a drag, an undo and a r
   const page = await openPage(site.browser, site.url, LAPTOP);
   await waitForApp(page);
   const newest = page.locator('[data-held] [data-look="newest"]');
-  await control(page, 'watch').click();
+  await control(page, 'watch-key').click();
   for (const value of ['1', '2']) {
     await page.click(send('Ada', 'write'));
     await expect(newest).toHaveText([value, value, value]);
@@ -84,7 +84,7 @@ journey('a key is watched from the first screen, through a drag, an undo and a r
 
   await control(page, 'watch-done').click();
   await expect(page.locator('[data-held]')).toHaveCount(0);
-  await expect(control(page, 'watch')).toBeFocused();
+  await expect(control(page, 'watch-key')).toBeFocused();
   assertClean(page);
   await closePage(page);
 });

@@ -249,8 +249,10 @@ impl Map<'_> {
         let (front, end) = in_rows(&clients, client, CLIENTS_IN_ROW.min(fitting(client, 0.5)), bottom);
         let side = (side + if has_cards { 0.0 } else { 4.0 }).max(text_width(&title, 16.0) / 2.0 + 8.0);
         members.iter_mut().for_each(|(_, point)| point.y -= end / 2.0);
+        let shift = self.card_shift(at, front - side);
+        members[..nodes.len()].iter_mut().for_each(|(_, point)| point.x += shift);
         let card = Extent { side, above: -crown, below: bottom };
-        let ground = card.around(Point::new(0.0, -end / 2.0));
+        let ground = card.around(Point::new(shift, -end / 2.0));
         SiteArea { title, room: Rect::around(at, side.max(front), end / 2.0), ground, members }
     }
 }

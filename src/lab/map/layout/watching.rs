@@ -8,11 +8,14 @@ use crate::map::Map;
 use crate::map::picture::{MapPicture, endpoint_areas};
 
 const NARROWEST_FOR_CARDS: f64 = 600.0;
+const LOWEST_FOR_ALL_ARROWS: f64 = 280.0;
+/// Half the width of a slim card.
+pub(super) const SLIM: f64 = 43.0;
 const MOST_CARDS: usize = 4;
 const MOST_NODES_WITH_CARDS: usize = 9;
 /// The height of a card's row for the cache.
 pub const CACHE_ROW: f64 = 38.0;
-const BUTTON: Size = Size { width: 160.0, height: 48.0 };
+const BUTTON: Size = Size { width: 150.0, height: 48.0 };
 
 pub fn client_card(has_cache: bool) -> Extent {
     Extent { side: 106.0, above: 21.0, below: 57.0 + if has_cache { CACHE_ROW } else { 0.0 } }
@@ -31,10 +34,26 @@ impl Map<'_> {
             && !self.wants_tiles()
     }
 
+    /// Whether a watched map is so narrow that its nodes need slimmer cards.
+    pub(crate) fn has_slim_cards(&self) -> bool {
+        self.run.is_watched && self.state.size.width < NARROWEST_FOR_CARDS
+    }
+
+    /// Whether there is room for only the most important arrows.
+    pub(crate) fn is_cramped(&self) -> bool {
+        self.is_tiled() || self.has_slim_cards() || self.state.size.height < LOWEST_FOR_ALL_ARROWS
+    }
+
+    /// How far a site's card is to the right of its clients' cards. They stick out towards the nearer edge of the map, where
+    /// they cover no cable. `spare` is the room on each side of the site's card.
+    pub(super) fn card_shift(&self, at: Point, spare: f64) -> f64 {
+        let inwards = (2.0 - 4.0 * at.x / self.state.size.width).clamp(-1.0, 1.0);
+        if self.has_client_cards() { inwards * (spare - 4.0).max(0.0) } else { 0.0 }
+    }
+
     /// On a narrow map, a client that has a row leaves its room to the nodes of its site.
     pub(super) fn is_only_in_row(&self, client: ClientId) -> bool {
-        self.run.is_watched
-            && self.state.size.width < NARROWEST_FOR_CARDS
+        self.has_slim_cards()
             && !self.wants_tiles()
             && !self.workspace.runs.is_comparing()
             && self

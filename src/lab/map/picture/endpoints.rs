@@ -262,8 +262,10 @@ impl<'a> Marks<'a> {
         let trouble = map.client_trouble(client.id).filter(|trouble| !concealed && is_shown(trouble));
         let is_served = !concealed && !trouble.is_some_and(Trouble::is_unserved);
         let latencies = self.latencies.get(client.id.index());
-        let mut latency =
-            latencies.filter(|_| is_served && !map.run.is_from_scene()).cloned().unwrap_or_default();
+        let mut latency = latencies
+            .filter(|_| is_served && !map.run.is_from_scene() && !map.run.is_watched)
+            .cloned()
+            .unwrap_or_default();
         // Like the meters, a comparison sets the runs against each other and not against their past.
         if map.workspace.runs.is_comparing() {
             latency.iter_mut().for_each(|one| one.before_ms = None);

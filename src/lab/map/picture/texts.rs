@@ -83,6 +83,10 @@ texts! {
     ADDED = "added";
     REMOVED = "removed";
     CACHE_IS_EMPTY = "cache is empty";
+    seconds(time) = "{time} s";
+    overwrote(kept, lost) = "{kept} overwrote {lost}";
+    BOOKED = "booked";
+    SAW = "saw";
     cache_expires(time) = "cache expires in {time}";
     READ_BUTTON = "Read";
     WRITE_BUTTON = "Write";

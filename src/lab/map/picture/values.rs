@@ -130,8 +130,17 @@ impl Map<'_> {
             (.., look) if copy.op.is_none() => (texts::NO_VALUE_YET, look),
             (.., look) => (texts::PREVIOUS, look),
         };
-        let label = (run.is_watched && values.history.is_register()).then(|| (label.to_owned(), look));
-        Some(NodeValues { tiles: run.tiles(values, &held), label, sets: [false; 2] })
+        let tiles = run.tiles(values, &held);
+        let label = match (&tiles[..], loss) {
+            ([lost, kept], Some(Loss::Overwritten(_)))
+                if look == Look::Overwritten && values.history.key == Key::QUIET =>
+            {
+                texts::overwrote(&kept.text, &lost.text)
+            }
+            _ => label.to_owned(),
+        };
+        let label = (run.is_watched && values.history.is_register()).then_some((label, look));
+        Some(NodeValues { tiles, label, sets: [false; 2] })
     }
 
     /// `None` unless the user is watching a key.
@@ -148,7 +157,7 @@ impl Map<'_> {
         let last = own.next_back();
         let before = last.and_then(|last| own.rfind(|other| is_read(other) != is_read(last)));
         let result =
-            |request: &Operation| (verb(request), run.tiles(values, &run.result_of(values, request)));
+            |request: &Operation| (verb(run, request), run.tiles(values, &run.result_of(values, request)));
         let results: Vec<_> = before.into_iter().chain(last).map(result).collect();
         let looks = || results.iter().flat_map(|(_, tiles)| tiles).map(|tile| tile.look);
         Some(ClientValues {
@@ -167,13 +176,15 @@ impl Map<'_> {
     }
 }
 
-fn verb(request: &Operation) -> &'static str {
+fn verb(run: &Run, request: &Operation) -> &'static str {
     match (request.outcome, request.call.kind()) {
         (Outcome::Pending, CallKind::Read) => texts::READING,
         (Outcome::Pending, _) => texts::WRITING,
         (Outcome::Unknown(_), CallKind::Read) => texts::READ_FAILED,
         (Outcome::Unknown(_), _) => texts::UNKNOWN,
         (Outcome::Refused(_) | Outcome::NotSwapped, _) => texts::REFUSED,
+        (_, CallKind::Read) if run.has_shops() => texts::SAW,
+        _ if run.has_shops() => texts::BOOKED,
         (_, CallKind::Read) => texts::HAS_READ,
         (_, CallKind::Add | CallKind::Insert) => texts::ADDED,
         (_, CallKind::Remove) => texts::REMOVED,
@@ -194,9 +205,14 @@ fn cache(run: &Run, values: &Values, client: ClientId, was_hit: bool) -> CacheMa
     // The countdown moves in steps, so that the map isn't drawn again in every frame.
     let lifetime = entry.expires.since(entry.stored);
     let steps = (entry.expires.since(cluster.now()).0 * 20).div_ceil(lifetime.0);
+    let left_ms = lifetime.as_ms() * steps as f64 / 20.0;
     CacheMark {
         tiles: run.tiles(values, &values.history.cached(cluster, client)),
-        text: texts::cache_expires(units::ms(lifetime.as_ms() * steps as f64 / 20.0)),
+        text: texts::cache_expires(if left_ms < 1_000.0 {
+            units::ms(left_ms)
+        } else {
+            texts::seconds(format!("{:.1}", left_ms / 1_000.0))
+        }),
         left: 5 * steps as u8,
         was_hit,
     }
