@@ -36,8 +36,8 @@ pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Ht
     };
     let badge = |(is_member, (class, letter, side)): (bool, (&'static str, &str, f64))| {
         let at = Point::new(
-            side * mark.cell.side,
-            if mark.tile.is_some() { mark.cell.below } else { 0.8 * radius },
+            side * (mark.cell.side - 6.0),
+            if mark.tile.is_some() { mark.cell.below } else { -0.8 * radius },
         );
         is_member.then(|| html! { <g {class} transform={translate(at)}>{ circle("", Point::default(), 10.0) }{ text("", 0.0, 4.5, letter) }</g> })
     };

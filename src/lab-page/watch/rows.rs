@@ -35,7 +35,7 @@ fn row(values: &ClientValues, handle: &Handle) -> Html {
     };
     html! {
         <li class={values.alarm.map(Look::id)} data-requests={values.name.clone()}>
-            <b>{ values.name.clone() }</b>
+            <b>{ values.name.clone() }<small>{ values.home.clone() }</small></b>
             <span class="unseen">{ values.summary() }</span>
             <p aria-hidden="true">{ for values.results.iter().map(|(verb, shown)| html! { <><span>{ *verb }</span>{ tiles(shown) }</> }) }</p>
             { for values.buttons.iter().map(button) }

@@ -95,7 +95,12 @@ fn path(map: Map<'_>, from: Endpoint, to: Endpoint, kind: ArrowKind) -> Option<C
         let (from, to) = if from == client { (at_client, at_node) } else { (at_node, at_client) };
         return Some(Curve { from, control: Some(Point::new(at_client.x, at_node.y)), to });
     }
-    let link = map.curve(from, to);
+    let mut link = map.curve(from, to);
+    if client.client().is_some() && map.has_client_cards() && map.card_of(client).is_some() {
+        // The cable ends at the site's card, where the message would seem to be for its node.
+        let (own, other) = if from == client { (&mut link.from, link.to) } else { (&mut link.to, link.from) };
+        *own = map.footprint(client).edge(other);
+    }
     let length = link.from.distance(link.to);
     if kind == ArrowKind::Replication || length < 1.0 {
         return (length >= 1.0).then_some(link);
@@ -152,7 +157,7 @@ fn arrow(
         kind == ArrowKind::Replication && flight.held.is_none() && length > 2.0 * SHORTEST_WITH_TILE
     });
     let note =
-        |arrives| (path.at(share.clamp(0.35, 0.65)) + (0.0, 28.0), texts::arrives_in(units::span(arrives)));
+        |arrives| (path.at(share.clamp(0.55, 0.7)) + (0.0, 28.0), texts::arrives_in(units::span(arrives)));
     ValueArrow {
         kind,
         curve,

@@ -25,6 +25,8 @@ pub struct NodeValues {
 pub struct ClientValues {
     pub client: ClientId,
     pub name: String,
+    /// The node that it talks to, by the name that the map uses.
+    pub home: String,
     /// Its last write and its last read in the order of their calls, each with a verb.
     pub results: Vec<(&'static str, Vec<ValueTile>)>,
     /// The look of a stale read or a lost write among those.
@@ -162,6 +164,7 @@ impl Map<'_> {
         let looks = || results.iter().flat_map(|(_, tiles)| tiles).map(|tile| tile.look);
         Some(ClientValues {
             client,
+            home: run.place_name(run.frame.clients[client.index()].home.into()).to_owned(),
             name: run.names.client(client).to_owned(),
             alarm: looks()
                 .next_back()
