@@ -1,10 +1,12 @@
 //! Draws each copy's value over time, in the Consistency meter.
 
-use netsplit_lab::run::values::ValueTile;
+use netsplit_lab::geometry::Rect;
+use netsplit_lab::run::values::{Look, ValueTile};
 use netsplit_lab::watch::strip::{Flag, Row, ValueStrip};
 
 use super::texts;
 use crate::widgets::prelude::*;
+use crate::widgets::value_tile::tile;
 
 /// The percentage of the strip's width that one letter of a value needs.
 const LETTER: f64 = 3.4;
@@ -13,7 +15,7 @@ fn percent(value: f64) -> String {
     format!("{value:.1}%")
 }
 
-pub(crate) fn view(ValueStrip { rows, flags, cuts, ends: [from, to] }: &ValueStrip) -> Html {
+pub(crate) fn view(ValueStrip { key, rows, flags, cuts, ends: [from, to] }: &ValueStrip) -> Html {
     let height = 100.0 / rows.len().max(1) as f64;
     let row = |(index, Row { name, spans }): (usize, &Row)| {
         let (top, middle) = (percent((index as f64 + 0.1) * height), percent((index as f64 + 0.5) * height));
@@ -43,8 +45,20 @@ pub(crate) fn view(ValueStrip { rows, flags, cuts, ends: [from, to] }: &ValueStr
         }
     };
     let cut = |(start, end): &(f64, f64)| html! { <rect x={percent(*start)} y="100%" width={percent(end - start)} height="3" /> };
-    html! {
-        <svg class="value-strip" role="img" aria-label={texts::STRIP}>
+    let legend = |(look, name): (Look, &'static str)| {
+        let sample = tile(&ValueTile { text: String::new(), look }, Rect::new(1.0, 1.0, 18.0, 18.0));
+        let is_used = rows.iter().flat_map(|row| &row.spans).any(|(.., tile)| tile.look == look);
+        is_used.then(
+            || html! { <span><svg viewBox="0 0 20 20" aria-hidden="true">{ sample }</svg>{ name }</span> },
+        )
+    };
+    let looks = [
+        (Look::Old, texts::OLD),
+        (Look::Uncommitted, texts::UNCOMMITTED),
+        (Look::Conflicting, texts::CONCURRENT),
+    ];
+    let picture = html! {
+        <svg class="value-strip" role="img" aria-label={texts::strip(key)}>
             <pattern id="old-value" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="2.5" height="7" /></pattern>
             { for rows.iter().enumerate().map(row) }
             { for flags.iter().enumerate().map(flag) }
@@ -55,5 +69,6 @@ pub(crate) fn view(ValueStrip { rows, flags, cuts, ends: [from, to] }: &ValueStr
             <text y="100%" dy="1.25em">{ from.clone() }</text>
             <text x="90%" y="100%" dy="1.25em">{ to.clone() }</text>
         </svg>
-    }
+    };
+    html! { <><p class="value-legend"><b>{ texts::strip(key) }</b>{ for looks.into_iter().filter_map(legend) }</p>{ picture }</> }
 }

@@ -13,6 +13,9 @@ texts! {
     REPLICATION = "replication";
     CLIENTS = "Clients";
     send(action, client) = "{action}, as {client}";
-    STRIP = "Each copy’s value over time";
+    strip(key) = "Copies of {key} over time";
+    OLD = "old";
+    UNCOMMITTED = "uncommitted";
+    CONCURRENT = "concurrent";
     LINK_CUT = "a link is cut";
 }

@@ -53,6 +53,8 @@ pub(super) fn arrows(map: Map<'_>, values: &Values, spread: &Spread, moves: bool
             messages.push((Transfer { message: hop.message, from: hop.from, to: hop.to, stage }, kind, tile));
         }
     }
+    // A cut link has a cross of its own.
+    messages.retain(|(one, ..)| one.stage != Stage::Lost || run.carries(one.from, one.to));
     // One arrow represents all messages of its kind on a path, and a message in flight comes first.
     let (flying, landed): (Vec<_>, Vec<_>) =
         messages.into_iter().partition(|(one, ..)| one.stage == Stage::InFlight);

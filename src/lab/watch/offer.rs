@@ -27,6 +27,8 @@ const SETTLING: Span = Span::from_s(1);
 #[derive(Clone)]
 struct Offer {
     label: &'static str,
+    /// The start of the sentence that states the price, and the rest of it.
+    phrase: &'static str,
     price: String,
     scenario: Scenario,
     /// Where the playhead goes.
@@ -80,19 +82,26 @@ impl Watch {
         let revision = workspace.runs[Side::A].session.edit_revision();
         let accepted =
             self.offers.accepted.as_ref().filter(|(then, _)| *then == revision && workspace.is_watching());
-        let price = self.offers.current().map(|offer| &offer.price).or(accepted.map(|(_, price)| price))?;
-        Some(if accepted.is_some() { texts::was_replayed(price) } else { price.clone() })
+        match (self.offers.current(), accepted) {
+            // Its usual sentence would seem to describe the replay that has just happened.
+            (Some(offer), Some(_)) => Some(texts::was_replayed(texts::if_chosen(offer.label, &offer.price))),
+            (Some(offer), None) => Some(texts::with_price(offer.phrase, &offer.price)),
+            (None, accepted) => accepted.map(|(_, price)| texts::was_replayed(price)),
+        }
     }
 
     pub fn accept_offer(&mut self, workspace: &mut Workspace) {
         self.find_offer(workspace);
-        let Some(Offer { price, scenario, at, read, .. }) = self.offers.current().cloned() else { return };
+        let Some(Offer { phrase, price, scenario, at, read, .. }) = self.offers.current().cloned() else {
+            return;
+        };
         workspace.begin_undo_group();
         if workspace.edit(Side::A, scenario) {
             workspace.example = None;
             workspace.seek(Side::A, at);
             self.pace = read.map(|number| Pace::start(workspace, number));
-            self.offers.accepted = Some((workspace.runs[Side::A].session.edit_revision(), price));
+            self.offers.accepted =
+                Some((workspace.runs[Side::A].session.edit_revision(), texts::with_price(phrase, price)));
             workspace.out.push(Effect::Show("status"));
         }
     }
@@ -108,7 +117,7 @@ fn search(words: &Words<'_>, finding: Finding) -> Option<Offer> {
         _ => return None,
     };
     let (request, number) = (run.operation(op)?, values.history.requests.binary_search(&op).ok()?);
-    let attempt = |label, phrase: &str, scenario: Scenario| {
+    let attempt = |label, phrase, scenario: Scenario| {
         let mut replay =
             Replayed::of(run, values, Some(scenario).filter(|new| new != run.session.scenario())?)?;
         let (price, at, read) = match finding {
@@ -120,13 +129,7 @@ fn search(words: &Words<'_>, finding: Finding) -> Option<Offer> {
                 (other_read(words, request, number, &replay)?, replay.request(number)?.invoked, Some(number))
             }
         };
-        Some(Offer {
-            label,
-            price: format!("{phrase}, {price}"),
-            scenario: replay.session.scenario().clone(),
-            at,
-            read,
-        })
+        Some(Offer { label, phrase, price, scenario: replay.session.scenario().clone(), at, read })
     };
     if aim == Aim::FreshRead && request.is_from_cache() {
         let mut scenario = run.session.scenario().clone();

@@ -24,6 +24,7 @@ const BUSY: Span = Span::from_s(2);
 /// All positions are percentages of its width.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ValueStrip {
+    pub key: String,
     pub rows: Vec<Row>,
     /// The responses to the last two requests.
     pub flags: Vec<Flag>,
@@ -96,6 +97,7 @@ impl Watch {
             .into_iter()
             .filter(|band| band.category == FaultCategory::Cut && band.from <= to && band.to > from);
         Some(ValueStrip {
+            key: run.shown_key(key),
             rows: tape.tracks.iter().map(|track| row(&words, track, from, &x)).collect(),
             flags: before.into_iter().chain(last).filter_map(flag).collect(),
             cuts: cuts.map(|band| (x(band.from), x(band.to))).collect(),

@@ -52,6 +52,8 @@ texts! {
     price_kept(new, old) = "this write survives, and takes «{new} instead of {old}».";
     price_siblings(values) = "no write is lost, but a reader has to «merge {values}» instead of getting one value.";
     price_overwritten(client, value) = "a reader gets one value, but «{client}’s write of {value} is overwritten».";
+    with_price(phrase, price) = "{phrase}, {price}";
+    if_chosen(label, price) = "If you now choose “{label}”, {price}";
     was_replayed(price) = "Your clicks were replayed. {price}";
 }
 

@@ -3,7 +3,7 @@
 use netsplit_texts::texts;
 
 texts! {
-    ALL_KEYS = "The three meters measure the traffic of all keys.";
+    ALL_KEYS = "The meters count the background traffic on all keys.";
     METERS = "Meters";
     FLAGS = "Recent changes, faults and elections";
     FLAGS_APPEAR_HERE = "Moves, faults and elections appear here.";
