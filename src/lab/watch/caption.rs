@@ -4,7 +4,7 @@ use netsplit_protocols::wording;
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId};
 
-use super::finding::{Finding, finding, is_write, latest, old_replicas, requests};
+use super::finding::{Finding, finding, is_write, latest, old_replicas, read_overlaps_write, requests};
 use super::{quorums, route, texts, values};
 use crate::examples;
 use crate::results::status::{Status, Tone, can_heal};
@@ -116,6 +116,7 @@ impl Words<'_> {
     fn failure(&self, request: &Operation) -> String {
         match request.outcome {
             Outcome::Unknown(_) if is_write(&request) => texts::not_acknowledged(self.client(request)),
+            Outcome::NotSwapped => texts::not_swapped(self.client(request)),
             Outcome::Refused(why) => {
                 texts::refused(self.client(request), kind(request), wording::reason(why))
             }
@@ -154,6 +155,9 @@ impl Words<'_> {
     fn read(&self, read: &Operation) -> String {
         let (client, value, sets) =
             (self.client(read), self.result(read), quorums::sets(self.run, self.values));
+        if read_overlaps_write(self.run, self.values) {
+            return format!("{} {}", texts::read_in(client, &value, latency(read)), texts::OVERLAPPED);
+        }
         let start = match self.old_copy().filter(|_| !self.values.history.is_busy) {
             Some(old) => texts::read_although(client, &value, old),
             None => texts::read_in(client, &value, latency(read)),

@@ -1,7 +1,7 @@
 //! Decides which result of the user's requests matters most now. The caption states it, and the offer responds to it.
 
 use netsplit_sim::frame::Status;
-use netsplit_sim::history::{CallKind, Operation};
+use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::OpId;
 
 use super::values;
@@ -80,7 +80,7 @@ pub(super) fn finding(run: &Run, values: &Values) -> Option<Finding> {
     let write = write.filter(|_| !values.history.is_busy);
     Some(match (loss, write) {
         _ if last.returned.is_none() => Finding::Pending(last.id),
-        _ if !last.outcome.is_success() => Finding::Failed(last.id),
+        _ if !last.outcome.is_success() || last.outcome == Outcome::NotSwapped => Finding::Failed(last.id),
         (Some(loss), _) => Finding::Lost(loss),
         (_, Some(write)) if values.copies.iter().all(KeyCopy::has_siblings) && !values.copies.is_empty() => {
             Finding::Siblings(write.id)
@@ -91,4 +91,9 @@ pub(super) fn finding(run: &Run, values: &Values) -> Option<Finding> {
         _ if is_write(&last) => Finding::Written(last.id),
         _ => Finding::Read(last.id),
     })
+}
+
+/// Whether the latest read began before the latest write had its response.
+pub(super) fn read_overlaps_write(run: &Run, values: &Values) -> bool {
+    matches!(latest(run, values), [Some(write), Some(read)] if write.returned_event > read.invoked_event)
 }

@@ -188,11 +188,14 @@ fn other_read(words: &Words<'_>, read: &Operation, number: usize, replay: &Repla
     Some(price + &slower_write(words, number, replay).unwrap_or_default())
 }
 
-/// A further sentence, if the write before a read takes much longer in the replay.
+/// A further sentence, if the write before a read takes much longer or fails in the replay.
 fn slower_write(words: &Words<'_>, read: usize, replay: &Replayed) -> Option<String> {
     let number =
         (0..read).rfind(|number| replay.request(*number).is_some_and(|one| one.call.writes().is_some()))?;
     let (old, new) = (words.run.operation(words.values.history.requests[number])?, replay.request(number)?);
+    if old.outcome.is_success() && !new.outcome.is_success() {
+        return Some(texts::WRITE_IS_UNACKNOWLEDGED.to_owned());
+    }
     let is_slower =
         new.returned?.since(new.invoked) > old.returned?.since(old.invoked) * 2 + Span::from_ms(5);
     is_slower.then(|| texts::write_is_slower(latency(&new), latency(old)))

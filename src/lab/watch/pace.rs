@@ -11,6 +11,7 @@ use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
 use crate::units::{self, SPEEDS};
 use crate::workspace::Workspace;
+use crate::workspace::clock::SEEK;
 
 /// Virtual milliseconds per second. The fastest suits a cluster on several continents.
 const SLOW_MS: [f64; 7] = [0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0];
@@ -81,11 +82,11 @@ impl Watch {
         while response(&workspace.runs[Side::A]).is_none() {
             let next =
                 workspace.runs[Side::A].session.cluster().next_at().map_or(target, |next| next.min(target));
-            if workspace.advance(next, u64::MAX) == Progress::TraceFull {
+            if workspace.advance(next, SEEK) == Progress::TraceFull {
                 self.pace = None;
                 return false;
             }
-            if next == target || !has_time() {
+            if next == target || !workspace.clock.playing || !has_time() {
                 break;
             }
         }

@@ -6,7 +6,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
 
-use super::finding::{is_write, latest};
+use super::finding::{is_write, latest, read_overlaps_write};
 use super::{route, texts, values};
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
@@ -22,7 +22,9 @@ pub(super) fn sets(run: &Run, values: &Values) -> [Vec<NodeId>; 2] {
         && run.session.purpose() == Purpose::Store
         && !profile.merges_states
         && !run.has_shops();
-    latest(run, values).map(|request| match request {
+    // Quorums say nothing about a write that was still in progress when the read began.
+    let [write, read] = latest(run, values);
+    [write.filter(|_| !read_overlaps_write(run, values)), read].map(|request| match request {
         Some(request) if has_quorums && request.outcome.is_success() => members(run, values, request),
         _ => Vec::new(),
     })
@@ -55,7 +57,12 @@ fn members(run: &Run, values: &Values, request: &Operation) -> Vec<NodeId> {
     let coordinator =
         hops.iter().rfind(|(hop, _)| hop.to.client().is_some()).and_then(|(hop, _)| hop.from.node());
     members.extend(coordinator);
-    members.retain(is_replica);
+    // A fallback node counts too, unlike a node that only coordinates or passes the response on.
+    let is_fallback = |node: &NodeId| {
+        !hops.iter().any(|(hop, kind)| *kind == ArrowKind::Reply && hop.to == (*node).into())
+            && Some(*node) != coordinator
+    };
+    members.retain(|node| is_replica(node) || is_fallback(node));
     members.put_in_order();
     members.dedup();
     members
@@ -68,8 +75,15 @@ pub(super) fn overlap([written, read]: &[Vec<NodeId>; 2]) -> Vec<NodeId> {
 /// The entries of the legend above the map, each with its class.
 pub fn legend(run: &Run) -> Vec<(&'static str, String)> {
     let Some(values) = values(run) else { return Vec::new() };
-    let ([w, r], n) = (sets(run, values).map(|set| set.len()), values.copies.len());
-    let sum = if w + r > n { texts::must_overlap(w, r, n) } else { texts::may_not_overlap(w, r, n) };
+    let sets = sets(run, values);
+    let ([w, r], n) = (sets.each_ref().map(Vec::len), values.copies.len());
+    let sum = match w + r > n {
+        _ if sets.iter().flatten().any(|node| values.copy_at(*node).is_none()) => {
+            texts::WITH_FALLBACKS.to_owned()
+        }
+        true => texts::must_overlap(w, r, n),
+        false => texts::may_not_overlap(w, r, n),
+    };
     let entries =
         [(w, "write-set", texts::write_set(w)), (r, "read-set", texts::read_set(r)), (w.min(r), "sum", sum)];
     entries.into_iter().filter(|(size, ..)| *size > 0).map(|(_, class, text)| (class, text)).collect()

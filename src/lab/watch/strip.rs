@@ -1,7 +1,7 @@
 //! The strip in the Consistency meter: each copy's value over time, around the user's latest requests.
 
 use netsplit_scenario::describe::fault_spans::FaultCategory;
-use netsplit_sim::history::Operation;
+use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::time::{Span, Time};
 
@@ -71,7 +71,9 @@ impl Watch {
         };
         let words = Words { run, values };
         let flag = |request: &Operation| {
-            let at = request.returned.filter(|at| (from..=to).contains(at))?;
+            let at = request
+                .returned
+                .filter(|at| (from..=to).contains(at) && request.outcome != Outcome::NotSwapped)?;
             let source = if request.is_from_cache() {
                 Some(request.client.into())
             } else {

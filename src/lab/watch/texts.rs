@@ -15,6 +15,8 @@ texts! {
     still_has(copy, value) = "{copy} still has {value}";
     in_progress(client, kind) = "{client}’s {kind} is in progress.";
     not_acknowledged(client) = "«{client}’s write wasn’t acknowledged.» It may or may not take effect.";
+    not_swapped(client) = "«{client}’s compare-and-set found another value,» so it wrote nothing.";
+    OVERLAPPED = "The read began while the write was in progress, so it can return either value.";
     read_failed(client) = "«{client}’s read failed,» so it returned no value.";
     refused(client, kind, reason) = "«{client}’s {kind} was refused:» {reason}.";
     acknowledged(client, time) = "«{client}’s write was acknowledged after {time}.»";
@@ -47,8 +49,9 @@ texts! {
     price_fresh(value, new, old) = "this read returns {value}, and takes «{new} instead of {old}».";
     price_stale(value, new, old) = "this read takes «{new} instead of {old}», but it returns {value}, which is stale.";
     price_failure(new, old) = "this read «fails after {new}» instead of returning a stale value in {old}.";
+    WRITE_IS_UNACKNOWLEDGED = " The write is no longer acknowledged.";
     write_is_slower(new, old) = " The write takes {new} instead of {old}.";
-    price_unacknowledged(new, old) = "this write «fails after {new}» instead of being acknowledged in {old}.";
+    price_unacknowledged(new, old) = "this write «ends after {new} without an acknowledgement», instead of being acknowledged in {old}.";
     price_kept(new, old) = "this write survives, and takes «{new} instead of {old}».";
     price_siblings(values) = "no write is lost, but a reader has to «merge {values}» instead of getting one value.";
     price_overwritten(client, value) = "a reader gets one value, but «{client}’s write of {value} is overwritten».";
@@ -64,9 +67,10 @@ texts! {
     IN_BOTH_SETS = "in both sets";
     write_set(size) = "write set, W = {size}";
     read_set(size) = "read set, R = {size}";
+    WITH_FALLBACKS = "with fallback nodes, they can miss";
     must_overlap(w, r, n) = "{w} + {r} > {n}, so they overlap";
     may_not_overlap(w, r, n) = "{w} + {r} ≤ {n}, so they can miss";
     flag_acknowledged(client, value) = "{client}’s {value} is acknowledged";
     flag_read(client, value) = "{client} reads {value}";
-    flag_failed(client, kind) = "{client}’s {kind} fails";
+    flag_failed(client, kind) = "{client}’s {kind} has no result";
 }

@@ -21,6 +21,8 @@ impl Map<'_> {
         }
         let who = self.run.names.client(client);
         let (keys, first) = (self.run.session.scenario().keys, self.workspace.watched());
+        // Only an operation on a single key can use `x`.
+        let first = if first == Key::QUIET { Key(0) } else { first };
         let count = SCANNED.min(keys);
         let from = Key(first.0.min(keys - count));
         let scanned = texts::reads_from_to(who, describe::key(from), describe::key(Key(from.0 + count - 1)));

@@ -201,3 +201,23 @@ fn sharding_moves_the_requests_for_x_to_the_first_key() {
     assert_eq!(replicas(&lab).len(), usize::from(lab.run(Side::A).session.group_size()));
     assert!(got(&lab, ADA).starts_with("wr"));
 }
+
+#[test]
+fn a_read_during_a_write_is_not_explained_by_an_overlap() {
+    let mut lab = example("overlapping-quorums");
+    click(&mut lab, ADA, false);
+    read(&mut lab, CHIE);
+    assert!(caption(&mut lab).ends_with("it can return either value."));
+    assert_eq!(quorum_legend(lab.run(Side::A)), [("read-set", "read set, R = 2".to_owned())]);
+}
+
+#[test]
+fn a_request_goes_to_both_runs_of_a_comparison() {
+    let mut lab = example("read-your-own-write");
+    lab.start_comparison();
+    settle(&mut lab);
+    write(&mut lab, CHIE);
+    read(&mut lab, CHIE);
+    let got = |side| lab.map(side).client_values(CHIE).expect("a key is watched").summary();
+    assert_eq!(Side::BOTH.map(got), ["wrote 2, read 1 (old)"; 2]);
+}
