@@ -48,7 +48,7 @@ fn a_hot_shard_has_a_queue_and_a_split_button() {
     slide(&mut lab, "7");
     slide(&mut lab, "11");
     let (mut lab, controls, meters) = shown(lab, "hot");
-    assert_eq!(controls, "load load-rate load-keys split-hot add-node remove-node");
+    assert_eq!(controls, "load load-rate load-keys watch-key split-hot add-node remove-node");
     assert_eq!(meters, "throughput latency consistency availability");
     lab.dispatch(To::Each, &|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side));
     settle(&mut lab);

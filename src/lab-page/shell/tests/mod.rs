@@ -333,7 +333,7 @@ fn a_crowd_is_drawn_without_words() {
     let html;
     (lab, html) = picture(lab, "stage");
     assert_eq!((count(&html, "data-node="), count(&html, "data-link=")), (256, 0));
-    assert!(!html.contains(">n7</text>") && html.contains(">c1<tspan"));
+    assert!(!html.contains(">n7</text>") && html.contains(">c1</text>"));
     lab.run_mut(Side::A).select(Some(Selected::Target(Target::Endpoint(NodeId(199).into()))));
     let html;
     (lab, html) = picture(lab, "stage");

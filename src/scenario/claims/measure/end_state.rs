@@ -135,7 +135,7 @@ mod tests {
         assert_eq!(measured(30, first), [1.0, 7.0, 0.0, 7.0, 0.0].map(Some));
         let later = ["leads.n1", "leads.n2", "holds.n3.k2", "unsure.ada", "noted.n2.became-primary"];
         assert_eq!(measured(600, later), [0.0, 1.0, 8.0, 1.0, 1.0].map(Some));
-        let unknown = ["leads.n9", "holds.n1.x", "told.n1", "noted.n1.nothing", "unsure.bo"];
+        let unknown = ["leads.n9", "holds.n1.y", "told.n1", "noted.n1.nothing", "unsure.bo"];
         assert_eq!(measured(600, unknown), [None; 5]);
     }
 }
