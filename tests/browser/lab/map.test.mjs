@@ -70,7 +70,7 @@ test('a stale client leads to Why?, and its replica lists the keys that are behi
 test('a drag shows the limiting round trip before and after, as an estimate until the drop', async () => {
   const page = await open(world(SYNCHRONOUS));
   assert.equal(await page.locator('[data-link="n1-n3"]').getAttribute('data-limiting'), '109 ms');
-  assert.match(await words(page, 'Ada'), /^Ada 1[01]\d ms$/);
+  assert.match(await words(page, 'Ada'), /^Adaread 0\.\d mswrite 1[01]\d ms$/);
   const from = await centre(page.locator('[data-node="n3"]'));
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
