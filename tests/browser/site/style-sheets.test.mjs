@@ -13,6 +13,7 @@ const SUPPORTED = new Set(`::after ::backdrop ::before ::placeholder :active :ch
 
 /** Each use of a newer selector, with what the oldest browsers show instead. */
 const DISPENSABLE = {
+  ':has(.key-values)': 'the price of a fix is shown twice',
   ':has(main.with-tools)': 'the type doesn’t grow with the window',
   ':has(main.with-tools:not([hidden]))': 'fallbacks.css gives the lab its height',
   ':has(> main.with-tools)': 'fallbacks.css gives the lab its height',

@@ -58,7 +58,7 @@ test('the map, the diagram, a chart, the handout and the covers look the same ou
   await openPictures(page);
   const [map, diagram] = [await saved(page, 'save-stage-svg'), await saved(page, 'save-spacetime-svg')];
   await assertPortable(blank, 'map', map, [0xfcfbf8, 0xc22f17, 0xcfe5da, 0x0b64a0]);
-  assert.match(map, /xml:space="preserve">Ada<tspan[^>]*> \d+/, 'other programs would join the name and the latency');
+  assert.match(map, /xml:space="preserve"><tspan[^>]*>read <tspan[^>]*>\d+/, 'other programs would join the word and the latency');
   await assertPortable(blank, 'diagram', diagram, [0xffffff, 0x3b3833, 0xfffefb]);
 
   const handout = await saved(page, 'handout');
