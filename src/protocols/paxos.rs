@@ -28,6 +28,7 @@ mod flaws;
 mod message;
 pub(crate) mod profile;
 mod proposer;
+mod redirect;
 mod view;
 
 use netsplit_sim::collections::ordered::OrderedMap;
@@ -50,6 +51,7 @@ pub use contract::{calls, contract};
 pub use flaws::Flaw;
 pub use message::{Body, Message};
 use proposer::Attempt;
+use redirect::Route;
 
 /// How many attempts a proposer makes before it gives up on its requests.
 pub const ATTEMPTS: u8 = 10;
@@ -62,6 +64,7 @@ pub struct Paxos {
     disk: Disk,
     /// The proposals of this node that are in progress. A crash loses them.
     attempts: OrderedMap<Key, Attempt>,
+    route: Route,
 }
 
 /// The state that survives a crash.
@@ -153,7 +156,7 @@ impl Protocol for Paxos {
             disk.proposers.set(Some(settings.proposers));
             disk.proposers.synced();
         }
-        Self { me, nodes, settings, disk, attempts: OrderedMap::new() }
+        Self { me, nodes, settings, disk, attempts: OrderedMap::new(), route: Route::default() }
     }
 
     fn stable(&mut self) -> &mut Disk {
@@ -161,15 +164,14 @@ impl Protocol for Paxos {
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        let first = self.first_proposer();
         if !matches!(request.call, Call::Read { .. } | Call::Write { .. } | Call::Cas { from: None, .. })
             || request.call.writes() == Some(Value::TOMBSTONE)
         {
             context.reply(request, Answer::Refused(texts::WRITE_ONCE));
         } else if let Some(chosen) = self.disk.learned.get(request.call.key()) {
             context.reply(request, outcome(request, chosen));
-        } else if self.me.0 < first {
-            context.reply(request, Answer::Redirect(NodeId(first + self.me.0 % (self.nodes - first))));
+        } else if self.me.0 < self.first_proposer() {
+            self.redirect(request, context);
         } else {
             self.enqueue(request, context);
         }
@@ -181,6 +183,7 @@ impl Protocol for Paxos {
             Body::Accept(cell) => self.on_accept(message, cell, context),
             Body::Chosen(cell) => return self.learn(message.key, cell, context),
             Body::Query => Body::Report(self.instance(message.key).accepted.is_some()),
+            Body::Report(_) if self.me.0 < self.first_proposer() => return self.on_probe_response(from),
             Body::Promise(_) | Body::Accepted(_) | Body::Reject(_) | Body::Report(_) => {
                 return self.on_response(from, message, context);
             }

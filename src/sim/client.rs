@@ -1,12 +1,14 @@
 //! Clients: they start operations at their pace, turn to a node, wait, try again, and give up.
 
+mod cache;
 mod retry_policy;
 
+pub(crate) use self::cache::Kept;
 use self::retry_policy::RetryPolicy;
 use crate::cluster::Routing;
 use crate::collections::ordered::OrderedMap;
-use crate::history::{Call, Many, Operation, Outcome, QueryId};
-use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
+use crate::history::{Call, Many, QueryId};
+use crate::ids::{ClientId, Key, NodeId, OpId, Value};
 use crate::protocol::{Answer, SessionToken, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
 use crate::revision::{Fix, Revision};
@@ -51,17 +53,6 @@ enum Pick {
 pub(crate) struct Gathering {
     pub(crate) number: u32,
     pub(crate) operations: Vec<OpId>,
-}
-
-/// What a client was last told of a key.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Kept {
-    /// [`Outcome::Pending`] if it can't know what the key holds now, and has to ask.
-    pub(crate) outcome: Outcome,
-    pub(crate) version: Option<Version>,
-    /// With which event it came, and when.
-    pub(crate) event: EventId,
-    pub(crate) at: Time,
 }
 
 #[derive(Clone, Debug)]
@@ -342,41 +333,6 @@ impl Client {
         if self.seen.get(&key) == Some(&value) {
             self.seen.remove(&key);
         }
-    }
-
-    /// The answer to a read from the cache, if that is young enough.
-    pub(crate) fn recall(&self, call: Call, now: Time) -> Option<Kept> {
-        let kept = self.cache.get(&call.key()).filter(|_| matches!(call, Call::Read { .. }))?;
-        (kept.outcome.is_success() && now.since(kept.at) < self.setup.cache).then_some(*kept)
-    }
-
-    /// Keeps what an operation that ended has told of its key.
-    pub(crate) fn keep(&mut self, ended: &Operation, at: Time) {
-        // What came from the cache gets no younger.
-        if self.setup.cache == Span::ZERO || ended.node.is_none() {
-            return;
-        }
-        let told = match (ended.outcome, ended.call) {
-            (Outcome::Read(_) | Outcome::Values(_), _) => ended.outcome,
-            (Outcome::Refused(_), _) | (_, Call::Read { .. }) => return,
-            (
-                Outcome::Written | Outcome::Swapped,
-                Call::Write { value, .. } | Call::Cas { to: value, .. },
-            ) => Outcome::Read(value.live()),
-            _ => Outcome::Pending,
-        };
-        let key = ended.call.key();
-        // Of two answers on their way at once, either may be the older one. If they differ, neither is kept.
-        let overlaps = self.cache.get(&key).filter(|kept| kept.event > ended.invoked_event);
-        let outcome = match overlaps.map(|kept| kept.outcome) {
-            // In a session, a later read may still be at a replica that is further behind, so this response counts as an overlap.
-            Some(Outcome::Pending) if matches!(ended.call, Call::Read { .. }) && self.session.is_empty() => {
-                return;
-            }
-            Some(other) if other != told => Outcome::Pending,
-            _ => told,
-        };
-        self.cache.insert(key, Kept { outcome, version: ended.version, event: ended.returned_event, at });
     }
 
     /// Removes an operation from the list.

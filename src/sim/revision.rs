@@ -76,18 +76,25 @@ pub enum LaterFix {
     /// A spare Raft node forwards a request even if the members redirect. Without this fix, it redirects to
     /// each member in turn, including one that is down.
     SpareNeverRedirects,
+    /// A Paxos acceptor redirects clients to a proposer that responds. Without this fix, it always redirects them to the
+    /// same proposer, even if that one is down.
+    AcceptorProbesProposers,
+    /// A client caches a response only if it agrees with every response that overlapped it. Without this fix, it overlooks
+    /// the responses that it didn't cache, so the cache can return an older value than the client has already read.
+    CacheComparesAllResponses,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(10);
+    pub const CURRENT: Self = Self(11);
 
     pub fn includes(self, fix: LaterFix) -> bool {
         let since = match fix {
             LaterFix::ForceNeedsNoController | LaterFix::RoutesAreProbed | LaterFix::SpareNeverRedirects => {
                 Self(10)
             }
+            LaterFix::AcceptorProbesProposers | LaterFix::CacheComparesAllResponses => Self(11),
         };
         self >= since
     }

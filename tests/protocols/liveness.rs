@@ -57,3 +57,9 @@ fn clients_of_a_spare_raft_node_are_served_while_a_member_is_down() {
 fn the_contract_of_local_writes_with_version_vectors_requires_a_replica_at_each_site() {
     assert_eq!(failures(&Subject::from(&netsplit_protocols::QUORUM), 80..81).0, [""; 0]);
 }
+
+#[test]
+#[ignore = "slow"]
+fn clients_of_a_paxos_acceptor_are_served_while_a_proposer_is_down() {
+    assert_eq!(failures(&Subject::from(&netsplit_protocols::PAXOS), [22, 61].into_iter()).0, [""; 0]);
+}

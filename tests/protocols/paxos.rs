@@ -105,6 +105,13 @@ fn a_read_finds_the_key_empty_or_learns_the_chosen_value() {
 }
 
 #[test]
+fn an_acceptor_redirects_to_another_proposer_after_its_usual_one_has_crashed() {
+    let steps = [fault(0, "crash", 4), call(0, "write", 1), call(21_000, "write", 1)];
+    let session = play("ask = 'all'", &steps, 22_000);
+    assert!(matches!(outcomes(&session)[..], [Outcome::Unknown(_), Outcome::Written]));
+}
+
+#[test]
 fn a_read_does_not_rely_on_responses_from_before_it_began() {
     let slow = [delay("Report", 1, 4, 200), delay("Report", 2, 4, 200)];
     let steps = [&slow[..], &[call(0, "read", 4), call(30, "write", 5), call(150, "read", 4)]].concat();

@@ -82,8 +82,11 @@ pub(super) fn about() -> About {
             ("Accepted", "The acceptor has the value on disk."),
             ("Reject", "The acceptor has promised a higher number."),
             ("Chosen", "The proposer announces the chosen value."),
-            ("Query", "For a read, a proposer asks whether an acceptor has accepted any value."),
-            ("Report", "The acceptor responds to a query, without promising anything."),
+            (
+                "Query",
+                "For a read, a proposer asks whether an acceptor has accepted any value. An acceptor that redirects a client also queries the proposers, to find one that is up.",
+            ),
+            ("Report", "A node responds to a query, without promising anything."),
         ]),
         timers: kinds(&[("Retry", "The proposal hasn’t succeeded in time.")]),
         notes: kinds(&[

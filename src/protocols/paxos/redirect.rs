@@ -1,0 +1,46 @@
+//! A node that is only an acceptor redirects clients to a proposer. The paper doesn't say how a client finds one.
+//!
+//! A client returns to the acceptor after a timeout. So the acceptor probes the proposers with each redirect, and by then it
+//! knows one that is up.
+
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::{Answer, Context, Request};
+use netsplit_sim::revision::LaterFix;
+use netsplit_watch_macro::watched;
+
+use super::{Body, Message, Paxos};
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Route {
+    proposer: Option<NodeId>,
+    /// Whether any proposer has responded since the last probe.
+    is_confirmed: bool,
+}
+
+#[watched]
+impl Paxos {
+    pub(super) fn redirect(&mut self, request: Request, context: &mut Context<'_, Self>) {
+        context.reply(request, Answer::Redirect(self.route.proposer.unwrap_or(self.usual_proposer())));
+        let proposers = self.first_proposer()..self.nodes;
+        if proposers.len() > 1 && context.revision().includes(LaterFix::AcceptorProbesProposers) {
+            self.route.is_confirmed = false;
+            // Every node responds to a query, and no node changes its state for one.
+            let probe = Message { key: request.call.key(), number: 0, op: request.op, body: Body::Query };
+            for proposer in proposers {
+                context.send(NodeId(proposer), probe);
+            }
+        }
+    }
+
+    pub(super) fn on_probe_response(&mut self, from: NodeId) {
+        if !self.route.is_confirmed || from == self.usual_proposer() {
+            self.route = Route { proposer: Some(from), is_confirmed: true };
+        }
+    }
+
+    /// This spreads the acceptors' clients over the proposers.
+    fn usual_proposer(&self) -> NodeId {
+        let first = self.first_proposer();
+        NodeId(first + self.me.0 % (self.nodes - first))
+    }
+}
