@@ -31,6 +31,9 @@ mod watch;
 mod widgets;
 
 fn main() {
+    if web_sys::window().is_none() {
+        return js_sys::futures::spawn_local(shell::modules::start_worker());
+    }
     browser::platform::show_panics();
     js_sys::futures::spawn_local(async {
         let arrival = shell::arrival::Arrival::prepare().await;

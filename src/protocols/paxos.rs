@@ -183,7 +183,7 @@ impl Protocol for Paxos {
             Body::Accept(cell) => self.on_accept(message, cell, context),
             Body::Chosen(cell) => return self.learn(message.key, cell, context),
             Body::Query => Body::Report(self.instance(message.key).accepted.is_some()),
-            Body::Report(_) if self.me.0 < self.first_proposer() => return self.on_probe_response(from),
+            Body::Report(_) if message.number == redirect::PROBE => return self.on_probe_response(from),
             Body::Promise(_) | Body::Accepted(_) | Body::Reject(_) | Body::Report(_) => {
                 return self.on_response(from, message, context);
             }

@@ -96,8 +96,12 @@
     const module = document.querySelector('link[type="application/wasm"]');
     try {
       // A module that also runs in a worker has a classic script, which can't export anything.
-      const { default: init = self.startModule } = await import(glue.href);
-      await init({ module_or_path: module.href });
+      const [{ default: init = self.startModule }, response] = await Promise.all([
+        import(glue.href),
+        netsplitDownloads.get(module.href, (response) => response),
+        new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve)),
+      ]);
+      await init({ module_or_path: response });
     } catch (error) {
       console.error(error);
       if (!runsPrograms()) {
@@ -112,5 +116,6 @@
     }
   }
 
-  document.addEventListener('DOMContentLoaded', start);
+  // This is before the deferred scripts have arrived, so the progress bar doesn't wait for them.
+  document.addEventListener('readystatechange', start, { once: true });
 })();

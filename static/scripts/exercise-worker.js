@@ -1,10 +1,10 @@
 // Starts the worker that runs an exercise's tests. It has the same module as the page (src/learning/exercise-page/worker.rs).
-importScripts('../netsplit-exercise-page.js', 'engine.js');
+importScripts('../netsplit-course.js', 'engine.js');
 (() => {
   'use strict';
 
   const ready = Promise.all([
-    wasm_bindgen({ module_or_path: new URL('../netsplit-exercise-page_bg.wasm', self.location.href) }),
+    self.startModule({ module_or_path: new URL('../netsplit-course_bg.wasm', self.location.href) }),
     globalThis.netsplitEngine.load((/** @type {string} */ path) => fetch(`../${path}`)),
   ]);
   addEventListener('message', ({ data }) => {

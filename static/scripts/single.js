@@ -123,12 +123,13 @@
   }
 
   /**
-   * A worker gets the script engine, and every file that its script names in a string.
+   * A worker gets the script engine, and every file that its script names in a string, and the modules that those scripts name.
    * @param {string} path of its script
    */
   function workerFiles(path) {
-    const named = (text(path).match(/[\w./-]+\.(js|wasm)(?=["'`])/g) || []).map((address) => pathOf(address, path));
-    const all = [...new Set([...ENGINE, ...named])].filter((name) => files.has(name));
+    const namedIn = (script) => (text(script).match(/[\w./-]+\.(js|wasm)(?=["'`])/g) || []).map((address) => pathOf(address, script));
+    const modules = namedIn(path).filter((name) => name.endsWith('.js')).flatMap(namedIn).filter((name) => name.endsWith('.wasm'));
+    const all = [...new Set([...ENGINE, ...namedIn(path), ...modules])].filter((name) => files.has(name));
     const isScript = (name) => name.endsWith('.js') && name !== GUEST;
     const scripts = [...all.filter(isScript), path].map((name) => `;\n${text(name)}\n`);
     return {

@@ -19,12 +19,18 @@ interface Navigator {
   readonly connection?: { readonly saveData: boolean };
 }
 
-// The worker's, which has no types beside those of a page; the second is in netsplit-worker.js.
+// A worker has no types beside those of a page.
 declare function importScripts(...urls: string[]): void;
-declare function wasm_bindgen(options: { module_or_path: URL }): Promise<unknown>;
 
-// From netsplit-exercise-page.js, and from that module once it has started in a worker.
-interface Window { startModule?: typeof wasm_bindgen }
+// From static/scripts/downloads.js.
+declare var netsplitDownloads: {
+  get<T>(address: string, read: (response: Response) => T | Promise<T>): Promise<T>;
+  fetch(address: string): Promise<Response>;
+  prefetch<T>(address: string, read: (response: Response) => Promise<T>, loaded?: () => Promise<T> | undefined): Promise<T>;
+};
+
+// From the script of a module that also runs in workers, and from the course's module once it has started in one.
+interface Window { startModule?(options: { module_or_path: URL }): Promise<unknown> }
 declare function runTests(job: string): void;
 
 // Shared by the scripts in static/scripts/progress/.

@@ -22,6 +22,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("scenes", &["geometry", "sim", "texts", "protocols", "checkers", "scenario", "diagram", "shards"]),
     ("scenes-page", &["browser", "texts", "diagram", "diagram-page", "shards-page", "scenes"]),
     ("practice", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
+    ("course-page", &["protocols", "scenes-page", "practice-page", "exercise-page"]),
     ("practice-page", &["browser", "sim", "texts", "diagram", "diagram-page", "practice"]),
     ("workbench", &["sim", "texts", "scenario", "scripting", "exercises", "diagram"]),
     (
@@ -153,6 +154,7 @@ fn only_the_page_knows_the_web() {
             "diagram-page",
             "shards-page",
             "scenes-page",
+            "course-page",
             "practice-page",
             "exercise-page",
             "lab-page",

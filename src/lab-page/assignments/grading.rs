@@ -12,11 +12,13 @@ use crate::widgets::select::options;
 
 pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| (super::setting::PANEL.is_there)(lab) || lab.page().is_open(Panel::GRADING),
-    ..PanelView::new::<Grading>(Panel::GRADING, texts::GRADING_TAB)
+    ..PanelView::with_view(Panel::GRADING, texts::GRADING_TAB, |handle| {
+        super::on_demand::show(|views| views.grading, handle)
+    })
 };
 
 #[component]
-fn Grading(HandleProps { handle }: &HandleProps) -> Html {
+pub(super) fn Grading(HandleProps { handle }: &HandleProps) -> Html {
     let (lab, handle) = (&*handle.read(), &handle.to(To::A));
     use_effect_with(lab.assignment().cloned(), {
         let handle = handle.clone();

@@ -2,16 +2,17 @@
 
 mod debrief;
 mod exercise;
-pub(crate) mod files;
+mod files;
 mod goals;
 pub(crate) mod grading;
 mod level;
+pub(crate) mod on_demand;
 mod puzzle;
 mod results;
 mod rules;
 pub(crate) mod setting;
 pub(crate) mod student;
-pub(crate) mod task_page;
+mod task_page;
 mod test_run;
 #[cfg(test)]
 mod tests;

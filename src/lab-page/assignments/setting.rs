@@ -21,14 +21,16 @@ use crate::widgets::select::options;
 
 pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.assignment().is_some() && lab.assignments.challenge(lab.page()).is_none(),
-    ..PanelView::new::<Setting>(Panel::ASSIGNMENT, texts::SETTING_TAB)
+    ..PanelView::with_view(Panel::ASSIGNMENT, texts::SETTING_TAB, |handle| {
+        super::on_demand::show(|views| views.setting, handle)
+    })
 };
 
 /// The last entry in the list of goals.
 const CUSTOM: &str = "custom";
 
 #[component]
-fn Setting(HandleProps { handle }: &HandleProps) -> Html {
+pub(super) fn Setting(HandleProps { handle }: &HandleProps) -> Html {
     let (lab, handle) = (&*handle.read(), &handle.to(To::A));
     let Some(assignment) = lab.assignment() else { return Html::default() };
     let (is_puzzle, is_exercise) = (assignment.puzzle().is_some(), assignment.exercise().is_some());

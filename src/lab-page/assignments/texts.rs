@@ -144,6 +144,7 @@ texts! {
     WHAT_TO_OPEN = "Open your course site’s export, and you get a file with the grades that the site can import. Nothing is uploaded.";
     KIND_OF_EXPORT = "Kind of export";
     AUTOMATIC = "Automatic";
+    LOAD_ASSIGNMENT = "Load the assignment";
     UNREADABLE = "the browser can’t read it. If it is a folder, use “Open a folder”";
     graded_so_far(done, all) = "Grading: {done} of {all} tokens";
     TRY_AGAIN = "Try again";

@@ -485,7 +485,7 @@ pub(crate) fn file_address(path: &str) -> String {
 
 /// Calls `done` with the file's text, or `None` if it can't be loaded.
 pub(crate) fn fetch(path: &str, done: Callback<Option<String>>) {
-    let answer = window().fetch_with_str(&file_address(path));
+    let answer = netsplit_browser::download(&file_address(path));
     spawn_local(async move {
         // Some hosts respond to a missing file with a page of their own; the digest check detects that.
         let answer = answer.await.ok().and_then(|answer| answer.dyn_into::<web_sys::Response>().ok());

@@ -55,7 +55,9 @@ impl Arrival {
     }
 
     fn needs(&self) -> Needs {
-        let needs = modules::needs_of_address(&self.hash, platform::run_number());
+        let mut needs = modules::needs_of_address(&self.hash, platform::run_number());
+        needs.assignments |=
+            self.tool.as_ref().is_some_and(|tool| Needs::of_address(tool, false).assignments);
         if self.tool.is_some() || self.presentation.is_some() { needs.with_tools() } else { needs }
     }
 

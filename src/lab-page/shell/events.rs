@@ -34,7 +34,7 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
 
 fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Request> {
     let on = event.target_dyn_into::<Element>();
-    let tag = on.as_ref().map(Element::tag_name).unwrap_or_default().to_lowercase();
+    let tag = on.as_ref().map(Element::tag_name).unwrap_or_default().to_ascii_lowercase();
     let kind = on.as_ref().and_then(|on| on.get_attribute("type")).unwrap_or_default();
     let key = keystroke(event);
     let command = key.find_command(|sign| match sign {

@@ -31,8 +31,8 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 <button type="button" class="share-button" data-control="share" hidden={route.is_task_page()} title={texts::SHARE} aria-label={texts::SHARE} onclick={handle.press(|lab, _| lab.share.open(&mut lab.workspace))}>
                     { icon(Icon::SHARE) }<span>{ texts::SHARE }</span>
                 </button>
-                // The browser closes it on Escape or a click elsewhere.
-                <button type="button" data-control="more" popovertarget="more">{ texts::MORE }</button>
+                // The browser closes it on Escape or a click elsewhere. Its list of changed runs is part of the tools.
+                <button type="button" data-control="more" popovertarget="more" onclick={handle.press(|_, _| _ = lazy::wanted())}>{ texts::MORE }</button>
                 <div class="menu-more" id="more" popover="auto">
                     <nav aria-label={texts::PAGES}>
                         <a href="#/history" aria-current={current(route.is_history())}>{ texts::HISTORIES }</a>

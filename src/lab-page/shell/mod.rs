@@ -188,6 +188,7 @@ impl Component for Shell {
             lab.guided.shown(&lab.workspace).map_or(texts::LAB, |(scene, _)| &scene.title).to_owned();
         let time_bar = || html! { <TimeBar handle={handle.clone()} moving={self.moving.clone()} /> };
         let script_errors = || SCRIPTING.get().map(|code| (code.error_cards)(&page)).unwrap_or_default();
+        let tools_for_help = if lab.page().help { lazy::wanted() } else { lazy::here() };
         let notices = || html! { <Notices handle={page.clone()} /> };
         html! {
             <>
@@ -247,7 +248,7 @@ impl Component for Shell {
                     if lab.present.is_on() && !route.is_chapter() { { lazy::show(|tools| tools.side_column, handle) } }
                 </main>
                 // Always exactly one child: with an extra one, Yew would rebuild the map without its listeners.
-                if let Some(tools) = lazy::here() { { (tools.help)(&page) } }
+                if let Some(tools) = tools_for_help { { (tools.help)(&page) } } else if lab.page().help { { lazy::placeholder() } }
                 { self.live_region.view() }
             </>
         }
@@ -259,6 +260,7 @@ impl Component for Shell {
         }
         self.frame_rate.drawn(platform::clock_ms());
         self.maps.iter_mut().for_each(MapHost::rendered);
+        tools::want_if_changed(&self.handle.read());
         Self::fetch_tools(ctx, false);
         let Rendering { waiting_frame, is_focus_early } = self.rendering.take().unwrap_or_default();
         if !is_focus_early {
@@ -454,8 +456,8 @@ impl Shell {
         if let Some(id) = self.focus.take() {
             platform::focus(&id);
         }
-        // The element may belong to the tools.
-        let is_loading = matches!(lazy::state(), lazy::State::Coming);
+        // The element may belong to a module that is still loading.
+        let is_loading = self.is_downloading || matches!(lazy::state(), lazy::State::Coming);
         if let Some(id) = self.show.take_if(|id| !is_loading || platform::has_element(id)) {
             platform::show(id);
         }

@@ -1,5 +1,6 @@
 //! Downloads the modules that the deployed lab doesn't start with: one for each protocol, one for [sharding](super::sharding_code),
-//! one for [scripting](super::scripting_code), and the [tools](super::tools).
+//! one for [scripting](super::scripting_code), the [tools](super::tools), the views of [assignments](crate::assignments), and the
+//! [worker's code](in_worker).
 //!
 //! The build splits the program at the functions in this file. Code that is reached only through one of them goes into its
 //! module, so the first screen's code must not name that code. `make serve` builds one module, which has everything.
@@ -11,7 +12,9 @@ use netsplit_protocols::on_demand;
 
 use super::tools::TOOLS;
 use super::{scripting_code, sharding_code};
+use crate::assignments;
 use crate::browser::platform;
+use crate::jobs::in_worker;
 use crate::widgets::lazy::{self, State};
 
 /// Makes the code of the first module available.
@@ -21,6 +24,7 @@ pub(crate) fn provide_built_in() {
     } else {
         on_demand::provide_all();
         sharding_code::provide();
+        assignments::on_demand::provide();
         lazy::set(State::Here(&TOOLS));
     }
 }
@@ -30,6 +34,7 @@ pub(crate) fn has(needs: Needs) -> bool {
         && (!needs.sharding || on_demand::has_sharding())
         && (!needs.scripting || has_scripting())
         && (!needs.tools || lazy::here().is_some())
+        && (!needs.assignments || assignments::on_demand::is_loaded())
 }
 
 /// The needs of an address. `number` is that of the run which this tab has stored for it.
@@ -51,16 +56,62 @@ pub(crate) async fn load(needs: Needs) -> bool {
     has(needs)
 }
 
+/// Like [`load`], but it gives way to any download that the user waits for, and does nothing if the user saves data.
+pub(crate) async fn prefetch(needs: Needs) -> bool {
+    #[cfg(feature = "split")]
+    if split::prefetch(&needs.modules().join(" ")).await.is_err() {
+        return false;
+    }
+    load(needs).await
+}
+
+/// After a failure, the worker tries again by itself and reports the result.
+pub(crate) async fn download_worker() {
+    #[cfg(feature = "split")]
+    let _ = split::download("worker").await;
+}
+
+/// The page has downloaded all of these modules already, so a worker gets them from the browser's cache.
+pub(crate) async fn start_worker() {
+    provide_built_in();
+    let has_protocols = load(Needs::ALL_PROTOCOLS).await;
+    #[cfg(feature = "split")]
+    if has_protocols && split::worker().await.is_ok() {
+        return;
+    }
+    #[cfg(not(feature = "split"))]
+    if has_protocols {
+        return in_worker::serve();
+    }
+    in_worker::report_failed_download();
+}
+
 #[cfg(feature = "split")]
 mod split {
+    use std::pin::Pin;
+
     use js_sys::futures::future_to_promise;
     use netsplit_protocols::code;
     use wasm_bindgen::JsValue;
+    use wasm_bindgen::prelude::wasm_bindgen;
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-    use super::{Needs, State, TOOLS, has, lazy, on_demand, scripting_code, sharding_code};
+    use super::{
+        Needs, State, TOOLS, assignments::on_demand as assignment_views, has, in_worker, lazy, on_demand,
+        scripting_code, sharding_code,
+    };
 
     type Loaded = Result<(), SplitLoaderError>;
+
+    #[wasm_bindgen]
+    extern "C" {
+        /// See `src/tools/bindgen-tool/fetch-modules.js`.
+        #[wasm_bindgen(js_name = prefetchLabModules)]
+        pub(super) fn prefetch(modules: &str) -> js_sys::Promise;
+
+        #[wasm_bindgen(js_name = downloadLabModules)]
+        pub(super) fn download(modules: &str) -> js_sys::Promise;
+    }
 
     macro_rules! protocol_modules {
         ($($name:ident = $module:ident;)*) => {
@@ -73,7 +124,7 @@ mod split {
             )*
 
             /// By the protocol's index.
-            const PROTOCOLS: &[fn() -> js_sys::Promise] = &[$(|| start($module())),*];
+            const PROTOCOLS: &[fn() -> js_sys::Promise] = &[$(|| start(Box::pin($module()))),*];
         };
     }
     netsplit_protocols::with_protocols!(protocol_modules);
@@ -101,8 +152,20 @@ mod split {
         Ok(())
     }
 
+    #[wasm_split(assignments, fallible)]
+    fn assignments() -> Loaded {
+        assignment_views::provide();
+        Ok(())
+    }
+
+    #[wasm_split(worker, fallible)]
+    pub(super) fn worker() -> Loaded {
+        in_worker::serve();
+        Ok(())
+    }
+
     /// A promise runs without being awaited, so several downloads can run in parallel. The loader logs a failure.
-    fn start(download: impl Future<Output = Loaded> + 'static) -> js_sys::Promise {
+    fn start(download: Pin<Box<dyn Future<Output = Loaded>>>) -> js_sys::Promise {
         future_to_promise(async { Ok(JsValue::from_bool(download.await.is_ok())) })
     }
 
@@ -110,15 +173,16 @@ mod split {
     pub(super) async fn load(needs: Needs) {
         let missing = needs.protocols().filter(|entry| !on_demand::has_protocol(entry.index));
         let mut downloads: Vec<_> = missing.map(|entry| PROTOCOLS[usize::from(entry.index)]()).collect();
-        downloads.extend(needs.sharding.then(|| start(sharding())));
-        let scripting = needs.scripting.then(|| start(scripting_with_engine()));
+        downloads.extend(needs.sharding.then(|| start(Box::pin(sharding()))));
+        let scripting = needs.scripting.then(|| start(Box::pin(scripting_with_engine())));
+        let assignments = needs.assignments.then(|| start(Box::pin(assignments())));
         for download in downloads {
             let _ = download.await;
         }
         if needs.tools && has(Needs::ALL_PROTOCOLS) {
             let _ = tools().await;
         }
-        if let Some(download) = scripting {
+        for download in [scripting, assignments].into_iter().flatten() {
             let _ = download.await;
         }
     }

@@ -4,6 +4,7 @@
 
 use gloo::utils::{document, window};
 use js_sys::{Function, Promise, Reflect};
+use netsplit_browser::download;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -25,9 +26,7 @@ pub(super) fn load() -> Promise {
         }
         let engine = Reflect::get(&window(), &ENGINE.into())?;
         let load: Function = Reflect::get(&engine, &"load".into())?.dyn_into()?;
-        let fetch = Closure::<dyn Fn(String) -> Promise>::new(|path: String| {
-            window().fetch_with_str(&file_address(&path))
-        });
+        let fetch = Closure::<dyn Fn(String) -> Promise>::new(|path: String| download(&file_address(&path)));
         load.call1(&engine, fetch.as_ref())?.unchecked_into::<Promise>().await?;
         SCRIPTING.provide(&CODE);
         netsplit_scripting::provide();

@@ -1,12 +1,15 @@
 //! Everything that the first screen does not need: panels, sharing, presenting, other pages, workers.
 //!
-//! The deployed site has all this in a [module](super::modules) of its own, which is fetched after the first interaction, or
+//! The deployed site has all this in a [module](super::modules) of its own, which is prefetched after the first interaction, or
 //! when an address needs it. The first screen's code must not name a panel or one of these components; it asks [`lazy`].
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 use netsplit_lab::Effect;
 use netsplit_lab::page::downloads::Needs;
 
-use crate::assignments::{files, student, task_page};
+use crate::assignments::on_demand as assignments;
 use crate::browser::platform;
 use crate::jobs::evidence;
 use crate::jobs::workers::Workers;
@@ -24,12 +27,12 @@ pub(crate) static TOOLS: Tools = Tools {
     share: view::<share::ShareCard>,
     present: view::<present::PresentView>,
     presentation: view::<views::PresentationView>,
-    assignment: |handle| student::card(&handle.read(), handle),
-    task_page: view::<task_page::TaskPage>,
+    assignment: |handle| assignments::show(|views| views.card, handle),
+    task_page: |handle| assignments::show(|views| views.task_page, handle),
     exit: exit::button,
     unfinished_offer: unfinished::offer_bar,
     changed_runs: unfinished::changed_runs,
-    read_submissions: files::read,
+    read_submissions: assignments::read_submissions,
     diagram: view::<crate::views::spacetime::Diagram>,
     strip: view::<guided::Strip>,
     evidence: view::<evidence::EvidenceView>,
@@ -51,31 +54,92 @@ pub(crate) static TOOLS: Tools = Tools {
     resume_presentation: |lab, stored| lab.present.resume_after_reload(&mut lab.workspace, stored),
     try_again: |lab, side| lab.retry_jobs(side),
     services: |handle| {
-        Box::new(ToolServices { workers: Workers::new(handle.clone()), handle: handle.clone() })
+        Box::new(ToolServices {
+            workers: Workers::new(handle.clone()),
+            handle: handle.clone(),
+            held: Rc::new(RefCell::new(cfg!(feature = "split").then(Vec::new))),
+        })
     },
 };
 
-/// Fetches the tools, and all protocols, if they are wanted. After a click, it also fetches them if they aren't wanted yet or the last attempt
-/// failed.
+#[derive(Clone, Copy, PartialEq)]
+enum Prefetch {
+    NotStarted,
+    Running,
+    /// The download failed, or the user saves data.
+    Refused,
+}
+
+thread_local! {
+    static PREFETCH: Cell<Prefetch> = const { Cell::new(Prefetch::NotStarted) };
+}
+
+/// The tools store a changed run for the next visit, so such a run needs them even if they aren't prefetched.
+pub(crate) fn want_if_changed(lab: &Lab) {
+    if PREFETCH.get() == Prefetch::Refused && lab.run(Side::A).session.can_undo() {
+        lazy::wanted();
+    }
+}
+
+/// Fetches the tools, and all protocols, if they are wanted. A click also prefetches them, or retries a failed download.
 pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
-    if matches!((lazy::state(), is_pressed), (State::Wanted, _) | (State::Missing | State::Failed, true)) {
-        lazy::set(State::Coming);
-        js_sys::futures::spawn_local(async {
-            if !modules::load(Needs::EVERYTHING).await {
-                lazy::set(State::Failed);
-            }
-            ended();
-        });
+    match (lazy::state(), is_pressed) {
+        (State::Wanted, _) | (State::Failed, true) => {
+            lazy::set(State::Coming);
+            js_sys::futures::spawn_local(async {
+                if !modules::load(Needs::EVERYTHING).await {
+                    lazy::set(State::Failed);
+                }
+                ended();
+            });
+        }
+        (State::Missing, true) if PREFETCH.replace(Prefetch::Running) != Prefetch::Running => {
+            js_sys::futures::spawn_local(async {
+                // The protocols come first, because they are much smaller and the sentence's menus wait for them.
+                if modules::prefetch(Needs::ALL_PROTOCOLS).await && modules::prefetch(Needs::EVERYTHING).await
+                {
+                    ended();
+                } else {
+                    PREFETCH.set(Prefetch::Refused);
+                }
+            })
+        }
+        _ => {}
     }
 }
 
 struct ToolServices {
     workers: Workers,
     handle: Handle,
+    /// The effects for workers, until their module has been downloaded.
+    held: Rc<RefCell<Option<Vec<Effect>>>>,
+}
+
+impl ToolServices {
+    /// The page downloads the workers' module before it starts the first one, because only the page can show the progress.
+    fn download_worker(&self) {
+        let (held, handle) = (Rc::clone(&self.held), self.handle.clone());
+        js_sys::futures::spawn_local(async move {
+            modules::download_worker().await;
+            handle.act(move |lab, _| {
+                held.take().into_iter().flatten().for_each(|effect| lab.workspace.out.push(effect))
+            });
+        });
+    }
 }
 
 impl Services for ToolServices {
     fn perform(&mut self, effect: Effect) {
+        if let Some(held) = &mut *self.held.borrow_mut() {
+            match effect {
+                Effect::Work(..) if held.is_empty() => {
+                    self.download_worker();
+                    return held.push(effect);
+                }
+                Effect::Work(..) | Effect::Stop(_) if !held.is_empty() => return held.push(effect),
+                _ => {}
+            }
+        }
         match effect {
             Effect::Work(queue, task) => self.workers.give(queue, task),
             Effect::Stop(queue) => self.workers.stop(queue),

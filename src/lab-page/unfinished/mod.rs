@@ -82,7 +82,7 @@ fn resume(handle: &Handle, work: &Work) -> Callback<MouseEvent> {
 }
 
 /// The pressed button is gone, so the open work takes the focus.
-fn focus_work(lab: &mut Lab) {
+pub(crate) fn focus_work(lab: &mut Lab) {
     let place = if lab.page().route.is_task_page() { "puzzle" } else { "stage" };
     lab.workspace.out.push(netsplit_lab::Effect::Show(place));
 }

@@ -27,8 +27,12 @@ impl PanelView {
     /// A panel that is always available.
     pub(crate) const fn new<C: BaseComponent<Properties = HandleProps>>(
         panel: Panel,
-        [title, purpose]: PanelTexts,
+        texts: PanelTexts,
     ) -> Self {
-        Self { panel, title, purpose, is_there: |_| true, view: view::<C> }
+        Self::with_view(panel, texts, view::<C>)
+    }
+
+    pub(crate) const fn with_view(panel: Panel, [title, purpose]: PanelTexts, view: View) -> Self {
+        Self { panel, title, purpose, is_there: |_| true, view }
     }
 }

@@ -5,7 +5,7 @@ use netsplit_protocols::{ALL, on_demand, scripted};
 use netsplit_scenario::{Scenario, link};
 
 use super::panels::Panel;
-use super::route::{Embedded, Route};
+use super::route::{Embedded, Route, Tool};
 use super::suffix::{REQUEST, Suffix, TAB};
 use crate::examples;
 use crate::on_demand::has_script;
@@ -20,14 +20,18 @@ pub struct Needs {
     pub tools: bool,
     /// The code that runs a script, and the JavaScript engine.
     pub scripting: bool,
+    /// The views of assignments, challenges and grading.
+    pub assignments: bool,
 }
 
 impl Needs {
-    pub const ALL_PROTOCOLS: Self =
-        Self { protocols: u32::MAX, sharding: true, tools: false, scripting: false };
-    /// The tools can start any built-in protocol. Scripting isn't included, because it is large and most visits don't need it.
+    const NOTHING: Self =
+        Self { protocols: 0, sharding: false, tools: false, scripting: false, assignments: false };
+    pub const ALL_PROTOCOLS: Self = Self { protocols: u32::MAX, sharding: true, ..Self::NOTHING };
+    /// The tools can start any built-in protocol. Scripting and assignments aren't included, because most visits need neither.
     pub const EVERYTHING: Self = Self { tools: true, ..Self::ALL_PROTOCOLS };
-    pub const SCRIPTING: Self = Self { protocols: 0, sharding: false, tools: false, scripting: true };
+    pub const SCRIPTING: Self = Self { scripting: true, ..Self::NOTHING };
+    pub const ASSIGNMENTS: Self = Self { assignments: true, ..Self::EVERYTHING };
 
     pub fn of_run(scenario: &Scenario) -> Self {
         if scenario.protocol.script.is_some() {
@@ -68,13 +72,19 @@ impl Needs {
             Route::Lab => of_example(examples::welcome_id(hash)),
             Route::Example(id) => of_example(&id),
             Route::Run(_) | Route::Embed(..) => linked,
+            Route::Assignment(..)
+            | Route::Homework(_)
+            | Route::Compare(_, _, Some(_))
+            | Route::Open(Tool::Assignment | Tool::Puzzle | Tool::Exercise | Tool::Grading) => {
+                Self::ASSIGNMENTS
+            }
             _ => Self::EVERYTHING,
         };
         Self { scripting: linked.scripting, ..needs }
     }
 
     pub fn with_tools(self) -> Self {
-        Self { scripting: self.scripting, ..Self::EVERYTHING }
+        Self { scripting: self.scripting, assignments: self.assignments, ..Self::EVERYTHING }
     }
 
     pub fn protocols(self) -> impl Iterator<Item = &'static netsplit_protocols::Entry> {
@@ -84,11 +94,18 @@ impl Needs {
     /// The end of a shared link, such as `?raft&sharding`. It names the modules, so that the page can fetch them before it
     /// is able to decode the link. Everything that reads a link ignores it.
     pub fn link_suffix(self) -> String {
-        let protocols = self.protocols().filter_map(on_demand::module_name);
-        let mut modules: Vec<&str> = protocols.collect();
+        let modules = self.modules();
+        if modules.is_empty() { String::new() } else { format!("?{}", modules.join("&")) }
+    }
+
+    /// The modules' names, as in `lab-page/shell/modules.rs`.
+    pub fn modules(self) -> Vec<&'static str> {
+        let mut modules: Vec<&str> = self.protocols().filter_map(on_demand::module_name).collect();
         modules.extend(self.sharding.then_some(on_demand::SHARDING));
         modules.extend(self.scripting.then_some(scripted::MODULE));
-        if modules.is_empty() { String::new() } else { format!("?{}", modules.join("&")) }
+        modules.extend(self.tools.then_some("tools"));
+        modules.extend(self.assignments.then_some("assignments"));
+        modules
     }
 }
 
@@ -136,9 +153,11 @@ mod tests {
     fn a_return_needs_all_protocols_and_other_pages_need_everything() {
         let run = Route::Run(code(r#"protocol = { name = "primary-backup" }"#)).print();
         assert_eq!(Needs::of_address(&run, true), Needs::ALL_PROTOCOLS);
+        for hash in ["#/open/grading", "#/task/abc"] {
+            assert_eq!(Needs::of_address(hash, false), Needs::ASSIGNMENTS, "{hash}");
+        }
         for hash in [
-            "#/open/grading",
-            "#/task/abc",
+            "#/open/lessons",
             "#/present/abc",
             "#/chapter/1",
             "#/history",

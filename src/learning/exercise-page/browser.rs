@@ -61,7 +61,7 @@ pub(crate) fn template(name: &str) -> Html {
 
 pub(crate) fn load_engine(done: Callback<bool>) {
     let fetch = Closure::<dyn Fn(String) -> JsValue>::new(|path: String| {
-        window().fetch_with_str(&file(&path)).into()
+        netsplit_browser::download(&file(&path)).into()
     });
     await_promise(load(&fetch.into_js_value()), done);
 }

@@ -16,7 +16,7 @@ extern "C" {
 }
 
 /// Gives the worker's script the function `runTests`.
-pub(crate) fn serve() {
+pub fn serve() {
     netsplit_scripting::provide();
     let run = Closure::<dyn Fn(String)>::new(|text: String| {
         let job: Job = serde_json::from_str(&text).expect("the same program wrote the job");

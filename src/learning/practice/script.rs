@@ -1,7 +1,6 @@
 //! Builds and plays the scenario behind a question. Nodes and clients are indices, and times are whole milliseconds.
 
 use netsplit_diagram::{Overlay, Recorder, Scope, View};
-use netsplit_protocols::{BROADCAST, Entry, GOSSIP, PAXOS, QUORUM, RAFT};
 use netsplit_scenario::model::{
     Client, Home, Link, Node, Overrides, ParameterValue, Revision, Step, StepAction,
 };
@@ -15,15 +14,6 @@ use netsplit_sim::setup::{Pace, Position};
 use netsplit_sim::time::{Span, Time};
 
 use crate::figure::Diagram;
-
-/// The page links only these, and no sharding.
-static PROTOCOLS: &[Entry] = &[
-    Entry { sharded: None, ..QUORUM },
-    Entry { sharded: None, ..GOSSIP },
-    Entry { sharded: None, ..RAFT },
-    BROADCAST,
-    PAXOS,
-];
 
 /// The one-way delay of every link that has none of its own.
 pub(crate) const DELAY_MS: u64 = 10;
@@ -140,7 +130,7 @@ impl Script {
     pub(crate) fn play(&self, until_ms: u64) -> Session {
         let mut scenario = self.0.clone();
         scenario.script.put_in_order_by_key(|step| step.at);
-        let mut session = Session::with_protocols(PROTOCOLS, scenario)
+        let mut session = Session::with_protocols(netsplit_protocols::ALL, scenario)
             .unwrap_or_else(|problems| panic!("a generated scenario is invalid: {}", problems[0]));
         session.advance(ms(until_ms), u64::MAX);
         session

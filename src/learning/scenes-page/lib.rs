@@ -17,9 +17,14 @@ mod tests;
 
 use std::rc::Rc;
 
+use netsplit_scenes::diagram::DiagramPlayer;
+use netsplit_scenes::player::bundle::{COURSE, all_drawings};
 use netsplit_scenes::scene::pack::unpack_for_page;
+use netsplit_scenes::slider::SliderPlayer;
+use netsplit_scenes::theatre::drawing::Drawing;
 use netsplit_scenes::theatre::picture::picture;
-use netsplit_scenes::{Bundle, Player, Scene};
+use netsplit_scenes::{Bundle, Player, Scene, scene};
+use web_sys::Element;
 use yew::prelude::*;
 
 pub use app::{Reaction, Staged};
@@ -27,24 +32,36 @@ pub use diagram::FirstDiagram;
 pub use slider::FirstSlider;
 pub use stage::{Stage, shapes};
 
-/// Fetches the scene that the page names, and plays it.
+/// Plays the scene that the page names, with one kind of player.
 pub fn start<P: Staged>(bundle: &'static Bundle) {
-    yew::platform::spawn_local(async move {
-        let Some(root) = browser::element(browser::ROOT) else { return };
-        match scene(&root.get_attribute("data-scene").unwrap_or_default(), bundle).await {
-            Ok(scene) => {
-                _ = yew::Renderer::<app::App<P>>::with_root_and_props(root, app::Props { scene, bundle })
-                    .render();
-            }
-            Err(problem) => browser::say(&problem),
-        }
+    with_scene(bundle.drawings.to_vec(), move |root, scene| play::<P>(root, Props { scene, bundle }));
+}
+
+/// Plays the page's scene on whichever stage it needs. It does nothing on a page without a scene.
+pub fn start_any() {
+    with_scene(all_drawings(), |root, scene| {
+        let play = match scene.stage {
+            scene::Stage::Diagram => play::<DiagramPlayer>,
+            scene::Stage::Slider => play::<SliderPlayer>,
+            scene::Stage::Theatre | scene::Stage::Cluster => play::<Player>,
+        };
+        play(root, Props { scene, bundle: &COURSE });
     });
 }
 
-async fn scene(file: &str, bundle: &Bundle) -> Result<Rc<Scene>, String> {
-    let text = browser::fetch(file).await.ok_or(texts::NOT_LOADED)?;
-    let scenes = unpack_for_page(&text, bundle.drawings).map_err(|_| texts::NOT_LOADED)?;
-    Ok(Rc::new(scenes.into_iter().next().ok_or(texts::NOT_LOADED)?))
+fn play<P: Staged>(root: Element, props: Props) {
+    yew::Renderer::<app::App<P>>::with_root_and_props(root, props).render();
+}
+
+fn with_scene(drawings: Vec<&'static Drawing>, play: impl FnOnce(Element, Rc<Scene>) + 'static) {
+    let Some(root) = browser::element(browser::ROOT) else { return };
+    yew::platform::spawn_local(async move {
+        let text = browser::fetch(&root.get_attribute("data-scene").unwrap_or_default()).await;
+        match text.and_then(|text| unpack_for_page(&text, &drawings).ok()?.into_iter().next()) {
+            Some(scene) => play(root, Rc::new(scene)),
+            None => browser::say(texts::NOT_LOADED),
+        }
+    });
 }
 
 pub use app::Props;

@@ -1,7 +1,8 @@
 //! A node that is only an acceptor redirects clients to a proposer. The paper doesn't say how a client finds one.
 //!
-//! A client returns to the acceptor after a timeout. So the acceptor probes the proposers with each redirect, and by then it
-//! knows one that is up.
+//! A client returns to the acceptor after a timeout. The acceptor probes the proposers with each redirect, so a crashed proposer
+//! costs a client at most two timeouts. A probe doesn't show whether the proposer can reach the client or a majority, so after
+//! a partial cut the client has to try another node by itself.
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Answer, Context, Request};
@@ -9,6 +10,9 @@ use netsplit_sim::revision::LaterFix;
 use netsplit_watch_macro::watched;
 
 use super::{Body, Message, Paxos};
+
+/// No proposal has this number.
+pub(super) const PROBE: u64 = 0;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Route {
@@ -25,7 +29,7 @@ impl Paxos {
         if proposers.len() > 1 && context.revision().includes(LaterFix::AcceptorProbesProposers) {
             self.route.is_confirmed = false;
             // Every node responds to a query, and no node changes its state for one.
-            let probe = Message { key: request.call.key(), number: 0, op: request.op, body: Body::Query };
+            let probe = Message { key: request.call.key(), number: PROBE, op: request.op, body: Body::Query };
             for proposer in proposers {
                 context.send(NodeId(proposer), probe);
             }

@@ -54,7 +54,8 @@ mod tests {
     }
 
     fn assert_none_says(copies: u16, phrases: &[&str]) {
-        let says = |sentence: &str| phrases.iter().any(|phrase| sentence.to_lowercase().contains(phrase));
+        let says =
+            |sentence: &str| phrases.iter().any(|phrase| sentence.to_ascii_lowercase().contains(phrase));
         let wrong: Vec<_> = sentences(copies).filter(|(_, sentence)| says(sentence)).collect();
         assert!(wrong.is_empty(), "with {copies} replicas: {wrong:#?}");
     }

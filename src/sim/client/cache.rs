@@ -1,7 +1,8 @@
-//! A client's cache. It may return a stale value, but never an older one than the client has already read or written.
+//! A client's cache. It may return a stale value. But if the store never returns an older value than the client has already read
+//! or written, then neither does the cache.
 
 use super::Client;
-use crate::history::{Call, Operation, Outcome};
+use crate::history::{Call, History, Operation, Outcome};
 use crate::ids::{EventId, Version};
 use crate::revision::{LaterFix, Revision};
 use crate::time::{Span, Time};
@@ -27,7 +28,7 @@ impl Client {
     }
 
     /// Caches the result of an operation that has ended.
-    pub(crate) fn keep(&mut self, ended: &Operation, at: Time, revision: Revision) {
+    pub(crate) fn keep(&mut self, ended: &Operation, history: &History, at: Time, revision: Revision) {
         // A cache hit doesn't renew the entry.
         if self.setup.cache == Span::ZERO || ended.node.is_none() {
             return;
@@ -43,8 +44,14 @@ impl Client {
         };
         let (key, event) = (ended.call.key(), ended.returned_event);
         let compares_all = revision.includes(LaterFix::CacheComparesAllResponses) || !self.session.is_empty();
+        let differs = |other: Outcome| match (other, told) {
+            (Outcome::Values(a), Outcome::Values(b)) if compares_all => {
+                history.values(a) != history.values(b)
+            }
+            _ => other != told,
+        };
         let last = self.cache.get(&key).map(|&kept| match kept.skipped {
-            Some((other, event)) if compares_all && other != told => Kept { event, ..kept },
+            Some((other, event)) if compares_all && differs(other) => Kept { event, ..kept },
             _ => kept,
         });
         let new = Kept { outcome: told, version: ended.version, event, at, skipped: None };
@@ -54,7 +61,7 @@ impl Client {
             Some(kept) if kept.outcome == Outcome::Pending && matches!(ended.call, Call::Read { .. }) => {
                 Kept { skipped: Some((told, event)), ..kept }
             }
-            Some(kept) if kept.outcome != told => Kept { outcome: Outcome::Pending, ..new },
+            Some(kept) if differs(kept.outcome) => Kept { outcome: Outcome::Pending, ..new },
             _ => new,
         };
         self.cache.insert(key, kept);
@@ -86,7 +93,7 @@ mod tests {
                 outcome: Outcome::Read(Some(Value(value.into()))),
                 version: None,
             };
-            client.keep(&read, Time::ZERO, revision);
+            client.keep(&read, &History::default(), Time::ZERO, revision);
         }
         client.recall(call, Time::ZERO).map(|kept| kept.outcome)
     }

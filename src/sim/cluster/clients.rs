@@ -500,7 +500,7 @@ impl Cluster {
         let operation = &self.history.operations[op.index()];
         let Operation { call, outcome, .. } = *operation;
         let client = &mut self.state.clients[operation.client.index()];
-        client.keep(operation, self.state.now, self.revision);
+        client.keep(operation, &self.history, self.state.now, self.revision);
         match (outcome, call) {
             (Outcome::Read(value), _) => client.saw(call.key(), value),
             (Outcome::Values(id), _) => client.saw(call.key(), self.history.values(id).last().copied()),

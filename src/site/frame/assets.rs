@@ -12,6 +12,7 @@ const STYLE_SHEETS: [(&str, &[&str]); 7] = [
             "site/fonts",
             "site/tokens",
             "site/header",
+            "site/download",
             "site/base",
             "site/chapters",
             "site/takeaways",
@@ -82,6 +83,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/fallbacks",
     "lab/print",
     "site/header",
+    "site/download",
 ];
 
 /// The files with these extensions go from a folder of the content to a folder of the site. Subfolders aren't included.

@@ -63,6 +63,7 @@ impl Page<String> {
         on_one_line(&format!(
             r#"<link rel="icon" type="image/svg+xml" href="{root}static/icon.svg">
             {styles}
+            <script src="{root}static/downloads.js"></script>
             <script src="{root}static/boot.js"></script>
             <script src="{root}static/site.js" defer="defer"></script>
             {module}"#

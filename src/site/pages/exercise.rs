@@ -1,6 +1,7 @@
 //! An exercise's page: its task, the place where `src/learning/exercise-page` runs, and the texts that this program shows later.
 
 use netsplit_exercises::{Example, Exercise, address};
+use netsplit_scenes::player::bundle::COURSE;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 
@@ -56,7 +57,7 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
             { templates(&links, exercise, next) }
         </main>
     };
-    Page { area: Some(Area::Chapters), module: Some("netsplit-exercise-page"), head, body, ..page }
+    Page { area: Some(Area::Chapters), module: Some(COURSE.module), head, body, ..page }
 }
 
 fn task(links: &Links<'_>, exercise: &Exercise) -> Html {

@@ -4,6 +4,7 @@ use netsplit_practice::Kind;
 use netsplit_practice::address::{MIXED, SECTIONS};
 use netsplit_scenes::chapters::Chapter;
 use netsplit_scenes::course::Lesson;
+use netsplit_scenes::player::bundle::COURSE;
 use yew::prelude::*;
 
 use crate::content::{Content, lesson_path};
@@ -41,7 +42,7 @@ pub(super) fn page(content: &Content) -> Page {
             { footer(&links.root) }
         </>
     };
-    Page { module: Some("netsplit-practice-page"), body, ..page }
+    Page { module: Some(COURSE.module), body, ..page }
 }
 
 /// With JavaScript, the style sheet moves it to the top, so that a link to a topic shows the question and not the list.

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use netsplit_scenes::Scene;
 use netsplit_scenes::catalogue::embed::{EMBED_QUERY, Host};
 use netsplit_scenes::chapters::Placed;
-use netsplit_scenes::player::bundle;
+use netsplit_scenes::player::bundle::COURSE;
 use netsplit_scenes::scene::{LAB, Stage};
 use netsplit_scenes::slider::setup::Setup;
 use netsplit_scenes::terms::{plain, slug};
@@ -46,7 +46,7 @@ pub(super) fn with_player(mut page: Page, scene: &Scene) -> Page {
     }
     if scene.stage != Stage::Cluster {
         page.styles.extend(scene.below.styles.iter().map(|name| format!("drawings/{name}.css")));
-        page.module = bundle::for_scene(scene).ok().map(|bundle| bundle.module);
+        page.module = Some(COURSE.module);
         page.head = html! {
             <>
                 <link rel="preload" href={page.root() + &file(scene)} as="fetch" crossorigin="anonymous" />
@@ -62,11 +62,10 @@ pub(super) fn player(content: &Content, scene: &Scene) -> Html {
 }
 
 fn first_picture(scene: &Scene) -> Html {
-    let Some(bundle) = (scene.stage != Stage::Cluster).then(|| bundle::for_scene(scene).ok()).flatten()
-    else {
+    if scene.stage == Stage::Cluster {
         return Html::default();
-    };
-    let (file, scene) = (file(scene), Rc::new(scene.clone()));
+    }
+    let (file, scene, bundle) = (file(scene), Rc::new(scene.clone()), &COURSE);
     html! {
         <div id="front" data-scene={file}>
             if scene.stage == Stage::Diagram { <FirstDiagram {scene} {bundle} /> }

@@ -1,6 +1,7 @@
 //! The start page: one line that says what Netsplit is, a scene to play, and the ways into the site.
 
 use netsplit_scenes::chapters::Chapter;
+use netsplit_scenes::player::bundle::{START_PAGE, fits_start_page};
 use yew::prelude::*;
 
 use super::scene::{player, with_player};
@@ -91,7 +92,9 @@ pub(super) fn page(content: &Content) -> Page {
             { footer("") }
         </>
     };
-    Page { cover: Some(scene.slug.clone()), body, ..page }
+    // An author may have replaced the scene with one that needs the course's program.
+    let module = if fits_start_page(scene) { Some(START_PAGE.module) } else { page.module };
+    Page { module, cover: Some(scene.slug.clone()), body, ..page }
 }
 
 fn tile(links: &Links<'_>, chapter: &Chapter) -> Html {

@@ -1,4 +1,13 @@
-//! The browser's storage. It may be turned off or full, so every write reports whether it worked.
+//! The browser's storage and downloads. Storage may be turned off or full, so every write reports whether it worked.
+
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen]
+extern "C" {
+    /// Fetches a file that the user waits for. The page shows the progress, and stops prefetching meanwhile (`static/scripts/downloads.js`).
+    #[wasm_bindgen(js_namespace = netsplitDownloads, js_name = fetch)]
+    pub fn download(address: &str) -> js_sys::Promise;
+}
 
 #[derive(Clone, Copy)]
 #[non_exhaustive]

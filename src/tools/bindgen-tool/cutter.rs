@@ -19,7 +19,7 @@ const SMALL_CHUNKS: &str = "netsplit-small-chunks.wasm";
 const FETCH_MODULES: &str = include_str!("fetch-modules.js");
 
 fn main() -> glue::Outcome<()> {
-    glue::write(cut)
+    glue::write(Some(cut))
 }
 
 /// Writes the later modules and their loader into `to`, and returns the first module, which `bindgen` is then set up for.
@@ -43,14 +43,14 @@ fn cut(module: &Path, to: &Path, bindgen: &mut Bindgen) -> glue::Outcome<PathBuf
         } else {
             let file = format!("netsplit-{}.wasm", name.trim_start_matches("split_").replace('_', "-"));
             fs::write(to.join(&file), bytes)?;
-            (file.clone(), format!("fetchFile({file:?})"))
+            (file.clone(), format!("loadFile({file:?})"))
         };
         // The loader doesn't fetch an empty module.
         loader = loader.replace(&format!(r#"fetch(new URL("./{name}.wasm", import.meta.url))"#), &call);
         files.insert(name.into_owned(), file);
     }
     fs::write(to.join(SMALL_CHUNKS), small_chunks.finish())?;
-    // Streaming fails on hosts that don't know the type of .wasm.
+    // Those two functions compile the modules.
     loader = loader.replace("instantiateStreaming(src,", "instantiate(await src,");
     if loader.contains("fetch(") || loader.contains("instantiateStreaming") {
         return Err("the generated loader fetches its modules in a way that the cutter doesn't know".into());
@@ -61,7 +61,7 @@ fn cut(module: &Path, to: &Path, bindgen: &mut Bindgen) -> glue::Outcome<PathBuf
         .collect();
     let entries =
         files_by_module.iter().map(|(module, files)| format!("[{module:?}, {:?}]", Vec::from_iter(files)));
-    let start = format!("fetchNamedInLink(new Map([{}]));", entries.collect::<Vec<_>>().join(", "));
+    let start = format!("startLoader(new Map([{}]));", entries.collect::<Vec<_>>().join(", "));
     fs::write(to.join("netsplit-loader.js"), format!("{FETCH_MODULES}\n{loader}\n{start}\n"))?;
     bindgen.keep_lld_exports(true);
     Ok(first)

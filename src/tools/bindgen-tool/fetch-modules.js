@@ -1,43 +1,55 @@
-// Fetches the lab's later modules. The cutter puts this file before the loader that wasm_split generates.
+// Fetches the lab's later modules, on the page and in its workers. The cutter puts this file before the loader that wasm_split generates.
 
-/** @type {Map<string, Promise<ArrayBuffer>>} */
-const downloads = new Map();
+const isWorker = typeof document === 'undefined';
+// The page names the folder, because scripts in the single file have no address. A worker's script is in static/.
+const folder = isWorker ? '../' : document.documentElement.dataset.files ?? '';
+
+/** @type {Map<string, Promise<WebAssembly.Module>>} */
+const modules = new Map();
 
 /**
- * Fetches a file once. A failure isn't remembered, so the next call tries again.
- * @param {string} file
+ * Compiles during the download, unless the host doesn't know the type of .wasm. A captive portal's page fails to compile.
+ * @param {Response} response
  */
-export function fetchFile(file) {
-  if (!downloads.has(file)) {
-    // The page names the folder, because scripts in the single file have no address.
-    const download = fetch((document.documentElement.dataset.files ?? '') + file).then(async (response) => {
-      const bytes = await response.arrayBuffer();
-      // A missing file, or a captive portal, answers with a page.
-      if (new TextDecoder().decode(bytes.slice(0, 4)) !== '\0asm') throw new Error(`${file} isn't WebAssembly (status ${response.status})`);
-      return bytes;
-    });
-    download.catch(() => downloads.delete(file));
-    downloads.set(file, download);
-  }
-  return downloads.get(file);
+async function compile(response) {
+  const isTyped = response.headers.get('Content-Type') === 'application/wasm';
+  return isTyped ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
 }
 
-/** @type {Promise<WebAssembly.Module> | undefined} */
-let smallChunks;
+/**
+ * Loads a file once. A failure isn't remembered, so the next call tries again.
+ * @param {string} file
+ */
+export function loadFile(file) {
+  if (!modules.has(file)) {
+    const module = isWorker ? fetch(folder + file).then(compile) : netsplitDownloads.get(folder + file, compile);
+    module.catch(() => modules.delete(file));
+    modules.set(file, module);
+  }
+  return modules.get(file);
+}
 
 /** @param {string} name */
 export async function smallChunk(name) {
-  const bytes = await fetchFile('netsplit-small-chunks.wasm');
-  smallChunks ??= WebAssembly.compile(bytes);
-  return WebAssembly.Module.customSections(await smallChunks, name)[0];
+  return WebAssembly.Module.customSections(await loadFile('netsplit-small-chunks.wasm'), name)[0];
 }
 
-/**
- * A shared link ends with the names of its modules, as in `#/lab/CODE?raft&sharding`. This script runs while the first module is
- * still downloading, so they arrive in parallel with it.
- * @param {Map<string, string[]>} files the files of each module
- */
-export function fetchNamedInLink(files) {
-  const [, names = ''] = /^#\/(?:lab|embed)\/[^?]*\?(.*)/.exec(location.hash) ?? [];
-  for (const file of names.split('&').flatMap((name) => files.get(name) ?? [])) fetchFile(file);
+/** @param {string} file */
+async function prefetchFile(file) {
+  const module = await netsplitDownloads.prefetch(folder + file, compile, () => modules.get(file));
+  modules.set(file, Promise.resolve(module));
+}
+
+/** @param {Map<string, string[]>} files the files of each module */
+export function startLoader(files) {
+  const filesOf = (/** @type {string[]} */ names) => [...new Set(names.flatMap((name) => files.get(name) ?? []))];
+  /** @type {(load: (file: string) => Promise<unknown>) => (names: string) => Promise<unknown>} */
+  const forModules = (load) => (names) => Promise.all(filesOf(names.split(' ')).map(load));
+  // src/lab-page/shell/modules.rs calls these.
+  Object.assign(self, { prefetchLabModules: forModules(prefetchFile), downloadLabModules: forModules(loadFile) });
+
+  // This script runs while the first module is still loading, so these arrive in parallel with it. A shared link ends with the
+  // names of its modules, as in `#/lab/CODE?raft&sharding`.
+  const [, named = ''] = /^#\/(?:lab|embed)\/[^?]*\?(.*)/.exec(location.hash) ?? [];
+  for (const file of filesOf(named.split('&'))) loadFile(file);
 }

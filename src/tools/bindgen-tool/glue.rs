@@ -11,14 +11,17 @@ use std::path::{Path, PathBuf};
 
 use wasm_bindgen_cli_support::Bindgen;
 
-/// The module that runs both on a page and in that page's worker.
-const PAGE_AND_WORKER: &str = "netsplit-exercise-page";
+const LAB: &str = "netsplit-lab-page";
+/// These run both on a page and in its workers. Not every browser lets a worker load JavaScript's modules, so they get a classic
+/// script, which defines `startModule`.
+const ALSO_IN_WORKERS: [&str; 2] = [LAB, "netsplit-course"];
 
+/// Gets the lab's module and the destination, and returns the lab's first module.
+type Cut = fn(&Path, &Path, &mut Bindgen) -> Outcome<PathBuf>;
 pub(crate) type Outcome<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
-/// The program's arguments are the names of the modules and the two folders. `prepare` gets the lab's module and the second
-/// folder, and returns the module to use.
-pub(crate) fn write(prepare: fn(&Path, &Path, &mut Bindgen) -> Outcome<PathBuf>) -> Outcome<()> {
+/// The program's arguments are the names of the modules and the two folders.
+pub(crate) fn write(cut: Option<Cut>) -> Outcome<()> {
     let arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
     let Some((names @ [_, ..], [from, to])) = arguments.split_last_chunk() else {
         return Err("expected names of modules and two folders: MODULE... FROM TO".into());
@@ -31,15 +34,22 @@ pub(crate) fn write(prepare: fn(&Path, &Path, &mut Bindgen) -> Outcome<PathBuf>)
             return Ok(());
         }
         let mut bindgen = Bindgen::new();
-        // Not every browser lets a worker load JavaScript's modules.
-        let is_for_worker = name == "netsplit-worker" || name == PAGE_AND_WORKER;
-        let bindgen = if is_for_worker { bindgen.no_modules(true)? } else { bindgen.web(true)? };
-        let module = if name == "netsplit-lab-page" { prepare(&module, to, bindgen)? } else { module };
+        let (module, start) = match cut.filter(|_| name == LAB) {
+            // The loader is a JavaScript module. esbuild later joins the two into a classic script.
+            Some(cut) => (cut(&module, to, bindgen.web(true)?)?, Some("__wbg_init")),
+            None if ALSO_IN_WORKERS.iter().any(|other| name == other) => {
+                bindgen.no_modules(true)?;
+                (module, Some("wasm_bindgen"))
+            }
+            None => {
+                bindgen.web(true)?;
+                (module, None)
+            }
+        };
         bindgen.input_path(module).typescript(false).generate(to)?;
-        if name == PAGE_AND_WORKER {
-            // The page imports this classic script as a module, whose top-level names are private (`static/scripts/boot.js`).
+        if let Some(start) = start {
             let script = to.join(name).with_extension("js");
-            fs::write(&script, fs::read_to_string(&script)? + "self.startModule = wasm_bindgen;\n")?;
+            fs::write(&script, format!("{}self.startModule = {start};\n", fs::read_to_string(&script)?))?;
         }
         Ok(())
     };

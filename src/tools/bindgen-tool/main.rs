@@ -3,5 +3,5 @@
 mod glue;
 
 fn main() -> glue::Outcome<()> {
-    glue::write(|module, _, _| Ok(module.to_owned()))
+    glue::write(None)
 }

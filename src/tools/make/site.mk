@@ -12,9 +12,8 @@ PACKAGES := target/packages
 # The simulator as a bare module, for the test that WebAssembly and native code agree to the last bit, and for the benchmark.
 DEV_PROBE := target/netsplit-probe.wasm
 RELEASE_PROBE := target/netsplit-probe-release.wasm
-PAGES := -p netsplit-scenes-page -p netsplit-practice-page -p netsplit-exercise-page -p netsplit-lab-page
-LAB_MODULES := netsplit-lab-page netsplit-worker
-MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-leaderless netsplit-slider netsplit-practice-page netsplit-exercise-page netsplit-search $(LAB_MODULES)
+PAGES := -p netsplit-scenes-page -p netsplit-course-page -p netsplit-lab-page
+MODULES := netsplit-front netsplit-course netsplit-search netsplit-lab-page
 # The results of the generator's slow steps: the packed glossary, its cache, and a stamp for the validated scenes. Both sites use them.
 PACKED := target/packs
 TERMS := $(PACKED)/terms.txt
@@ -56,7 +55,8 @@ GENERATE := $(GENERATOR) --cache $(PACKED)
 BESIDE := $(NATIVE)/tools
 BINDGEN := $(BESIDE)/debug/netsplit-bindgen-tool
 FRAME := $(BESIDE)/debug/netsplit-site-frame
-CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features split --bin netsplit-cutter --
+# It runs only once, so optimising its parsers would take longer than it saves.
+CUTTER = cargo run --quiet $(LOCKED) $(foreach crate,walrus wasmparser,--config profile.dev.package.$(crate).opt-level=0) -p netsplit-bindgen-tool --features split --bin netsplit-cutter --
 
 # CI builds what Cargo.lock says or nothing; a person's new dependency updates the lock as usual.
 LOCKED := $(if $(CI),--locked)
@@ -104,7 +104,7 @@ single: build
 size: build $(NODE_MODULES) $(CHROMIUM)
 	@node src/tools/site/size.mjs
 
-# The five stages of `make serve`, in order. The first two need no native build of the simulator.
+# The four stages of `make serve`, in order. The first needs no native build of the simulator.
 # Without a number after -j, make doesn't limit Cargo's jobs.
 lab-page: | have-rust have-node $(WASM32)
 	@$(MAKE) --no-print-directory -j lab-parts
@@ -117,8 +117,7 @@ lab-parts: lab-module $(BINDGEN) $(FRAME) $(ENGINE)
 lab-module:
 	$(call compile,the lab,netsplit-lab-page)
 
-lab: | $(WASM32) $(BINDGEN)
-	$(call modules,the lab’s worker,$(LAB_MODULES),,debug,$(BINDGEN),$(SITE))
+lab: lab-page
 
 # Validating the scenes takes long, so it waits for the last stage, unless a faulty scene may be why the pages failed.
 pages: $(TERMS)
@@ -154,7 +153,7 @@ $(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css stati
 	@rm -rf $(@D)
 	$(call modules,the release modules,$(MODULES),$(FOR_RELEASE),release,$(CUTTER),$(@D))
 	@$(STAGE) 'wasm-opt' src/tools/site/optimise-modules "$$(cat $(WASM_OPT))" $(@D)
-	@$(MINIFY) --bundle --format=esm $@ --outdir=$(@D) && rm $(@D)/netsplit-loader.js
+	@$(MINIFY) --bundle --format=iife $@ --outdir=$(@D) && rm $(@D)/netsplit-loader.js
 	@$(MINIFY) $(@D)/*.js --outdir=$(@D)
 	@touch $@
 

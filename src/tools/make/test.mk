@@ -106,6 +106,7 @@ bench: $(BROWSER) build $(RELEASE_PROBE)
 	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim $(STAGE) 'the simulator' node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(RELEASE_PROBE)
 	@$(STAGE) 'sharded runs' node tests/browser/bench/sharded.bench.mjs '$(NETSPLIT_CLI)' $(if $(NETSPLIT_BASELINE_CLI),'$(NETSPLIT_BASELINE_CLI)')
 	@$(ON_RELEASE) $(STAGE) 'the page' node tests/browser/bench/page.bench.mjs
+	@$(STAGE) 'a slow line' node tests/browser/bench/visit.bench.mjs
 	@$(ON_RELEASE) $(STAGE) 'frames' node tests/browser/bench/frames.bench.mjs
 	@$(ON_RELEASE) $(STAGE) 'diagram scenes' node tests/browser/bench/diagram.bench.mjs
 	@$(ON_RELEASE) $(STAGE) 'design challenges' node tests/browser/bench/challenges.bench.mjs

@@ -1,4 +1,4 @@
-// The first build of `make serve`. It has five stages, so that each page can be used as soon as its own parts are built.
+// The first build of `make serve`. It has four stages, so that each page can be used as soon as its own parts are built.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,8 +13,7 @@ const LAB = 'lab/';
  * module that no other stage names.
  */
 const STAGES = [
-  { name: 'The lab', address: LAB, target: 'lab-page', file: 'netsplit-lab-page.js', seconds: 310 },
-  { name: 'The lab’s worker', address: LAB, target: 'lab', file: 'netsplit-worker.js', seconds: 15, forLab: ['netsplit-worker.js'] },
+  { name: 'The lab', address: LAB, target: 'lab-page', file: 'netsplit-lab-page.js', seconds: 325 },
   { name: 'The site’s text', address: 'book/', target: 'pages', file: 'index.html', seconds: 180, forLab: ['lessons.txt', 'terms.txt'] },
   { name: 'The start page’s scene', address: '', target: 'start-page', file: 'netsplit-front.js', seconds: 10 },
   { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 50 },

@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync }
 import { dirname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-import { minifyCover, minifyPictures } from './minify-svg.mjs';
+import { moduleOf } from './pages.mjs';
 import { withoutRepeats } from './repeats.mjs';
 
 /** @typedef {Map<string, Buffer>} Site the content of each path */
@@ -37,16 +37,20 @@ function read(folder) {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => path !== NOT_FOUND && !OF_THE_HOST.test(path) && statSync(join(folder, path)).isFile())
     .sort();
-  return new Map(paths.map((path) => [path, minified(path, readFileSync(join(folder, path)))]));
+  return new Map(paths.map((path) => [path, readFileSync(join(folder, path))]));
 }
 
 /**
- * @param {string} path
- * @param {Buffer} content
+ * The attribute that gives a page's progress bar the sizes of its modules (static/scripts/downloads.js).
+ * @param {Site} site
+ * @param {string} page
  */
-function minified(path, content) {
-  if (path.endsWith('.html')) return Buffer.from(minifyPictures(String(content)));
-  return /^covers\/.*\.svg$/.test(path) ? Buffer.from(minifyCover(String(content))) : content;
+function sizesAttribute(site, page) {
+  const script = moduleOf(page);
+  if (!script) return '';
+  const later = String(site.get(script)).match(/[\w-]+\.wasm/g) ?? [];
+  const modules = [...new Set([script.replace(/\.js$/, '_bg.wasm'), ...later, 'engine/quickjs.wasm'])].filter((file) => site.has(file));
+  return ` data-sizes="${modules.map((file) => `${posix.basename(file)}=${site.get(file).length}`).join('&amp;')}"`;
 }
 
 /**
@@ -71,6 +75,7 @@ function versioned(site) {
     // Only within tags, because a page's text may quote HTML.
     const page = String(content)
       .replace(/<[a-z][^>]*>/g, (tag) => tag.replace(/( href="| src=")([^"?#]*)/g, relink))
+      .replace(/<link [^>]*type="application\/wasm"/, (tag) => tag + sizesAttribute(site, String(content)))
       .replace(/<html[^>]*>/, (tag) => tag.replace(/ data-files="[^"]*"/, '').replace('<html', `<html data-files="${newFolder}"`));
     return [path, Buffer.from(withScript(path, page, reload))];
   }));

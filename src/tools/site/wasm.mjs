@@ -35,7 +35,7 @@ class Reader {
 }
 
 /** @param {Buffer} bytes */
-export const imports = (bytes) => WebAssembly.Module.imports(new WebAssembly.Module(new Uint8Array(bytes)));
+const imports = (bytes) => WebAssembly.Module.imports(new WebAssembly.Module(new Uint8Array(bytes)));
 
 /**
  * The functions that a module defines. Their indices come after those of the imported functions.

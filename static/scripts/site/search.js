@@ -24,8 +24,8 @@
 
   /** @returns {Promise<Index>} */
   async function load() {
-    const [program, response] = await Promise.all([import(addressOf('netsplit-search.js')), fetch(`${files}search.txt`)]);
-    await program.default({ module_or_path: addressOf('netsplit-search_bg.wasm') });
+    const [program, response] = await Promise.all([import(addressOf('netsplit-search.js')), netsplitDownloads.fetch(`${files}search.txt`)]);
+    await program.default({ module_or_path: netsplitDownloads.fetch(`${files}netsplit-search_bg.wasm`) });
     const index = response.ok && program.Search.read(await response.text());
     if (!index) throw new Error('search.txt is missing or damaged');
     return index;

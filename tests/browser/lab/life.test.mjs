@@ -92,7 +92,7 @@ test('two tabs keep one list of runs', async () => {
 });
 
 /** How a worker can fail to come: what of it, and what is answered. */
-const MODULE = /netsplit-worker_bg/;
+const MODULE = /netsplit-lab-page_bg/;
 const block = (route) => route.abort();
 const MISSING = {
   blocked: [MODULE, block],
@@ -108,10 +108,10 @@ async function tryAgain(page) {
 for (const [how, missing] of Object.entries(MISSING)) {
   test(`a worker that is ${how} is told of, and asked for again`, async () => {
     const prepare = async (page) => {
-      await page.context().route(...missing);
       if (how === 'never answered') await page.clock.install();
     };
     const page = await openLab(site.browser, site.url, SMALL, { prepare });
+    await page.context().route(...missing);
     await playUntil(page, 200);
     await openTool(page, 'models');
     await page.locator('.models[data-busy="true"]').or(control(page, 'try-again')).first().waitFor();

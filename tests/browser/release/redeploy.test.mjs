@@ -27,13 +27,13 @@ let browser;
 
 before(async () => {
   browser = await launch();
-  // A function that the modules import gets another name, so the scripts of one build can't start the modules of the other.
+  // The functions that the modules import get other names, so the scripts of one build can't start the modules of the other.
   const built = join(scratch, 'built');
   cpSync(unpacked, built, { recursive: true });
   for (const name of readdirSync(built).filter((name) => /^netsplit-.*\.(js|wasm)$/.test(name))) {
     const content = readFileSync(join(built, name), 'latin1');
-    assert.ok(/__wbg_0\b/.test(content) || !/(\.js|_bg\.wasm)$/.test(name), `${name} no longer names that function`);
-    writeFileSync(join(built, name), content.replace(/__wbg_0\b/g, '__wbg_X'), 'latin1');
+    assert.ok(/__wbg_\w+_[\da-f]{16}\b/.test(content) || !/(\.js|_bg\.wasm)$/.test(name), `${name} no longer names those functions`);
+    writeFileSync(join(built, name), content.replace(/__wbg_(?=\w+_[\da-f]{16}\b)/g, '__wbX_'), 'latin1');
   }
   pack(built, next);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { BUDGETS, OFFLINE_BUDGETS, visits } from '../support/budgets.mjs';
+import { BUDGETS, OFFLINE_BUDGETS, TOUR, tour, visits } from '../support/budgets.mjs';
 import { deployed } from '../support/deployed.mjs';
 import { assertClean, closePage, launch, openPage, problems } from '../support/harness.mjs';
 import { control, linkOf, netsplit, run, settled } from '../support/lab.mjs';
@@ -29,6 +29,14 @@ for (const budget of BUDGETS) {
     assert.ok(brotli <= budget.limit, `/${path} takes ${brotli} bytes; \`make size\` lists its files`);
   });
 }
+
+test('the tour keeps its budget, and downloads each program once', async (t) => {
+  const { files, brotli } = await tour(browser);
+  t.diagnostic(`the tour takes ${(brotli / 1000).toFixed(0)} kB of ${TOUR.limit / 1000} kB`);
+  const programs = files.map(({ name }) => name).filter((name) => name.endsWith('.wasm'));
+  assert.deepEqual(programs.sort(), ['engine/quickjs.wasm', 'netsplit-course_bg.wasm', 'netsplit-front_bg.wasm']);
+  assert.ok(brotli <= TOUR.limit, `the tour takes ${brotli} bytes; \`make size\` lists its files`);
+});
 
 for (const { name, limit, bytes } of OFFLINE_BUDGETS) {
   test(`${name} keeps its budget`, (t) => {

@@ -94,7 +94,7 @@ test('the cable of the first picture can be cut before the program has loaded', 
   await closePage(page);
 });
 
-test('the lab is fetched in the quiet after a scene has begun, and not before', async () => {
+test('the course is prefetched once the scene has begun, and the lab later', async () => {
   const asked = [];
   const page = await openPage(site.browser, site.url, {
     prepare: async (page) => {
@@ -103,8 +103,9 @@ test('the lab is fetched in the quiet after a scene has begun, and not before', 
     },
   });
   await page.waitForLoadState('networkidle');
+  assert.ok(!asked.some((path) => path.includes('netsplit-course')));
+  await Promise.all([page.waitForRequest(/netsplit-course_bg/), page.mouse.click(5, 300)]);
   assert.ok(!asked.some((path) => path.includes('netsplit-lab-page')));
-  await page.mouse.click(5, 300);
   await Promise.all([page.waitForRequest((request) => request.url().includes('netsplit-lab-page_bg.wasm')), page.clock.runFor(16_000)]);
   await closePage(page);
 });

@@ -21,7 +21,7 @@ const longestTerm = () => matching(/^glossary\/.+/).toSorted((a, b) => readPage(
 /** @type {Budget[]} */
 export const BUDGETS = [
   { name: 'the start page', limit: 456_000, paths: () => [''], ready: READY.scene },
-  { name: 'a drawn scene', limit: 810_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
+  { name: 'a scene', limit: 810_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
   { name: 'the practice page', limit: 810_000, paths: () => ['practice/'], ready: READY.practice },
   { name: 'an exercise', limit: 1_296_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
   // The page is readable before its thumbnails arrive.
@@ -31,6 +31,16 @@ export const BUDGETS = [
   { name: 'the glossary', limit: 108_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
   { name: 'the lab', limit: 980_000, paths: () => ['lab/'], ready: READY.lab },
 ];
+
+/** A reader's way through the course: each stage, a leaderless protocol, practice and an exercise. */
+export const TOUR = {
+  limit: 2_500_000,
+  pages: [
+    ...['', 'book/1/nines/', 'book/1/batching/', 'book/4/paxos/', 'book/5/read-repair/'].map((path) => ({ path, ready: READY.scene })),
+    { path: 'practice/', ready: READY.practice },
+    { path: 'exercises/quorum-register/', ready: READY.exercise },
+  ],
+};
 
 const bytesOf = (/** @type {string} */ file) => statSync(join(deployed, file)).size;
 /** The service worker compresses the modules. */
@@ -66,6 +76,40 @@ function sizeOf(file) {
 /** @type {<T extends Size>(all: T[]) => T[]} */
 const heaviestFirst = (all) => all.toSorted((a, b) => b.brotli - a.brotli);
 
+/** @param {string[]} paths of files */
+function total(paths) {
+  const files = heaviestFirst(paths.map((file) => ({ name: file.replace(/^files\/\w+\//, ''), ...sizeOf(file) })));
+  const sum = (/** @type {keyof Size} */ kind) => files.reduce((all, file) => all + file[kind], 0);
+  return { files, bytes: sum('bytes'), brotli: sum('brotli'), gzip: sum('gzip') };
+}
+
+/**
+ * Takes the tour with one cache, and adds up the host's responses, so a file that is downloaded twice counts twice. Nothing is
+ * clicked, so nothing is prefetched.
+ * @param {import('playwright-core').Browser} browser
+ */
+export async function tour(browser) {
+  /** @type {string[]} */
+  const sent = [];
+  const answers = (/** @type {{ url?: string }} */ request) => {
+    sent.push(fileOf(request.url.slice(1)));
+    return false;
+  };
+  const server = await serve(deployed, { maxAge: 600, answers });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  try {
+    for (const { path, ready } of TOUR.pages) {
+      await page.goto(server.url + path);
+      await page.waitForSelector(ready);
+      await page.waitForLoadState('networkidle');
+    }
+  } finally {
+    await page.close();
+    await server.close();
+  }
+  return total(sent);
+}
+
 /**
  * Opens each page of a budget with an empty cache, and adds up everything that it requests until it works and the network is idle.
  * @param {import('playwright-core').Browser} browser
@@ -84,9 +128,7 @@ export async function visits(browser, { name, paths, ready, ignores }) {
       await page.waitForSelector(ready);
       await page.waitForLoadState('networkidle');
       await page.close();
-      const files = heaviestFirst([...asked].filter((file) => !ignores?.test(file)).map((file) => ({ name: file.replace(/^files\/\w+\//, ''), ...sizeOf(file) })));
-      const sum = (/** @type {keyof Size} */ kind) => files.reduce((all, file) => all + file[kind], 0);
-      found.push({ path, files, bytes: sum('bytes'), brotli: sum('brotli'), gzip: sum('gzip') });
+      found.push({ path, ...total([...asked].filter((file) => !ignores?.test(file))) });
     }
   } finally {
     await server.close();

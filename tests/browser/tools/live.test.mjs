@@ -24,7 +24,6 @@ const FILES = {
     while [ -e "hold-$2" ]; do sleep 0.05; done
     ! grep wrong src/main.rs && mkdir -p site/lab && cp static/the-lab.html site/lab/index.html && cp static/style.css site/ || exit 1
     case $2 in
-      lab) echo worker > site/netsplit-worker.js ;;
       pages|site) cp index.html static/text.html site/ && echo lessons > site/lessons.txt ;;
     esac`,
 };
@@ -58,8 +57,8 @@ async function startLive(t, changes = {}, env = {}) {
 /** @type {(page: import('playwright-core').Page, text: string) => Promise<void>} */
 const shows = (page, text) => page.getByText(text).waitFor();
 
-test('a first build serves the lab, then its worker, the text and the start page, and no later stage disturbs an open page', async (t) => {
-  const holds = ['lab-page', 'lab', 'pages', 'start-page', 'site'].map((stage) => [`hold-${stage}`, '']);
+test('a first build serves the lab, then the text and the start page, and no later stage disturbs an open page', async (t) => {
+  const holds = ['lab-page', 'pages', 'start-page', 'site'].map((stage) => [`hold-${stage}`, '']);
   const { address, browser, said, remove } = await startLive(t, Object.fromEntries(holds));
   const [start, lab] = [await browser.newPage(), await browser.newPage()];
   const [status, module, linkToLab] = ['#build-status', 'link[rel="modulepreload"]', 'a[href="/lab/"]'];
@@ -73,16 +72,13 @@ test('a first build serves the lab, then its worker, the text and the start page
   await expect(lab.locator(module)).toHaveCount(1);
   assert.equal(lab.url(), `${address}lab/?embed#/lab/code`);
   await lab.evaluate(() => { globalThis.loadedOnce = true; });
-  const [worker, lessons] = ['netsplit-worker.js', 'lessons.txt'].map(async (file) => (await fetch(address + file)).text());
+  const lessons = fetch(`${address}lessons.txt`).then((response) => response.text());
   await expect(start.locator('#lab-status')).toContainText('ready');
   await expect(start.locator(linkToLab)).toBeVisible();
   assert.equal((await fetch(`${address}book/1/`)).status, 503);
 
-  remove('hold-lab');
-  assert.equal(await worker, 'worker\n', 'an early request waits for its file');
-
   remove('hold-pages');
-  assert.equal(await lessons, 'lessons\n');
+  assert.equal(await lessons, 'lessons\n', 'an early request waits for its file');
   await expect(start.locator('body')).toContainText(/^first.*The start page’s scene is being built/);
   await expect(start.locator(linkToLab)).toBeVisible();
   await expect(start.locator(module), 'a module that is not built yet is not requested').toHaveCount(0);

@@ -93,13 +93,12 @@ test('a scene with a wrong claim fails every build until it is fixed', () => {
 
 test('each stage of make serve builds only what its pages need', () => {
   const { path, callsOf } = checkoutWithLog();
-  const files = ['lab/index.html', 'netsplit-lab-page.js', 'netsplit-worker.js', 'index.html', 'netsplit-front.js', 'netsplit-diagrams.js'];
+  const files = ['lab/index.html', 'netsplit-lab-page.js', 'index.html', 'netsplit-front.js', 'netsplit-course.js'];
   const built = () => files.filter((file) => existsSync(path(`target/site/${file}`)));
   for (const [stage, count, nativeCalls] of [
     ['lab-page', 2, ['bindgen-tool', 'site-frame'].map((tool) => `cargo build --target-dir target/tools -p netsplit-${tool}`)],
-    ['lab', 3, []],
-    ['pages', 4, [COMPILE_GENERATOR, PAGES, TERMS]],
-    ['start-page', 5, []],
+    ['pages', 3, [COMPILE_GENERATOR, PAGES, TERMS]],
+    ['start-page', 4, []],
   ]) {
     assert.deepEqual(callsOf(stage).filter((call) => !call.includes('wasm32')).sort(), nativeCalls, stage);
     assert.deepEqual(built(), files.slice(0, count), stage);

@@ -84,19 +84,9 @@ test('a page without a policy is refused by its name', () => {
   assert.throws(() => packed({ ...SITE, 'bare.html': '<html>' }), /bare\.html: expected a <meta> tag/);
 });
 
-test('the pictures in a page get shorter, and their texts stay as they are', () => {
-  const tick = (/** @type {number} */ x) => `<path class="sd-axis " d="M${x}.0 1.05L${x}.0 9.0"></path>`;
-  const text = '<text>1.0 s, x="2.0"</text>';
-  const { read } = packed({ ...SITE, 'index.html': `${SITE['index.html']}<svg>${tick(10)}${tick(20)}${text}</svg>` });
-  assert.ok(read('index.html').endsWith(`<svg><path class="sd-axis" d="M10 1.05V9M20 1.05V9"/>${text}</svg>`));
-});
-
-test('a cover keeps only the variables that it uses, and sets a repeated attribute once', () => {
-  const css = ':root{ --ink: red; --ink-2: var(--if-dark, blue); --if-dark: ; }g :is(text){ fill: var(--ink-2); cursor: grab; }';
-  const texts = '<text text-anchor="middle">a</text>'.repeat(3);
-  const grouped = `<svg><g text-anchor="end">${texts}</g></svg>`;
-  const { files, read } = packed({ ...SITE, 'covers/a.svg': `<svg><style>${css}</style>${texts}<text>b</text></svg>`, 'covers/b.svg': grouped });
-  const style = '<style>:root{--ink-2:var(--if-dark,blue);--if-dark: ;}g :is(text){fill:var(--ink-2)}</style>';
-  assert.equal(read(`${files}covers/a.svg`), `<svg text-anchor="middle">${style}${'<text>a</text>'.repeat(3)}<text text-anchor="start">b</text></svg>`);
-  assert.equal(read(`${files}covers/b.svg`), grouped);
+test('a page lists the sizes of its own module and of those that its script names', () => {
+  const links = '<link rel="modulepreload" href="a.js"><link href="a_bg.wasm" type="application/wasm">';
+  const modules = { 'a.js': 'load("later.wasm")', 'a_bg.wasm': '123', 'later.wasm': '12345', 'other.wasm': '1' };
+  const { read } = packed({ ...SITE, ...modules, 'index.html': SITE['index.html'] + links });
+  assert.match(read('index.html'), / data-sizes="a_bg.wasm=3&amp;later.wasm=5">$/);
 });

@@ -1,4 +1,4 @@
-//! Manages the web workers: one per job queue, started on demand. Each runs `worker_main.rs` as a separate module. Their
+//! Manages the web workers: one per job queue, started on demand. Each runs this program too (`in_worker.rs`). Their
 //! reports are passed to the lab, and so are tasks that no worker accepted.
 
 use std::cell::RefCell;

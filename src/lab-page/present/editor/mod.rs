@@ -5,6 +5,7 @@ mod entry;
 mod timing;
 
 use netsplit_lab::Route;
+use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::page::route::Audience;
 use netsplit_lab::page::site_address;
 use netsplit_lab::present::{Draft, list};
@@ -113,7 +114,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
                 <p class="exports">
                     <a href={site_address("teach/")} data-control="course">{ texts::LESSON_PLANS }</a>
                     <a href={site_address("offline.html")}>{ texts::USE_OFFLINE }</a>
-                    { press("set-task", texts::CREATE_ASSIGNMENT, handle.press(|lab, _| lab.edit_assignment())) }
+                    { press("set-task", texts::CREATE_ASSIGNMENT, handle.needing(Needs::ASSIGNMENTS).press(|lab, _| lab.edit_assignment())) }
                 </p>
             </footer>
         </section>

@@ -123,7 +123,7 @@ impl Map<'_> {
         }
         let lies = menu.group("lie", texts::LIE, Vec::new());
         if let Some(lie) = node.lie {
-            lies.now = lie_title(lie).to_lowercase();
+            lies.now = lie_title(lie).to_ascii_lowercase();
             lies.item("honest", texts::HONEST, texts::HONEST_HINT, Action::Lie(id, None));
         }
         for lie in Lie::ALL.into_iter().filter(|lie| node.lie != Some(*lie)) {

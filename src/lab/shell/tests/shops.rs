@@ -20,7 +20,7 @@ const SIZES: [Size; 2] = [Size { width: 880.0, height: 560.0 }, Size { width: 39
 
 /// Plays a scene to its end, and leaves it for the lab after every beat.
 fn ways_into_the_lab(scene: &Rc<Scene>, mut go: impl FnMut(&Player)) {
-    let mut player = Player::new(Rc::clone(scene), &bundle::CHAPTER_1);
+    let mut player = Player::new(Rc::clone(scene), &bundle::COURSE);
     for _ in 0..100 {
         for _ in 0..3_000 {
             if player.tick(0.1).is_none() {

@@ -6,11 +6,12 @@ use netsplit_scenario::format::tree::{Value, field};
 
 use crate::diagram::DiagramPlayer;
 use crate::diagram::setup::Outcome;
-use crate::player::bundle;
+use crate::player::bundle::COURSE;
 use crate::scene::{Cue, Scene, Stage};
 use crate::slider::SliderPlayer;
 use crate::theatre::picture::{Picture, picture};
 use crate::theatre::player::Player;
+use crate::theatre::recorder::Recorder;
 use crate::theatre::shape::{Shape, circle, path};
 use crate::{Performer, Press};
 
@@ -22,12 +23,10 @@ const CABLES: usize = 8;
 
 /// The first picture of a drawn scene, or the map of a scene that plays in the lab.
 pub fn cover(scene: &Rc<Scene>) -> Picture {
-    if scene.stage == Stage::Theatre
-        && let Ok(bundle) = bundle::for_scene(scene)
-    {
+    if scene.stage == Stage::Theatre && Recorder::new(scene, COURSE.protocols, [], []).is_ok() {
         // A thumbnail is too small for the legend.
         let scene = Rc::new(Scene { legend: Vec::new(), ..Scene::clone(scene) });
-        let mut first = picture(&Player::new(scene, bundle), false);
+        let mut first = picture(&Player::new(scene, &COURSE), false);
         still(&mut first.shapes);
         return first;
     }
@@ -63,7 +62,7 @@ pub fn cover(scene: &Rc<Scene>) -> Picture {
 
 /// The servers of a slider scene, at the stop that answers its first question.
 pub fn slider_cover(scene: Rc<Scene>) -> Option<Picture> {
-    let mut player = SliderPlayer::start(scene, &bundle::SLIDER).ok()?;
+    let mut player = SliderPlayer::start(scene, &COURSE).ok()?;
     while player.is_locked() && player.press(Press::Go) {}
     player.skip();
     let pane = player.panes().iter().flatten().next_back()?;
@@ -72,7 +71,7 @@ pub fn slider_cover(scene: Rc<Scene>) -> Option<Picture> {
 
 /// The whole run of a diagram scene's first beat.
 pub fn diagram_cover(scene: Rc<Scene>) -> netsplit_diagram::Picture {
-    let player = DiagramPlayer::new(Rc::clone(&scene), bundle::for_diagram(&scene));
+    let player = DiagramPlayer::new(Rc::clone(&scene), &COURSE);
     player
         .sheet()
         .without_controls()
@@ -89,7 +88,7 @@ pub struct Illustration {
 
 /// Plays a diagram scene until its first goal is solved, or else to its end. A puzzle stays unsolved, so that its answer isn't given away.
 pub fn illustration(scene: Rc<Scene>) -> Illustration {
-    let mut player = DiagramPlayer::new(Rc::clone(&scene), bundle::for_diagram(&scene));
+    let mut player = DiagramPlayer::new(Rc::clone(&scene), &COURSE);
     loop {
         player.settle();
         let waits = player.dialogue().waits;

@@ -7,7 +7,7 @@ use netsplit_scenario::model::{Step, StepAction};
 
 use super::DiagramPlayer;
 use super::setup::Drags;
-use crate::player::bundle::for_diagram;
+use crate::player::bundle::COURSE;
 use crate::player::playthrough::Performer;
 use crate::scene::Scene;
 
@@ -24,8 +24,8 @@ pub struct Puzzle {
 impl Puzzle {
     /// `None` if the scene has no puzzle.
     pub fn new(scene: Scene) -> Option<Self> {
-        let (bundle, beats) = (for_diagram(&scene), scene.beats.len());
-        let mut start = DiagramPlayer::start(Rc::new(scene), bundle).ok()?;
+        let beats = scene.beats.len();
+        let mut start = DiagramPlayer::start(Rc::new(scene), &COURSE).ok()?;
         start.settle();
         let introduction = start.sentence();
         for _ in 0..2 * beats {

@@ -10,7 +10,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::{DiagramPlayer, texts};
 use crate::dialogue::Press;
-use crate::player::bundle::for_diagram;
+use crate::player::bundle::COURSE;
 use crate::player::playthrough::Performer;
 use crate::scene::{Cue, Scene};
 
@@ -18,8 +18,7 @@ use crate::scene::{Cue, Scene};
 const POSITIONS: u64 = 24;
 
 pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
-    let played = DiagramPlayer::start(Rc::new(scene.clone()), for_diagram(scene))
-        .and_then(|player| play(player, None));
+    let played = DiagramPlayer::start(Rc::new(scene.clone()), &COURSE).and_then(|player| play(player, None));
     played.map_err(|mut problems| {
         for problem in &mut problems {
             if !["beats", "diagram"].iter().any(|own| problem.field.starts_with(own)) {

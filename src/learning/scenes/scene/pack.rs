@@ -11,7 +11,7 @@ use netsplit_scenario::format::{plain, toml_tree};
 use netsplit_sim::collections::sorting::InOrder;
 
 use crate::chapters::Book;
-use crate::player::bundle::{self, START_PAGE};
+use crate::player::bundle;
 use crate::scene::cache::{Cache, NoCache};
 use crate::scene::{Scene, Stage, read, validate};
 use crate::texts;
@@ -148,11 +148,10 @@ fn table_for_stage<'a>(
 pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
     let files = read_with_chapters(folder)?;
     validate(&files)?;
-    let is_first = |scene| bundle::for_scene(scene).is_ok_and(|bundle| bundle.module == START_PAGE.module);
     let drawn = files.iter().filter(|one| one.scene.stage == Stage::Theatre);
-    Ok(plain::write(&table(
-        drawn.map(|one| (one, if is_first(&one.scene) { one.tree.clone() } else { named_only(&one.tree) })),
-    )))
+    Ok(plain::write(&table(drawn.map(|one| {
+        (one, if bundle::fits_start_page(&one.scene) { one.tree.clone() } else { named_only(&one.tree) })
+    }))))
 }
 
 fn table<'a>(scenes: impl Iterator<Item = (&'a SceneFile, Tree)>) -> Table {

@@ -7,10 +7,11 @@ use netsplit_scenario::model::limits;
 use netsplit_scenario::problem::Problem;
 
 use crate::cluster::Guide;
-use crate::player::bundle;
+use crate::player::bundle::COURSE;
 use crate::scene::cache::Cache;
 use crate::scene::{Cue, Scene, Stage};
 use crate::texts;
+use crate::theatre::recorder::Recorder;
 
 /// Starts every run of a scene, and reports all problems.
 pub(crate) fn scene(scene: &Scene, tree: &Tree, cache: &dyn Cache) -> Result<(), Vec<Problem>> {
@@ -20,7 +21,7 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree, cache: &dyn Cache) -> Result<(),
     }
     known_options(scene, tree)?;
     let began = match scene.stage {
-        Stage::Theatre => bundle::for_scene(scene).map(|_| ()),
+        Stage::Theatre => Recorder::new(scene, COURSE.protocols, [], []).map(|_| ()),
         Stage::Cluster => cluster(scene),
         Stage::Slider => return crate::slider::validate::scene(scene, tree, cache),
         Stage::Diagram => return crate::diagram::validate::scene(scene, tree),

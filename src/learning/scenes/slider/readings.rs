@@ -11,7 +11,7 @@ use netsplit_scenario::{Problem, Session};
 use super::setup::{Round, Setup};
 use super::texts;
 use crate::cluster::SECOND;
-use crate::player::bundle::SLIDER;
+use crate::player::bundle::COURSE;
 use crate::scene::Scene;
 use crate::scene::cache::Cache;
 
@@ -99,7 +99,7 @@ fn measure_run(
         message: texts::at_stop(&round.stops[stop].name, problem.message),
     };
     let session =
-        round.scenario(scene, stop, side).and_then(|run| Session::with_protocols(SLIDER.protocols, run));
+        round.scenario(scene, stop, side).and_then(|run| Session::with_protocols(COURSE.protocols, run));
     let mut session = session.map_err(|problems| problems.into_iter().map(locate).collect::<Vec<_>>())?;
     let run = plain::write(&vec![("run".to_owned(), round.run(scene, stop, side))]);
     let input = format!("stop {:?} {names:?} {run}", round.window);

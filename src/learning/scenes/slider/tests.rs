@@ -9,7 +9,7 @@ use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::{Session, link};
 
 use super::SliderPlayer;
-use crate::player::bundle::SLIDER;
+use crate::player::bundle::COURSE;
 use crate::player::playthrough::Playthrough;
 use crate::scene::cache::NoCache;
 use crate::scene::{Scene, Stage, pack, read, validate};
@@ -33,7 +33,7 @@ pub(crate) fn scene(id: &str) -> Rc<Scene> {
 }
 
 fn at_stop(id: &str, stop: &str) -> SliderPlayer {
-    let mut player = SliderPlayer::new(scene(id), &SLIDER);
+    let mut player = SliderPlayer::new(scene(id), &COURSE);
     while player.is_locked() {
         player.press(Press::Go);
     }
@@ -43,7 +43,7 @@ fn at_stop(id: &str, stop: &str) -> SliderPlayer {
 
 /// Plays as a clicker would, but gives this answer to every prediction.
 fn play(scene: &Rc<Scene>, answer: usize, mut look: impl FnMut(&mut SliderPlayer)) {
-    let mut player = SliderPlayer::new(Rc::clone(scene), &SLIDER);
+    let mut player = SliderPlayer::new(Rc::clone(scene), &COURSE);
     for _ in 0..100 {
         look(&mut player);
         let buttons = player.buttons();
@@ -58,7 +58,7 @@ fn play(scene: &Rc<Scene>, answer: usize, mut look: impl FnMut(&mut SliderPlayer
     panic!("{} doesn't end", scene.slug);
 }
 
-fn words(player: &SliderPlayer) -> Vec<String> {
+pub(crate) fn words(player: &SliderPlayer) -> Vec<String> {
     fn of(shape: &Shape) -> Vec<String> {
         match shape {
             Shape::Group { shapes, .. } => shapes.iter().flat_map(of).collect(),
@@ -137,10 +137,10 @@ fn a_reading_is_what_the_linked_run_measures() {
 #[test]
 #[ignore = "slow"]
 fn the_prediction_and_the_scale_stay_while_the_slider_moves_and_after_a_reload() {
-    let mut way = Playthrough::<SliderPlayer>::new(scene("table"), &SLIDER);
+    let mut way = Playthrough::<SliderPlayer>::new(scene("table"), &COURSE);
     assert_eq!(way.player().top(0), Some(800.0));
     [Press::Answer(2), Press::Try(1), Press::Try(99)].into_iter().for_each(|press| way.press(press));
-    let mut way = Playthrough::<SliderPlayer>::resume(scene("table"), &SLIDER, &way.save());
+    let mut way = Playthrough::<SliderPlayer>::resume(scene("table"), &COURSE, &way.save());
     let player = way.player();
     assert_eq!(
         (player.stop(), player.top(0), player.guess().and_then(|guess| guess.y)),
@@ -177,7 +177,7 @@ fn the_still_picture_shows_what_the_caption_says() {
 #[ignore = "slow"]
 fn numbers_are_to_scale_unless_their_labels_would_collide() {
     let percents = |id| -> Vec<_> {
-        SliderPlayer::new(scene(id), &SLIDER)
+        SliderPlayer::new(scene(id), &COURSE)
             .round()
             .positions()
             .iter()
@@ -216,7 +216,7 @@ fn a_mistake_is_reported_with_its_line_and_field() {
     };
     assert_eq!(problems(good), "");
     for (from, to, expected) in [
-        ("\"single\"", "\"paxos\"", "line 8: run.protocol.name: expected a protocol"),
+        ("\"single\"", "\"unknown\"", "line 8: run.protocol.name: expected a protocol"),
         ("5000", "0", "line 14: slider.lasts_ms: expected a duration"),
         ("5000", "5000\nshown = { to_ms = 6000 }", "line 15: slider.shown: expected"),
         ("\"queue\"", "\"tape\"", "line 15: slider.shows[1]: expected names, queue"),

@@ -66,7 +66,7 @@ fn a_reader_can_continue_after_trying_one_option_and_a_clicker_tries_them_all() 
     let text = "title = 't'\nrun = { protocol.name = 'quorum', nodes = [{ name = 'oslo' }] }\n\
         knobs.options = [{ say = 'A' }, { say = 'B' }]\nbeats = [{ try = true, say = 'Tried.' }, { say = 'Done.' }]";
     let scene = toml_tree::read(text).and_then(|tree| scene("t.toml", &tree)).expect("a scene");
-    let mut player = Player::new(Rc::new(scene), &CHAPTER_1);
+    let mut player = Player::new(Rc::new(scene), &COURSE);
     player.press(Press::Try(1));
     player.settle();
     assert!(player.buttons().iter().any(|button| button.press == Press::Go));
@@ -77,7 +77,7 @@ fn a_reader_can_continue_after_trying_one_option_and_a_clicker_tries_them_all() 
 fn a_longer_timeout_never_raises_more_false_alarms() {
     let scene =
         scenes().into_iter().find(|scene| scene.slug == "patience" && !scene.is_play).expect("it is there");
-    let mut player = Player::new(Rc::clone(&scene), &CHAPTER_1);
+    let mut player = Player::new(Rc::clone(&scene), &COURSE);
     while !player.can_slide() {
         player.press(Press::Go);
         player.settle();

@@ -56,7 +56,7 @@ fn dark(shapes: &[Shape]) -> (Vec<f64>, f64) {
 fn strip_calendar_and_figure_say_the_same_with_every_setting() {
     for scene in scenes().iter().filter(|scene| matches!(scene.below.name, "strips" | "year")) {
         let mut opened: Vec<(Vec<usize>, f64)> = Vec::new();
-        for set in Player::new(Rc::clone(scene), &CHAPTER_1).all_settings() {
+        for set in Player::new(Rc::clone(scene), &COURSE).all_settings() {
             let player = play_set(scene, &set);
             let run = link::decode(&player.link().expect("short enough")).expect("a link").scenario;
             let needed = match run.protocol.parameters.get("r") {
@@ -164,9 +164,7 @@ fn a_scene_with_a_retired_drawing_plays_with_the_default_picture() {
                 added.join(", ")
             );
             let scene = toml_tree::read(&text).and_then(|tree| scene("t.toml", &tree)).expect(name);
-            assert!(
-                scene.below.is_retired() && for_scene(&scene).expect(name).drawings.contains(&scene.below)
-            );
+            assert!(scene.below.is_retired() && all_drawings().contains(&scene.below));
             let player = play(&Rc::new(scene), 0, |player| _ = words(player));
             assert!(texts(&picture(&player, false).shapes).contains(&"N30".to_owned()), "{name}");
             assert!(player.buttons().iter().any(|button| button.press == Press::Knob(0)), "{name}");

@@ -23,7 +23,7 @@ use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::time::Span;
 
 use crate::dialogue::Press;
-use crate::player::bundle::{CHAPTER_1, all_drawings, for_scene};
+use crate::player::bundle::{COURSE, all_drawings, fits_start_page};
 use crate::scene::cache::NoCache;
 use crate::scene::pack::{self, pack_first};
 use crate::scene::read;
@@ -87,7 +87,7 @@ fn every_scene_is_valid() {
 #[ignore = "slow"]
 fn a_clicker_alone_leads_through_every_scene() {
     for scene in scenes().into_iter().filter(|scene| !scene.is_play) {
-        let mut player = Player::new(Rc::clone(&scene), &CHAPTER_1);
+        let mut player = Player::new(Rc::clone(&scene), &COURSE);
         for step in 0.. {
             assert!(step < 200, "{} is stuck at {:?}", scene.slug, player.sentence());
             player.tick(30.0);
@@ -102,10 +102,8 @@ fn a_clicker_alone_leads_through_every_scene() {
 
 #[test]
 fn a_clicker_picks_a_seat_where_the_story_needs_one() {
-    let mut player = Player::new(
-        scenes().into_iter().find(|scene| scene.slug == "photo").expect("it is there"),
-        &CHAPTER_1,
-    );
+    let mut player =
+        Player::new(scenes().into_iter().find(|scene| scene.slug == "photo").expect("it is there"), &COURSE);
     while !player.sentence().starts_with("Tap a free seat") {
         player.next_press().into_iter().for_each(|press| _ = player.press(press));
         player.tick(LOOK_S);
@@ -115,7 +113,7 @@ fn a_clicker_picks_a_seat_where_the_story_needs_one() {
 
 /// Plays a scene to its end. Where there is a choice, `choice` says which; `look` is called all the time.
 fn play(scene: &Rc<Scene>, choice: usize, mut look: impl FnMut(&Player)) -> Player {
-    let mut player = Player::new(Rc::clone(scene), &CHAPTER_1);
+    let mut player = Player::new(Rc::clone(scene), &COURSE);
     let mut presses = choice;
     for step in 0.. {
         assert!(step < 20_000, "{} does not end", scene.slug);
@@ -186,7 +184,7 @@ fn every_play_has_a_goal_that_can_be_reached_but_not_at_once() {
         let mut reached = Vec::new();
         let ways: usize = scene.knobs.iter().map(|knob| knob.options.len()).product();
         for way in 0..ways {
-            let mut player = Player::new(Rc::clone(scene), &CHAPTER_1);
+            let mut player = Player::new(Rc::clone(scene), &COURSE);
             let mut rest = way;
             for (index, knob) in scene.knobs.iter().enumerate() {
                 (0..rest % knob.options.len()).for_each(|_| _ = player.press(Press::Knob(index)));
@@ -209,7 +207,7 @@ fn every_play_has_a_goal_that_can_be_reached_but_not_at_once() {
 fn play_set(scene: &Rc<Scene>, set: &[usize]) -> Player {
     let mut beat = scene.beats.iter().find(|beat| beat.sets_knobs()).expect("a beat with knobs").clone();
     (beat.cue, beat.option) = (Cue::Turn(String::new()), String::new());
-    let mut player = Player::new(Rc::new(Scene { beats: vec![beat], ..Scene::clone(scene) }), &CHAPTER_1);
+    let mut player = Player::new(Rc::new(Scene { beats: vec![beat], ..Scene::clone(scene) }), &COURSE);
     for (knob, set) in set.iter().enumerate() {
         (0..*set).for_each(|_| _ = player.press(Press::Knob(knob)));
     }
@@ -404,14 +402,8 @@ fn the_lab_opens_the_very_run() {
 }
 
 #[test]
-fn a_scene_loads_the_smallest_module_that_plays_it() {
-    let scenes = scenes();
-    let module =
-        |slug| for_scene(scenes.iter().find(|scene| scene.slug == slug).expect(slug)).expect(slug).module;
-    assert_eq!(
-        ["start", "moment", "news"].map(module),
-        ["netsplit-front", "netsplit-front", "netsplit-chapter1"]
-    );
+fn the_start_page_needs_only_its_small_program() {
+    assert_eq!(["start", "news"].map(|id| fits_start_page(&named(id))), [true, false]);
 }
 
 #[test]
@@ -436,7 +428,7 @@ fn two_buyers_at_once_get_the_same_seat_although_each_shop_asks_the_other() {
     let doors = scenes().into_iter().find(|scene| scene.slug == "doors" && !scene.is_play).expect("doors");
     // The scene says this under “Why?”.
     let until = Condition::parse("ada.bought and chie.bought and seat.7.twice and not cut").ok();
-    let mut recorder = Recorder::new(&doors, CHAPTER_1.protocols, [], []).expect("it begins");
+    let mut recorder = Recorder::new(&doors, COURSE.protocols, [], []).expect("it begins");
     let both = Act { buy: vec![ClientId(0), ClientId(1)], until, ..Act::default() };
     assert!(recorder.record(&both).expect("they can buy").complete);
     let shared = link::decode(&recorder.link("").expect("short enough")).expect("a link");
@@ -483,7 +475,7 @@ fn a_mistake_is_told_with_its_line() {
             "table = { title = \"t\", columns = \"a\", rows = { cells = [] } }\n[run]",
             "line 2: table.rows.cells: expected one cell for each column",
         ),
-        ("\"quorum\"", "\"paxos\"", "line 3: run.protocol.name: expected a protocol (quorum, "),
+        ("\"quorum\"", "\"unknown\"", "line 3: run.protocol.name: expected a protocol"),
     ] {
         let problems = told(&good.replace(from, to));
         assert!(problems.iter().any(|problem| problem.starts_with(expected)), "{problems:?}");
@@ -523,8 +515,7 @@ fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
 
 #[test]
 fn a_refused_step_leaves_nothing_behind() {
-    let mut recorder =
-        Recorder::new(&scenes()[0], CHAPTER_1.protocols, [], []).expect("a scene that is played");
+    let mut recorder = Recorder::new(&scenes()[0], COURSE.protocols, [], []).expect("a scene that is played");
     let act = |node| Act { actions: vec![StepAction::Do(Action::Crash(NodeId(node)))], ..Act::default() };
     let before = recorder.link("");
     assert!(recorder.record(&act(99)).is_err(), "there is no such shop");
@@ -558,7 +549,7 @@ fn seats_move_to_a_new_shop_and_a_copy_outlives_its_twin() {
     "#;
     let read = toml_tree::read(text).and_then(|tree| scene("10-t.toml", &tree));
     let scene = read.unwrap_or_else(|problems| panic!("{problems:?}"));
-    let mut recorder = Recorder::new(&scene, CHAPTER_1.protocols, [], []).expect("it begins");
+    let mut recorder = Recorder::new(&scene, COURSE.protocols, [], []).expect("it begins");
     let mut holds = |beat: usize, claim: &str| {
         let recording = recorder.record(&scene.beats[beat].act).expect("it can be done");
         let claim = Condition::parse(claim).expect("a condition");

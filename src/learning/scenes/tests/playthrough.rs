@@ -16,7 +16,7 @@ fn seen(reader: &mut Playthrough) -> (String, Vec<crate::Button>, (usize, usize)
 
 /// Plays a scene to its end card, and calls `visit` at every stop.
 fn walk(scene: &Rc<Scene>, mut visit: impl FnMut(&mut Playthrough)) {
-    let mut reader = Playthrough::new(Rc::clone(scene), &CHAPTER_1);
+    let mut reader = Playthrough::new(Rc::clone(scene), &COURSE);
     for _ in 0..100 {
         seen(&mut reader);
         visit(&mut reader);
@@ -51,7 +51,7 @@ fn a_saved_scene_resumes_where_it_was_and_previous_step_shows_an_earlier_stop() 
     for scene in main_scenes() {
         let mut earlier = Vec::new();
         walk(&scene, |reader| {
-            let mut other = Playthrough::resume(Rc::clone(&scene), &CHAPTER_1, &reader.save());
+            let mut other = Playthrough::resume(Rc::clone(&scene), &COURSE, &reader.save());
             let now = seen(reader);
             assert_eq!(seen(&mut other), now, "{} after {}", scene.slug, reader.save());
             assert!(!earlier.is_empty() || !other.can_go_back(), "{}", scene.slug);
@@ -72,11 +72,8 @@ fn a_saved_scene_resumes_where_it_was_and_previous_step_shows_an_earlier_stop() 
 #[ignore = "slow"]
 fn damaged_saved_presses_are_ignored() {
     for scene in main_scenes() {
-        let mut reader = Playthrough::resume(
-            Rc::clone(&scene),
-            &CHAPTER_1,
-            "n é  a99 t99 k99 x g a99 t99 k99 g t99 a-1 p",
-        );
+        let mut reader =
+            Playthrough::resume(Rc::clone(&scene), &COURSE, "n é  a99 t99 k99 x g a99 t99 k99 g t99 a-1 p");
         assert!(!seen(&mut reader).0.is_empty(), "{}", scene.slug);
     }
 }

@@ -30,7 +30,7 @@ fn an_hour_of_looks_is_drawn_as_it_was() {
 
 #[test]
 fn a_checker_comes_to_the_same_verdict_as_who_points_at_an_answer() {
-    let mut player = Player::new(named("curtain"), &CHAPTER_1);
+    let mut player = Player::new(named("curtain"), &COURSE);
     let mut verdicts = Vec::new();
     loop {
         while player.tick(LOOK_S).is_some() {}

@@ -6,7 +6,7 @@ use netsplit_diagram::edit::{Grip, Handle, Place};
 use netsplit_diagram::timestamps::Timestamps;
 use netsplit_diagram::{Canvas, Overlay, View, draw};
 use netsplit_scenes::diagram::DiagramPlayer;
-use netsplit_scenes::player::bundle::for_diagram;
+use netsplit_scenes::player::bundle::COURSE;
 use netsplit_scenes::player::playthrough::Playthrough;
 use netsplit_scenes::scene::{Stage, pack};
 use netsplit_scenes::{Performer, Scene};
@@ -28,7 +28,7 @@ fn scenes() -> Vec<Scene> {
 
 /// The view at a scene's end, and the address of its “Open in the lab”.
 fn finish(scene: &Scene) -> (View, String) {
-    let mut reader = Playthrough::<DiagramPlayer>::new(Rc::new(scene.clone()), for_diagram(scene));
+    let mut reader = Playthrough::<DiagramPlayer>::new(Rc::new(scene.clone()), &COURSE);
     reader.skip_to_end();
     let player = reader.player();
     (

@@ -18,7 +18,7 @@ use netsplit_scenario::{Session, link};
 use netsplit_sim::time::{Span, Time};
 
 use super::DiagramPlayer;
-use crate::player::bundle::{DIAGRAMS, for_diagram};
+use crate::player::bundle::COURSE;
 use crate::player::playthrough::Playthrough;
 use crate::scene::cache::NoCache;
 use crate::scene::{Stage, pack, read, validate};
@@ -54,7 +54,7 @@ fn scenes() -> Vec<Scene> {
 
 /// Leads a player to the start of a beat, counted from 1, as a clicker does.
 fn at_beat(scene: Scene, number: usize) -> DiagramPlayer {
-    let mut player = DiagramPlayer::new(Rc::new(scene.clone()), for_diagram(&scene));
+    let mut player = DiagramPlayer::new(Rc::new(scene.clone()), &COURSE);
     loop {
         player.settle();
         if player.dialogue().beat + 1 == number {
@@ -66,7 +66,7 @@ fn at_beat(scene: Scene, number: usize) -> DiagramPlayer {
 }
 
 fn at_goal() -> Playthrough<DiagramPlayer> {
-    Playthrough::resume(read_text(example()).expect("the example is valid"), &DIAGRAMS, "g")
+    Playthrough::resume(read_text(example()).expect("the example is valid"), &COURSE, "g")
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn a_clicker_leads_through_every_scene_with_little_to_read_and_the_lab_opens_eac
     let scenes = scenes();
     assert!(scenes.len() >= 55);
     for scene in scenes {
-        let mut player = DiagramPlayer::new(Rc::new(scene.clone()), for_diagram(&scene));
+        let mut player = DiagramPlayer::new(Rc::new(scene.clone()), &COURSE);
         for presses in 0.. {
             player.settle();
             let (sentence, buttons) = (player.sentence(), player.buttons());
@@ -117,7 +117,7 @@ fn a_goal_is_met_by_a_drag_and_unmet_by_undo() {
     assert_ne!(explanation, question);
     let scene = read_text(example()).expect("the example is valid");
     assert_eq!(
-        Playthrough::<DiagramPlayer>::resume(scene, &DIAGRAMS, &playthrough.save()).player().sentence(),
+        Playthrough::<DiagramPlayer>::resume(scene, &COURSE, &playthrough.save()).player().sentence(),
         explanation
     );
     playthrough.press(Press::Undo);
@@ -181,7 +181,7 @@ fn packing_rejects_wrong_goals_solutions_and_claims() {
         ("lanes", "lane", "diagram.lane: unknown field; did you mean \"lanes\"?"),
         ("to_ms = 1200", "to_ms = 900", "expected to_ms to be later than from_ms"),
         ("Chie reads the old value.", "It took {nothing.ms}.", "can’t be measured"),
-        ("primary-backup", "masking", "run.protocol.name: expected a protocol"),
+        ("primary-backup", "unknown", "run.protocol.name: expected a protocol"),
     ] {
         assert!(example().contains(old), "{old}");
         let problem = read_text(&example().replace(old, new)).expect_err(new);

@@ -39,12 +39,12 @@ fn assert_links_open<P: Performer>(scene: &Rc<Scene>, bundle: &'static Bundle) {
 fn every_step_of_every_scene_has_a_link() {
     for scene in scenes() {
         match scene.stage {
-            Stage::Theatre => assert_links_open::<Player>(&scene, &CHAPTER_1),
-            Stage::Diagram => assert_links_open::<DiagramPlayer>(&scene, for_diagram(&scene)),
+            Stage::Theatre => assert_links_open::<Player>(&scene, &COURSE),
+            Stage::Diagram => assert_links_open::<DiagramPlayer>(&scene, &COURSE),
             Stage::Cluster | Stage::Slider => {}
         }
     }
-    assert_links_open::<SliderPlayer>(&crate::slider::tests::scenes()[0], &SLIDER);
+    assert_links_open::<SliderPlayer>(&crate::slider::tests::scenes()[0], &COURSE);
 }
 
 const RACE: &str = r#"
@@ -73,7 +73,7 @@ const RACE: &str = r#"
 
 fn open(file: &str, link: &str) -> Option<Playthrough<DiagramPlayer>> {
     let scene = race(file);
-    Playthrough::open_link(Rc::clone(&scene), for_diagram(&scene), link)
+    Playthrough::open_link(Rc::clone(&scene), &COURSE, link)
 }
 
 fn race(file: &str) -> Rc<Scene> {
@@ -83,7 +83,7 @@ fn race(file: &str) -> Rc<Scene> {
 
 fn solved() -> String {
     let scene = race(RACE);
-    let mut sender = Playthrough::<DiagramPlayer>::resume(Rc::clone(&scene), for_diagram(&scene), "g");
+    let mut sender = Playthrough::<DiagramPlayer>::resume(Rc::clone(&scene), &COURSE, "g");
     sender.press(Press::Move(0, Time::ZERO + Span::from_ms(16)));
     assert_eq!(sender.player().sentence(), "Now it is stale.");
     sender.fragment()

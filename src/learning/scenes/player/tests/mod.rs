@@ -2,13 +2,14 @@
 
 mod cluster;
 mod links;
+mod protocols;
 
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use netsplit_scenario::link::{self, packing};
 
-use super::bundle::{CHAPTER_1, SLIDER, for_diagram};
+use super::bundle::COURSE;
 use super::playthrough::Playthrough;
 use crate::chapters::Book;
 use crate::cluster::Guide;
@@ -47,10 +48,10 @@ fn scenes() -> impl Iterator<Item = Rc<Scene>> {
 fn start(scene: &Rc<Scene>) -> Box<dyn Performer> {
     let own = Rc::clone(scene);
     match scene.stage {
-        Stage::Theatre => Box::new(Player::new(own, &CHAPTER_1)),
-        Stage::Cluster => Box::new(ClusterPlayer::new(own, &CHAPTER_1)),
-        Stage::Diagram => Box::new(DiagramPlayer::new(own, for_diagram(scene))),
-        Stage::Slider => Box::new(SliderPlayer::new(crate::slider::tests::scene(&scene.slug), &SLIDER)),
+        Stage::Theatre => Box::new(Player::new(own, &COURSE)),
+        Stage::Cluster => Box::new(ClusterPlayer::new(own, &COURSE)),
+        Stage::Diagram => Box::new(DiagramPlayer::new(own, &COURSE)),
+        Stage::Slider => Box::new(SliderPlayer::new(crate::slider::tests::scene(&scene.slug), &COURSE)),
     }
 }
 
@@ -196,7 +197,7 @@ fn a_tried_option_can_be_chosen_again() {
 fn turning_a_knob_after_a_run_shows_the_new_setup() {
     for game in scenes().filter_map(|scene| scene.play.clone()) {
         for knob in 0..game.knobs.len() {
-            let (mut fresh, mut player) = [(); 2].map(|()| Player::new(Rc::clone(&game), &CHAPTER_1)).into();
+            let (mut fresh, mut player) = [(); 2].map(|()| Player::new(Rc::clone(&game), &COURSE)).into();
             player.press(Press::Go);
             player.settle();
             let result = picture(&player, false).shapes;
@@ -213,7 +214,7 @@ fn turning_a_knob_after_a_run_shows_the_new_setup() {
 #[test]
 fn a_prediction_is_reported_with_the_right_answer_and_skipping_is_not_saved() {
     let scene = scenes().find(|scene| scene.slug == "cap").expect("it exists");
-    let mut reader = Playthrough::<DiagramPlayer>::new(Rc::clone(&scene), for_diagram(&scene));
+    let mut reader = Playthrough::<DiagramPlayer>::new(Rc::clone(&scene), &COURSE);
     for press in [Press::Skip, Press::Go, Press::Answer(0), Press::Skip] {
         reader.press(press);
     }

@@ -1,5 +1,5 @@
-//! The web worker: a separate module, loaded only for long jobs. It receives tasks and sends reports, both as bytes. The work
-//! itself is defined in `netsplit_lab::worker`.
+//! The lab's program inside a web worker. It receives tasks and sends reports, both as bytes. The work itself is defined in
+//! `netsplit_lab::worker`.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,10 +18,13 @@ extern "C" {
     /// See `static/scripts/worker.js`.
     #[wasm_bindgen(js_name = loadScriptEngine)]
     fn load_script_engine() -> js_sys::Promise;
+
+    #[wasm_bindgen(js_name = reportFailedDownload)]
+    pub(crate) fn report_failed_download();
 }
 
-fn main() {
-    netsplit_protocols::on_demand::provide_all();
+/// All protocols must have been provided.
+pub(crate) fn serve() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let worker = Rc::new(RefCell::new(Worker::default()));
     // A message to itself arrives immediately, whereas the browser would delay a timer.

@@ -1,4 +1,4 @@
-//! The program of the practice page. `netsplit_practice` makes and marks the questions; these components only show them.
+//! The practice page. `netsplit_practice` makes and marks the questions; these components only show them.
 
 mod app;
 mod browser;
@@ -11,9 +11,10 @@ mod texts;
 use std::ops::Deref;
 use std::rc::Rc;
 
-fn main() {
-    std::panic::set_hook(Box::new(|panic| browser::replace_app(&texts::crashed(panic))));
+/// Does nothing on any other page.
+pub fn start() {
     if let Some(root) = browser::element(browser::ROOT) {
+        std::panic::set_hook(Box::new(|panic| browser::replace_app(&texts::crashed(panic))));
         yew::Renderer::<app::App>::with_root(root).render();
     }
 }
