@@ -155,6 +155,12 @@ pub(crate) fn map_scale(map: &Element) -> f64 {
         // Tiles drop detail on a low map, so they can keep their text larger.
         let least_height = if matches!(map.closest(".with-shards"), Ok(Some(_))) { 185.0 } else { 300.0 };
         (width / 420.0).min(height / least_height).clamp(0.45, 1.0)
+    } else if matches!(map.closest(".present-bar.detailed ~ main"), Ok(Some(_))) {
+        // This is the lab's scale (shell.css). With a larger one, the map would leave out details that the slide's author saw.
+        let scale = |root: Element| {
+            (f64::from(root.client_width()) / 1280.0).min(f64::from(root.client_height()) / 720.0)
+        };
+        document().document_element().map_or(1.0, scale).max(1.0)
     } else if matches!(map.closest("[data-present]"), Ok(Some(_))) {
         // Scale by the screen's width, not the map's: the back row is just as far away when two runs share the screen.
         document().document_element().map_or(1.0, |root| f64::from(root.client_width()) / 960.0).max(1.0)

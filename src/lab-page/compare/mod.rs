@@ -9,7 +9,7 @@ use netsplit_lab::workspace::runs::Sides;
 use crate::widgets::buttons::toggle;
 use crate::widgets::prelude::*;
 
-pub(crate) use table::{ComparePanel, gist};
+pub(crate) use table::ComparePanel;
 
 pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.is_comparing(),

@@ -50,7 +50,7 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-pub(crate) fn gist(table: &CompareTable, titles: &[String; 2]) -> Html {
+fn gist(table: &CompareTable, titles: &[String; 2]) -> Html {
     let figure = |row: &MetricComparison| {
         let side = |place: usize, worse: Trend| {
             html! {

@@ -14,7 +14,7 @@ use netsplit_lab::present::Step;
 use netsplit_lab::present::list::{ANSWERS, Kind, View};
 use web_sys::HtmlInputElement;
 
-use crate::widgets::buttons::press;
+use crate::widgets::buttons::{press, toggle};
 use crate::widgets::fields::words_field;
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
@@ -94,12 +94,19 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
         _ if present.hides() => texts::REVEAL,
         _ => texts::CONTINUE,
     };
-    let view = present.entry().map(|slide| slide.view).filter(|view| *view != View::Cluster);
+    let view = Some(present.own_view()).filter(|view| *view != View::Cluster);
     let other = view.map(|view| if view == present.showing().view { View::Cluster } else { view });
     let is_start = present.step() == present.first_step() && at.is_none_or(|at| at == 0);
     let is_student = present.is_for_student();
+    let (is_detailed, has_controls) = (present.is_detailed(&lab.workspace), present.showing().has_controls);
+    let class = classes!(
+        "present-bar",
+        is_student.then_some("for-student"),
+        is_detailed.then_some("detailed"),
+        has_controls.then_some("with-controls")
+    );
     html! {
-        <section class={classes!("present-bar", is_student.then_some("for-student"))} aria-label={texts::PRESENTATION} data-step={step} data-blank={present.is_blank().to_string()}>
+        <section {class} aria-label={texts::PRESENTATION} data-step={step} data-blank={present.is_blank().to_string()}>
             <h1>{ if title.is_empty() { texts::THIS_RUN } else { title } }
                 if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list().len()) }</span> }
             </h1>
@@ -107,6 +114,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
                 { words_field(handle, ("present-question", texts::QUESTION.to_owned(), question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, at, &text)) }
             }
             <div class="present-keys">
+                if is_detailed { { toggle("present-controls", texts::CONTROLS, has_controls, handle.press(|lab, _| lab.present.toggle_controls())) } }
                 { for other.map(|view| press("present-view", texts::VIEW_NAMES[view as usize], handle.press(|lab, _| lab.present.toggle_view()))) }
                 <button type="button" data-control="present-back" disabled={is_start} onclick={handle.press(|lab, _| lab.present.go_back(&mut lab.workspace, &mut lab.guided))}>{ texts::BACK }</button>
                 <button type="button" class="present-next" data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
@@ -119,7 +127,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
                 { press("present-leave", texts::EXIT, handle.press(|lab, _| lab.present.leave(&mut lab.workspace))) }
             </div>
             // A caption takes the question's place above the answers.
-            if (is_scene || present.has_bet() && lab.present.caption(&lab.workspace).is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }
+            if (is_scene || present.has_bet() && lab.present.shown_caption(&lab.workspace).is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }
             if present.is_blank() {
                 <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::UNBLANK} onclick={handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))}></button>
             }

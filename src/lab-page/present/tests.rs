@@ -38,6 +38,8 @@ fn the_panel_and_the_presentation_are_drawn_at_every_step() {
     draw(&mut lab, "hidden", "asked", "What will happen?");
     lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
     draw(&mut lab, "present", "revealed", ">Next<");
+    assert!(lab.present.shows_question());
+    draw(&mut lab, "hidden", "revealed", "What will happen?");
     lab.present.toggle_black(&mut lab.workspace);
     draw(&mut lab, "present", "blank", "present-black");
     for _ in 0..3 {

@@ -11,6 +11,7 @@ texts! {
     THE_END = "The end";
     PRESENTATION = "Presentation";
     QUESTION = "Question for the class";
+    CONTROLS = "Controls";
     BACK = "Back";
     BLACK = "Blank screen";
     FULL_SCREEN = "Full screen";

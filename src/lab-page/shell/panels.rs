@@ -103,14 +103,13 @@ fn resizer(height: PanelHeight, handle: &Handle) -> Html {
     }
 }
 
-/// In a presentation: the question for the class, or a panel that the presenter opened by its key. The meters show the outcome.
+/// In a presentation: the question for the class, or a panel that the slide or the presenter opened. The meters show the outcome.
 #[component]
 pub(crate) fn SideColumn(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let asks = lab.present.shows_question();
-    let open = shown(lab)
-        .map(|(open, _)| open)
-        .filter(|open| open.panel != Panel::COMPARE && lab.present.shows_outcome());
+    let open =
+        shown(lab).map(|(open, _)| open).filter(|open| open.panel != Panel::COMPARE && !lab.present.hides());
     html! {
         <aside class={classes!("panels", (open.is_none() && !asks).then_some("empty"))} aria-label={open.map_or(texts::THIS_RUN, |open| open.title)}>
             if asks { { question_card(lab, handle) } }

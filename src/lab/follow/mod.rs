@@ -133,8 +133,9 @@ impl Follow {
             return;
         }
         let open = self.open.get_or_insert_default();
-        // “Next request” keeps the focus, so that it can be pressed again.
-        if choice != Choice::Next {
+        // “Next request” and a presentation's button keep the focus, so that they can be pressed again.
+        let is_of_slide = workspace.page.mode.is_presenting && matches!(choice, Choice::Linked(_));
+        if choice != Choice::Next && !is_of_slide {
             workspace.out.push(Effect::Show("follow"));
         }
         (open.choice, open.deadline) = (Some(choice), None);

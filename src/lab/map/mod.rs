@@ -86,6 +86,10 @@ impl Map<'_> {
     fn hides_results(&self) -> bool {
         self.workspace.page.mode.hides_results
     }
+
+    fn hides_load(&self) -> bool {
+        self.workspace.page.mode.slide.hides_load
+    }
 }
 
 impl MapState {

@@ -65,6 +65,7 @@ pub(crate) struct Mode {
     pub(crate) is_presenting: bool,
     /// A class is still predicting the result.
     pub(crate) hides_results: bool,
+    pub(crate) slide: SlideMode,
     /// The open guided scene has asked the user to try something, so every gesture is allowed.
     pub(crate) scene_allows_gestures: bool,
     /// The open view, which the run's address carries.
@@ -77,6 +78,16 @@ pub(crate) struct Mode {
     pub(crate) check_rules: Option<CheckRules>,
     /// If it is a puzzle, the link of the student's run.
     pub(crate) puzzle_run: Option<String>,
+}
+
+/// Outside a presentation, all of these are false.
+#[derive(Default)]
+pub(crate) struct SlideMode {
+    /// The slide's link names a key to watch. Lists from before slides had a view never watch one.
+    pub(crate) watches_key: bool,
+    /// The nodes' rates and queues may be the answer to the question.
+    pub(crate) hides_load: bool,
+    pub(crate) hides_map: bool,
 }
 
 impl Page {

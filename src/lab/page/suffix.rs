@@ -35,7 +35,7 @@ pub(crate) const BY_CLIENT: Switch = ("meters", "shard", "client");
 
 /// The parts, without the question mark before them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Suffix(String);
+pub(crate) struct Suffix(pub(crate) String);
 
 impl Suffix {
     pub(crate) fn of(address: &str) -> Self {
@@ -85,15 +85,19 @@ impl Suffix {
         }
     }
 
-    /// Leaves out the parts that need the lab's tools, which an embed doesn't have.
-    pub(crate) fn for_embed(&self) -> Self {
+    pub(crate) fn without(&self, names: &[&str]) -> Self {
         let mut kept = Self::default();
-        for (name, value) in
-            self.parts().filter(|(name, _)| !["", REQUEST, LOAD, TAB, FULL, WHY].contains(name))
-        {
-            kept.add(name, &value);
+        for (part, (name, _)) in self.0.split('&').zip(self.parts()) {
+            if !name.is_empty() && !names.contains(&name) {
+                kept.add_flag(part);
+            }
         }
         kept
+    }
+
+    /// Leaves out the parts that need the lab's tools, which an embed doesn't have.
+    pub(crate) fn for_embed(&self) -> Self {
+        self.without(&[REQUEST, LOAD, TAB, FULL, WHY])
     }
 
     /// The end of an address. `modules` is empty, or a suffix that starts with its question mark.

@@ -1,7 +1,7 @@
 //! Edits the list of slides for a presentation.
 
 use super::list::{self, ANSWERS, RUNS, Slide};
-use super::{Present, STORED, texts, timing};
+use super::{Present, STORED, link, texts, timing};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
 use crate::page::outbox::{Outbox, Tone};
@@ -122,8 +122,10 @@ impl Present {
         let question = std::mem::take(&mut self.question);
         let session = &workspace.runs[Side::A].session;
         let is_rewound = session.horizon() > session.seek_target();
-        let slide = workspace.own_route().and_then(|route| list::of_route(&route)).map(|slide| {
-            let code = timing::rewound(&slide.code).filter(|_| !is_rewound).unwrap_or(slide.code);
+        let view = &workspace.page.mode.view;
+        let is_exact = link::has_explanation(view) || workspace.is_watching();
+        let slide = workspace.own_route().and_then(|route| list::of_route(&route, view)).map(|slide| {
+            let code = timing::rewound(&slide.code, is_exact).filter(|_| !is_rewound).unwrap_or(slide.code);
             Slide { code, question, ..slide }
         });
         workspace.clock.playing = false;

@@ -3,9 +3,11 @@
 use netsplit_scenario::link::{self, percent_decoded};
 use netsplit_sim::time::Span;
 
+use super::link::{self as view, EXPLANATIONS};
 use super::texts;
 use crate::page::route::Route;
 use crate::page::site_address;
+use crate::page::suffix::Suffix;
 use crate::units::SPEEDS;
 
 pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
@@ -28,7 +30,8 @@ pub fn route(slide: &Slide) -> Route {
 pub fn address(slide: &Slide) -> String {
     match slide.kind() {
         Kind::Scene(name) => site_address(&format!("theatre.html#/scene/{name}")),
-        _ => route(slide).print(),
+        // The slide may start before the request or the failure that it explains.
+        _ => route(slide).print() + &view::of(slide).without(&EXPLANATIONS).after(""),
     }
 }
 
@@ -53,7 +56,7 @@ pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
             Ok(mut slide) => {
                 match words().as_str() {
                     "" => {}
-                    form @ ("2" | "3") => {
+                    form @ ("2" | "3" | "4") => {
                         slide.view = View::find(&words()).unwrap_or_default();
                         slide.right = words()
                             .parse()
@@ -61,9 +64,12 @@ pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
                             .filter(|number| (1..=ANSWERS).contains(number))
                             .map(|number: usize| number - 1);
                         slide.answers = [(); ANSWERS].map(|()| words());
-                        if form == "3" {
+                        if form != "2" {
                             slide.hidden = Hidden::find(&words()).unwrap_or_default();
                             slide.speed = speed(&words());
+                        }
+                        if form == "4" {
+                            slide.suffix = view::read(&percent_decoded(parts.next().unwrap_or_default()));
                         }
                     }
                     _ => problems.push(texts::run_has_problem(place + 1, texts::NEWER_SLIDE)),
@@ -93,13 +99,22 @@ pub fn entry(address: &str, title: String, question: String) -> Result<Slide, St
         own_title = shared.scenario.title;
     }
     let title = if title.is_empty() { own_title } else { title };
-    Ok(Slide { code: codes.join("!"), title, question, ..Slide::default() })
+    let fragment = address.rsplit('#').next().unwrap_or_default();
+    let suffix = Suffix(view::read(&Suffix::of(fragment).0));
+    Ok(Slide {
+        code: codes.join("!"),
+        view: view::projector_view(&suffix),
+        suffix: suffix.0,
+        title,
+        question,
+        ..Slide::default()
+    })
 }
 
 /// An entry for the run or the comparison of a route. An assignment's route gives the student's run.
-pub(super) fn of_route(route: &Route) -> Result<Slide, String> {
+pub(super) fn of_route(route: &Route, view: &Suffix) -> Result<Slide, String> {
     let address = if let Route::Assignment(_, Some(run)) = route { run.clone() } else { route.print() };
-    entry(&address, String::new(), String::new())
+    entry(&(address + &view.after("")), String::new(), String::new())
 }
 
 /// Truncates a text to the maximum length of a title, and removes control characters.
@@ -161,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn forms_1_and_2_are_read_whole_and_stay_as_they_are() {
+    fn forms_1_to_3_are_read_whole_and_stay_as_they_are() {
         let old = format!("{}~A%20cut~Who%20waits%3F", code(1));
         let (list, problems) = read(&old);
         assert_eq!(
@@ -171,7 +186,25 @@ mod tests {
         assert_eq!(write(&list), old);
         let second = format!("{old}~2~logs~2~Ada~Bo~");
         assert_eq!(write(&read(&second).0), second);
-        assert_eq!(read(&format!("{old}~4~more")).1.len(), 1);
+        let third = format!("{old}~3~votes~2~Ada~Bo~~run~0");
+        assert_eq!(write(&read(&third).0), third);
+        assert_eq!(read(&format!("{old}~5~more")).1.len(), 1);
+    }
+
+    #[test]
+    fn a_pasted_link_keeps_its_view_but_not_its_modules() {
+        let paste = |suffix: &str| {
+            entry(&format!("https://x/?from=mail#/lab/{}{suffix}", code(1)), String::new(), String::new())
+                .expect("a run")
+        };
+        assert_eq!([paste("").suffix, paste("?raft&sharding").suffix], ["", ""]);
+        let slide = paste("?raft&load&request=4&lanes=a%20b,c~d");
+        assert_eq!(slide.suffix, "load&request=4&lanes=a%20b,c~d");
+        assert!(address(&slide).ends_with("?load&lanes=a%20b,c~d"));
+        let list = vec![slide];
+        assert_eq!(read(&write(&list)), (list, Vec::new()));
+        let diagram = crate::page::panels::Panel::SPACE_TIME.0;
+        assert_eq!(paste(&format!("?tab={diagram}&full")).view, View::Diagram);
     }
 
     #[test]

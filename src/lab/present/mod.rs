@@ -5,6 +5,7 @@
 //! their own. While a list is presented, the address holds the list and the current slide.
 
 mod editing;
+mod link;
 pub mod list;
 mod preview;
 pub(crate) mod remote;
@@ -22,11 +23,12 @@ pub use preview::Draft;
 
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::Audience;
+use crate::page::suffix::Suffix;
 
 /// The key of the list in the browser's storage.
 pub const STORED: &str = "netsplit.present";
 /// The key under which this tab stores the presentation of a run that is on no list, for a reload. The value is a dash and
-/// the start time in nanoseconds, a space, and the question.
+/// the start time in nanoseconds, the link's suffix, a space, and the question.
 pub const STORED_SCREEN: &str = "netsplit.wall";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -61,6 +63,8 @@ pub struct Present {
     question: String,
     blank: bool,
     showing: Showing,
+    /// The view of the slide that was opened last, until the shell has applied it.
+    pending_view: Option<Suffix>,
     /// Counts the slides shown so far, so that a scene that restarts gets a new frame.
     shown: u32,
 }
@@ -69,6 +73,12 @@ pub struct Present {
 #[derive(Clone, Debug, Default)]
 pub struct Showing {
     pub view: View,
+    /// The view that the slide's link carries.
+    link: Suffix,
+    /// Where the link's explanation was last opened: whether that was after the reveal, and at which stop.
+    explained_at: Option<(bool, usize)>,
+    /// Whether the lecturer has asked for the controls that a detailed picture hides.
+    pub has_controls: bool,
     /// The lecturer's estimate of the show of hands for each answer.
     pub tally: [u8; ANSWERS],
     /// The bookmarks after the run's start. `stop` is the index of the one that it is paused at or playing to.
@@ -173,7 +183,7 @@ impl Present {
 
     /// Whether the question is shown next to the map.
     pub fn shows_question(&self) -> bool {
-        self.waits() || self.is_scripted()
+        self.waits() || self.is_scripted() || self.on && self.has_question()
     }
 
     /// Whether the outcome that the clients saw is shown.

@@ -7,7 +7,7 @@ use netsplit_sim::time::Time;
 use super::list::{self, Slide};
 use super::remote::open_slide;
 use super::timing::{Change, Timing};
-use super::{Present, texts};
+use super::{Present, link, texts};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
@@ -28,11 +28,12 @@ impl Present {
     }
 
     /// Shows a slide's run on the map, at one moment.
-    pub fn preview(&self, workspace: &mut Workspace, guided: &mut Guided, index: usize, at: Time) {
+    pub fn preview(&mut self, workspace: &mut Workspace, guided: &mut Guided, index: usize, at: Time) {
         let Some(slide) = self.list.get(index) else { return };
         let Some(timing) = Timing::of(&slide.code) else { return };
         if !is_open(workspace, &timing) {
             open_in_lab(workspace, guided, slide);
+            self.pending_view = Some(link::of(slide).without(&link::EXPLANATIONS));
         }
         workspace.skip_verification();
         workspace.seek(Side::A, at);
@@ -62,6 +63,15 @@ impl Present {
         self.draft = Some(match index.and_then(|index| Some((self.list.get(index)?, index))) {
             Some((slide, index)) => {
                 open_in_lab(workspace, guided, slide);
+                let view = link::of(slide);
+                // Saving takes the lab's view, so the run opens at a moment that has the explanation.
+                let end =
+                    Timing::of(&slide.code).and_then(|timing| timing.stops().last().map(|stop| stop.at));
+                if let Some(end) = end.filter(|_| link::has_explanation(&view)) {
+                    workspace.skip_verification();
+                    workspace.seek(Side::A, end);
+                }
+                self.pending_view = Some(view);
                 Draft::Of(Box::new(slide.clone()), index)
             }
             None => Draft::New,
@@ -77,14 +87,15 @@ impl Present {
         let Some(Draft::Of(old, index)) = self.draft.clone() else {
             return self.add_open_run(workspace, guided);
         };
-        let code = workspace.own_route().and_then(|route| list::of_route(&route)).and_then(|new| {
+        let view = workspace.page.mode.view.clone();
+        let code = workspace.own_route().and_then(|route| list::of_route(&route, &view)).and_then(|new| {
             let (mut new, old) =
                 Timing::of(&new.code).zip(Timing::of(&old.code)).ok_or(texts::CANT_BE_TIMED)?;
             new.inherit(&old);
             new.code()
         });
         let (out, slide) = match code {
-            Ok(code) => (&mut workspace.out, Slide { code, ..Slide::clone(&old) }),
+            Ok(code) => (&mut workspace.out, Slide { code, suffix: view.0, ..Slide::clone(&old) }),
             Err(problem) => return workspace.out.notify(Tone::Bad, texts::cant_be_changed(problem)),
         };
         let index = Some(index).filter(|index| self.list.get(*index) == Some(&old));

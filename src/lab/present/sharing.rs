@@ -33,7 +33,7 @@ impl Present {
             return self.share_entry(workspace, at);
         }
         // The route still has the run as it was when the presentation started.
-        match list::of_route(&workspace.page.route) {
+        match list::of_route(&workspace.page.route, &self.showing.link) {
             Ok(slide) => self.shared = link(workspace, &[Slide { question: self.question.clone(), ..slide }]),
             Err(problem) => workspace.out.notify(Tone::Bad, texts::cant_be_shared(problem)),
         }

@@ -163,8 +163,8 @@ pub fn own_caption(stop: &Bookmark) -> &str {
 
 /// A run that is added after it has played out would show its answer. This makes it start shortly before its first
 /// fault or bookmark, and stop at a round time just after it was added. `None` if the run has nothing to rewind to, or if a stop
-/// or a step is still to come.
-pub(super) fn rewound(code: &str) -> Option<String> {
+/// or a step is still to come. `is_exact`: the picture shows single requests, so the last stop is at that very moment.
+pub(super) fn rewound(code: &str, is_exact: bool) -> Option<String> {
     let mut timing = Timing::of(code).filter(|timing| timing.stops().is_empty())?;
     let now = timing.start();
     let bookmarks = timing.runs[0].scenario.bookmarks.iter().map(|bookmark| bookmark.at);
@@ -174,8 +174,8 @@ pub(super) fn rewound(code: &str) -> Option<String> {
     }
     let lead = ((now.0 - first.0) / 10).max(GAP);
     timing.set_start(Time(first.0.saturating_sub(lead) / tick(lead * 10) * tick(lead * 10)));
-    if timing.stops().is_empty() {
-        let at = Time(now.0.next_multiple_of(tick(now.0)));
+    if timing.stops().last().is_none_or(|last| is_exact && last.at < now) {
+        let at = if is_exact { now } else { Time(now.0.next_multiple_of(tick(now.0))) };
         timing.runs[0].scenario.bookmarks.push(Bookmark { at, caption: texts::DEFAULT_CAPTION.to_owned() });
     }
     timing.code().ok()
@@ -218,14 +218,16 @@ mod tests {
 
     #[test]
     fn a_run_that_has_played_out_starts_before_its_fault_and_stops_where_it_was_added() {
-        let code = rewound(&played()).expect("it has a fault");
+        let code = rewound(&played(), false).expect("it has a fault");
         assert_eq!(moments(&changed(&code, &[])), [150 * MS, 700 * MS]);
-        assert_eq!(rewound(&code), None);
+        assert_eq!(rewound(&code, false), None);
+        let exact = rewound(&played(), true).expect("it has a fault");
+        assert_eq!(moments(&changed(&exact, &[])), [150 * MS, 700 * MS - 123_456]);
     }
 
     #[test]
     fn moments_keep_their_order_and_their_captions() {
-        let code = rewound(&played()).expect("it has a fault");
+        let code = rewound(&played(), false).expect("it has a fault");
         let timing = changed(
             &code,
             &[
@@ -255,7 +257,8 @@ mod tests {
 
     #[test]
     fn a_stop_beyond_the_limits_is_refused() {
-        let mut timing = changed(&rewound(&played()).expect("it has a fault"), &[Change::Stop(0, Time::MAX)]);
+        let mut timing =
+            changed(&rewound(&played(), false).expect("it has a fault"), &[Change::Stop(0, Time::MAX)]);
         timing.apply(&Change::AddStop);
         assert!(timing.code().is_err());
     }

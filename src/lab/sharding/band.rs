@@ -23,9 +23,9 @@ impl Sharding {
         // The settings decide this, not the measurements, so that the map doesn't jump while the run plays.
         let has_histogram =
             is_skewed(run) && workspace.page.panel.is_none() && !workspace.page.route.is_chapter();
-        let demand =
-            has_histogram.then(|| if shows_results { demand(run, &shards) } else { Demand::default() });
-        Some(Bar::of(&Source {
+        // The skew is part of a question's setting, so it isn't hidden with the results.
+        let demand = has_histogram.then(|| demand(run, &shards));
+        let mut bar = Bar::of(&Source {
             shards: &shards,
             names: &run.names,
             has_ranges: has_ranges(run),
@@ -36,7 +36,12 @@ impl Sharding {
             is_editable: is_editable(workspace, side),
             drag: self.drag(side).map(|drag| (drag.from, drag.to)),
             width,
-        }))
+        });
+        // The suggested split may be the answer.
+        if let Some(histogram) = bar.histogram.as_mut().filter(|_| !shows_results) {
+            (histogram.split, histogram.note) = (None, None);
+        }
+        Some(bar)
     }
 }
 

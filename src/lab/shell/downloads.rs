@@ -50,6 +50,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
             lab.keep_work();
         }
         lab.present.tick(&mut lab.workspace);
+        lab.explain_slide();
     },
     track_request: |lab, has_time| lab.follow.tick(&mut lab.workspace, has_time),
     add_diagram_to_link: |lab, view| lab.shown_views().spacetime.add_to_link(lab.shown_run(), view),

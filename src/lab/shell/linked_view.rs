@@ -13,6 +13,9 @@ use crate::run::selection::{Selected, Target};
 use crate::run::side::Side;
 use crate::workspace::runs::Sides;
 
+/// The panels that a slide keeps. The others are controls, or need more width than the column beside the map has.
+const SLIDE_PANELS: [Panel; 3] = [Panel::NODE_STATE, Panel::RESULTS, Panel::COMPARE];
+
 impl Lab {
     pub(super) fn open_view(&self) -> Suffix {
         let (mut view, workspace, run) = (Suffix::default(), &self.workspace, self.shown_run());
@@ -59,7 +62,7 @@ impl Lab {
 
     /// Call it when the runs of a link have been opened, and their events delivered.
     pub(super) fn show_linked_view(&mut self, view: &Suffix) {
-        if self.page().has_tools() {
+        if self.page().route.is_lab() {
             self.open_linked_tools(view);
         }
         let is_diagram = view.get(suffix::TAB) == Some(Panel::SPACE_TIME.0)
@@ -105,11 +108,13 @@ impl Lab {
         }
         let is_named = |panel: &Panel| view.get(suffix::TAB) == Some(panel.0);
         let applies = |panel: &Panel| *panel != Panel::COMPARE || workspace.runs.is_comparing();
-        let panel = Panel::LINKED.into_iter().find(is_named).filter(applies);
+        let has_tools = workspace.page.has_tools();
+        let fits = |panel: &Panel| has_tools || SLIDE_PANELS.contains(panel);
+        let panel = Panel::LINKED.into_iter().find(is_named).filter(applies).filter(fits);
         if panel.is_some() || view.get(suffix::TAB) == Some(suffix::NO_TAB) {
             workspace.page.panel = panel;
         }
-        if let Some(panel) = panel.filter(|_| view.get(suffix::FULL).is_some()) {
+        if let Some(panel) = panel.filter(|_| has_tools && view.get(suffix::FULL).is_some()) {
             workspace.page.panel_height = PanelHeight::FULL;
             // A phone keeps the map, and has the panel below it.
             workspace.page.open_panel(panel, &mut workspace.out);
@@ -119,6 +124,21 @@ impl Lab {
                 workspace.runs.choose(sides);
             }
         }
+        self.open_linked_explanation(view);
+    }
+
+    /// Opens the followed request or the “Why?” of a slide, when the presentation has come to it.
+    pub(super) fn explain_slide(&mut self) {
+        let Some(view) = self.present.take_explanation(&self.workspace) else { return };
+        // The frame that ended playback may be the last one, so nothing is left for the next.
+        self.follow.dismiss();
+        self.deliver_events();
+        self.open_linked_explanation(&view);
+        self.open_linked_why();
+        self.tick_follow(&mut || true);
+    }
+
+    fn open_linked_explanation(&mut self, view: &Suffix) {
         self.linked_why = view.get(suffix::WHY).map(str::to_owned);
         if let Some(number) = view.get(suffix::REQUEST) {
             self.follow_request(Choice::Linked(number.to_owned()));

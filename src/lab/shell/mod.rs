@@ -254,14 +254,19 @@ impl Lab {
     /// Lets the features react to what has happened in the workspace. [`Self::dispatch`] and [`Self::tick`] call it.
     pub fn deliver_events(&mut self) {
         loop {
-            self.workspace.refresh_outdated();
             self.workspace.page.mode.hides_results = self.present.hides();
+            self.workspace.page.mode.slide = self.present.mode();
+            self.workspace.refresh_outdated();
             self.workspace.page.mode.scene_allows_gestures = self.guided.allows_gestures(&self.workspace);
             if self.follow.route().is_none() {
                 self.workspace.runs[Side::A].spotlight = None;
             }
             let events = self.workspace.take_events();
             if events.is_empty() {
+                if let Some(view) = self.present.take_view() {
+                    self.show_linked_view(&view);
+                    continue;
+                }
                 self.workspace.page.mode.view = self.open_view();
                 if !self.is_holding() {
                     self.later_changes.show(&mut self.workspace);

@@ -92,7 +92,11 @@ impl Watch {
     /// Tells screen readers about each new result. The announcement also makes the page render it without delay.
     pub(crate) fn announce(&mut self, workspace: &mut Workspace) {
         let run = &workspace.runs[Side::A];
-        let Some(values) = values(run).filter(|_| !workspace.clock.rebuilding) else { return };
+        let Some(values) =
+            values(run).filter(|_| !workspace.clock.rebuilding && workspace.shows_results(Side::A))
+        else {
+            return;
+        };
         let found = finding(run, values);
         if let Some(last) = finding::requests(run, values).next_back()
             && std::mem::replace(&mut self.announced, found) != found

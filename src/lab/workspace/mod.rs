@@ -175,7 +175,8 @@ impl Workspace {
 
     /// A trace is a result, and its view needs the lab's own layout with a single map.
     pub fn can_follow_requests(&self) -> bool {
-        self.page.has_tools() && !self.runs.is_comparing() && self.shows_results(Side::A)
+        let has_map = self.page.route.is_lab() && !self.page.mode.slide.hides_map;
+        has_map && !self.runs.is_comparing() && self.shows_results(Side::A)
     }
 
     pub(crate) fn report_click(&mut self, client: ClientId) {

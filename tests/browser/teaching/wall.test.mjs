@@ -30,7 +30,7 @@ async function give(page) {
   await page.waitForSelector('[data-step="hidden"]');
   await page.keyboard.press('PageDown');
   await page.waitForSelector('[data-step="asked"] .present-next:not([aria-disabled])');
-  assert.equal(await page.locator('[data-right], [data-lost], .doomed, .gist, .leaderless, [data-notice]').count(), 0);
+  assert.equal(await page.locator('[data-right], [data-lost], .doomed, .leaderless, [data-notice]').count(), 0);
   while ((await page.locator('[data-right]').count()) === 0) {
     await page.keyboard.press('PageDown');
     await settled(page);
@@ -201,6 +201,34 @@ test('the pasted address of a scene presents, and Page Up goes back one step and
   await page.keyboard.press('PageUp');
   await talk.waitFor();
   assert.match(await page.locator('.present-place').innerText(), /^1/);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a slide keeps its followed request and its question, and its map has as much room as in the lab', async () => {
+  const page = await openPage(site.browser, `${site.url}#/example/six-shards`, { newcomer: true, viewport: { width: 1280, height: 720 } });
+  await waitForApp(page);
+  await control(page, 'follow').click();
+  await page.waitForSelector('.follow-arrows [data-hop]', { state: 'attached' });
+  const request = () => page.locator('.waterfall h2').innerText();
+  const room = () => page.locator('#stage .layer.sites').evaluate((map) => map.getAttribute('viewBox').split(' ').map(Number));
+  const [followed, inLab] = [await request(), await room()];
+  await openPresent(page);
+  await control(page, 'present-add').click();
+  await control(page, 'entry-question').fill('Which nodes take part?');
+  await control(page, 'present-list').click();
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('[data-step="asked"]');
+  assert.equal(await page.locator('.follow-arrows, .waterfall').count(), 0);
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('.follow-arrows [data-hop]', { state: 'attached' });
+  await settled(page);
+  assert.deepEqual([await request(), await page.locator('.present-question').innerText()], [followed, 'Which nodes take part?']);
+  const onSlide = await room();
+  assert.ok(onSlide.every((length, index) => length >= 0.95 * inLab[index]), `${onSlide} against ${inLab}`);
+  assert.equal(await control(page, 'play').isVisible(), false);
+  await control(page, 'present-controls').click();
+  await control(page, 'play').waitFor();
   assertClean(page);
   await closePage(page);
 });

@@ -5,12 +5,10 @@ mod diagram;
 mod solutions;
 mod texts;
 
-use netsplit_lab::compare;
 use netsplit_lab::present::Step;
 use netsplit_lab::present::list::{Kind, Slide, View};
 use netsplit_lab::share::qr_code::code;
 
-use crate::compare::gist;
 use crate::results::meters;
 use crate::share::squares;
 use crate::widgets::prelude::*;
@@ -19,13 +17,19 @@ use crate::widgets::texts::place_of;
 /// The question, beside the map. It must not give away the outcome before the run does.
 pub(crate) fn question_card(lab: &Lab, handle: &Handle) -> Html {
     let present = &lab.present;
-    let bet = present.entry().filter(|slide| slide.has_bet());
+    let bet = present.entry().filter(|slide| slide.has_bet() && !present.showing().is_live);
+    // Above tickets there is room for one text, so the question moves to the bar while there is a caption.
+    let (main, caption) = match present.shown_caption(&lab.workspace) {
+        Some(caption) if bet.is_some() || present.question().is_empty() => (caption, None),
+        caption => (present.question(), caption),
+    };
     html! {
         <div class="present-talk" data-hidden={present.hides().then_some("outcome")} role="status">
             if present.step() == Step::Hidden {
                 if bet.is_some() { <TicketCode address={lab.page().public_address("ticket.html")} /> } else if present.hides() && present.kind() == Kind::Runs { <p>{ texts::OUTCOME_HIDDEN }</p> }
-            } else if !present.showing().is_live {
-                <p class="present-question">{ lab.present.caption(&lab.workspace).unwrap_or(present.question()) }</p>
+            } else {
+                <p class="present-question">{ main }</p>
+                if let Some(caption) = caption { <p class="present-caption">{ caption }</p> }
                 { for bet.map(|slide| tickets(lab, slide, handle)) }
                 if bet.is_some() && present.waits() { <p>{ texts::HOLD_IT_UP }</p> }
             }
@@ -67,8 +71,7 @@ fn tickets(lab: &Lab, slide: &Slide, handle: &Handle) -> Html {
     slide.answers.iter().enumerate().filter(|(_, answer)| !answer.is_empty()).map(ticket).collect()
 }
 
-/// The slide's setting, and its view. The view takes the place of the maps, except for a comparison's figures, which go below
-/// them.
+/// The slide's setting, and its view. The view takes the place of the maps.
 #[component]
 pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
     let setting = {
@@ -102,16 +105,12 @@ fn view(handle: &Handle) -> Html {
             html! { <div class="wall-meters">{ meters::draw(view, handle) }</div> }
         }
         View::Cluster => {
-            let lab = &mut *handle.write();
-            let titles = lab.side_titles();
-            let present = &lab.present;
-            let has_before = present.opening().is_some() && !present.waits() && !present.shows_outcome();
-            let mut figures = |titles| html! { <div class="wall-gist">if !lab.present.hides() { { gist(&compare::table(&mut lab.workspace.runs, lab.percentiles.quantity()), &titles) } }</div> };
-            match titles {
-                Some(titles) => figures(titles),
-                None if has_before => html! { <before_after::MapBefore handle={handle.clone()} /> },
-                None => Html::default(),
-            }
+            let Lab { present, workspace, .. } = &*handle.read();
+            let has_before = present.opening().is_some()
+                && !present.waits()
+                && !present.shows_outcome()
+                && !present.is_detailed(workspace);
+            html! { if has_before { <before_after::MapBefore handle={handle.clone()} /> } }
         }
     }
 }

@@ -184,8 +184,11 @@ impl Map<'_> {
         };
         let site_areas: Vec<SiteArea> = sites.clone().map(site_area).collect();
         let mut rooms: Vec<Rect> = site_areas.iter().map(|site_area| site_area.room).collect();
-        let corner =
-            if self.workspace.page.has_tools() && !self.run.is_watched { CONTROLS } else { Size::default() };
+        let corner = if self.workspace.page.route.is_lab() && !self.run.is_watched {
+            CONTROLS
+        } else {
+            Size::default()
+        };
         separate(&mut rooms, self.state.size, corner);
         let card = |((site, site_area), room): ((SiteId, SiteArea), Rect)| {
             let by = |point: Point| Point::new(point.x + room.centre().x, point.y + room.centre().y);

@@ -81,7 +81,7 @@ impl<'a> TileSource<'a> {
             highlight: &self.highlight,
             session: self.tells_all.then_some(&run.session),
         };
-        let load = run.load.nodes.get(node.id.index()).filter(|_| !self.map.hides_results());
+        let load = run.load.nodes.get(node.id.index()).filter(|_| !self.map.hides_load());
         Content {
             name,
             status: node.status,
@@ -229,7 +229,7 @@ impl Map<'_> {
 /// A node without a tile shows its load only while that is worth noticing.
 pub(super) fn notable_load(map: Map<'_>, node: &NodeFrame) -> Option<NodeLoad> {
     const NOTABLE: f64 = 0.5;
-    let is_shown = node.status == Status::Up && !map.hides_results() && !map.run.is_guided && !map.is_tiled();
+    let is_shown = node.status == Status::Up && !map.hides_load() && !map.run.is_guided && !map.is_tiled();
     let load = map.run.load.nodes.get(node.id.index());
     load.filter(|load| is_shown && load.busy.is_some_and(|busy| busy >= NOTABLE || load.refused > 0.0))
         .cloned()

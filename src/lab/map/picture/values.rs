@@ -158,8 +158,13 @@ impl Map<'_> {
             .filter(|one| one.client == client);
         let last = own.next_back();
         let before = last.and_then(|last| own.rfind(|other| is_read(other) != is_read(last)));
-        let result =
-            |request: &Operation| (verb(run, request), run.tiles(values, &run.result_of(values, request)));
+        let result = |request: &Operation| {
+            let mut held = run.result_of(values, request);
+            if self.hides_results() {
+                held.iter_mut().for_each(|held| held.look = Look::Plain);
+            }
+            (verb(run, request), run.tiles(values, &held))
+        };
         let results: Vec<_> = before.into_iter().chain(last).map(result).collect();
         let looks = || results.iter().flat_map(|(_, tiles)| tiles).map(|tile| tile.look);
         Some(ClientValues {

@@ -7,11 +7,12 @@ use netsplit_sim::action::Action;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
-use super::{Present, texts};
+use super::{Present, link, texts, timing};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::{Audience, Route};
+use crate::page::suffix::Suffix;
 use crate::present::list::{self, Kind, Slide, View};
 use crate::present::{STORED_SCREEN, Showing, Step};
 use crate::run::side::Side;
@@ -31,10 +32,14 @@ impl Present {
 
     /// Presents the open run.
     pub fn start(&mut self, workspace: &mut Workspace) {
+        self.start_with(workspace, workspace.page.mode.view.clone());
+    }
+
+    fn start_with(&mut self, workspace: &mut Workspace, view: Suffix) {
         // The browser's Back button leads to the previous run.
         workspace.push_history_entry();
         self.switch_on(workspace, Audience::Class);
-        self.begin_showing(workspace);
+        self.begin_showing(workspace, view);
     }
 
     fn switch_on(&mut self, workspace: &mut Workspace, audience: Audience) {
@@ -122,8 +127,9 @@ impl Present {
         (self.at, self.shown) = (Some(index), self.shown + 1);
         let is_end = step == Step::Revealed && !self.is_scene_shown();
         self.step = if is_end { step } else { self.first_step() };
+        workspace.page.panel = None;
         open_slide(workspace, guided, &entry);
-        self.begin_showing(workspace);
+        self.begin_showing(workspace, link::of(&entry));
         self.showing.skips_to_end = step == Step::Revealed && self.is_scene_shown();
         if is_end {
             self.showing.stop = self.showing.stops.len().saturating_sub(1);
@@ -132,19 +138,21 @@ impl Present {
         workspace.out.announce(texts::presented(&entry.title, index + 1, self.list.len()));
     }
 
-    fn begin_showing(&mut self, workspace: &mut Workspace) {
+    fn begin_showing(&mut self, workspace: &mut Workspace, view: Suffix) {
+        self.pending_view = Some(view.without(&link::EXPLANATIONS));
         let (begins, scenario) = (
             workspace.runs[Side::A].session.seek_target(),
             workspace.runs[Side::A].session.scenario().clone(),
         );
         let stops = |mark: &&Bookmark| mark.at > begins && self.kind() == Kind::Runs;
         self.showing = Showing {
-            view: self.entry().map(|slide| slide.view).unwrap_or_default(),
+            link: view,
             stops: scenario.bookmarks.iter().filter(stops).cloned().collect(),
             begins,
             planned: Some(scenario),
             ..Showing::default()
         };
+        self.showing.view = self.own_view();
         if self.showing.view != View::Cluster {
             self.record_start(workspace);
         }
@@ -154,8 +162,11 @@ impl Present {
     /// Records the current slide for a reload. All slides of a list share one entry of the browser's history.
     pub(super) fn store_screen(&self, out: &mut Outbox) {
         let is_unlisted = self.on && self.at.is_none();
-        let stored =
-            if is_unlisted { format!("-{} {}", self.showing.begins.0, self.question) } else { String::new() };
+        let stored = if is_unlisted {
+            format!("-{}{} {}", self.showing.begins.0, self.showing.link.after(""), self.question)
+        } else {
+            String::new()
+        };
         out.push(Effect::Store(STORED_SCREEN, stored));
         if let Some(at) = self.at.filter(|_| self.on) {
             out.push(Effect::ReplaceAddress(
@@ -168,11 +179,12 @@ impl Present {
     pub fn resume_after_reload(&mut self, workspace: &mut Workspace, stored: &str) {
         let can_present = !self.on && (workspace.page.route.is_lab() || workspace.page.route.is_chapter());
         let Some((place, question)) = stored.split_once(' ').filter(|_| can_present) else { return };
+        let (place, view) = place.split_once('?').unwrap_or((place, ""));
         if let Some(Ok(begins)) = place.strip_prefix('-').map(str::parse) {
             workspace.skip_verification();
             workspace.seek(Side::A, Time(begins).min(workspace.runs[Side::A].session.seek_target()));
             self.question = list::shortened(question);
-            self.start(workspace);
+            self.start_with(workspace, Suffix(link::read(view)));
         }
     }
 
@@ -236,6 +248,12 @@ impl Present {
             .map(|stop| stop.caption.as_str())
     }
 
+    /// Like [`Self::caption`], but a slide with a question shows only a caption that its author wrote.
+    pub fn shown_caption(&self, workspace: &Workspace) -> Option<&str> {
+        let is_written = !timing::own_caption(self.stop()?).is_empty();
+        self.caption(workspace).filter(|_| is_written || self.question().is_empty())
+    }
+
     /// Whether the run has answered the question.
     pub fn is_decided(&self, workspace: &Workspace, guided: &Guided) -> bool {
         if self.is_scene_shown() {
@@ -246,8 +264,13 @@ impl Present {
     }
 
     fn play_to_stop(&mut self, workspace: &mut Workspace, stop: usize) {
+        // Without a stop, the explanation is the answer, and the run would play away from it.
+        let stays = self.hides()
+            && self.showing.stops.is_empty()
+            && !self.has_other_view()
+            && link::has_explanation(&self.view_at_playhead(workspace));
         (self.step, self.showing.stop) = (Step::Revealed, stop);
-        workspace.clock.playing = self.kind() == Kind::Runs;
+        workspace.clock.playing = self.kind() == Kind::Runs && !stays;
         if let Some(stop) = self.stop() {
             workspace.clock.play_at(
                 stop.at.since(workspace.runs[Side::A].session.seek_target().min(stop.at)).as_ms()
@@ -339,9 +362,14 @@ impl Present {
         }
     }
 
+    /// The projector view with which the slide opens.
+    pub fn own_view(&self) -> View {
+        self.entry().map_or_else(|| link::projector_view(&self.showing.link), |slide| slide.view)
+    }
+
     /// Switches between the slide's own view and the map, where links can be cut.
     pub fn toggle_view(&mut self) {
-        let own = self.entry().map(|slide| slide.view).unwrap_or_default();
+        let own = self.own_view();
         self.showing.view = if self.showing.view == own { View::Cluster } else { own };
     }
 

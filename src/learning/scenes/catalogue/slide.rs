@@ -2,8 +2,8 @@
 //!
 //! Slides are joined by `,` and their fields by `~`. Version 1 has the code, the title and the question. Version 2
 //! continues with the version number, the view, the number of the right answer, and the answers. Version 3 adds the
-//! hidden part and the speed, and allows codes other than one or two runs. Texts are percent-encoded (RFC 3986), so that
-//! a list can be part of a URL.
+//! hidden part and the speed, and allows codes other than one or two runs. Version 4 adds the link's suffix. Texts
+//! are percent-encoded (RFC 3986), so that a list can be part of a URL.
 
 use netsplit_scenario::link::{self, SharedRun, percent_encoded};
 use netsplit_sim::time::{Span, Time};
@@ -22,6 +22,8 @@ const GUIDED: &str = "guided.";
 pub struct Slide {
     /// The payloads of up to three links, joined by `!`; or `scene.` or `guided.` and a name.
     pub code: String,
+    /// The link's view, such as `request=41&show=ring`.
+    pub suffix: String,
     pub title: String,
     pub question: String,
     /// Empty ones aren't shown.
@@ -152,17 +154,23 @@ pub fn write(list: &[Slide]) -> String {
     let one = |slide: &Slide| {
         let mut fields =
             vec![slide.code.clone(), percent_encoded(&slide.title), percent_encoded(&slide.question)];
-        let is_3 = slide.kind() != Kind::Runs
+        let is_4 = !slide.suffix.is_empty();
+        let is_3 = is_4
+            || slide.kind() != Kind::Runs
             || slide.view == View::Votes
             || slide.hidden != Hidden::Outcome
             || slide.speed.is_some();
         if is_3 || slide.has_bet() || slide.view != View::Cluster {
             let right = slide.right.map_or(0, |place| place + 1);
-            fields.push(format!("{}~{}~{right}", if is_3 { 3 } else { 2 }, slide.view.name()));
+            let version = 2 + u8::from(is_3) + u8::from(is_4);
+            fields.push(format!("{version}~{}~{right}", slide.view.name()));
             fields.extend(slide.answers.iter().map(|answer| percent_encoded(answer)));
         }
         if is_3 {
             fields.push(format!("{}~{}", slide.hidden.name(), slide.speed.map_or(0, |speed| speed.0)));
+        }
+        if is_4 {
+            fields.push(percent_encoded(&slide.suffix));
         }
         fields.join("~")
     };

@@ -8,6 +8,7 @@ mod linked_diagram;
 mod linked_view;
 mod random_use;
 mod same_picture;
+mod slides;
 mod tab;
 mod undo;
 mod unfinished_work;

@@ -1,0 +1,94 @@
+//! The view that a slide's link carries, and when each part of it appears. The shell applies it like that of any other link.
+//!
+//! Most parts set up the picture, so they apply when the slide opens. A followed request and “Why?” give the outcome away, so
+//! they wait until the revealed run has come to rest.
+
+use super::list::{Kind, Slide, View};
+use super::{Present, Step};
+use crate::page::SlideMode;
+use crate::page::downloads::Needs;
+use crate::page::panels::Panel;
+use crate::page::suffix::{FULL, KEY, REQUEST, Suffix, TAB, WHY};
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+
+/// The parts that explain an outcome.
+pub(super) const EXPLANATIONS: [&str; 2] = [REQUEST, WHY];
+/// The most characters of a view.
+const LONGEST: usize = 2_000;
+/// With more nodes, an enlarged map would have to leave out their names and states.
+const FEW_NODES: usize = 3;
+
+/// The view in a pasted or stored suffix. A presentation loads every module, so their names are left out.
+pub(super) fn read(suffix: &str) -> String {
+    let suffix = Suffix(suffix.chars().filter(char::is_ascii_graphic).take(LONGEST).collect());
+    suffix.without(&Needs::SCRIPTING.with_tools().modules()).0
+}
+
+pub(super) fn of(slide: &Slide) -> Suffix {
+    Suffix(slide.suffix.clone())
+}
+
+pub(super) fn has_explanation(view: &Suffix) -> bool {
+    EXPLANATIONS.iter().any(|name| view.get(name).is_some())
+}
+
+/// A diagram that has taken the map's place in the lab does so on the projector too.
+pub(super) fn projector_view(view: &Suffix) -> View {
+    let is_diagram = view.get(TAB) == Some(Panel::SPACE_TIME.0) && view.get(FULL).is_some();
+    if is_diagram { View::Diagram } else { View::Cluster }
+}
+
+impl Present {
+    /// The view of a slide that has just been opened.
+    pub(crate) fn take_view(&mut self) -> Option<Suffix> {
+        self.pending_view.take()
+    }
+
+    pub(crate) fn mode(&self) -> SlideMode {
+        let hides_map = self.has_other_view();
+        SlideMode {
+            watches_key: self.on && !hides_map && self.showing.link.get(KEY).is_some(),
+            // With stops, the outcome is still in the future, and the class needs the load to predict it.
+            hides_load: self.hides() && self.showing.stops.is_empty(),
+            hides_map,
+        }
+    }
+
+    /// The link's view, without a request that hasn't been sent by the playhead.
+    pub(super) fn view_at_playhead(&self, workspace: &Workspace) -> Suffix {
+        let sent = workspace.runs[Side::A].session.cluster().history().operations.len();
+        let request = self.showing.link.get(REQUEST).and_then(|number| number.parse::<usize>().ok());
+        self.showing.link.without(if request.is_some_and(|index| index < sent) { &[] } else { &[REQUEST] })
+    }
+
+    /// Returns the view once at each stop, so that the lecturer can close its explanation.
+    pub(crate) fn take_explanation(&mut self, workspace: &Workspace) -> Option<Suffix> {
+        if !self.on || self.hides() || self.showing.is_live || self.has_other_view() {
+            self.showing.explained_at = None;
+            return None;
+        }
+        let has_arrived = !(workspace.clock.playing || workspace.clock.rebuilding)
+            && (self.stop().is_none() || self.caption(workspace).is_some());
+        let here = (self.step == Step::Revealed, self.showing.stop);
+        (has_arrived
+            && has_explanation(&self.showing.link)
+            && self.showing.explained_at.replace(here) != Some(here))
+        .then(|| self.view_at_playhead(workspace))
+    }
+
+    /// Whether the map needs as much room as it has in the lab. It then isn't enlarged, and the controls make way for it.
+    pub fn is_detailed(&self, workspace: &Workspace) -> bool {
+        let needs_room = workspace.shows_shards()
+            || workspace.shows_load()
+            || workspace.is_watching()
+            || workspace.runs.is_comparing()
+            || workspace.runs[Side::A].frame.nodes.len() > FEW_NODES
+            || has_explanation(&self.showing.link);
+        needs_room && self.kind() == Kind::Runs && !self.has_other_view()
+    }
+
+    pub fn toggle_controls(&mut self) {
+        self.showing.has_controls = !self.showing.has_controls;
+    }
+}

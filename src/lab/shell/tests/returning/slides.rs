@@ -1,0 +1,217 @@
+//! A slide shows the picture that its author had in the lab.
+
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{Key, Value};
+
+use super::*;
+use crate::follow::Choice;
+use crate::present::list::{self, Slide};
+use crate::present::{STORED_SCREEN, Step};
+use crate::{examples, setup, sharding};
+
+const SIZE: Size = Size { width: 819.0, height: 400.0 };
+const QUESTION: &str = "What happens next?";
+
+/// Performs an action, and the frames that finish it, without letting time pass.
+fn does(lab: &mut Lab, action: impl Fn(&mut Lab)) -> Vec<Effect> {
+    let effects = lab.dispatch(To::A, &|lab, _| action(lab));
+    settle(lab);
+    lab.tick(0.0, &mut || true);
+    effects
+}
+
+fn open(hash: &str) -> Lab {
+    let mut lab = page(hash);
+    does(&mut lab, Lab::pause);
+    lab
+}
+
+/// Plays on to a whole second, because a new slide rounds its stop.
+fn wait(lab: &mut Lab, seconds: u64) {
+    let at = Time((lab.run(Side::A).session.now().0 / 1_000_000_000 + seconds) * 1_000_000_000);
+    does(lab, |lab| lab.workspace.seek(Side::A, at));
+}
+
+fn advance(lab: &mut Lab) {
+    does(lab, |lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
+}
+
+fn look(lab: &mut Lab) -> Vec<String> {
+    let mut parts = vec![format!("{:?}", (lab.follow.followed(), lab.why.subject(), lab.is_comparing()))];
+    for &side in lab.workspace.runs.sides() {
+        lab.maps[side].resize(&lab.workspace, SIZE);
+        lab.maps[side].fit(&lab.workspace);
+        let (run, bar) = (lab.run(side), lab.sharding.bar(&lab.workspace, side, SIZE.width));
+        parts.push(format!("{:?}", (run.session.now(), run.session.hash(), lab.picture(side))));
+        parts.push(format!("{:?}", (lab.band_headline(side), bar, sharding::ring::ring(run, true, SIZE))));
+    }
+    let view = lab.still_meters();
+    for meter in view.meters.iter().chain(&view.throughput) {
+        for (headline, _) in meter.parts() {
+            parts.push(format!("{:?}", (&headline.kind, &headline.number, &headline.other, &meter.strip)));
+        }
+    }
+    parts
+}
+
+/// Adds the run to the list, and opens the list's link in another lab, at the question.
+fn ask(lab: &mut Lab) -> Lab {
+    does(lab, |lab| {
+        lab.present.set_question(&mut lab.workspace.out, None, QUESTION);
+        lab.present.add_open_run(&mut lab.workspace, &lab.guided);
+    });
+    let mut slide = open(&format!("#/present/{}", list::write(lab.present.list())));
+    advance(&mut slide);
+    assert_eq!(slide.present.step(), Step::Asked);
+    assert!(!slide.shows_meters() && !slide.follow.is_open() && slide.why.subject().is_none());
+    slide
+}
+
+fn assert_reveals(slide: &mut Lab, lab: &mut Lab) {
+    let title = lab.run(Side::A).session.scenario().title.clone();
+    while !slide.present.is_decided(&slide.workspace, &slide.guided) {
+        advance(slide);
+    }
+    does(slide, Lab::pause);
+    let (here, there) = (look(lab), look(slide));
+    for (here, there) in here.iter().zip(&there) {
+        let same = here.chars().zip(there.chars()).take_while(|(here, there)| here == there).count();
+        let excerpt = |text: &str| text.chars().skip(same.saturating_sub(200)).take(400).collect::<String>();
+        assert!(here == there, "{title}\n  lab: {}\nslide: {}", excerpt(here), excerpt(there));
+    }
+    assert_eq!(here.len(), there.len(), "{title}");
+    assert!(slide.present.shows_question() && slide.present.question() == QUESTION, "{title}");
+    assert_eq!(slide.workspace.out.notices(), [], "{title}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn every_example_has_the_same_picture_on_its_slide() {
+    for example in examples::ALL {
+        let mut lab = open(&format!("#/example/{}", example.id));
+        wait(&mut lab, 1);
+        let mut slide = ask(&mut lab);
+        // An example's bookmarks become the slide's stops.
+        if let Some(end) = slide.present.showing().stops.last().map(|stop| stop.at) {
+            does(&mut lab, |lab| lab.workspace.seek(Side::A, end));
+        }
+        assert_reveals(&mut slide, &mut lab);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_request_through_the_shards_appears_at_every_reveal_and_can_be_closed() {
+    let mut lab = open("#/example/six-shards");
+    does(&mut lab, Lab::follow_through_shards);
+    let mut slide = ask(&mut lab);
+    for _ in 0..2 {
+        advance(&mut slide);
+        assert!(slide.follow.route().is_some() && !slide.clock().playing);
+        assert_reveals(&mut slide, &mut lab);
+        does(&mut slide, |lab| lab.follow.close(&mut lab.workspace));
+        assert!(!slide.follow.is_open());
+        does(&mut slide, |lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided));
+    }
+}
+
+fn after_a_partition() -> Lab {
+    let mut lab = open("#/example/three-cities");
+    assert!(lab.act(Action::Isolate(n(3))));
+    wait(&mut lab, 3);
+    lab
+}
+
+#[test]
+fn a_request_after_a_fault_appears_at_the_stop_and_survives_editing() {
+    let mut lab = after_a_partition();
+    does(&mut lab, |lab| lab.follow_request(Choice::Latest(ClientId(0))));
+    let mut slide = ask(&mut lab);
+    advance(&mut slide);
+    while slide.is_animating() {
+        slide.tick(100.0, &mut || true);
+    }
+    assert!(slide.follow.trace().is_some());
+    assert_reveals(&mut slide, &mut lab);
+    let before = lab.present.list().to_vec();
+    does(&mut lab, |lab| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, Some(0)));
+    does(&mut lab, |lab| lab.present.save_draft(&mut lab.workspace, &lab.guided));
+    assert_eq!(lab.present.list(), before);
+}
+
+#[test]
+fn a_run_on_no_list_keeps_its_request_after_a_reload_and_for_students() {
+    let mut lab = after_a_partition();
+    does(&mut lab, |lab| lab.follow_request(Choice::Latest(ClientId(0))));
+    let followed = lab.follow.operation().expect("the client has sent one");
+    let effects = does(&mut lab, |lab| lab.present.start(&mut lab.workspace));
+    let stored = effects.iter().find_map(|effect| match effect {
+        Effect::Store(STORED_SCREEN, stored) => Some(stored),
+        _ => None,
+    });
+    let mut reloaded = open(&lab.page().route.print());
+    does(&mut reloaded, |lab| lab.present.resume_after_reload(&mut lab.workspace, stored.expect("stored")));
+    lab.present.share_current(&mut lab.workspace);
+    let mut student = open(&lab.present.shared().expect("a link").address[BASE.len()..]);
+    for lab in [&mut lab, &mut reloaded, &mut student] {
+        assert!(!lab.follow.is_open());
+        advance(lab);
+        assert_eq!(lab.follow.operation(), Some(followed));
+    }
+}
+
+#[test]
+fn why_opens_at_the_reveal() {
+    let mut lab = after_a_partition();
+    let subject = lab.status(Side::A).and_then(|status| status.why).expect("writes fail");
+    does(&mut lab, |lab| lab.why.open_here(&mut lab.workspace, Side::A, subject));
+    let mut slide = ask(&mut lab);
+    assert_reveals(&mut slide, &mut lab);
+    assert_eq!(slide.why.subject(), Some(subject));
+}
+
+#[test]
+fn a_key_is_watched_from_the_question_on_but_not_in_an_older_list() {
+    let mut lab = open("#/example/three-cities");
+    does(&mut lab, |lab| lab.workspace.watch(Key::QUIET));
+    assert!(lab.act(Action::Operate(ClientId(0), Call::Write { key: Key::QUIET, value: Value::FRESH })));
+    play_on(&mut lab, 43);
+    does(&mut lab, Lab::pause);
+    let mut slide = ask(&mut lab);
+    assert!(slide.run(Side::A).is_watched);
+    assert_reveals(&mut slide, &mut lab);
+
+    // The view that is open in the lab must not reach the slide either.
+    let older = Slide { suffix: String::new(), ..lab.present.list()[0].clone() };
+    lab.present.remember(&list::write(&[older]));
+    does(&mut lab, |lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
+    assert!(!lab.run(Side::A).is_watched);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_hot_shard_shows_its_skew_with_the_question_and_its_queue_at_the_reveal() {
+    let mut lab = open("#/example/hot-shard");
+    wait(&mut lab, 3);
+    does(&mut lab, |lab| lab.run_mut(Side::A).pointed.select_shard(Key(0)));
+    let mut slide = ask(&mut lab);
+    let bar = slide.sharding.bar(&slide.workspace, Side::A, SIZE.width).expect("it has ranges");
+    let histogram = bar.histogram.expect("the keys are skewed");
+    assert!(histogram.groups[0].columns[0].height > 0.0 && histogram.note.is_none());
+    assert!(slide.present.is_detailed(&slide.workspace) && !slide.page().mode.slide.hides_load);
+    assert_reveals(&mut slide, &mut lab);
+    assert!(slide.run(Side::A).load.nodes[0].refused > 0.0);
+}
+
+#[test]
+fn a_comparison_keeps_both_pictures_and_its_question() {
+    let mut lab = after_a_partition();
+    does(&mut lab, Lab::start_comparison);
+    does(&mut lab, |lab| _ = setup::protocol::choose(&mut lab.workspace, Side::B, "raft"));
+    does(&mut lab, Lab::pause);
+    let mut slide = ask(&mut lab);
+    assert_reveals(&mut slide, &mut lab);
+    let Lab { present, workspace, .. } = &slide;
+    assert!(present.is_detailed(workspace) && present.caption(workspace).is_some());
+    assert_eq!(present.shown_caption(workspace), None);
+}
