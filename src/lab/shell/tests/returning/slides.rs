@@ -192,7 +192,7 @@ fn a_key_is_watched_from_the_question_on_but_not_in_an_older_list() {
 #[ignore = "slow"]
 fn a_hot_shard_shows_its_skew_with_the_question_and_its_queue_at_the_reveal() {
     let mut lab = open("#/example/hot-shard");
-    wait(&mut lab, 3);
+    wait(&mut lab, 6);
     does(&mut lab, |lab| lab.run_mut(Side::A).pointed.select_shard(Key(0)));
     let mut slide = ask(&mut lab);
     let bar = slide.sharding.bar(&slide.workspace, Side::A, SIZE.width).expect("it has ranges");
