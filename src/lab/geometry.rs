@@ -13,10 +13,50 @@ pub fn step(from: Point, to: Point, pixels: f64) -> Point {
 /// How far from the origin an endpoint may be, in kilometres: half way round the Earth.
 pub const WORLD_KM: i32 = 20_000;
 
+/// A linear transformation that turns and stretches the map.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Orientation {
+    /// The vectors on the map that become one unit to the right, and one unit down.
+    right: Point,
+    down: Point,
+}
+
+impl Default for Orientation {
+    fn default() -> Self {
+        Self { right: Point::new(1.0, 0.0), down: Point::new(0.0, 1.0) }
+    }
+}
+
+impl Orientation {
+    /// Axes that would mirror or collapse the map leave it as it is.
+    pub(crate) fn with_axes([right, down]: [Point; 2]) -> Self {
+        Some(Self { right, down }).filter(|new| new.determinant() > 0.5).unwrap_or_default()
+    }
+
+    fn determinant(self) -> f64 {
+        self.right.x * self.down.y - self.right.y * self.down.x
+    }
+
+    pub(crate) fn apply(self, Point { x, y }: Point) -> Point {
+        let (Self { right, down }, determinant) = (self, self.determinant());
+        Point::new((x * down.y - y * down.x) / determinant, (y * right.x - x * right.y) / determinant)
+    }
+
+    pub(crate) fn reverse(self, Point { x, y }: Point) -> Point {
+        Point::new(x * self.right.x + y * self.down.x, x * self.right.y + y * self.down.y)
+    }
+
+    /// In kilometres to the right and down.
+    pub(crate) fn of(self, place: Position) -> Point {
+        self.apply(Point::new(place.x_km.into(), place.y_km.into()))
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct View {
+    pub orientation: Orientation,
     pub scale: f64,
-    /// The position at the centre of the map, in kilometres east and south.
+    /// The position at the centre of the map, in kilometres to the right and down.
     pub x_km: f64,
     pub y_km: f64,
     pub middle: Point,
@@ -24,7 +64,13 @@ pub struct View {
 
 impl Default for View {
     fn default() -> Self {
-        Self { scale: 1.0, x_km: 0.0, y_km: 0.0, middle: Point::default() }
+        Self {
+            orientation: Orientation::default(),
+            scale: 1.0,
+            x_km: 0.0,
+            y_km: 0.0,
+            middle: Point::default(),
+        }
     }
 }
 
@@ -37,13 +83,16 @@ pub struct Margin {
 }
 
 impl View {
-    pub fn fit(places: impl IntoIterator<Item = Position>, size: Size, margin: Margin) -> Self {
+    pub fn fit(
+        places: impl IntoIterator<Item = Position>,
+        orientation: Orientation,
+        size: Size,
+        margin: Margin,
+    ) -> Self {
         let (mut west, mut east, mut north, mut south) = (f64::MAX, f64::MIN, f64::MAX, f64::MIN);
         for place in places {
-            west = west.min(f64::from(place.x_km));
-            east = east.max(f64::from(place.x_km));
-            north = north.min(f64::from(place.y_km));
-            south = south.max(f64::from(place.y_km));
+            let Point { x, y } = orientation.of(place);
+            (west, east, north, south) = (west.min(x), east.max(x), north.min(y), south.max(y));
         }
         if west > east {
             (west, east, north, south) = (0.0, 0.0, 0.0, 0.0);
@@ -55,6 +104,7 @@ impl View {
         let free_height = (size.height - margin.top - margin.bottom).max(80.0);
         let scale = (free_width / wide).min(free_height / high);
         Self {
+            orientation,
             scale,
             x_km: f64::midpoint(west, east),
             y_km: f64::midpoint(north, south),
@@ -63,9 +113,10 @@ impl View {
     }
 
     pub fn point(&self, place: Position) -> Point {
+        let km = self.orientation.of(place);
         Point {
-            x: self.middle.x + (f64::from(place.x_km) - self.x_km) * self.scale,
-            y: self.middle.y + (f64::from(place.y_km) - self.y_km) * self.scale,
+            x: self.middle.x + (km.x - self.x_km) * self.scale,
+            y: self.middle.y + (km.y - self.y_km) * self.scale,
         }
     }
 
@@ -74,10 +125,11 @@ impl View {
             let world = f64::from(WORLD_KM);
             (km.clamp(-world, world) + world + 0.5) as i32 - WORLD_KM
         };
-        Position {
-            x_km: whole((point.x - self.middle.x) / self.scale + self.x_km),
-            y_km: whole((point.y - self.middle.y) / self.scale + self.y_km),
-        }
+        let km = self.orientation.reverse(Point {
+            x: (point.x - self.middle.x) / self.scale + self.x_km,
+            y: (point.y - self.middle.y) / self.scale + self.y_km,
+        });
+        Position { x_km: whole(km.x), y_km: whole(km.y) }
     }
 
     /// The view after the map is resized.
@@ -243,7 +295,7 @@ mod tests {
     fn the_view_shows_every_endpoint_inside_the_margin() {
         for far in [1, 100, 5_570, 20_000] {
             let places = [at(0, 0), at(far, far / 2), at(-far / 3, far)];
-            let view = View::fit(places, SIZE, MARGIN);
+            let view = View::fit(places, Orientation::default(), SIZE, MARGIN);
             for place in places {
                 let point = view.point(place);
                 assert!((59.0..=541.0).contains(&point.x), "{far}: {point:?}");
@@ -254,7 +306,7 @@ mod tests {
 
     #[test]
     fn a_position_converts_to_pixels_and_back() {
-        let view = View::fit([at(-700, 20), at(900, 800)], SIZE, MARGIN);
+        let view = View::fit([at(-700, 20), at(900, 800)], Orientation::default(), SIZE, MARGIN);
         for place in [at(-700, 20), at(0, 0), at(412, -3)] {
             assert_eq!(view.place(view.point(place)), place);
         }
@@ -263,14 +315,15 @@ mod tests {
 
     #[test]
     fn an_empty_map_has_a_view() {
-        let view = View::fit([], Size::default(), MARGIN);
+        let view = View::fit([], Orientation::default(), Size::default(), MARGIN);
         assert!(view.scale.is_finite() && view.scale > 0.0);
     }
 
     #[test]
     fn the_scale_bar_is_round_and_fits() {
         for far in [60, 300, 4_000, 19_000] {
-            let (km, pixels) = View::fit([at(0, 0), at(far, 0)], SIZE, MARGIN).scale_bar();
+            let (km, pixels) =
+                View::fit([at(0, 0), at(far, 0)], Orientation::default(), SIZE, MARGIN).scale_bar();
             assert!((49.0..=126.0).contains(&pixels), "{far} {km} {pixels}");
         }
     }

@@ -1,4 +1,4 @@
-//! The menu of a node, client or link, shown where it leaves the cluster visible.
+//! The menu of a node, client or link, shown beside it.
 
 use std::mem::take;
 
@@ -16,7 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::browser::platform::{OF_B, element_id, map_scale};
+use crate::browser::platform::{element_id, map_scale};
 use crate::follow::texts as follow_texts;
 use crate::setup::controls::control_row;
 use crate::widgets::buttons::Press;
@@ -55,22 +55,18 @@ type Place = (Rect, Size);
 /// A menu's subject, its place, and the areas that it should leave visible.
 type Shown = (Target, (Place, Vec<Rect>));
 
-/// Sets the menu's position in the window. It may be on the map, or to the right of it.
+/// Sets the menu's position in the window. If the menu grows later, its style keeps it above `--floor`.
 fn put(card: &HtmlElement, (subject, size): Place, cluster: &[Rect]) -> Option<()> {
     let map = card.parent_element()?;
     let (scale, bounds) = (map_scale(&map), map.get_bounding_client_rect());
     let (width, height) = (f64::from(card.offset_width()), f64::from(card.offset_height()));
-    // In a comparison, the second map is in the way.
-    let right = document()
-        .get_element_by_id(&format!("{OF_B}stage"))
-        .unwrap_or(map)
-        .get_bounding_client_rect()
-        .right();
-    let has_room = right + width < f64::from(document().document_element()?.client_width());
-    let beside = (has_room && !cluster.is_empty()).then_some((right - bounds.left()) / scale);
+    let root = document().document_element()?;
+    let (right, floor) = (f64::from(root.client_width()), f64::from(root.client_height()));
+    let window = Rect::new(-bounds.left() / scale, -bounds.top() / scale, right / scale, floor / scale);
     let menu = Size { width: width / scale, height: height / scale };
-    let at = placement::place(menu, subject, cluster, size, beside);
-    set_lengths(card, &[("--left", bounds.left() + at.x * scale), ("--top", bounds.top() + at.y * scale)]);
+    let at = placement::place(menu, subject, cluster, size, window);
+    let (left, top) = (bounds.left() + at.x * scale, bounds.top() + at.y * scale);
+    set_lengths(card, &[("--left", left), ("--top", top), ("--floor", floor)]);
     Some(())
 }
 
@@ -81,8 +77,8 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
     let (subject, cluster) = match target {
         Target::Endpoint(endpoint) => (map.footprint(endpoint), map.cluster_areas()),
         Target::Site(site) => (map.card(site)?, map.cluster_areas()),
-        // Links and messages are hard to tell apart, so their menus stay next to them.
-        Target::Link(a, b) => (dot(map.point_of(a).lerp(map.point_of(b), 0.5)), Vec::new()),
+        Target::Link(a, b) => (dot(map.point_of(a).lerp(map.point_of(b), 0.5)), map.cluster_areas()),
+        // A message moves, so its menu would jump from side to side if it avoided the cluster.
         Target::Message(message) => (dot(map.place_of_message(message)?), Vec::new()),
     };
     let places = lab.map(side).places_for(target);

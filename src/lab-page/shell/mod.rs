@@ -489,10 +489,12 @@ impl Shell {
             if self.handle.read().is_replaying_script() { SCRIPT_REPLAY_BUDGET_MS } else { FRAME_BUDGET_MS };
         let mut has_time = || platform::clock_ms() - began < budget_ms;
         let was_rebuilding = self.handle.read().clock().rebuilding;
+        let had_offer = self.handle.read().failover.label().is_some();
         let effects = self.handle.write().tick(passed, &mut has_time);
         // Show the result of a replay immediately, because no more frames may follow.
-        self.frame_rate.dirty |=
-            !effects.is_empty() || (was_rebuilding && !self.handle.read().clock().rebuilding);
+        self.frame_rate.dirty |= !effects.is_empty()
+            || (was_rebuilding && !self.handle.read().clock().rebuilding)
+            || had_offer != self.handle.read().failover.label().is_some();
         self.perform(ctx, effects);
 
         let mut changed = false;

@@ -4,7 +4,7 @@
 //! asks [`SHARDING`].
 
 use crate::map::tiles;
-use crate::results::{meters, status};
+use crate::results::meters;
 use crate::sharding::band;
 use crate::widgets::lazy::{SHARDING, ShardingCode};
 use crate::{follow, load, ring};
@@ -20,7 +20,6 @@ pub(crate) static CODE: ShardingCode = ShardingCode {
     status_button: |lab, handle| {
         ring::try_button(lab, handle).unwrap_or_else(|| follow::shards_button(lab, handle))
     },
-    restart_button: status::restart_button,
     move_meters: ring::meters,
     availability: meters::shards::view,
     capacity_offer: meters::capacity::offer,

@@ -40,6 +40,7 @@ pub(crate) static TOOLS: Tools = Tools {
     help: view::<dialogs::Help>,
     why: view::<crate::results::why::WhyContent>,
     why_badges: view::<crate::results::why::WhyBadges>,
+    failover_button: crate::results::status::failover_button,
     follow_caption: view::<follow::caption::FollowCaption>,
     follow_waterfall: view::<follow::waterfall::FollowWaterfall>,
     follow_arrows: view::<follow::arrows::FollowArrows>,

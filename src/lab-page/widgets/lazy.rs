@@ -40,6 +40,7 @@ pub(crate) struct Tools {
     pub(crate) help: View,
     pub(crate) why: View,
     pub(crate) why_badges: View,
+    pub(crate) failover_button: fn(&Lab, &Handle) -> Option<Html>,
     pub(crate) follow_caption: View,
     pub(crate) follow_waterfall: View,
     pub(crate) follow_arrows: View,
@@ -64,7 +65,6 @@ pub(crate) struct ShardingCode {
     /// The flag says whether the user may add and remove nodes.
     pub(crate) row_buttons: fn(&Handle, bool) -> Html,
     pub(crate) status_button: fn(&Lab, &Handle) -> Html,
-    pub(crate) restart_button: fn(&Lab, &Handle) -> Option<Html>,
     pub(crate) move_meters: View,
     pub(crate) availability: fn(&ByShard, &[f64], &Handle) -> Html,
     pub(crate) capacity_offer: View,

@@ -10,6 +10,7 @@ pub(crate) mod input;
 pub mod layout;
 pub mod menu;
 pub mod messages;
+pub mod north;
 pub mod pen;
 pub mod picture;
 pub(crate) mod round_trip;

@@ -2,8 +2,8 @@
 
 use netsplit_sim::ids::{Endpoint, SiteId};
 
-use super::{Map, MapState};
-use crate::geometry::{Margin, Point, Size, View};
+use super::{Map, MapState, north};
+use crate::geometry::{Margin, Orientation, Point, Size, View};
 use crate::map::layout::detail::Detail;
 use crate::map::layout::tiles::TileState;
 use crate::page::effect::Effect;
@@ -107,12 +107,15 @@ impl MapState {
             return;
         }
         self.tiles = TileState::anchored(run);
+        // The order of the tiles depends on the orientation, so it is set before anything is laid out.
+        let shows_world = self.read_run(run, workspace).shows_world();
+        self.view.orientation = if shows_world { north::orientation(run) } else { Orientation::default() };
         let map = self.read_run(run, workspace);
         let nodes = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
         let clients =
             run.frame.clients.iter().filter(|client| run.is_placed(client)).map(|client| client.id.into());
         let places = nodes.chain(clients).filter(|one| map.is_drawn(*one)).map(|one| run.place_of(one));
-        let mut view = View::fit(places, self.size, margin(map));
+        let mut view = View::fit(places, self.view.orientation, self.size, margin(map));
         if map.shows_world() {
             view.scale = view.scale.min(CLOSEST_MAP);
         } else if map.is_tiled() {

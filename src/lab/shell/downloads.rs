@@ -48,6 +48,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         if !lab.is_holding() {
             lab.tick_goals();
             lab.keep_work();
+            lab.failover.tick(&lab.workspace);
         }
         lab.present.tick(&mut lab.workspace);
         lab.explain_slide();

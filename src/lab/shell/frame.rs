@@ -99,6 +99,7 @@ impl Lab {
         let side = runs.shown_side();
         clock.playing
             || clock.rebuilding
+            || self.failover.is_searching()
             || self.follow.is_advancing()
             || page.is_open(Panel::EVENTS) && self.views[side].events.is_behind(&runs[side])
     }

@@ -52,6 +52,7 @@ use crate::results::checks::Checks;
 use crate::results::meters::Meters;
 use crate::results::models::Models;
 use crate::results::replay::Replay;
+use crate::results::status::failover::FailoverOffer;
 use crate::results::why::Why;
 use crate::run::side::{PerSide, Side};
 use crate::setup::Setup;
@@ -81,6 +82,7 @@ pub struct Lab {
     pub follow: Follow,
     pub watch: Watch,
     pub replay: Replay,
+    pub failover: FailoverOffer,
     later_changes: LaterChanges,
     titles: Titles,
     pub share: Share,
@@ -200,6 +202,7 @@ impl Lab {
             follow: Follow::default(),
             watch: Watch::default(),
             replay: Replay::default(),
+            failover: FailoverOffer::default(),
             later_changes: LaterChanges::default(),
             titles: Titles::default(),
             share: Share::default(),
@@ -323,6 +326,9 @@ impl Lab {
         }
         if matches!(event, Event::Rewritten(_) | Event::ComparisonStarted | Event::Navigated) {
             self.later_changes.withdraw(&mut self.workspace.out);
+        }
+        if matches!(event, Event::Replaced | Event::Rewritten(_) | Event::Acted(_)) {
+            self.failover = FailoverOffer::default();
         }
         match *event {
             Event::Replaced => {

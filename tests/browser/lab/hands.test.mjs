@@ -168,6 +168,8 @@ test('what is being typed stays while the run plays', async () => {
     await page.keyboard.press('Enter');
     await redrawn(page);
     assert.equal(await field.inputValue(), text, 'as it is now');
+    // The open menu may cover the tabs.
+    if (text === '-120') await page.locator('.menu [aria-label="Close"]').click();
   }
   assertClean(page);
   await closePage(page);

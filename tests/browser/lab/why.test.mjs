@@ -56,6 +56,22 @@ test('an outage is explained, healed and reset, and Back returns to it', async (
   await closePage(page);
 });
 
+test('a crash offers failover and a restart, which fit on a phone', async () => {
+  const page = await open(cities('name = "quorum"', '{ at = "3s", action = "crash", node = "n1" }'), { viewport: PHONE, touch: true });
+  // The first click loads the tools, which try out failover.
+  await page.locator('[data-status]').click();
+  const failover = control(page, 'offer-failover');
+  assert.equal(await failover.textContent(), 'Let Ada use London replays the run');
+  await assertGood(page, '#status');
+  await failover.click();
+  await page.locator('[data-notice]', { hasText: 'Replayed from the start' }).waitFor();
+  await failover.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Restart n1', exact: true }).click();
+  await control(page, 'restart-replicas').waitFor({ state: 'detached' });
+  assertClean(page);
+  await closePage(page);
+});
+
 test('a stale read shows three numbered bars, and the same numbers on the map, also in an embed', async () => {
   for (const route of ['lab', 'embed']) {
     const page = await open(STALE, { colorScheme: 'dark' }, route);

@@ -14,16 +14,14 @@ const isWhole = (menu) => menu.evaluate((one) => {
   return one.scrollHeight <= one.clientHeight + 1 && top >= 0 && bottom <= innerHeight && right <= innerWidth;
 });
 
-/** @param {import('playwright-core').Locator} menu */
-const covered = (menu) => menu.evaluate((one) => {
-  const own = one.getBoundingClientRect();
-  return [...document.querySelectorAll('.stage :is([data-node], [data-client])')].filter((mark) => {
-    const { x, y, width, height } = mark.getBoundingClientRect();
-    return x + width / 2 > own.left && x + width / 2 < own.right && y + height / 2 > own.top && y + height / 2 < own.bottom;
-  }).map((mark) => mark.id);
+/** Whether the menu is near its node or client, and covers neither that nor the meters. @param {import('playwright-core').Locator} menu */
+const isBeside = (menu) => menu.evaluate((one) => {
+  const [own, mark, map] = [one, document.getElementById(one.dataset.menuOf), one.parentElement].map((each) => each.getBoundingClientRect());
+  const gap = Math.max(own.left - mark.right, mark.left - own.right, own.top - mark.bottom, mark.top - own.bottom);
+  return gap > -15 && gap < 70 && own.right <= map.right + 12;
 });
 
-test('no menu needs scrolling, and those of nodes and clients leave the cluster visible', async () => {
+test('no menu needs scrolling, and those of nodes and clients open beside them', async () => {
   for (const example of ['three-cities', 'six-shards']) {
     const page = await openPage(site.browser, `${site.url}#/example/${example}`, { newcomer: true, viewport: { width: 1280, height: 720 } });
     await waitForApp(page);
@@ -31,13 +29,18 @@ test('no menu needs scrolling, and those of nodes and clients leave the cluster 
     const menu = page.locator('.menu');
     for (const name of ['n2', 'Ada']) {
       await menuOf(page, name);
-      assert.deepEqual([await isWhole(menu), await covered(menu)], [true, []], `${name} in ${example}`);
+      assert.deepEqual([await isWhole(menu), await isBeside(menu)], [true, true], `${name} in ${example}`);
       await page.click('[data-control="more-actions"]');
       // With “More” open the menu may slide up over the cluster, so that it needs no scrolling.
       assert.ok(await isWhole(menu), `More of ${name} in ${example}`);
       await page.keyboard.press('Escape');
       await menu.waitFor({ state: 'detached' });
     }
+    await page.locator('[data-link]').first().press('m');
+    await menu.getByText('Delay and loss').click();
+    // The click fails if the taller menu has pushed its button out of the window or under the header.
+    await menu.getByLabel('Close', { exact: true }).click();
+    await menu.waitFor({ state: 'detached' });
     await page.click('#word-rule');
     assert.ok(await isWhole(page.locator('.headline ul')), example);
     assertClean(page);

@@ -20,8 +20,8 @@ const HOLD_MS: u32 = 1_000;
 /// when another button appears or disappears.
 #[component]
 pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
-    // The buttons at the time of the last click: whether Heal was shown, and the button that restarts replicas.
-    let held = use_state(|| (false, None::<Html>));
+    // The buttons at the time of the last click: whether Heal was shown, and the offers of a restart and of failover.
+    let held = use_state(|| (false, None::<Html>, None::<Html>));
     let release = use_mut_ref(|| None::<Timeout>);
     let lab = &mut *handle.write();
     let side = lab.shown_side();
@@ -32,20 +32,23 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     let each: Html = lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, handle)).collect();
     let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
     let code = SHARDING.get().filter(|_| lab.run(side).shows_shards());
-    let restart = code.and_then(|code| (code.restart_button)(lab, handle));
+    let restart = restart_button(lab, handle);
+    let failover = lazy::here().and_then(|tools| (tools.failover_button)(lab, handle));
     let can_heal = status::can_heal(lab.run(side));
     let hold = {
-        let (held, buttons) = (held.setter(), (can_heal, restart.clone()));
+        let (held, buttons) = (held.setter(), (can_heal, restart.clone(), failover.clone()));
         move |_: MouseEvent| {
             let held = held.clone();
             held.set(buttons.clone());
             // Replacing the timer cancels that of an earlier click.
-            *release.borrow_mut() = Some(Timeout::new(HOLD_MS, move || held.set((false, None))));
+            *release.borrow_mut() = Some(Timeout::new(HOLD_MS, move || held.set((false, None, None))));
         }
     };
     let (shows_heal, restart) = (can_heal || held.0, restart.or_else(|| held.1.clone()));
+    let failover = failover.or_else(|| held.2.clone());
+    let is_crowded = failover.is_some() || shows_heal && restart.is_some();
     html! {
-        <section class={classes!("status", restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), shows_heal.then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
+        <section class={classes!("status", is_crowded.then_some("many-offers"), restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), shows_heal.then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row" onclick={hold}>
                 { each }
@@ -54,6 +57,7 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
                     <button type="button" class="pill main" data-control="watch-offer" onclick={handle.press(|lab, _| lab.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
                 }
                 { for code.filter(|_| !lab.workspace.is_watching()).map(|code| (code.status_button)(lab, handle)) }
+                { for failover }
                 { for restart.clone() }
                 if shows_heal {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
@@ -66,13 +70,24 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-/// `None` unless a crashed node holds a replica of a shard.
-pub(crate) fn restart_button(lab: &Lab, handle: &Handle) -> Option<Html> {
-    let label = status::health::restart_label(lab.shown_run())?;
-    let onclick = handle.press(|lab, side| status::health::restart(&mut lab.workspace, side));
+/// The fix for a watched key takes its place, because the row has no room for both.
+fn restart_button(lab: &Lab, handle: &Handle) -> Option<Html> {
+    let label =
+        status::restart::label(&lab.workspace, lab.shown_side()).filter(|_| lab.watch.offer().is_none())?;
+    let onclick = handle.to(To::Shown).press(|lab, side| status::restart::accept(&mut lab.workspace, side));
     Some(
         html! { <button type="button" class="pill" data-control="restart-replicas" {onclick}>{ label }</button> },
     )
+}
+
+pub(crate) fn failover_button(lab: &Lab, handle: &Handle) -> Option<Html> {
+    let label = lab.failover.label()?;
+    let onclick = handle.press(|lab, _| lab.failover.accept(&mut lab.workspace));
+    Some(html! {
+        <button type="button" class="pill two-lines" data-control="offer-failover" title={texts::FAILOVER_SAYS} {onclick}>
+            { label }{ " " }<small>{ texts::REPLAYS }</small>
+        </button>
+    })
 }
 
 fn sentence(lab: &mut Lab, side: Side, handle: &Handle) -> Html {

@@ -80,14 +80,16 @@ impl MapState {
 
     fn move_by_key(&mut self, workspace: &mut Workspace, endpoint: Endpoint, key: MapKey, fine: bool) {
         let step = if fine { 1.0 } else { KEY_STEP } / self.view.scale;
-        let km = (libm::round(step) as i32).max(1);
-        let (dx, dy) = match key {
-            MapKey::Left => (-km, 0),
-            MapKey::Right => (km, 0),
-            MapKey::Up => (0, -km),
-            MapKey::Down => (0, km),
+        let km = step.max(1.0);
+        let on_screen = match key {
+            MapKey::Left => (-km, 0.0),
+            MapKey::Right => (km, 0.0),
+            MapKey::Up => (0.0, -km),
+            MapKey::Down => (0.0, km),
             _ => return,
         };
+        let by = self.view.orientation.reverse(on_screen.into());
+        let (dx, dy) = (libm::round(by.x) as i32, libm::round(by.y) as i32);
         let old = self.read(workspace).shown_at(endpoint);
         let within = |km: i32| km.clamp(-WORLD_KM, WORLD_KM);
         self.moving = Some((endpoint, Position { x_km: within(old.x_km + dx), y_km: within(old.y_km + dy) }));

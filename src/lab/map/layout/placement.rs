@@ -7,10 +7,10 @@ use std::rc::Rc;
 use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
 
 use crate::geometry::{Point, Rect, Size};
-use crate::map::Map;
 use crate::map::layout::cards::{CONTROLS, Layout, SIGN, SiteCard, arrange_in_rows, separate};
 use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
 use crate::map::sharding_code::SHARDING;
+use crate::map::{Map, north};
 use crate::run::large_cluster::{is_large_cluster, seed};
 use crate::run::projection::project;
 
@@ -201,11 +201,13 @@ impl Map<'_> {
         sites.zip(site_areas).zip(rooms).map(card).collect()
     }
 
-    /// From inside a site, another site is a label at the edge of the map, in its direction.
+    /// From inside a site, another site is a label at the edge of the map, in the direction that it has on the world map.
     fn edge_label(&self, site: SiteId, title: String, at: Point) -> SiteArea {
         let Size { width, height } = self.state.size;
         let bounds =
             Rect::around(Point::new(width / 2.0, height / 2.0), width / 2.0, height / 2.0 - 2.5 * SIGN);
+        let direction = north::orientation(self.run).apply((at - bounds.centre()).to_point());
+        let at = bounds.centre() + direction.to_vec2();
         let ground = Rect::around(Point::default(), text_width(&title, 16.0) / 2.0 + 12.0, SIGN / 2.0);
         let members = self.run.placed().members(site).into_iter().map(|one| (one, Point::default()));
         SiteArea {

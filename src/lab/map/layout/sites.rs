@@ -72,13 +72,14 @@ impl Map<'_> {
         }
     }
 
-    /// The upper left corner and the width of the world map. `None` if the view is zoomed in so far that coasts are straight
-    /// lines.
-    pub(crate) fn world(&self) -> Option<(Point, f64)> {
+    /// The columns of the matrix that places the world map's image, and the image's width. `None` if the view is zoomed in so
+    /// far that coasts are straight lines.
+    pub(crate) fn world(&self) -> Option<([Point; 3], f64)> {
+        let axis = |x, y| self.state.view.orientation.apply(Point::new(x, y));
         let corner = Position { x_km: -EDGE_KM, y_km: -EDGE_KM };
         let width = 2.0 * f64::from(EDGE_KM) * self.state.view.scale;
         (self.shows_world() && width < WIDEST && !self.is_tiled_campus())
-            .then(|| (self.state.view.point(corner), width))
+            .then(|| ([axis(1.0, 0.0), axis(0.0, 1.0), self.state.view.point(corner)], width))
     }
 
     /// Whether tiles are shown, and all sites are in one city. Their places are schematic, so a coastline would be misleading.

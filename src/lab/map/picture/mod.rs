@@ -19,6 +19,7 @@ use super::Map;
 use crate::geometry::{Curve, Point, Size};
 use crate::map::layout::cards::SiteCard;
 use crate::map::layout::detail::Detail;
+use crate::map::north::Compass;
 use crate::map::sharding_code::SHARDING;
 use crate::on_demand::Opaque;
 use crate::run::projection::project;
@@ -67,8 +68,9 @@ pub struct MapPicture {
     /// The name of the site that fills the map.
     pub inside: Option<String>,
     pub cards: Vec<SiteCard>,
-    /// The world map's upper left corner and its width, if it is shown.
-    pub map: Option<(Point, f64)>,
+    /// The world map's two axes, its first corner and its width, if it is shown.
+    pub map: Option<([Point; 3], f64)>,
+    pub compass: Option<Compass>,
     pub has_shops: bool,
     /// Whether the nodes are tiles. Their places are schematic, so the map has no scale.
     pub is_tiled: bool,
@@ -201,6 +203,7 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         cards,
         inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
         map: map.world(),
+        compass: map.compass(),
         has_shops: map.run.has_shops(),
         is_tiled: map.is_tiled(),
         leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &map.run.names)),

@@ -1,9 +1,11 @@
 //! The status line under the map: one sentence about the state of the cluster and its cause.
 
+pub mod failover;
 mod faults;
 pub mod health;
 mod load;
 mod moves;
+pub mod restart;
 mod scans;
 mod seat;
 mod service;

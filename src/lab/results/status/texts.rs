@@ -14,6 +14,14 @@ texts! {
 
     SCRIPT_HAS_FAILED = "«The script has failed», so the run ends here.";
 
+    // Offers
+    restart(node) = "Restart {node}";
+    RESTART_BOTH = "Restart both";
+    RESTART_ALL = "Restart all";
+    let_use(clients, place) = "Let {clients} use {place}";
+    OTHER_NODES = "other nodes";
+    replayed_with_failover(clients) = "Replayed from the start, with failover turned on for {clients}.";
+
     // Lost and overwritten writes
     will_be_lost(writes, will, role, leader) = "«{writes} {will} be lost», because the new {role}⟦, {leader},⟧ lacks the data.";
     are_lost(writes, are, cause) = "«{writes} {are} lost»: {cause}.";

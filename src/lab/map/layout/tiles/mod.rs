@@ -128,9 +128,9 @@ impl Map<'_> {
     pub(crate) fn new_plan(&self, (size, inside, endpoints, shows_keys, has_queues): Inputs) -> Option<Plan> {
         let (scenario, has_cards) = (self.run.placed(), self.shows_world());
         let mut sites: Vec<usize> = self.run.occupied_sites().into_iter().map(SiteId::index).collect();
-        let anchors = &self.state.tiles.anchors.0;
+        let (anchors, orientation) = (&self.state.tiles.anchors.0, self.state.view.orientation);
         // Racks of one data centre keep their order.
-        let east = |site: usize| anchors.get(site).map_or(0, |anchor| anchor.x_km / 100);
+        let east = |site: usize| anchors.get(site).map_or(0, |anchor| orientation.of(*anchor).x as i32 / 100);
         sites.put_in_order_by(|a, b| (east(*a), a).cmp(&(east(*b), b)));
         sites.retain(|site| Some(SiteId(*site as u16)) != inside);
         let drawn = |mut all: Vec<Endpoint>| {
@@ -183,7 +183,8 @@ impl Map<'_> {
     /// How far a site, or an endpoint outside a card, has moved since the view was fitted, in pixels.
     fn shift(&self, now: Position, anchor: Option<&Position>) -> Point {
         let (moved, scale) = (difference(now, anchor.copied().unwrap_or(now)), self.state.view.scale);
-        Point::new(f64::from(moved.x_km) * scale, f64::from(moved.y_km) * scale)
+        let moved = self.state.view.orientation.of(moved);
+        Point::new(moved.x * scale, moved.y * scale)
     }
 
     pub(crate) fn place_tiles(&self, plan: Rc<Plan>) -> (Tiles, Vec<SiteCard>) {

@@ -49,7 +49,7 @@ fn lay_out(run: &Run) -> MapPicture {
 fn lay_out_moving(run: &Run, moving: Option<(Endpoint, Position)>) -> MapPicture {
     let (size, margin) =
         (Size { width: 600.0, height: 560.0 }, Margin { side: 72.0, top: 84.0, bottom: 84.0 });
-    let view = View::fit(run.frame.nodes.iter().map(|node| node.position), size, margin);
+    let view = View::fit(run.frame.nodes.iter().map(|node| node.position), Default::default(), size, margin);
     let state = MapState { size, view, moving, ..MapState::new(Side::A) };
     state.read_run(run, &crate::shell::tests::lab().workspace).picture(&[])
 }

@@ -5,10 +5,8 @@ pub(crate) mod tests;
 mod texts;
 
 use netsplit_protocols::profile::Coordinator;
-use netsplit_scenario::model::Lock;
 use netsplit_shards::health::{Cause, Condition, ShardHealth};
 use netsplit_shards::{LabelledShard, Shards};
-use netsplit_sim::action::Action;
 use netsplit_sim::frame::{Leaderless, Status as NodeStatus};
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::setup::Failover;
@@ -18,10 +16,8 @@ use super::{Status, Tone};
 use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::causes::faults::Faults;
-use crate::run::side::Side;
 use crate::setup::headline::listed;
 use crate::units;
-use crate::workspace::Workspace;
 
 /// More shards or clients than this are counted instead of named.
 const NAMED: usize = 3;
@@ -290,24 +286,8 @@ pub(super) fn layout(run: &Run) -> Option<Status> {
     Some(Status { detail: detail.to_owned(), ..Status::new(Tone::Plain, text) })
 }
 
-/// The crashed nodes that hold a replica of a shard.
-fn crashed_replicas(run: &Run) -> Vec<NodeId> {
-    let Some(shards) = run.shards().filter(|_| !run.is_locked(Lock::Faults)) else { return Vec::new() };
-    Group { run, shards: shards.shards.iter().collect() }.members_that_are(NodeStatus::Down)
-}
-
-/// The label of the button that calls [`restart`]. `None` if there is nothing to restart.
-pub fn restart_label(run: &Run) -> Option<String> {
-    Some(match crashed_replicas(run)[..] {
-        [] => return None,
-        [node] => texts::restart(run.place_name(node.into())),
-        [_, _] => texts::RESTART_BOTH.to_owned(),
-        _ => texts::RESTART_ALL.to_owned(),
-    })
-}
-
-/// Restarts the crashed nodes that hold a replica, as one step of undo.
-pub fn restart(workspace: &mut Workspace, side: Side) {
-    let actions = crashed_replicas(&workspace.runs[side]).into_iter().map(Action::Restart).collect();
-    workspace.act_all(side, actions);
+/// The crashed nodes that hold a replica of a shard. `None` without shards.
+pub(super) fn crashed_replicas(run: &Run) -> Option<Vec<NodeId>> {
+    let shards = run.shards()?;
+    Some(Group { run, shards: shards.shards.iter().collect() }.members_that_are(NodeStatus::Down))
 }

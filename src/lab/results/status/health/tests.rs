@@ -5,11 +5,11 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::sites::SiteAction;
 
-use super::{restart, restart_label};
 use crate::map::health::Trouble;
 use crate::map::health::tests::running;
 use crate::page::emphasis::plain;
 use crate::results::meters::with_meters;
+use crate::results::status::restart;
 use crate::results::status::tests::said;
 use crate::results::why::bars::Look;
 use crate::run::side::Side;
@@ -55,12 +55,12 @@ fn two_crashes_take_down_one_shard_and_restarting_both_brings_it_back() {
         play_on(&mut lab, 200);
         assert_eq!(red_clients(&lab), [0; 0], "most of each client’s requests are served");
     }
-    assert_eq!(restart_label(lab.run(Side::A)).as_deref(), Some("Restart both"));
-    lab.apply(|lab| restart(&mut lab.workspace, Side::A));
+    assert_eq!(restart::label(&lab.workspace, Side::A).as_deref(), Some("Restart both"));
+    lab.apply(|lab| restart::accept(&mut lab.workspace, Side::A));
     play_on(&mut lab, 6_000);
     assert!(lab.run(Side::A).shard_health.shards.iter().all(|shard| shard.condition == Condition::Working));
     assert_eq!(said(&mut lab), "Each shard has 1 leader and 2 followers, one at each site.");
-    assert_eq!(restart_label(lab.run(Side::A)), None);
+    assert_eq!(restart::label(&lab.workspace, Side::A), None);
 }
 
 #[test]

@@ -68,8 +68,4 @@ texts! {
     PRIMARY_MEANS = "The primary orders the shard’s writes, and the backups copy them.";
     LEADERLESS_MEANS = "There is no leader, so any replica can accept a write.";
     ONE_COPY_MEANS = "If that node crashes, the shard’s keys are unavailable.";
-
-    restart(node) = "Restart {node}";
-    RESTART_BOTH = "Restart both";
-    RESTART_ALL = "Restart all";
 }

@@ -1,5 +1,7 @@
 //! The status line, checked against what the clients see.
 
+mod offers;
+
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::metrics::meters::is_served;
@@ -258,7 +260,7 @@ fn a_chain_has_a_path_instead_of_a_round_trip() {
 
 #[test]
 fn a_paxos_proposer_waits_for_an_acceptor_and_not_for_the_other_proposer() {
-    let text = include_str!("../../../../static/runs/consensus/paxos-overtaken.toml");
+    let text = include_str!("../../../../../static/runs/consensus/paxos-overtaken.toml");
     let mut lab = running(netsplit_scenario::format::text::parse(text).expect("it is valid"));
     assert_eq!(said(&mut lab), "Writes from Bo wait for n2: a 36.6 ms round trip.");
 }
