@@ -15,6 +15,7 @@ mod history_check;
 mod jobs;
 mod load;
 mod map;
+mod membership;
 mod playback;
 mod present;
 mod results;

@@ -3,7 +3,7 @@
 //! There are three layers. A module uses only its own layer and those below it, and never in a cycle.
 //!
 //! 1. [`shell`] has [`Lab`], which owns the features and routes between them.
-//! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`load`], [`results`], [`follow`], [`watch`], [`views`],
+//! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`load`], [`membership`], [`results`], [`follow`], [`watch`], [`views`],
 //!    [`charts`], [`compare`], [`share`], [`story`], [`guided`], [`present`], [`assignments`], [`unfinished`], [`fault_search`],
 //!    [`history_check`] and [`jobs`]. `netsplit-lab-page` draws each one in a folder of the same name.
 //! 3. The features share the [`workspace`], which holds one [`run`] or two, the clock and the [`page`]. They give long tasks
@@ -23,6 +23,7 @@ pub mod history_check;
 pub mod jobs;
 pub mod load;
 pub mod map;
+pub mod membership;
 pub mod on_demand;
 pub mod page;
 pub mod playback;

@@ -47,12 +47,16 @@
 //!   leaves no entry, it isn't marked as visible on the nodes that it spreads to.
 //! - A node that lost its disk returns as a new actor, so that it never reuses a dot.
 
+use netsplit_sim::action::Reshape;
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
+use netsplit_sim::protocol::{
+    About, Answer, Context, Joining, Label, MemberChange, NextStep, Protocol, Request, TimerId,
+};
 use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;
 
@@ -66,6 +70,7 @@ pub mod data;
 pub mod disk;
 mod exchange;
 mod flaws;
+mod membership;
 pub mod message;
 mod portable;
 pub(crate) mod profile;
@@ -79,6 +84,7 @@ use about::note;
 use data::{Data, Object, Slot};
 use disk::Disk;
 pub use flaws::Flaw;
+use membership::Stage;
 use message::Message;
 use rumor::{Rules, Rumors};
 
@@ -91,6 +97,7 @@ pub struct Gossip {
     /// The hot rumours, which this node is still spreading. They are lost in a crash.
     hot: Rumors,
     round: Option<TimerId>,
+    stage: Stage,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -214,13 +221,15 @@ impl Protocol for Gossip {
     type Timer = Round;
     type Stable = Disk;
 
+    const JOINING: Joining = Joining::Members;
+
     fn about() -> About {
         about::about()
     }
 
     fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
         let settings = Settings::from_parameters(parameters);
-        Self { me, nodes, settings, disk, hot: Rumors::default(), round: None }
+        Self { me, nodes, settings, disk, hot: Rumors::default(), round: None, stage: Stage::Member }
     }
 
     fn stable(&mut self) -> &mut Disk {
@@ -254,6 +263,8 @@ impl Protocol for Gossip {
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
         match message {
+            // A leaving node accepts no more updates, or it would never finish handing them over.
+            Message::News(_) | Message::Rumors { .. } if self.stage == Stage::Leaving => {}
             Message::Offer(known) => {
                 if self.disk.covers(&known) {
                     context.note(note::NOTHING_NEW);
@@ -319,6 +330,14 @@ impl Protocol for Gossip {
             let first = context.random().span_between(Span(1), self.settings.interval);
             self.schedule_round(first, context);
         }
+    }
+
+    fn on_reshape(&mut self, _number: u32, change: &Reshape, _context: &mut Context<'_, Self>) {
+        self.stage = if matches!(change, Reshape::Join(_)) { Stage::Joining } else { Stage::Leaving };
+    }
+
+    fn next_step(replicas: &[Option<&Self>], change: MemberChange, settled: Nodes) -> NextStep {
+        membership::next_step(replicas, change, settled)
     }
 
     fn forge(message: &mut Message, value: Value) {

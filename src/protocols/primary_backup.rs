@@ -65,7 +65,7 @@
 //! (`parts::state_machine`). The answers are part of the state, so a new primary knows them too, and a request that a
 //! client repeats is answered, not applied again.
 //!
-//! Where this deviates: there are no witnesses, and the replicas never change; a backup applies entries before they are
+//! Where this deviates: there are no witnesses, and only read replicas join (`read_replicas.rs`); a backup applies entries before they are
 //! committed, and takes them back if they are replaced, as an asynchronous standby would have to; and there is no
 //! recovery protocol for a node that lost its disk (VR Revisited, section 4.3), so such a node may vote although it
 //! forgot what it had acknowledged. A node trusts the primary again only when it hears a heartbeat, while in VR
@@ -89,17 +89,21 @@ mod message;
 mod portable;
 mod primary;
 pub(crate) mod profile;
+mod read_replicas;
 mod session;
 mod view;
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Level, Protocol, Request, TimerId};
+use netsplit_sim::protocol::{
+    About, Answer, Context, Joining, Label, Level, MemberChange, NextStep, Protocol, Request, TimerId,
+};
 use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::sharding::Membership;
 use netsplit_sim::time::Time;
@@ -214,12 +218,14 @@ impl Protocol for PrimaryBackup {
     type Timer = Timer;
     type Stable = Disk;
 
+    const JOINING: Joining = Joining::ReadReplicas;
+
     fn about() -> About {
         about::about()
     }
 
     fn boot(me: NodeId, nodes: u16, parameters: &[u64], mut disk: Disk) -> Self {
-        let settings = Settings::new(parameters);
+        let settings = Self::settings_of(me, nodes, parameters);
         if settings.flaw == Flaw::ForgetsItsEpoch {
             disk.epoch.set(Epoch::default());
         }
@@ -329,7 +335,7 @@ impl Protocol for PrimaryBackup {
 
     fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
         let (before, now) = (self.settings, self.now(context));
-        self.settings = Settings::new(parameters);
+        self.settings = Self::settings_of(self.me, self.nodes, parameters);
         if (before.reads == ReadAt::Session) != (self.settings.reads == ReadAt::Session) {
             self.disk.has_switched_sessions.set(true);
         }
@@ -351,6 +357,7 @@ impl Protocol for PrimaryBackup {
 
     fn on_command(&mut self, command: u8, _target: Option<NodeId>, context: &mut Context<'_, Self>) {
         match command {
+            _ if self.is_read_replica() => context.explain(crate::texts::IS_READ_REPLICA),
             about::command::PROMOTE | about::command::FORCE if self.settings.is_supervised => {
                 self.ask_to_lead(command == about::command::FORCE, context);
             }
@@ -368,6 +375,11 @@ impl Protocol for PrimaryBackup {
 
     fn is_forwarded_request(message: &Message) -> bool {
         matches!(message, Message::Forward { .. } | Message::ForwardRead { .. })
+    }
+
+    fn next_step(replicas: &[Option<&Self>], change: MemberChange, _settled: Nodes) -> NextStep {
+        let has_caught_up = replicas[change.node.index()].is_some_and(|node| node.following.has_caught_up());
+        if has_caught_up || !change.is_join { NextStep::Finish } else { NextStep::Wait }
     }
 
     fn forge(message: &mut Message, value: Value) {

@@ -87,12 +87,16 @@ use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use netsplit_sim::action::Reshape;
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::Caption;
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Context, Label, Level, Protocol, Request, TimerId};
+use netsplit_sim::protocol::{
+    self, About, Context, Label, Level, MemberChange, NextStep, Protocol, Request, TimerId,
+};
 use netsplit_sim::time::Span;
 
 use crate::parts::state_machine::StateMachine;
@@ -320,6 +324,8 @@ impl Protocol for Raft {
     type Timer = Timer;
     type Stable = Disk;
 
+    const JOINING: protocol::Joining = protocol::Joining::Members;
+
     fn about() -> About {
         about::about()
     }
@@ -476,6 +482,19 @@ impl Protocol for Raft {
 
     fn is_forwarded_request(message: &Message) -> bool {
         matches!(message, Message::Forward { .. })
+    }
+
+    fn on_reshape(&mut self, _number: u32, change: &Reshape, context: &mut Context<'_, Self>) {
+        // A deposed leader doesn't forward the change, because it could arrive after the operator has withdrawn it.
+        match *change {
+            Reshape::Join(node) => self.command(about::command::ADD, node, true, context),
+            Reshape::Leave(node) => self.command(about::command::REMOVE, node, true, context),
+            _ => {}
+        }
+    }
+
+    fn next_step(replicas: &[Option<&Self>], change: MemberChange, _settled: Nodes) -> NextStep {
+        membership::next_step(replicas, change)
     }
 
     fn forge(message: &mut Message, value: Value) {

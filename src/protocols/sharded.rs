@@ -57,8 +57,8 @@ use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::observe::service::{RecordedSurvey, Surroundings};
 use netsplit_sim::protocol::{
-    About, Answer, Ask, Context, Environment, Fault, Label, Level, Load, Protocol, Request, SessionToken,
-    Survives, TimerId,
+    About, Answer, Ask, Context, Environment, Fault, Joining, Label, Level, Load, Protocol, Request,
+    SessionToken, Survives, TimerId,
 };
 use netsplit_sim::revision::Fix;
 use netsplit_sim::setup::Setup;
@@ -397,6 +397,8 @@ impl Protocol for Sharded {
     type Message = Message;
     type Timer = Timer;
     type Stable = Disk;
+
+    const JOINING: Joining = Joining::Controller;
 
     fn about() -> About {
         unreachable!("a cluster with shards is described by its protocol")

@@ -103,6 +103,7 @@ texts! {
     LOST_MAJORITY = "it has lost contact with a majority";
     NEEDS_CONTROLLER = "the controller has to agree first";
     NOT_IN_SYNC = "it isn’t in the in-sync set";
+    IS_READ_REPLICA = "a read replica can’t be promoted or demoted";
     IS_REMOVED = "it has been removed from the cluster";
     IS_HANDED_OVER = "its shard is being handed over";
     NEEDS_VOTES = "a majority has to vote for it first";

@@ -9,6 +9,7 @@ use crate::cluster::Routing;
 use crate::collections::ordered::OrderedMap;
 use crate::history::{Call, Many, QueryId};
 use crate::ids::{ClientId, Key, NodeId, OpId, Value};
+use crate::network::Network;
 use crate::protocol::{Answer, SessionToken, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
 use crate::revision::{Fix, Revision};
@@ -317,8 +318,8 @@ impl Client {
     }
 
     /// For clients that ask the nodes in turn.
-    pub(crate) fn advance_turn(&mut self, nodes: u16) {
-        self.turn = (self.turn + 1) % nodes;
+    pub(crate) fn advance_turn(&mut self, network: &Network) {
+        self.turn = network.next_listed(NodeId(self.turn)).0;
     }
 
     pub(crate) fn saw(&mut self, key: Key, value: Option<Value>) {

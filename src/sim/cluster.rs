@@ -14,9 +14,11 @@ mod diagram;
 mod edits;
 mod effects;
 mod frames;
+mod inherited_cuts;
 mod lifecycle;
 mod load;
 mod lost_writes;
+mod membership;
 mod messages;
 mod operator;
 mod routing;
@@ -41,7 +43,9 @@ use crate::observe::milestone::{self, Reached};
 use crate::observe::service::RecordedSurvey;
 use crate::observe::stamp::Stamps;
 use crate::observe::watch;
-use crate::protocol::{About, Effects, Environment, HandlerError, Protocol, TimerId, TimerSlots, Token};
+use crate::protocol::{
+    About, Effects, Environment, HandlerError, Joining, Protocol, TimerId, TimerSlots, Token,
+};
 use crate::queue::{Due, Queue};
 use crate::replicas::{Replicas, ReplicasOf, Task};
 use crate::revision::Revision;
@@ -97,6 +101,9 @@ struct State {
     messages: u32,
     actions: u32,
     operator: operator::Operator,
+    membership: membership::Membership,
+    /// Each with the link that it was inherited from.
+    inherited_cuts: Vec<(inherited_cuts::Link, inherited_cuts::Link)>,
     /// By flight slot: the progress of each queued message.
     services: Vec<Service>,
     retried_writes: u32,
@@ -177,10 +184,18 @@ impl Cluster {
     /// Like [`Self::new`], but the nodes start with these disks, so that a test can begin in a given state.
     pub fn with_disks<P: Protocol>(setup: &Setup, parameters: &[u64], disks: Vec<P::Stable>) -> Self {
         assert_eq!(disks.len(), setup.nodes.len(), "one disk for each node");
-        Self::of(Box::new(ReplicasOf::<P>::new(disks)), P::about, setup, parameters)
+        let group = setup.nodes.iter().filter(|node| !node.spare || P::JOINING != Joining::ReadReplicas);
+        let replicas = ReplicasOf::<P>::new(disks, group.count() as u16);
+        Self::of(Box::new(replicas), P::about, P::JOINING, setup, parameters)
     }
 
-    fn of(replicas: Box<dyn Replicas>, about: fn() -> About, setup: &Setup, parameters: &[u64]) -> Self {
+    fn of(
+        replicas: Box<dyn Replicas>,
+        about: fn() -> About,
+        joining: Joining,
+        setup: &Setup,
+        parameters: &[u64],
+    ) -> Self {
         let nodes = (0..setup.nodes.len()).map(|n| Node::new(setup, NodeId(n as u16), parameters)).collect();
         let clients = (setup.clients.iter().enumerate())
             .map(|(c, client)| {
@@ -204,6 +219,8 @@ impl Cluster {
                 messages: 0,
                 actions: 0,
                 operator: operator::Operator::default(),
+                membership: membership::Membership::new(setup, joining),
+                inherited_cuts: Vec::new(),
                 services: Vec::new(),
                 retried_writes: 0,
                 has_duplicated: false,
@@ -231,9 +248,14 @@ impl Cluster {
             control_kinds: Rc::from([]),
             observed: None,
         };
+        cluster.update_listing();
         for n in 0..cluster.state.nodes.len() {
             let node = NodeId(n as u16);
-            let cause = cluster.record(EventId::NONE, EventKind::Started { node });
+            let cause = if cluster.state.is_absent(node) {
+                EventId::NONE
+            } else {
+                cluster.record(EventId::NONE, EventKind::Started { node })
+            };
             cluster.start(node, cause);
         }
         cluster.survey(None);
@@ -301,6 +323,7 @@ impl Cluster {
             Due::Tick { client, generation } => self.tick(client, generation),
             Due::Timeout { op, attempt } => self.timeout(op, attempt),
             Due::Changes => self.repeat_changes(),
+            Due::MemberChanges => self.continue_member_changes(),
             Due::Retry { op } => self.retry(op),
             Due::Hedge { op } => self.hedge(op),
             Due::Deadline { query } => self.query_timed_out(query),
@@ -627,6 +650,7 @@ impl Cluster {
             has_service_time: node.has_service_time(),
             event: cause,
             history: &self.history,
+            roster: &self.state.membership.roster,
             random: &mut node.random,
             effects: &mut self.effects,
             timer_slots: &mut self.state.timer_slots,

@@ -11,6 +11,7 @@
 
 use std::rc::Rc;
 
+use crate::collections::node_set::Nodes;
 use crate::ids::{ClientId, Endpoint, EndpointKind, NodeId, SiteId};
 use crate::random::{Purpose, Random, stream};
 use crate::setup::{FIBRE_KM_PER_MS, Home, LinkQuality, Position, REORDER_WINDOW, Setup};
@@ -61,6 +62,8 @@ pub(crate) struct Network {
     map: SiteMap,
     /// By client.
     nearest: Vec<NodeId>,
+    /// The nodes that clients don't choose, because they are absent, joining or leaving.
+    unlisted: Nodes,
     /// By client.
     homes: Vec<Home>,
     /// One for each direction of a link.
@@ -85,6 +88,7 @@ impl Network {
             nodes: setup.nodes.len(),
             map: SiteMap::of(setup),
             nearest: Vec::new(),
+            unlisted: Nodes::default(),
             homes: setup.clients.iter().map(|client| client.home).collect(),
             measured: Vec::new(),
             quality: Rc::new(setup.network),
@@ -357,6 +361,25 @@ impl Network {
         self.nearest[client.index()]
     }
 
+    pub(crate) fn is_listed(&self, node: NodeId) -> bool {
+        !self.unlisted.contains(node)
+    }
+
+    /// The next node that clients may choose, or this one if there is no other.
+    pub(crate) fn next_listed(&self, after: NodeId) -> NodeId {
+        let nodes = self.nodes as u16;
+        (1..nodes)
+            .map(|step| NodeId((after.0 + step) % nodes))
+            .find(|node| self.is_listed(*node))
+            .unwrap_or(after)
+    }
+
+    pub(crate) fn set_unlisted(&mut self, unlisted: Nodes) {
+        if std::mem::replace(&mut self.unlisted, unlisted) != unlisted {
+            self.measure();
+        }
+    }
+
     fn find_nearest(&mut self) {
         let nearest = |here| {
             let mut best = (f64::INFINITY, NodeId(0));
@@ -364,7 +387,7 @@ impl Network {
                 let measured = self.own_round_trip([here, n]);
                 let km =
                     measured.map_or_else(|| self.km(here, n), |span| span.as_ms() / 2.0 * FIBRE_KM_PER_MS);
-                if km < best.0 {
+                if km < best.0 && self.is_listed(NodeId(n as u16)) {
                     best = (km, NodeId(n as u16));
                 }
             }

@@ -3,12 +3,14 @@
 //! handed them through [`Context`].
 
 mod about;
+mod joining;
 mod session_token;
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::action::Reshape;
+use crate::collections::node_set::Nodes;
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
 use crate::history::{Call, History, Many, QueryId};
@@ -27,6 +29,7 @@ use crate::time::{Span, Time};
 pub use crate::contract::{ByHand, Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
 pub use crate::level::Level;
 pub use about::{About, Choice, Command, Kind, Parameter, Promotion, Range};
+pub use joining::{Joining, MemberChange, NextStep, Roster};
 pub use session_token::{LogPosition, SessionToken};
 
 /// A replica of a protocol. The kernel makes one for each node and clones it for checkpoints.
@@ -41,6 +44,8 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Whether clients send a request to every node, and go by what several of them say: see [`Self::weigh`]. Otherwise
     /// they ask one node, and believe it.
     const ASKS_ALL: bool = false;
+
+    const JOINING: Joining = Joining::Never;
 
     /// Must not change during a run.
     fn about() -> About;
@@ -79,8 +84,15 @@ pub trait Protocol: Clone + Sized + 'static {
     }
 
     /// An operator changes the cluster's nodes or the sharding. Only the controller's leader is told. Changes are numbered
-    /// from 1, and one is repeated until a [`ControllerStatus`] reports it as decided.
+    /// from 1, and one is repeated until a [`ControllerStatus`] reports it as decided. Without a controller,
+    /// [`Self::next_step`] says which node is told.
     fn on_reshape(&mut self, _number: u32, _change: &Reshape, _context: &mut Context<'_, Self>) {}
+
+    /// How far a membership change has got, as an operator would find out by asking the nodes. Replicas are indexed by node,
+    /// and `None` unless they are up. `settled` has the members that are staying, and whose state is all on disk.
+    fn next_step(_replicas: &[Option<&Self>], _change: MemberChange, _settled: Nodes) -> NextStep {
+        NextStep::Finish
+    }
 
     /// This node's part in the controller of a sharded cluster.
     fn controller(&self) -> Option<ControllerStatus> {
@@ -344,6 +356,7 @@ pub struct Environment<'a> {
     pub(crate) has_service_time: bool,
     pub(crate) event: EventId,
     pub(crate) history: &'a History,
+    pub(crate) roster: &'a Roster,
     pub(crate) random: &'a mut Random,
     pub(crate) effects: &'a mut Effects,
     pub(crate) timer_slots: &'a mut TimerSlots,
@@ -460,6 +473,8 @@ impl Environment<'_> {
             has_service_time: self.has_service_time,
             event: self.event,
             history: self.history,
+            // An inner replica has its own node numbers, and the outer protocol manages its group.
+            roster: &Roster::default(),
             random: self.random,
             effects: &mut effects,
             timer_slots: self.timer_slots,
@@ -486,6 +501,7 @@ impl<'a, P: Protocol> Context<'a, P> {
             has_service_time,
             event,
             history,
+            roster,
             random,
             effects,
             timer_slots,
@@ -499,6 +515,7 @@ impl<'a, P: Protocol> Context<'a, P> {
             has_service_time: *has_service_time,
             event: *event,
             history,
+            roster,
             random,
             effects,
             timer_slots,
@@ -529,6 +546,10 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// Which bug fixes apply to this run.
     pub fn revision(&self) -> Revision {
         self.environment.revision
+    }
+
+    pub fn roster(&self) -> &'a Roster {
+        self.environment.roster
     }
 
     /// This node's own random stream.

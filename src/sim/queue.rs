@@ -48,6 +48,8 @@ pub(crate) enum Due {
     },
     /// The operator repeats the changes that the controller hasn't decided.
     Changes,
+    /// The operator checks on the nodes that are joining or leaving a cluster without a controller.
+    MemberChanges,
     /// A client has backed off for long enough.
     Retry {
         op: OpId,

@@ -11,6 +11,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::action::Reshape;
+use crate::collections::node_set::Nodes;
 use crate::digest::Digest;
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
@@ -18,8 +19,8 @@ use crate::ids::{Key, NodeId, OpId, Value};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
 use crate::observe::service::{RecordedSurvey, Surroundings};
-use crate::protocol::Load;
 use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
+use crate::protocol::{Load, MemberChange, NextStep};
 use crate::sharding::{ControllerStatus, ShardMap};
 
 /// A handle to the content of a message between replicas. It is valid until the message is handled or
@@ -95,6 +96,8 @@ pub(crate) trait Replicas: Any {
         works: &dyn Fn(NodeId) -> bool,
         carries: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Option<Leaderless>;
+    /// See [`Protocol::next_step`].
+    fn next_step(&self, works: &dyn Fn(NodeId) -> bool, change: MemberChange, settled: Nodes) -> NextStep;
     /// See [`Protocol::survey`].
     fn survey(&self, surroundings: &Surroundings<'_>) -> Option<RecordedSurvey>;
     /// Whether a node is running and is responsible for storing a key.
@@ -124,6 +127,8 @@ pub(crate) struct ReplicasOf<P: Protocol> {
     /// The replicas, indexed by node. A crashed node has `None`.
     running: Vec<Option<P>>,
     disks: Vec<P::Stable>,
+    /// The number of nodes that [`Protocol::boot`] gets.
+    group_size: u16,
     before: Option<P>,
     messages: MessageStore<P::Message>,
     timers: Vec<Option<P::Timer>>,
@@ -159,10 +164,11 @@ impl<M> MessageStore<M> {
 
 impl<P: Protocol> ReplicasOf<P> {
     /// Creates a cluster's replicas with these disks. All nodes start out down.
-    pub(crate) fn new(disks: Vec<P::Stable>) -> Self {
+    pub(crate) fn new(disks: Vec<P::Stable>, group_size: u16) -> Self {
         Self {
             running: vec![None; disks.len()],
             disks,
+            group_size,
             before: None,
             messages: MessageStore { kept: Vec::new(), free: Vec::new() },
             timers: Vec::new(),
@@ -174,12 +180,17 @@ impl<P: Protocol> ReplicasOf<P> {
         self.running[node.index()].as_ref()
     }
 
+    fn working(&self, works: &dyn Fn(NodeId) -> bool) -> Vec<Option<&P>> {
+        let all = (0..).map(NodeId).zip(&self.running);
+        all.map(|(node, replica)| replica.as_ref().filter(|_| works(node))).collect()
+    }
+
     fn with_replica(&self, node: NodeId, parameters: &[u64], look: impl FnOnce(&P)) {
         match self.replica(node) {
             Some(running) => look(running),
             None => {
                 let disk = self.disks[node.index()].clone();
-                look(&P::boot(node, self.running.len() as u16, parameters, disk));
+                look(&P::boot(node, self.group_size, parameters, disk));
             }
         }
     }
@@ -192,7 +203,7 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
 
     fn boot(&mut self, node: NodeId, parameters: &[u64]) {
         let disk = std::mem::take(&mut self.disks[node.index()]);
-        self.running[node.index()] = Some(P::boot(node, self.running.len() as u16, parameters, disk));
+        self.running[node.index()] = Some(P::boot(node, self.group_size, parameters, disk));
     }
 
     fn asks_all(&self) -> bool {
@@ -337,10 +348,11 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         works: &dyn Fn(NodeId) -> bool,
         carries: &dyn Fn(NodeId, NodeId) -> bool,
     ) -> Option<Leaderless> {
-        let working = (0..).map(NodeId).zip(&self.running);
-        let working: Vec<Option<&P>> =
-            working.map(|(node, replica)| replica.as_ref().filter(|_| works(node))).collect();
-        P::leaderless(&working, carries)
+        P::leaderless(&self.working(works), carries)
+    }
+
+    fn next_step(&self, works: &dyn Fn(NodeId) -> bool, change: MemberChange, settled: Nodes) -> NextStep {
+        P::next_step(&self.working(works), change, settled)
     }
 
     fn survey(&self, surroundings: &Surroundings<'_>) -> Option<RecordedSurvey> {

@@ -82,12 +82,15 @@ pub enum LaterFix {
     /// A client caches a response only if it agrees with every response that overlapped it. Without this fix, it overlooks
     /// the responses that it didn't cache, so the cache can return an older value than the client has already read.
     CacheComparesAllResponses,
+    /// A sharded cluster's spare node starts when it joins. Without this fix, it reports to the controller and forwards
+    /// requests from the beginning, so adding a node changes the run's past.
+    SpareStartsWhenItJoins,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(11);
+    pub const CURRENT: Self = Self(12);
 
     pub fn includes(self, fix: LaterFix) -> bool {
         let since = match fix {
@@ -95,6 +98,7 @@ impl Revision {
                 Self(10)
             }
             LaterFix::AcceptorProbesProposers | LaterFix::CacheComparesAllResponses => Self(11),
+            LaterFix::SpareStartsWhenItJoins => Self(12),
         };
         self >= since
     }

@@ -61,7 +61,7 @@ pub struct NodeSetup {
     /// What fails as a whole, and what copies may be spread over: a rack, a data centre, a continent, by number. If there
     /// are sites, the number is the [`crate::ids::SiteId`].
     pub region: u16,
-    /// Whether it starts outside the cluster, as a standby. Only with shards.
+    /// Whether it starts outside the cluster, as a standby: see [`crate::protocol::Joining`].
     pub spare: bool,
     /// What it costs in an hour, in any currency.
     pub price: f64,
@@ -341,6 +341,19 @@ pub enum Pace {
 }
 
 impl Pace {
+    /// The pace of a client that hasn't joined yet, or has left. A new variant would break other programs, so this is a rate of
+    /// zero that differs only in its sign. Test for it with [`Self::is_absent`].
+    pub const ABSENT: Self = Self::Open { per_second: -0.0 };
+
+    pub fn is_absent(self) -> bool {
+        matches!(self, Self::Open { per_second } if per_second == 0.0 && per_second.is_sign_negative())
+    }
+
+    /// Whether the client is silent or absent.
+    pub fn sends_nothing(self) -> bool {
+        self == Self::Silent || self.is_absent()
+    }
+
     /// Whether each operation waits for the previous one.
     pub fn waits(self) -> bool {
         matches!(self, Self::Closed { .. } | Self::Job { .. })

@@ -35,7 +35,7 @@ pub fn site_of(
         EndpointKind::Node(node) => nodes.get(node.index())?.region,
         EndpointKind::Client(client) => clients.get(client.index())?.region,
     };
-    (!sites.is_empty()).then_some(SiteId(region))
+    (usize::from(region) < sites.len()).then_some(SiteId(region))
 }
 
 /// A place on the globe, in degrees.

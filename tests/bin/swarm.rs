@@ -2,7 +2,7 @@
 //! protocol, then looks for every planted bug, and prints the totals. Exits with 1 if a guarantee was violated
 //! or a bug was missed.
 //!
-//! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs` and
+//! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs`, `join_trials.rs` and
 //! `membership_trials.rs`. The check of liveness gets a hundredth of each number, because it runs a seed once for each node.
 //!
 //! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs that many seeds (ten thousand if not given) of one protocol or of
@@ -13,10 +13,11 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
+use netsplit_sim::protocol::Joining;
 use netsplit_sim::revision::Revision;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::trials::{Subject, Trial};
-use netsplit_tests::{leadership, liveness, membership_trials, session_trials, sharded_trials};
+use netsplit_tests::{join_trials, leadership, liveness, membership_trials, session_trials, sharded_trials};
 
 /// How many broken trials are printed for a protocol.
 const SHOWN: usize = 5;
@@ -85,6 +86,16 @@ fn main() -> ExitCode {
         }
         failed |= broken > 0 || !missing.is_empty();
         failed |= !is_live(&subject, first, seeds);
+        if entry.joining() != Joining::Never {
+            let trials: Vec<_> =
+                (first..first + seeds.div_ceil(10)).map(|seed| join_trials::trial(entry, seed)).collect();
+            let [joins, departures] =
+                [0, 1].map(|kind| trials.iter().flatten().map(|counts| counts[kind]).sum::<usize>());
+            let broken: Vec<String> = trials.into_iter().filter_map(Result::err).collect();
+            println!("    with {joins} joins and {departures} departures: {} trials failed", broken.len());
+            broken.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
+            failed |= !broken.is_empty();
+        }
         if leadership::elects(entry) {
             let trials = first..first + seeds.div_ceil(10);
             let deposed: Vec<String> = trials

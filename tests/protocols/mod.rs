@@ -9,6 +9,7 @@ mod deletes;
 mod fault_search;
 mod flaws;
 mod gossip;
+mod joining;
 mod liveness;
 mod lock;
 mod lost_controller;

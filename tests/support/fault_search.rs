@@ -25,7 +25,7 @@ fn protocols_with(subject: &Subject) -> &'static [Entry] {
 }
 
 /// The cluster of a trial, without its faults.
-fn scenario(subject: &Subject, seed: u64) -> Scenario {
+pub(crate) fn scenario(subject: &Subject, seed: u64) -> Scenario {
     let (Trial { setup, parameters, layout, .. }, about) = (Trial::new(subject, seed), (subject.about)());
     let Setup { seed, sites, nodes, clients, network, keys, .. } = setup;
     let mut scenario = Scenario { seed, sites, nodes, clients, network, keys, ..Scenario::empty(about.id) };

@@ -6,6 +6,7 @@ pub mod clusters;
 pub mod fault_search;
 mod handover_attacker;
 pub mod invariants;
+pub mod join_trials;
 pub mod leader_killer;
 pub mod leadership;
 pub mod liveness;

@@ -19,7 +19,6 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::protocol::{Fault, Survives};
-use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
@@ -127,7 +126,7 @@ impl FaultSearcher {
             start.clients.iter_mut().for_each(|client| (client.retries, client.hedge) = (0, Span::ZERO));
         }
         let asks = |step: &Step| matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..)));
-        let is_silent = start.clients.iter().all(|client| client.pace == Pace::Silent);
+        let is_silent = start.clients.iter().all(|client| client.pace.sends_nothing());
         let wakes = |step: &Step| matches!(step.action, StepAction::Do(Action::SetPace(..)));
         if is_silent && !start.script.iter().any(|step| asks(step) || wakes(step)) {
             return Err(texts::NO_REQUESTS.to_owned());

@@ -1,12 +1,14 @@
-//! The row of controls below the map: the load, the choice of keys, and the buttons that add and remove a node.
+//! The row of controls below the map: the load, the choice of keys, and the Add button.
 
 #[cfg(test)]
 mod tests;
 mod texts;
 
-use netsplit_lab::load::{self, Slider, keys, nodes};
+use netsplit_lab::load::{self, Slider, keys};
+use netsplit_lab::membership::is_offered;
+use netsplit_lab::sharding::actions::can_change_membership;
 
-use crate::widgets::buttons::Press;
+use crate::membership;
 use crate::widgets::lazy::{self, SHARDING};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
@@ -14,13 +16,16 @@ use crate::widgets::select::options;
 /// In a comparison the controls change both runs.
 #[component]
 pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
-    let (is_open, can_toggle, can_resize) = handle.look(|lab, _| {
-        (lab.workspace.shows_load(), load::can_toggle(&lab.workspace), nodes::can_resize(&lab.workspace))
+    let (is_open, can_toggle, has_shards, can_add) = handle.look(|Lab { workspace, .. }, _| {
+        let has_shards = workspace.runs.sides().iter().any(|side| can_change_membership(workspace, *side));
+        let can_add = is_offered(workspace) && (has_shards || workspace.page.has_tools());
+        (workspace.shows_load(), load::can_toggle(workspace), has_shards, can_add)
     });
     let class =
-        classes!("control-row", is_open.then_some("open"), (!is_open && !can_resize).then_some("alone"));
+        classes!("control-row", is_open.then_some("open"), (!is_open && !has_shards).then_some("alone"));
     html! {
-        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || can_toggle || can_resize)}>
+        <>
+        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || can_toggle || can_add)}>
             if can_toggle {
                 <button type="button" class="text load-name" data-control="load" aria-expanded={is_open.to_string()}
                     title={if is_open { texts::HIDE } else { texts::SHOW }} onclick={handle.press(|lab, _| load::toggle(&mut lab.workspace))}>
@@ -28,27 +33,20 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
                 </button>
             } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
             { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
-            <div class="row-buttons">{ for SHARDING.get().map(|code| (code.row_buttons)(handle, can_resize)) }</div>
+            <div class="row-buttons">{ for SHARDING.get().map(|code| (code.row_buttons)(handle)) }{ for can_add.then(|| membership::button(handle)) }</div>
         </div>
-    }
-}
-
-pub(crate) fn buttons(handle: &Handle, can_resize: bool) -> Html {
-    let both = handle.to(To::Each);
-    html! {
-        <>
-            if handle.read().map(Side::A).is_tiled() { { crate::watch::start_button(handle, &|_| "in-row") } }
-            { crate::sharding::band::split_button(handle) }
-            if can_resize {
-                { pill("add-node", texts::ADD_NODE, both.press(|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side))) }
-                { pill("remove-node", texts::REMOVE_NODE, both.press(|lab, side| nodes::remove(&mut lab.sharding, &mut lab.workspace, side))) }
-            }
+        { for membership::bar(handle) }
         </>
     }
 }
 
-fn pill(name: &'static str, label: &'static str, onclick: Press) -> Html {
-    html! { <button type="button" class="pill" data-control={name} {onclick}>{ label }</button> }
+pub(crate) fn buttons(handle: &Handle) -> Html {
+    html! {
+        <>
+            if handle.read().map(Side::A).is_tiled() { { crate::watch::start_button(handle, &|_| "in-row") } }
+            { crate::sharding::band::split_button(handle) }
+        </>
+    }
 }
 
 /// The slider and the choice of keys.

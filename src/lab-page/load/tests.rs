@@ -1,7 +1,8 @@
 //! Tests what the row of controls and the meters show as the load grows.
 
 use netsplit_lab::geometry::Size;
-use netsplit_lab::load::{self, nodes};
+use netsplit_lab::load;
+use netsplit_lab::membership::{Newcomer, Place};
 use netsplit_lab::{Lab, To};
 
 use crate::shell::tests::driver::Driver;
@@ -25,14 +26,14 @@ fn slide(lab: &mut Lab, position: &str) {
 }
 
 #[test]
-fn the_first_screen_has_one_button_until_it_is_clicked() {
+fn the_first_screen_hides_the_load_until_it_is_asked_for() {
     let (mut lab, controls, meters) = shown(page("#/example/three-cities"), "closed");
-    assert_eq!((&*controls, &*meters), ("load", "latency consistency availability"));
+    assert_eq!((&*controls, &*meters), ("load add-node", "latency consistency availability"));
     load::toggle(&mut lab.workspace);
     play(&mut lab, 170);
     slide(&mut lab, "6");
     let (lab, controls, meters) = shown(lab, "open");
-    assert_eq!(controls, "load load-rate load-keys add-node remove-node");
+    assert_eq!(controls, "load load-rate load-keys add-node");
     assert_eq!(meters, "throughput latency consistency availability");
     let (_, meters) = picture(lab, "meters");
     assert!(meters.contains("data-control=\"set-capacity\""));
@@ -48,9 +49,9 @@ fn a_hot_shard_has_a_queue_and_a_split_button() {
     slide(&mut lab, "7");
     slide(&mut lab, "11");
     let (mut lab, controls, meters) = shown(lab, "hot");
-    assert_eq!(controls, "load load-rate load-keys watch-key split-hot add-node remove-node");
+    assert_eq!(controls, "load load-rate load-keys watch-key split-hot add-node");
     assert_eq!(meters, "throughput latency consistency availability");
-    lab.dispatch(To::Each, &|lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side));
+    lab.dispatch(To::Each, &|lab, side| lab.add(side, Newcomer::Node, &Place::Anywhere));
     settle(&mut lab);
     let (_, stage) = picture(lab, "stage");
     assert_eq!(values(&stage, "data-load").iter().filter(|level| **level == "overloaded").count(), 1);

@@ -13,6 +13,4 @@ texts! {
     per_second(rate) = "{rate} requests per second";
     KEYS = "Choice of keys";
     KEYS_HELP = "Skewed: the first keys are the most popular. Rising: each request uses the next key, as with timestamps.";
-    ADD_NODE = "Add a node";
-    REMOVE_NODE = "Remove a node";
 }

@@ -88,6 +88,7 @@ impl MapHost {
                     <svg class="layer carried" viewBox={format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height)} aria-hidden="true">
                         { carried.clone() }</svg>
                 }
+                { for SHARDING.get().and_then(|code| (code.add_layer)(&handle)) }
                 <MenuView {handle} />
             </MapView>
         }

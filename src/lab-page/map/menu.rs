@@ -100,7 +100,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
                 { closer(None, handle.press(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))) }
             </header>
             if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
-            <div class="items">{ for follow_first }{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }{ for follow_last }</div>
+            <div class="items">{ for follow_first }{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }{ for follow_last }{ for crate::membership::menu_item(lab, target, handle) }</div>
             if !places.is_empty() {
                 <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={handle.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }

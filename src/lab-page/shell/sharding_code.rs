@@ -1,12 +1,14 @@
-//! Everything that draws shards, and the load's buttons.
+//! Everything that draws shards, and the controls that add and remove nodes.
 //!
 //! The deployed site has all this in the sharding [module](super::modules). The first screen's code must not name any of it; it
 //! asks [`SHARDING`].
 
 use crate::map::tiles;
+use crate::membership::controls;
 use crate::results::meters;
 use crate::sharding::band;
 use crate::widgets::lazy::{SHARDING, ShardingCode};
+use crate::widgets::panel::view;
 use crate::{follow, load, ring};
 
 pub(crate) static CODE: ShardingCode = ShardingCode {
@@ -17,6 +19,9 @@ pub(crate) static CODE: ShardingCode = ShardingCode {
     legend: netsplit_shards_page::tile::legend,
     carried_chip: tiles::carried_chip,
     row_buttons: load::buttons,
+    add_bar: view::<controls::AddBar>,
+    add_layer: controls::map_layer,
+    membership_item: controls::menu_item,
     status_button: |lab, handle| {
         ring::try_button(lab, handle).unwrap_or_else(|| follow::shards_button(lab, handle))
     },

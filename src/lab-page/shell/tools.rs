@@ -103,7 +103,7 @@ pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
                 } else {
                     PREFETCH.set(Prefetch::Refused);
                 }
-            })
+            });
         }
         _ => {}
     }
@@ -123,7 +123,7 @@ impl ToolServices {
         js_sys::futures::spawn_local(async move {
             modules::download_worker().await;
             handle.act(move |lab, _| {
-                held.take().into_iter().flatten().for_each(|effect| lab.workspace.out.push(effect))
+                held.take().into_iter().flatten().for_each(|effect| lab.workspace.out.push(effect));
             });
         });
     }

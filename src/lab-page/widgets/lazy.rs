@@ -62,8 +62,10 @@ pub(crate) struct ShardingCode {
     pub(crate) client: fn(&ClientMark, Rect) -> (Html, Html, Rect),
     pub(crate) legend: fn(&[Entry]) -> Html,
     pub(crate) carried_chip: fn(&Lab, Side) -> Option<Html>,
-    /// The flag says whether the user may add and remove nodes.
-    pub(crate) row_buttons: fn(&Handle, bool) -> Html,
+    pub(crate) row_buttons: View,
+    pub(crate) add_bar: View,
+    pub(crate) add_layer: fn(&Handle) -> Option<Html>,
+    pub(crate) membership_item: fn(&Lab, Target, &Handle) -> Option<Html>,
     pub(crate) status_button: fn(&Lab, &Handle) -> Html,
     pub(crate) move_meters: View,
     pub(crate) availability: fn(&ByShard, &[f64], &Handle) -> Html,

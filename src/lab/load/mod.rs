@@ -1,10 +1,9 @@
-//! The controls for the load: its rate, its choice of keys, and the nodes that carry it. They work with and without sharding.
+//! The controls for the load: its rate and its choice of keys. They work with and without sharding.
 //!
 //! `netsplit_shards::load` measures the result, and [`crate::results`] shows it.
 
 pub mod capacity;
 pub mod keys;
-pub mod nodes;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -108,6 +107,7 @@ fn paces(run: &Run) -> Vec<Pace> {
 pub(crate) fn with_total_rate(paces: &[Pace], rate: f64) -> Vec<Pace> {
     let total = total_rate(paces);
     let weight = |pace: &Pace| match (pace, total) {
+        _ if pace.is_absent() => 0.0,
         (_, Some(0.0)) => 1.0,
         (Pace::Silent, _) => 0.0,
         (Pace::Open { per_second }, Some(_)) => *per_second,
@@ -141,7 +141,7 @@ pub fn can_change_workload(workspace: &Workspace) -> bool {
 }
 
 /// Replays the run with other settings, and remembers its throughput for the meter to compare with.
-fn replay(
+pub(crate) fn replay(
     workspace: &mut Workspace,
     side: Side,
     added: Option<NodeId>,

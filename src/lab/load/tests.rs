@@ -7,7 +7,7 @@ use netsplit_sim::ids::Key;
 use netsplit_sim::setup::{KeyPick, Pace};
 use netsplit_sim::time::Time;
 
-use super::{STOPS, capacity, keys, nodes, toggle};
+use super::{STOPS, capacity, keys, toggle};
 use crate::page::emphasis::plain;
 use crate::results::meters::Meter;
 use crate::run::side::Side;
@@ -34,7 +34,7 @@ fn set_load(lab: &mut Lab, rate: f64) {
 }
 
 fn add_node(lab: &mut Lab) {
-    press(lab, |lab, side| nodes::add(&mut lab.sharding, &mut lab.workspace, side));
+    press(lab, crate::membership::tests::add_node);
 }
 
 fn meter(lab: &mut Lab) -> Meter {
@@ -204,6 +204,7 @@ fn with_a_capacity_a_replica_doesnt_help_the_primary() {
     assert!(served(&mut lab) < 200.0 && capacity::offer(&lab.workspace).is_none());
     assert!(said(&mut lab).starts_with("Throughput is limited, because the primary "), "{}", said(&mut lab));
     add_node(&mut lab);
+    play_on(&mut lab, 5_000);
     let text = said(&mut lab);
     assert!(
         text.starts_with("Adding n4 ") && !text.contains("raised") && text.contains("because the primary "),

@@ -8,8 +8,6 @@ texts! {
     SKEWED = "Skewed keys";
     RISING = "Rising keys";
     MIXED = "Mixed keys";
-    too_many_nodes(most) = "A cluster can have at most {most} nodes.";
-    LAST_NODE = "The last node can’t be removed.";
     UNLIMITED = "These nodes have unlimited capacity.";
     AMPLE = "No load here can saturate these nodes.";
     capacity_is(rate, queue) = "Each node now processes {rate} messages per second, and queues up to {queue} requests.";

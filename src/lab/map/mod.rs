@@ -25,7 +25,7 @@ use std::rc::Rc;
 use netsplit_sim::ids::{Endpoint, MessageId, NodeId, SiteId};
 use netsplit_sim::setup::Position;
 
-use crate::geometry::{Point, Size, View};
+use crate::geometry::{Point, Rect, Size, View};
 use crate::map::layout::detail::Chosen;
 use crate::run::Run;
 use crate::run::selection::Target;
@@ -53,6 +53,9 @@ pub struct MapState {
     moving: Option<(Endpoint, Position)>,
     /// Whether its whole site moves with it.
     carries_site: bool,
+    /// The other sites' cards when that site was picked up, and the one that it is now held over.
+    resting_cards: Vec<(SiteId, Rect)>,
+    drop_site: Option<SiteId>,
     /// Whether this drag has added a step to the script yet.
     has_recorded_move: bool,
     /// Whether the keyboard moves it.
@@ -70,6 +73,7 @@ pub struct MapState {
     tiles: TileState,
     /// The members of the sites for which the layout was made.
     membership: Vec<SiteId>,
+    absent: Vec<Endpoint>,
     /// Whether it was made for watching a key.
     is_watched: bool,
 }
@@ -104,6 +108,8 @@ impl MapState {
             hold: Gesture::Nothing,
             moving: None,
             carries_site: false,
+            resting_cards: Vec::new(),
+            drop_site: None,
             has_recorded_move: false,
             grabbed: false,
             endpoint_stop: None,
@@ -116,6 +122,7 @@ impl MapState {
             detail: Cell::default(),
             tiles: TileState::default(),
             membership: Vec::new(),
+            absent: Vec::new(),
             is_watched: false,
         }
     }
@@ -137,6 +144,11 @@ impl MapState {
     #[cfg(test)]
     pub(crate) fn view(&self) -> View {
         self.view
+    }
+
+    /// The position that a point of the map shows.
+    pub(crate) fn place(&self, at: Point) -> Position {
+        self.view.place(at)
     }
 
     pub fn is_fitted(&self) -> bool {
@@ -185,6 +197,7 @@ impl MapState {
         let run = &mut workspace.runs[self.side];
         let has_moved =
             self.membership.len() == run.frame.membership.len() && self.membership != run.frame.membership;
+        let has_resized = self.absent != run.absent;
         self.follow(run, workspace.clock.playing);
         if std::mem::replace(&mut self.is_watched, run.is_watched) != run.is_watched {
             self.forget_layout();
@@ -193,6 +206,9 @@ impl MapState {
             if self.fitted {
                 self.fit(workspace);
             }
+        }
+        if has_resized && self.fitted {
+            self.fit(workspace);
         }
         self.follow_sites(workspace, has_moved);
         let run = &workspace.runs[self.side];
@@ -206,10 +222,16 @@ impl MapState {
 
     pub(crate) fn follow(&mut self, run: &mut Run, is_playing: bool) {
         self.hovered = self.hovered.filter(|message| run.is_in_flight(*message));
-        self.endpoint_stop = self.endpoint_stop.or_else(|| Some(NodeId(0).into()));
+        self.endpoint_stop = self
+            .endpoint_stop
+            .filter(|stop| run.is_present(*stop))
+            .or_else(|| run.names.endpoints().into_iter().find(|one| run.is_present(*one)));
+        self.link_stop.take_if(|(a, b)| !run.is_present(*a) || !run.is_present(*b));
+        self.menu.take_if(|target| matches!(*target, Target::Endpoint(one) if !run.is_present(one) && !run.session.is_replaying()));
         self.link_stop = self.link_stop.or_else(|| run.frame.links.first().map(|link| (link.a, link.b)));
         self.health.update(run, is_playing);
-        if self.membership != run.frame.membership {
+        if self.membership != run.frame.membership || self.absent != run.absent {
+            self.absent.clone_from(&run.absent);
             self.membership.clone_from(&run.frame.membership);
             self.forget_layout();
         }

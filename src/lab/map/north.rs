@@ -150,7 +150,7 @@ mod tests {
         let before = lab.map(Side::A).point_of(node);
         for key in [MapKey::Enter, MapKey::Up, MapKey::Up] {
             lab.apply(|lab| {
-                lab.maps[Side::A].press_key(&mut lab.workspace, Target::Endpoint(node), key, false)
+                lab.maps[Side::A].press_key(&mut lab.workspace, Target::Endpoint(node), key, false);
             });
         }
         let moved = lab.map(Side::A).point_of(node) - before;

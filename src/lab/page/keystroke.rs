@@ -27,7 +27,7 @@ impl Keystroke {
             is_meant && !alt
         });
         // CapsLock doesn't affect shortcuts.
-        let writes = if letter.is_some() { key.to_ascii_lowercase() } else { key.to_owned() };
+        let writes = if letter.is_some() { key.to_lowercase() } else { key.to_owned() };
         Self {
             candidates: [writes].into_iter().chain(place.map(String::from)).collect(),
             command: command && !types_symbol,

@@ -38,7 +38,7 @@ impl MenuKeys {
             // Space presses the focused button, except between two typed words.
             " " if self.typed.is_empty() => None,
             _ if is_character => {
-                self.typed.push_str(&key.to_ascii_lowercase());
+                self.typed.push_str(&key.to_lowercase());
                 self.typed_at_ms = at_ms;
                 self.search(entries, focused).or(focused)
             }
@@ -54,7 +54,7 @@ impl MenuKeys {
         let start = focused.map_or(0, |index| index + usize::from(is_one_letter));
         // The start of a label beats a later word, and then a visible entry beats a collapsed one.
         let rank = |index: usize| {
-            let label = entries[index].label.to_ascii_lowercase();
+            let label = entries[index].label.to_lowercase();
             let starts_word = |(at, sign): (usize, char)| {
                 !sign.is_alphanumeric() && label[at + sign.len_utf8()..].starts_with(text)
             };

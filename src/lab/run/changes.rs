@@ -184,6 +184,9 @@ impl Run {
                 (2, &[a, b]) if placed.whole_sites(&groups[0]).is_some() => Some(texts::cut(link([a, b]))),
                 _ => None,
             },
+            Action::SetPace(client, _) if placed.client_change(step) == Some((client, true)) => {
+                Some(texts::added(names.client(client)))
+            }
             Action::SetPace(..) if is_group => Some(
                 total_rate(&self.paces_before(step.at + Span(1)))
                     .map_or(texts::CHANGED_THE_LOAD.to_owned(), |rate| texts::set_load(units::grouped(rate))),
@@ -209,6 +212,7 @@ fn is_one_gesture(scenario: &Scenario, earlier: usize, step: &Step) -> bool {
     match (&before.action, &step.action) {
         (StepAction::Do(Action::SetPace(..)), StepAction::Do(Action::SetPace(..))) => {
             step.at.since(before.at) < LOAD_PAUSE
+                && [before, step].iter().all(|one| scenario.client_change(one).is_none())
         }
         (&StepAction::Do(Action::Cut(a, b)), &StepAction::Do(Action::Cut(c, d)))
         | (&StepAction::Do(Action::CutOneWay(a, b)), &StepAction::Do(Action::CutOneWay(c, d)))

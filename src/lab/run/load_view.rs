@@ -1,5 +1,6 @@
 //! A run's state for the load's controls and the throughput meter, and the steps of its script that change the load.
 
+use netsplit_scenario::Scenario;
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_shards::load::throughput::Throughput;
@@ -46,8 +47,9 @@ pub(crate) struct Earlier {
     pub(crate) revision: u64,
 }
 
-pub(crate) fn sets_rate(step: &Step) -> bool {
+fn sets_rate(scenario: &Scenario, step: &Step) -> bool {
     matches!(step.action, StepAction::Do(Action::SetPace(_, Pace::Open { .. })))
+        && scenario.client_change(step).is_none()
 }
 
 impl Run {
@@ -82,7 +84,7 @@ impl Run {
 
     fn is_built_for_load(&self) -> bool {
         let scenario = self.session.scenario();
-        capacity::is_bounded(scenario) || scenario.script.iter().any(sets_rate)
+        capacity::is_bounded(scenario) || scenario.script.iter().any(|step| sets_rate(scenario, step))
     }
 
     pub(crate) fn has_overloaded_node(&self) -> bool {
@@ -108,7 +110,11 @@ impl Run {
 
     /// Such as `Load 400 to 800`.
     pub(crate) fn load_flag(&self, change: Change) -> Option<String> {
-        if !sets_rate(&self.session.scenario().script[change.step]) {
+        let scenario = self.session.scenario();
+        if let Some((client, true)) = scenario.client_change(&scenario.script[change.step]) {
+            return Some(texts::add(self.names.client(client)));
+        }
+        if !sets_rate(scenario, &scenario.script[change.step]) {
             return None;
         }
         let to = units::grouped(total_rate(&self.paces_before(change.to + Span(1)))?);

@@ -11,6 +11,7 @@ pub(crate) mod load_view;
 pub mod markers;
 pub mod messages;
 pub(crate) mod partition;
+mod presence;
 pub(crate) mod previous_protocol;
 pub(crate) mod projection;
 pub(crate) mod replicas;
@@ -64,6 +65,8 @@ pub struct Run {
     pub names: Names,
     /// See [`Self::placed`]. `None` while everything is at the site where it started.
     relocated: Option<Scenario>,
+    /// See [`Self::is_present`].
+    pub(crate) absent: Vec<Endpoint>,
     pub versions: ValueColours,
     /// `None` unless the map shows the values of the watched key.
     pub(crate) values: Option<values::Values>,
@@ -122,6 +125,7 @@ impl Run {
             is_watched: false,
             session: session.with_thinning(),
             relocated: None,
+            absent: Vec::new(),
             versions: ValueColours::default(),
             sides: Partition::default(),
             markers: Markers::default(),
@@ -151,12 +155,14 @@ impl Run {
         (self.updated, self.is_exact, self.recounted_losses) = (Some(self.playhead()), false, None);
         self.frame.all_links = draws_all_links(self.session.scenario());
         self.session.frame(&mut self.frame);
+        self.update_presence();
         self.project_sites();
         if let Some(code) = SHARDING.get() {
             (code.update_shards)(self);
         }
         self.update_load();
         self.sides = Partition::of(&self.frame);
+        self.frame.links.retain(|link| !self.absent.contains(&link.a) && !self.absent.contains(&link.b));
         let (cluster, cast) = (self.session.cluster(), self.cast());
         self.versions.follow(cluster.history(), &cast);
         // The characters of a scene keep their colours.
@@ -299,7 +305,8 @@ impl Run {
     /// The nodes for a list with a row or a column for each, and a note on how many are left out. A large cluster lists only
     /// its first nodes, preceded by the selected one if it is not among them.
     pub fn listed(&self, nodes: impl IntoIterator<Item = NodeId>) -> (Vec<NodeId>, Option<String>) {
-        let mut listed: Vec<NodeId> = nodes.into_iter().collect();
+        let mut listed: Vec<NodeId> =
+            nodes.into_iter().filter(|node| self.is_present((*node).into())).collect();
         let more = listed.len().saturating_sub(IN_FULL);
         if more == 0 {
             return (listed, None);

@@ -5,7 +5,6 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{LinkFrame, NodeFrame, Stores};
 use netsplit_sim::ids::{Endpoint, EndpointKind, Key, NodeId, Version};
-use netsplit_sim::setup::Pace;
 
 use super::Run;
 use super::large_cluster::links_of;
@@ -31,7 +30,7 @@ impl Run {
                 sharding.map.owner(key).is_some_and(|shard| shard.members.contains(&node.id))
                     && (keeps_key || held_version(node, key).is_some())
             }
-            None => replica.stores == Stores::Data && keeps_key,
+            None => replica.stores == Stores::Data && keeps_key || self.is_joining(node.id),
         }
     }
 
@@ -64,7 +63,9 @@ impl Run {
 
     /// All links of an endpoint.
     pub(crate) fn links_of(&self, endpoint: Endpoint) -> Vec<LinkFrame> {
-        links_of(&self.session, endpoint)
+        let mut links = links_of(&self.session, endpoint);
+        links.retain(|link| self.is_present(link.a) && self.is_present(link.b));
+        links
     }
 
     /// The running node with the newest term among those that consider themselves the leader.
@@ -87,8 +88,8 @@ impl Run {
     /// Whether clients send only the requests that the user or the script tells them to.
     pub(crate) fn has_only_manual_requests(&self) -> bool {
         let scenario = self.session.scenario();
-        scenario.clients.iter().all(|client| client.pace == Pace::Silent)
-            && !scenario.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::SetPace(..))))
+        scenario.clients.iter().all(|client| client.pace.sends_nothing())
+            && !scenario.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::SetPace(_, pace)) if !pace.sends_nothing()))
     }
 }
 

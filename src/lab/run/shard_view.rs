@@ -31,7 +31,16 @@ impl Run {
 
     /// The nodes that are in the cluster now, without those on standby.
     pub(crate) fn members(&self) -> Vec<NodeId> {
-        self.shard_map()
-            .map_or_else(|| self.frame.nodes.iter().map(|node| node.id).collect(), |map| map.nodes.clone())
+        self.shard_map().map_or_else(
+            || {
+                self.frame
+                    .nodes
+                    .iter()
+                    .map(|node| node.id)
+                    .filter(|id| self.is_present((*id).into()))
+                    .collect()
+            },
+            |map| map.nodes.clone(),
+        )
     }
 }

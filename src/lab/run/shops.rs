@@ -34,7 +34,7 @@ impl Run {
 
     /// The client that owns the seats sold in advance isn't a character of the scene, so it is hidden.
     pub fn is_client_shown(&self, client: ClientId) -> bool {
-        !self.is_from_scene() || self.names.client(client) != OTHERS
+        self.is_present(client.into()) && (!self.is_from_scene() || self.names.client(client) != OTHERS)
     }
 
     /// The hue of each client; empty for any other run.

@@ -15,6 +15,9 @@ use super::{Run, texts};
 /// A site within this distance of a city counts as being there. It is 5 ms of round trip.
 const SAME_CITY_KM: f64 = 500.0;
 
+/// The site of an absent node or client in [`Run::placed`].
+const NOWHERE: SiteId = SiteId(u16::MAX);
+
 impl Run {
     pub fn has_sites(&self) -> bool {
         !self.frame.sites.is_empty()
@@ -39,7 +42,8 @@ impl Run {
 
     /// Whether a site has a node or a client at the playhead. Otherwise the lab doesn't show it.
     pub(crate) fn is_occupied(&self, site: SiteId) -> bool {
-        self.frame.membership.contains(&site)
+        let placed = self.placed();
+        placed.nodes_at(site).next().is_some() || placed.clients.iter().any(|client| client.region == site.0)
     }
 
     pub(crate) fn occupied_sites(&self) -> Vec<SiteId> {
@@ -73,15 +77,19 @@ impl Run {
     }
 
     fn follow_membership(&mut self) {
+        // The arrangement of tiles needs a site for every client.
+        let has_site = |one: Endpoint| self.is_present(one) || self.session.scenario().partitioning.is_some();
+        let all = self.names.endpoints().into_iter().zip(&self.frame.membership);
+        let sites: Vec<SiteId> = all.map(|(one, site)| if has_site(one) { *site } else { NOWHERE }).collect();
         let placed = self.placed();
         let regions =
             placed.nodes.iter().map(|node| node.region).chain(placed.clients.iter().map(|one| one.region));
-        if regions.zip(&self.frame.membership).all(|(region, site)| region == site.0) {
+        if regions.zip(&sites).all(|(region, site)| region == site.0) {
             return;
         }
         let mut placed = self.session.scenario().clone();
         placed.script.clear();
-        for (endpoint, site) in self.names.endpoints().into_iter().zip(&self.frame.membership) {
+        for (endpoint, site) in self.names.endpoints().into_iter().zip(&sites) {
             if placed.site_of(endpoint) != Some(*site) {
                 placed.put_at(endpoint, *site);
             }

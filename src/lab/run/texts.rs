@@ -47,5 +47,7 @@ texts! {
     SAW_IT_SOLD = "saw it sold";
 
     load_from_to(from, to) = "Load {from} to {to}";
+    add(client) = "Add {client}";
+    added(client) = "added {client}";
     load_to(rate) = "Load to {rate}";
 }

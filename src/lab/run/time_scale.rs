@@ -26,6 +26,7 @@ pub(crate) fn axis_span(scenario: &Scenario) -> Option<Span> {
         let round_trip = round_trip_ms(scenario, id);
         match client.pace {
             Pace::Silent => None,
+            pace if pace.is_absent() => None,
             Pace::Open { per_second } => Some(1_000.0 / per_second),
             Pace::Closed { think } => Some(think.as_ms() + round_trip),
             Pace::Job { accesses, compute } => {
@@ -33,7 +34,7 @@ pub(crate) fn axis_span(scenario: &Scenario) -> Option<Span> {
             }
         }
     };
-    let starts_later = |step: &Step| matches!(step.action, StepAction::Do(Action::SetPace(..)));
+    let starts_later = |step: &Step| matches!(step.action, StepAction::Do(Action::SetPace(_, pace)) if !pace.sends_nothing());
     let slowest = (0..).map(ClientId).zip(&scenario.clients).filter_map(interval_ms).reduce(f64::max);
     let slowest = slowest.or(scenario.script.iter().any(starts_later).then_some(LONGEST_MS))?;
     // Rates and queues take seconds to settle, however many requests there are. So does routing around a shard's failed replica.

@@ -37,7 +37,10 @@ pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {
         (scenario.title, scenario.note) = (about.title.to_owned(), about.summary.to_owned());
     }
     workspace.begin_undo_group();
-    workspace.edit(side, scenario).then(|| report_switch(workspace, side, &before, &dropped, had)).is_some()
+    workspace
+        .edit_from_start(side, scenario)
+        .then(|| report_switch(workspace, side, &before, &dropped, had))
+        .is_some()
 }
 
 /// Like [`choose`], for a replication mode: a protocol with preset parameters.

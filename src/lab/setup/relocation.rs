@@ -20,6 +20,7 @@ pub fn move_to(workspace: &mut Workspace, side: Side, target: Target, place: &st
     match (target, workspace.runs[side].find_site(place), City::find(place)) {
         (Target::Endpoint(endpoint), Some(site), _) => to_site(workspace, side, endpoint, site),
         (Target::Endpoint(endpoint), None, Some(city)) => to_place(workspace, side, endpoint, city.place),
+        (Target::Site(from), Some(to), _) if from != to => merge_sites(workspace, side, from, to),
         (Target::Site(site), _, Some(city)) => {
             workspace.begin_undo_group();
             workspace.record_move(side, Action::Site(site, SiteAction::Move(city.place)), true);
@@ -27,6 +28,13 @@ pub fn move_to(workspace: &mut Workspace, side: Side, target: Target, place: &st
         _ => {}
     }
     workspace.refit(side);
+}
+
+/// Moves all the nodes and clients of a site to another one.
+pub(crate) fn merge_sites(workspace: &mut Workspace, side: Side, from: SiteId, to: SiteId) {
+    for endpoint in workspace.runs[side].placed().members(from) {
+        to_site(workspace, side, endpoint, to);
+    }
 }
 
 pub(crate) fn to_site(workspace: &mut Workspace, side: Side, endpoint: Endpoint, site: SiteId) {

@@ -118,7 +118,7 @@ pub(super) fn set_parameter(
         {
             let mut scenario = workspace.runs[side].session.scenario().clone();
             scenario.protocol.set(&about.parameters[place], new[place], nodes);
-            workspace.edit(side, scenario);
+            workspace.edit_from_start(side, scenario);
         }
         Some(_) => {
             workspace.act_in_group(side, Reach::ThisRun, Action::Configure(of, new));
@@ -145,7 +145,10 @@ pub(super) fn set_scenario(
             controls::pace(&mut pace, form);
             // All chosen clients get the pace of the first.
             if pace != new.clients[first.index()].pace {
-                clients.iter().for_each(|client| new.clients[client.index()].pace = pace);
+                let present = clients
+                    .iter()
+                    .filter(|client| *client == first || !old.clients[client.index()].pace.is_absent());
+                present.for_each(|client| new.clients[client.index()].pace = pace);
             }
         }
         for client in clients {

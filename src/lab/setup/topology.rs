@@ -8,8 +8,14 @@ use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
-/// Changes the cluster and keeps its replication mode, so that “every backup” includes a new node.
 pub(crate) fn change(workspace: &mut Workspace, side: Side, change: &dyn Fn(&mut Scenario)) {
+    let scenario = changed(workspace, side, change);
+    workspace.begin_undo_group();
+    workspace.edit_from_start(side, scenario);
+}
+
+/// The changed cluster keeps its replication mode, so that “every backup” includes a new node.
+pub(crate) fn changed(workspace: &Workspace, side: Side, change: &dyn Fn(&mut Scenario)) -> Scenario {
     let mut scenario = workspace.runs[side].session.scenario().clone();
     change(&mut scenario);
     if let Some(mode) = replication_modes::current(&workspace.runs[side].session)
@@ -18,8 +24,7 @@ pub(crate) fn change(workspace: &mut Workspace, side: Side, change: &dyn Fn(&mut
         mode.apply(&mut scenario);
         workspace.page.undo_side_effects(&mut scenario);
     }
-    workspace.begin_undo_group();
-    workspace.edit_from_start(side, scenario);
+    scenario
 }
 
 pub fn rename(workspace: &mut Workspace, side: Side, target: Target, name: &str) {

@@ -311,6 +311,14 @@ impl Sharding {
     }
 }
 
+pub fn can_change_membership(workspace: &Workspace, side: Side) -> bool {
+    let run = &workspace.runs[side];
+    run.shows_shards()
+        && !run.is_guided
+        && !run.is_locked(Lock::Protocol)
+        && workspace.page.assignment().is_none()
+}
+
 pub fn card_button_id(side: Side) -> &'static str {
     if side == Side::A { "change-shard" } else { "change-shard-b" }
 }
@@ -322,7 +330,7 @@ pub(crate) fn is_only_controller(run: &Run, node: NodeId) -> bool {
 }
 
 /// In a run from before revision 6, a change doesn't wait for the controller.
-pub(super) fn would_lose_a_change(run: &Run) -> bool {
+fn would_lose_a_change(run: &Run) -> bool {
     let waits = run.session.scenario().revision.has(Fix::ControllerIsReplicated);
     !waits && is_only_controller(run, NodeId(0)) && run.frame.nodes[0].status != Status::Up
 }

@@ -3,7 +3,6 @@
 pub mod actions;
 pub mod band;
 pub mod gestures;
-pub mod membership;
 pub mod moves;
 pub mod ring;
 pub(crate) mod texts;

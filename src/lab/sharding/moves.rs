@@ -3,7 +3,7 @@
 use netsplit_shards::headline::Headline;
 use netsplit_shards::moves::{self, Alternative, Meters, Moves};
 
-use super::membership::can_change_membership;
+use super::actions::can_change_membership;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 

@@ -16,9 +16,4 @@ texts! {
     no_such_key(typed, last) = "There is no key “{typed}”. The keys are k1 to {last}.";
     only_replica(shard) = "This is the only replica of shard {shard}. Move it instead.";
     has_to_stay(node) = "{node} is the only controller, so it can’t leave the cluster.";
-
-    node_joins(node) = "{node} joins the cluster.";
-    too_many_nodes(most) = "A cluster can have at most {most} nodes.";
-    needs_its_nodes(replicas) = "Each key has {replicas} replicas, so the cluster needs at least {replicas} nodes.";
-    LAST_NODE = "The last node can’t be removed.";
 }

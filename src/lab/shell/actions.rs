@@ -16,7 +16,7 @@ use crate::run::selection::{Selected, Target};
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
 use crate::setup::headline::Phrase;
-use crate::setup::{protocol, relocation, settings, topology};
+use crate::setup::{protocol, relocation, settings};
 use crate::share::handout::{self, Handout};
 use crate::share::pictures::{self, DrawMap};
 use crate::views::spacetime::follow::witness;
@@ -50,10 +50,6 @@ impl Lab {
             Command::All(actions) => workspace.act_all(side, actions.clone()),
             Command::Inspect(node) => self.inspect_node(side, Some(*node)),
             Command::GoInside(site) => map.go_inside(workspace, Some(*site)),
-            Command::AddNode(site) => {
-                topology::change(workspace, side, &|scenario| scenario.add_node_at(*site));
-                workspace.resume_after_gesture();
-            }
             Command::GoTo(event) => playback::go_to(workspace, side, *event),
             Command::OneOf(_) => {}
         }

@@ -13,6 +13,7 @@ mod frame;
 mod goals;
 mod headline;
 mod linked_view;
+mod membership;
 mod navigation;
 mod offers;
 mod reports;
@@ -41,6 +42,7 @@ use crate::jobs::real_systems::RealSystems;
 use crate::jobs::sweep::ParameterSweep;
 use crate::load::LoadControls;
 use crate::map::MapState;
+use crate::membership::AddBar;
 use crate::page::announcer::{Announcer, Verbosity};
 use crate::page::effect::{Effect, Theme};
 use crate::page::panels::PanelHeight;
@@ -75,6 +77,7 @@ pub struct Lab {
     pub headline: Headline,
     pub sharding: Sharding,
     pub load_controls: LoadControls,
+    pub add_bar: AddBar,
     pub meters: Meters,
     pub checks: Checks,
     pub models: Models,
@@ -195,6 +198,7 @@ impl Lab {
             headline: Headline::default(),
             sharding: Sharding::default(),
             load_controls: LoadControls::default(),
+            add_bar: AddBar::default(),
             meters: Meters::default(),
             checks: Checks::default(),
             models: Models::default(),
@@ -322,6 +326,7 @@ impl Lab {
     fn drop_stale_state(&mut self, event: &Event) {
         if matches!(event, Event::Replaced | Event::ComparisonStarted | Event::Navigated) {
             self.story.forget();
+            self.add_bar = AddBar::default();
             self.linked_why = None;
         }
         if matches!(event, Event::Rewritten(_) | Event::ComparisonStarted | Event::Navigated) {

@@ -166,6 +166,16 @@ impl Workspace {
         is_done
     }
 
+    /// Like [`Self::edit_script`], for a gesture that leaves the run before the playhead unchanged.
+    pub(crate) fn edit_at_playhead(&mut self, side: Side, scenario: Scenario) -> bool {
+        let is_done = self.edit_script(side, scenario);
+        if is_done {
+            self.events.push(Event::Acted(side));
+            self.resume_after_gesture();
+        }
+        is_done
+    }
+
     /// Like [`Self::edit`], and announces that the run is replayed from its start.
     pub(crate) fn edit_from_start(&mut self, side: Side, scenario: Scenario) -> bool {
         if scenario == *self.runs[side].session.scenario() {

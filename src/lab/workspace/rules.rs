@@ -12,12 +12,16 @@ use crate::run::side::Side;
 impl Workspace {
     /// Whether the assignment, if one is open, allows this action. If not, the user gets a notice.
     pub(crate) fn rules_allow_action(&mut self, side: Side, action: &Action) -> bool {
-        if self.page.rules().is_none() {
-            return true;
-        }
+        let Some(why) = self.rules_refusal_of_action(side, action) else { return true };
+        self.out.notify(Tone::Plain, why);
+        false
+    }
+
+    pub(crate) fn rules_refusal_of_action(&self, side: Side, action: &Action) -> Option<String> {
+        self.page.rules()?;
         let mut new = self.runs[side].session.scenario().clone();
         new.script.push(Step { at: self.runs[side].session.now(), action: StepAction::Do(action.clone()) });
-        self.rules_allow(side, &new)
+        self.rules_refusal(side, &new)
     }
 
     pub(crate) fn rules_allow(&mut self, side: Side, new: &Scenario) -> bool {

@@ -12,14 +12,17 @@ use netsplit_sim::time::Span;
 use super::about::note;
 use super::data::{Object, Slot};
 use super::message::{Message, News};
-use super::{Gossip, Round, Settings, note_siblings};
+use super::{Gossip, Round, Settings, Stage, note_siblings};
 use crate::parts::crdt::dots::{Dot, Vector};
 
 #[watched]
 impl Gossip {
     /// Picks `fan_out` other nodes at random.
     fn partners(&self, context: &mut Context<'_, Self>) -> Vec<NodeId> {
-        let others = self.nodes - 1;
+        let absent = context.roster().absent;
+        // The position of this node among those that exist.
+        let own = self.me.0 - absent.iter().filter(|node| *node < self.me).count() as u16;
+        let others = self.nodes - 1 - absent.count() as u16;
         let count = others.min(u16::try_from(self.settings.fan_out).unwrap_or(u16::MAX));
         // A partial Fisher-Yates shuffle of the other nodes. Only the swapped positions are stored.
         let mut swapped = OrderedMap::new();
@@ -31,7 +34,8 @@ impl Gossip {
             if place + 1 < count {
                 swapped.insert(other, here);
             }
-            partners.push(NodeId(partner + u16::from(partner >= self.me.0)));
+            let position = partner + u16::from(partner >= own);
+            partners.push(NodeId(absent.iter().fold(position, |id, gap| id + u16::from(id >= gap.0))));
         }
         partners
     }
@@ -45,6 +49,13 @@ impl Gossip {
     pub(super) fn gossip(&mut self, context: &mut Context<'_, Self>) {
         let Settings { pushes, pulls, rumors, .. } = self.settings;
         let partners = self.partners(context);
+        for &node in &partners {
+            match self.stage {
+                Stage::Joining => context.send(node, Message::Ask(self.disk.known())),
+                Stage::Leaving => context.send(node, Message::Offer(self.disk.known())),
+                Stage::Member | Stage::Joined => {}
+            }
+        }
         if rumors {
             let message = if pushes && !self.hot.is_empty() {
                 self.rumors(pulls)
@@ -114,6 +125,9 @@ impl Gossip {
         // ones, so it must not adopt the sender's vector.
         if self.disk.covers(&news.base) {
             changed |= self.disk.learn_all(&news.known);
+            if self.stage == Stage::Joining {
+                self.stage = Stage::Joined;
+            }
         }
         if changed {
             self.sync(context);

@@ -44,6 +44,10 @@ impl Following {
         self.early.values().map(|append| 64 + append.entries.len() * 72).sum()
     }
 
+    pub(super) fn has_caught_up(&self) -> bool {
+        self.has_match && !self.behind
+    }
+
     pub(super) fn has_early(&self, op: OpId) -> bool {
         let mut entries = self.early.values().flat_map(|append| &append.entries);
         entries.any(|entry| entry.command.is_some_and(|(command, _)| command == op))
@@ -327,6 +331,10 @@ impl PrimaryBackup {
     pub(super) fn on_hello(&mut self, from: NodeId, context: &mut Context<'_, Self>) {
         if self.role == Role::Primary {
             self.ship(from, self.disk.end(), false, context);
+            // The primary may not have known of this read replica, and so not be resending to it.
+            if from.0 >= self.nodes {
+                self.arm_resend_timer(context);
+            }
         }
     }
 }

@@ -254,7 +254,7 @@ pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
 
 fn durability(failover: Failover, on_all: bool) -> &'static str {
     match failover {
-        _ if on_all => "An acknowledged write is on the disk of every replica.",
+        _ if on_all => "An acknowledged write is on the disk of the primary and every backup.",
         Failover::ManualAsync => {
             "An acknowledged write is on the primary's disk. The backups get it a little later. It is lost if the primary is \
              replaced, or loses its disk, before that."

@@ -12,7 +12,7 @@ pub(super) fn why(
     nodes: &[Option<&PrimaryBackup>],
     carries: &dyn Fn(NodeId, NodeId) -> bool,
 ) -> Option<Leaderless> {
-    let working = || nodes.iter().copied().flatten();
+    let working = || nodes.iter().copied().flatten().filter(|node| !node.is_read_replica());
     if let Some(newest) = working()
         .max_by_key(|node| (node.membership.leader_since, node.membership.epoch))
         .filter(|node| node.settings.is_supervised)

@@ -88,6 +88,9 @@ impl PrimaryBackup {
         }
         self.step_down_without_majority(context);
         self.to_all(&self.heartbeat(), context);
+        for reader in context.roster().added.iter().filter(|_| self.role == Role::Primary) {
+            context.send(reader, self.heartbeat());
+        }
         self.consider_failover(context);
     }
 

@@ -127,7 +127,7 @@ impl PrimaryBackup {
         }
         self.reset_lag(context);
         if end > 0 {
-            for backup in self.others() {
+            for backup in self.log_receivers(context) {
                 self.ship(backup, end, true, context);
             }
         }
@@ -147,7 +147,7 @@ impl PrimaryBackup {
         let peer = Peer { sent: barrier, ..Peer::default() };
         self.leading = Leading { barrier, peers: vec![peer; usize::from(self.nodes)], ..Leading::default() };
         self.reset_lag(context);
-        for backup in self.others() {
+        for backup in self.log_receivers(context) {
             self.ship(backup, found, true, context);
         }
         self.commit(context);
@@ -205,7 +205,7 @@ impl PrimaryBackup {
         if self.settings.flaw != Flaw::AcknowledgesBeforeSync {
             context.sync();
         }
-        for backup in self.others() {
+        for backup in self.log_receivers(context) {
             // A backup that is catching up gets this entry in a later batch.
             if self.leading.peers[backup.index()].sent + 1 == index {
                 let answer = self.settings.acks > 0 || self.acks_for(request) > 0;
@@ -228,6 +228,7 @@ impl PrimaryBackup {
         }
         let counted = have.saturating_sub(unapplied.0).min(self.disk.end());
         let have = have.min(self.disk.end());
+        self.track(from);
         let peer = self.leading.peers[from.index()];
         match next {
             Next::Shorter if have == self.disk.end() => {
@@ -425,7 +426,7 @@ impl PrimaryBackup {
     /// Keeps the resend timer running while a backup lags, or while reads wait for confirmation.
     pub(super) fn arm_resend_timer(&mut self, context: &mut Context<'_, Self>) {
         let end = self.disk.end();
-        let lags = self.others().any(|backup| self.leading.peers[backup.index()].lags(end));
+        let lags = self.log_receivers(context).any(|backup| self.leading.peers[backup.index()].lags(end));
         if (lags || !self.leading.reads.asking.is_empty()) && self.leading.resend_timer.is_none() {
             for peer in &mut self.leading.peers {
                 peer.matched_before = peer.matched;
@@ -440,7 +441,7 @@ impl PrimaryBackup {
             return;
         }
         let end = self.disk.end();
-        for backup in self.others() {
+        for backup in self.log_receivers(context) {
             let peer = self.leading.peers[backup.index()];
             // Resend only to a backup that has made no progress since the timer was set.
             if peer.lags(end) && peer.matched == peer.matched_before {

@@ -33,7 +33,9 @@ impl PrimaryBackup {
     pub(super) fn on_session_read(&mut self, request: Request, context: &mut Context<'_, Self>) {
         let position = SessionToken::from_token(context.token().as_ref()).position(SessionToken::OWN_LOG);
         // A client without a position has seen nothing, unless it was served before session reads were switched on.
-        let start = (!self.disk.has_switched_sessions.get()).then(LogPosition::default);
+        // A read replica may have joined after that switch.
+        let start =
+            (!self.disk.has_switched_sessions.get() && !self.is_read_replica()).then(LogPosition::default);
         self.serve_or_forward(SessionRead { request, needs: position.or(start) }, 0, context);
     }
 

@@ -11,6 +11,7 @@ use crate::describe::call as described;
 impl PrimaryBackup {
     pub(super) fn show(&self, view: &mut ReplicaView) {
         view.role = match self.role {
+            Role::Backup if self.is_read_replica() => "read replica",
             Role::Backup => "backup",
             Role::Candidate => "candidate",
             Role::Primary => "primary",

@@ -98,7 +98,7 @@ fn tolerances(lease: bool, settings: &Settings) -> Vec<Tolerance> {
         of(
             Fault::Wipe,
             Survives::None,
-            "A wiped node has forgotten its vote and the entries that it acknowledged. Remove it from the cluster and add it again.",
+            "A wiped node has forgotten its vote and the entries that it acknowledged. Remove it from the cluster and add a new node.",
         ),
         of(
             Fault::Pause,

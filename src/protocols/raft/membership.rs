@@ -2,6 +2,7 @@
 //! leader's quorum check (section 6.2).
 
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::{MemberChange, NextStep};
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
 
@@ -40,6 +41,33 @@ pub(super) struct Leaving {
 pub(super) struct Transfer {
     pub(super) target: NodeId,
     sent_timeout_now: bool,
+}
+
+/// A leader forgets an unfinished change when it is deposed, so the operator asks again until the change is committed.
+pub(super) fn next_step(
+    replicas: &[Option<&Raft>],
+    MemberChange { node, is_join, .. }: MemberChange,
+) -> NextStep {
+    let working = || replicas.iter().flatten();
+    // A leader that has been replaced without knowing it may have an outdated configuration.
+    let is_current = |leader: &&&Raft| {
+        let in_its_term =
+            || working().filter(|other| other.term() == leader.term()).map(|other| other.me).collect();
+        leader.role == Role::Leader && leader.may_change() && leader.members().majority_in(in_its_term())
+    };
+    let Some(leader) = working().filter(is_current).max_by_key(|leader| leader.term()) else {
+        return NextStep::Wait;
+    };
+    let (members, joining) = (leader.members(), leader.joining.map(|joining| joining.node));
+    if members.contains(node) == is_join && joining != Some(node) {
+        NextStep::Finish
+    } else if joining.is_some() || leader.pending_removal.is_some() {
+        NextStep::Wait
+    } else if !is_join && members.count() == 1 {
+        NextStep::Refuse(texts::LAST_MEMBER)
+    } else {
+        NextStep::Ask(leader.me)
+    }
 }
 
 #[watched]

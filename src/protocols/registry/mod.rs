@@ -5,7 +5,7 @@ pub mod on_demand;
 
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{About, Contract, Parameter, Protocol, Range};
+use netsplit_sim::protocol::{About, Contract, Joining, Parameter, Protocol, Range};
 use netsplit_sim::setup::Setup;
 
 use crate::portable::Portable;
@@ -77,6 +77,11 @@ impl Entry {
     /// See [`Profile::controller_choices`]. Every page needs this, so it links no profiles.
     pub fn controller_choices(&self) -> &'static [(&'static str, &'static str)] {
         CONTROLLER_CHOICES.get(usize::from(self.index)).copied().unwrap_or_default()
+    }
+
+    /// How nodes join a cluster that has no controller.
+    pub fn joining(&self) -> Joining {
+        crate::JOINING.get(usize::from(self.index)).copied().unwrap_or(Joining::Never)
     }
 
     /// See [`Profile::has_registers`]. Every page needs this, so it links no profiles.
@@ -160,6 +165,10 @@ macro_rules! register {
 
         /// By [`Entry::index`].
         static AT_LEVELS: &[Option<profile::AtLevels>] = &[$($module::profile::PROFILE.at_levels),*];
+
+        /// By [`Entry::index`].
+        static JOINING: &[netsplit_sim::protocol::Joining] =
+            &[$(<$module::$protocol as netsplit_sim::protocol::Protocol>::JOINING),*];
 
         /// By [`Entry::index`].
         static PURPOSES: &[profile::Purpose] = &[$($module::profile::PROFILE.purpose),*];

@@ -105,7 +105,10 @@ impl Sharded {
             if report.version < map.version {
                 self.send(from, Message::Map(Rc::clone(&map)), context);
             }
-            self.send(from, Message::Alive { version: map.version, up: Rc::clone(&self.up) }, context);
+            let absent = context.roster().absent;
+            let present = || self.up.iter().copied().filter(|node| !absent.contains(*node)).collect();
+            let up = if absent.is_empty() { Rc::clone(&self.up) } else { present() };
+            self.send(from, Message::Alive { version: map.version, up }, context);
         }
         self.seal_if_ready(context);
     }
@@ -115,6 +118,8 @@ impl Sharded {
         for node in self.others() {
             self.silent[node.index()] = self.silent[node.index()].saturating_add(1);
         }
+        // A spare node that hasn't started hasn't failed. Once it starts, the next round tells it where to report.
+        context.roster().absent.iter().for_each(|node| self.silent[node.index()] = 1);
         let is_up = |node: &NodeId| *node == self.me || self.silent[node.index()] <= SILENT;
         self.learn_health((0..self.silent.len() as u16).map(NodeId).filter(is_up).collect());
         self.maintain_group(context);

@@ -133,6 +133,8 @@ impl Sharded {
             self.silent[from.index()] = 0;
             self.health.without_controller = 0;
             self.learn_health(up);
+            // A spare node that hasn't started isn't on the list, but it hasn't failed.
+            context.roster().absent.iter().for_each(|node| _ = self.health.silent.remove(&node));
         }
         if version > self.disk.records.map.version {
             self.send(from, Message::WantMap, context);

@@ -3,6 +3,7 @@
 
 pub mod contract;
 pub(crate) mod levels;
+pub(crate) mod membership;
 pub(crate) mod script;
 mod scripted;
 pub(crate) mod sharding;
@@ -166,13 +167,14 @@ fn convert(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Built, Ve
     };
     let program = scripted::program(&mut check, scenario, &setup);
     let about = program.as_ref().map_or_else(entry.about, |program| program.about.clone());
+    membership::check_spares(&mut check, scenario, entry);
     let layout = sharding::checked(&mut check, scenario, entry.index);
     let has_controller = scenario.has_controller_with(entry);
     if (layout.is_some() || scenario.partitioning.is_none() && has_controller) && entry.sharded.is_none() {
         let why = if about.transactions { texts::SPLITS_ITSELF } else { texts::CANT_SHARD };
         check.add("partitioning", why);
     }
-    let group = layout.as_ref().map_or(scenario.nodes.len(), Layout::copies) as u16;
+    let group = layout.as_ref().map_or(scenario.initial_size().into(), Layout::copies) as u16;
     let mut parameters: Vec<u64> = about.parameters.iter().map(|p| p.range.default_value(group)).collect();
     let given = &scenario.protocol.parameters;
     for (index, value) in given_values(&mut check, "protocol", about.id, &about.parameters, group, given) {

@@ -30,11 +30,10 @@ impl Scenario {
         self.partitioning.is_some() || entry.controller_choices().iter().any(is_chosen)
     }
 
-    /// How many nodes replicate a shard at the start; without sharding, all of them. The bounds of a protocol's
+    /// How many nodes replicate a shard at the start; without sharding, all but the spare ones. The bounds of a protocol's
     /// parameters depend on it.
     pub fn group_size(&self) -> u16 {
-        let all = u16::try_from(self.nodes.len()).unwrap_or(u16::MAX);
-        layout(self).map_or(all, |layout| layout.copies() as u16)
+        layout(self).map_or(self.initial_size(), |layout| layout.copies() as u16)
     }
 }
 
@@ -47,7 +46,6 @@ pub(crate) fn layout(scenario: &Scenario) -> Option<Layout> {
 
 /// Like [`layout`], but reports what is wrong. `protocol` is the index of the replication protocol.
 pub(super) fn checked(check: &mut Validator, scenario: &Scenario, protocol: u16) -> Option<Layout> {
-    spares(check, scenario);
     let partitioning = scenario.partitioning.as_ref()?;
     let scheme = partitioning::ALL.iter().position(|entry| (entry.about)().id == partitioning.scheme);
     let Some(scheme) = scheme else {
@@ -132,17 +130,6 @@ pub(crate) fn encoded_regions(scenario: &Scenario) -> Vec<u64> {
 fn initial_members(scenario: &Scenario) -> Vec<NodeId> {
     let inside = scenario.nodes.iter().enumerate().filter(|(_, node)| !node.spare);
     inside.map(|(index, _)| NodeId(index as u16)).collect()
-}
-
-fn spares(check: &mut Validator, scenario: &Scenario) {
-    for (index, _) in scenario.nodes.iter().enumerate().filter(|(_, node)| node.spare) {
-        let field = format!("nodes[{}].spare", index + 1);
-        if scenario.partitioning.is_none() {
-            check.add(field, texts::SPARE_NEEDS_SHARDING);
-        } else if index == 0 {
-            check.add(field, texts::FIRST_IS_NO_SPARE);
-        }
-    }
 }
 
 fn blocks(

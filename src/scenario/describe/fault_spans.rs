@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use netsplit_sim::action::Action;
+use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::ids::{Endpoint, EndpointKind};
 use netsplit_sim::sites::links_after_move;
 use netsplit_sim::time::{Span, Time};
 
@@ -139,16 +139,62 @@ pub struct CutTracker<'a> {
     placed: Cow<'a, Scenario>,
     endpoints: &'a [Endpoint],
     pub cuts: Cuts,
+    /// The nodes and clients that haven't joined yet.
+    absent: Vec<Endpoint>,
+    /// A newcomer, its neighbour, and an endpoint that it is cut from for as long as that neighbour is.
+    inherited: Vec<[Endpoint; 3]>,
 }
 
 impl<'a> CutTracker<'a> {
     pub fn new(scenario: &'a Scenario, endpoints: &'a [Endpoint]) -> Self {
-        Self { placed: Cow::Borrowed(scenario), endpoints, cuts: Cuts::new() }
+        let is_absent = |one: &Endpoint| match one.kind() {
+            EndpointKind::Node(id) => {
+                scenario.partitioning.is_none()
+                    && scenario.nodes.get(id.index()).is_some_and(|node| node.spare)
+            }
+            EndpointKind::Client(id) => {
+                scenario.clients.get(id.index()).is_some_and(|client| client.pace.is_absent())
+            }
+        };
+        let absent = endpoints.iter().copied().filter(is_absent).collect();
+        Self { placed: Cow::Borrowed(scenario), endpoints, cuts: Cuts::new(), absent, inherited: Vec::new() }
+    }
+
+    /// The cuts that a newcomer inherits from its nearest neighbour, as it does in the simulator.
+    fn arrive(&mut self, new: Endpoint) -> Vec<StepAction> {
+        let (cuts, site) = (&self.cuts, self.placed.site_of(new));
+        let cut_from = |one: Endpoint| {
+            self.endpoints.iter().filter(move |other| cuts.contains(&(one.min(**other), one.max(**other))))
+        };
+        let is_local = |one: Endpoint| site.is_some() && self.placed.site_of(one) == site;
+        let present = self.endpoints.iter().copied().filter(|one| !self.absent.contains(one));
+        let neighbour = present.filter(|one| one.node().is_some() || is_local(*one)).min_by_key(|&one| {
+            (
+                (!is_local(one)).then(|| self.placed.distance_km(new, one) as u64),
+                one.client().is_some(),
+                cut_from(one).count(),
+            )
+        });
+        let mut inherited = Vec::new();
+        if let Some(neighbour) = neighbour {
+            for &other in cut_from(neighbour) {
+                inherited.push(StepAction::Do(Action::Cut(new, other)));
+                self.inherited.push([new, neighbour, other]);
+            }
+        }
+        self.absent.retain(|one| *one != new);
+        inherited
     }
 
     /// Applies the next step, and returns it as actions on single nodes and links.
     pub fn apply(&mut self, step: &StepAction) -> Vec<StepAction> {
-        let each = match *step {
+        let mut each = match *step {
+            StepAction::Do(Action::Reshape(Reshape::Join(id))) if self.absent.contains(&id.into()) => {
+                self.arrive(id.into())
+            }
+            StepAction::Do(Action::SetPace(id, _)) if self.absent.contains(&id.into()) => {
+                self.arrive(id.into())
+            }
             StepAction::Do(Action::Relocate(moved, site)) if self.placed.site_of(moved) != Some(site) => {
                 let is_cut = |a: Endpoint, b: Endpoint| self.cuts.contains(&(a.min(b), a.max(b)));
                 let links = links_after_move(moved, &self.placed.members(site), self.endpoints, &is_cut);
@@ -158,6 +204,21 @@ impl<'a> CutTracker<'a> {
             _ => self.placed.expand_sites(step),
         };
         each.iter().for_each(|action| update_cuts(&mut self.cuts, self.endpoints, action));
+        self.inherited.retain(|&[new, neighbour, other]| {
+            let lasts = self.cuts.contains(&(neighbour.min(other), neighbour.max(other)));
+            if !lasts {
+                self.cuts.remove(&(new.min(other), new.max(other)));
+            }
+            lasts
+        });
+        for absent in &self.absent {
+            self.endpoints
+                .iter()
+                .for_each(|other| _ = self.cuts.remove(&(*absent.min(other), *absent.max(other))));
+            each.retain(|action| {
+                !matches!(step, StepAction::Do(Action::Site(..))) || action.endpoints() != [*absent]
+            });
+        }
         each
     }
 }

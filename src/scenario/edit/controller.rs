@@ -12,6 +12,7 @@ impl Scenario {
         });
         if removes_a_node
             && self.partitioning.is_none()
+            && self.nodes.iter().all(|node| !node.spare)
             && let Some(entry) = netsplit_protocols::find(&self.protocol.name)
             && let Some((id, choice)) = entry.profile().choice_for_removal
             && !self.protocol.parameters.contains_key(id)
@@ -36,7 +37,9 @@ impl Scenario {
             !(had_some && parameters.is_empty() && partitioning.is_empty())
         });
         if !self.has_controller() {
-            self.remove_sharding();
+            self.fit_to_one_group(true);
+        } else if self.partitioning.is_none() {
+            self.start_with_spares();
         }
     }
 }

@@ -2,6 +2,7 @@
 
 mod controller;
 mod flaws;
+mod membership;
 pub mod parts;
 mod place;
 pub mod random_faults;

@@ -15,14 +15,11 @@ impl Scenario {
     /// last ones.
     pub fn resize_nodes(&mut self, count: usize) {
         let count = count.clamp(1, limits::NODES);
+        if self.nodes.len() < count && self.partitioning.is_none() {
+            self.start_with_spares();
+        }
         while self.nodes.len() < count {
-            let mut node = self.nodes.last().cloned().unwrap_or_else(|| Node::new("n1", Position::default()));
-            let is_crowded = self.nodes.len() >= RINGED;
-            node.position =
-                free_place(self, |ground| if is_crowded { ground.between() } else { ground.around(1.0) });
-            node.name = free_name(self, 'n');
-            node.spare = false;
-            self.nodes.push(node);
+            self.nodes.push(self.new_node());
         }
         while self.nodes.len() > count {
             self.nodes.pop();
@@ -31,15 +28,35 @@ impl Scenario {
         self.clamp_counts();
     }
 
+    /// A copy of the last node, with a free name and position.
+    pub fn new_node(&self) -> Node {
+        let is_crowded = self.nodes.len() >= RINGED;
+        Node {
+            position: free_place(
+                self,
+                |ground| if is_crowded { ground.between() } else { ground.around(1.0) },
+            ),
+            name: free_name(self, 'n'),
+            spare: false,
+            ..self.nodes.last().cloned().unwrap_or_default()
+        }
+    }
+
+    /// A copy of the last client that is there from the start, with a free name and position.
+    pub fn new_client(&self) -> Client {
+        let last = self.clients.iter().rfind(|client| !client.pace.is_absent());
+        Client {
+            position: free_place(self, |ground| ground.around(1.35)),
+            name: free_name(self, 'c'),
+            ..last.cloned().unwrap_or_else(|| Client::new("", Position::default()))
+        }
+    }
+
     /// Within [`limits::CLIENTS`]. New clients are like the last one.
     pub fn resize_clients(&mut self, count: usize) {
         let count = count.clamp(1, limits::CLIENTS);
         while self.clients.len() < count {
-            let mut client =
-                self.clients.last().cloned().unwrap_or_else(|| Client::new("c1", Position::default()));
-            client.position = free_place(self, |ground| ground.around(1.35));
-            client.name = free_name(self, 'c');
-            self.clients.push(client);
+            self.clients.push(self.new_client());
         }
         while self.clients.len() > count {
             self.clients.pop();
@@ -88,9 +105,15 @@ impl Scenario {
     /// Removes everything that needs sharded data. A protocol with transactions needs none for operations on several
     /// keys.
     pub fn remove_sharding(&mut self) {
+        self.fit_to_one_group(false);
+    }
+
+    /// Like [`Self::remove_sharding`], but it can keep the joins and departures that the protocol supports by itself.
+    pub(super) fn fit_to_one_group(&mut self, keeps_joins: bool) {
+        let rules = Some(self.membership_rules()).filter(|rules| keeps_joins && rules.allows_spares());
         let about = netsplit_protocols::find(&self.protocol.name).map(|entry| (entry.about)());
         let has_transactions = about.as_ref().is_some_and(|about| about.transactions);
-        self.nodes.iter_mut().for_each(|node| node.spare = false);
+        self.nodes.iter_mut().for_each(|node| node.spare &= rules.is_some());
         for client in self.clients.iter_mut().filter(|_| !has_transactions) {
             let mix = &mut client.mix;
             (mix.scan, mix.query_all, mix.pair) = (0, 0, 0);
@@ -100,7 +123,7 @@ impl Scenario {
         }
         self.script.retain_mut(|step| match &mut step.action {
             StepAction::Do(Action::Ask(..)) => has_transactions,
-            StepAction::Do(action) => !action.needs_a_split(),
+            StepAction::Do(Action::Reshape(change)) => rules.is_some_and(|rules| rules.allows(change)),
             // The sharding layer has messages and timers of its own.
             StepAction::EditMessage { from, to, kind, .. } => {
                 about.as_ref().is_none_or(|about| message_label(about, *from, *to, kind).is_some())
@@ -194,8 +217,8 @@ impl Positions {
     }
 }
 
-/// Removes all references to a node or client that was just taken off the end of its list.
-fn remove_references(scenario: &mut Scenario, gone: Endpoint) {
+/// Removes all references to a node or client that was just taken off its list.
+pub(super) fn remove_references(scenario: &mut Scenario, gone: Endpoint) {
     if let Some(partitioning) = &mut scenario.partitioning {
         partitioning
             .blocks

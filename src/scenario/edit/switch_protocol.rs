@@ -43,11 +43,17 @@ impl Scenario {
         }
         let is_sharded = other.partitioning.is_some();
         let about = if is_sharded { netsplit_protocols::sharded::with_layer(about) } else { about };
-        let mut dropped = Vec::new();
+        let (mut dropped, rules, keeps_joins) =
+            (Vec::new(), other.membership_rules(), self.partitioning.is_none());
         other.script.clear();
         for step in &self.script {
+            let is_supported = matches!(&step.action, StepAction::Do(Action::Reshape(change)) if keeps_joins && rules.allows(change));
             let (keep, drop) = if entry.has_leader() || step.action.roles().is_empty() {
-                keep_or_drop(step, &about, is_sharded)
+                if is_supported {
+                    (Some(step.action.clone()), None)
+                } else {
+                    keep_or_drop(step, &about, is_sharded)
+                }
             } else {
                 (None, Some(step.action.clone()))
             };
@@ -56,7 +62,7 @@ impl Scenario {
             dropped.extend(drop.map(with));
         }
         if !is_sharded {
-            other.remove_sharding();
+            other.fit_to_one_group(keeps_joins);
         }
         (other, dropped)
     }

@@ -17,7 +17,7 @@ pub const THE_WORLD: &[&str] =
     &["boardman", "ashburn", "sao-paulo", "london", "frankfurt", "cape-town", "mumbai", "singapore", "tokyo"];
 
 /// The first three are the characters of the drawn scenes.
-const PEOPLE: [&str; 9] = ["Ada", "Bo", "Chie", "Dev", "Eva", "Femi", "Gita", "Hao", "Ines"];
+pub(super) const PEOPLE: [&str; 9] = ["Ada", "Bo", "Chie", "Dev", "Eva", "Femi", "Gita", "Hao", "Ines"];
 
 /// A complete demonstration cluster. Nodes are assigned to these cities in turn, and each city has a client that reads
 /// and writes at a rate that suits the distances.

@@ -2,7 +2,7 @@
 //!
 //! ```toml
 //! version = 1
-//! revision = 11         # which bug fixes apply; all of them by default
+//! revision = 12         # which bug fixes apply; all of them by default
 //! title = "One backup far away"
 //! seed = 7
 //!
@@ -71,7 +71,7 @@
 //!
 //! Those from `scan` on need sharded data, and so do `spare = true` of a node, the weights `scan`,
 //! `query_all` and `pair` of a client's mix, and `partitioning` of `configure`. For operations on several keys,
-//! `two-phase-commit` will do as well.
+//! `two-phase-commit` will do as well. So will a protocol that lets nodes join, for `spare`, `join` and `leave`.
 //!
 //! ```toml
 //! [partitioning]

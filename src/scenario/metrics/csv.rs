@@ -66,7 +66,9 @@ impl Metrics {
                         at.map(|at| at.since(strip.invoked).as_ms().to_string()).unwrap_or_default()
                     };
                     let facts = [strip.op.0.to_string(), strip.key.0.to_string(), ms(strip.invoked)];
-                    let times = [strip.acknowledged].into_iter().chain(strip.visible.iter().copied());
+                    let times = [strip.acknowledged]
+                        .into_iter()
+                        .chain((0..self.nodes.len()).map(|node| *strip.visible.get(node)?));
                     table.row(facts.into_iter().chain(times.map(after)));
                 }
             }

@@ -103,6 +103,11 @@ impl Metrics {
             is_scripted: scenario.protocol.script.is_some(),
             queries: is_sharded.then(Queries::default),
             load: Load::of(scenario),
+            visibility: Visibility::new(if is_sharded {
+                scenario.nodes.len()
+            } else {
+                scenario.initial_size().into()
+            }),
             jobs: Jobs::new(scenario.clients.iter().map(|client| client.pace).collect()),
             price: scenario.nodes.iter().map(|node| node.price).sum(),
             ..Self::new(nodes, clients)
@@ -277,6 +282,7 @@ impl Metrics {
                 };
                 self.visibility.invoked(op, key, value, event.at);
             }
+            EventKind::Started { node } => self.visibility.started(node),
             EventKind::Visible { node, op, key } => {
                 self.visibility.shown(node, op, key, event.at, &mut self.found);
                 self.take_found();

@@ -20,7 +20,7 @@ pub struct WriteVisibility {
     pub key: Key,
     pub invoked: Time,
     pub acknowledged: Option<Time>,
-    /// By node: when its copy first showed this write or a newer one.
+    /// By node: when its copy first showed this write or a newer one. Without sharding, it lacks the nodes that joined later.
     pub visible: Vec<Option<Time>>,
 }
 
@@ -106,6 +106,11 @@ impl Visibility {
         Self { nodes, ..Self::default() }
     }
 
+    /// Counts a spare node for the writes from now on.
+    pub(crate) fn started(&mut self, node: NodeId) {
+        self.nodes = self.nodes.max(node.index() + 1);
+    }
+
     pub(crate) fn find(&self, op: OpId) -> Option<usize> {
         self.by_op.get(&op).copied()
     }
@@ -169,7 +174,7 @@ impl Visibility {
         self.facts[write].version = Some(version);
         let key = self.writes[write].key;
         self.unversioned.remove(&(key, value));
-        for n in 0..self.nodes {
+        for n in 0..self.writes[write].visible.len() {
             if self.writes[write].visible[n].is_some() {
                 continue;
             }

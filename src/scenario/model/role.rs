@@ -58,15 +58,19 @@ impl StepAction {
                 was_empty || !group.is_empty()
             });
         }
-        match &mut step {
-            Self::Do(action) => action.replace_nodes(&with),
+        step.replace_nodes(&with);
+        step
+    }
+
+    pub(crate) fn replace_nodes(&mut self, with: &dyn Fn(NodeId) -> NodeId) {
+        match self {
+            Self::Do(action) => action.replace_nodes(with),
             Self::Command { node, target, .. } => (*node, *target) = (with(*node), target.map(with)),
-            Self::EditMessage { from, to, .. } => (*from, *to) = (from.map_node(&with), to.map_node(&with)),
+            Self::EditMessage { from, to, .. } => (*from, *to) = (from.map_node(with), to.map_node(with)),
             Self::SetTimeout { node, .. } => *node = with(*node),
-            Self::SetLink { between, .. } => *between = between.map(|end| end.map_node(&with)),
+            Self::SetLink { between, .. } => *between = between.map(|end| end.map_node(with)),
             Self::Configure { node, .. } => *node = node.map(with),
             Self::SetNetwork { .. } => {}
         }
-        step
     }
 }

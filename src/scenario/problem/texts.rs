@@ -165,7 +165,8 @@ texts! {
     NOT_DOWNLOADED = "this run's protocol hasn't finished downloading; try again in a moment";
     CANT_SHARD = "this protocol doesn't support sharding";
     SPLITS_ITSELF = "this protocol shards the keys itself";
-    SPARE_NEEDS_SHARDING = "a standby node needs sharded data: give the scenario a [partitioning]";
+    SPARE_NEEDS_SHARDING = "no node can join this cluster, so a standby node needs sharded data: give the scenario a [partitioning]";
+    SPARES_COME_LAST = "without sharding, the standby nodes must be listed after all the other nodes";
     FIRST_IS_NO_SPARE = "the first node starts as a controller, so it can't be a standby";
     keeps_shard_map(node) = "{node} is the only controller, so it can't leave";
     no_blocks(scheme) = "{scheme} does not keep keys in order, so it has no blocks";

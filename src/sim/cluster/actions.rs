@@ -26,6 +26,7 @@ impl Cluster {
             self.idle.push(cause);
         }
         self.apply(action, cause);
+        self.inherit_cuts(action);
         self.survey(None);
         self.settle_missing();
     }
@@ -89,6 +90,10 @@ impl Cluster {
             }
             &Action::EditMessage(address, nth, edit) => self.arm_message_edit(address, nth, edit),
             &Action::SetTimeout(address, nth, edit) => self.arm_timeout(address, nth, edit),
+            Action::Command(id, ..) if self.state.is_absent(*id) => {
+                self.idle.push(cause);
+                self.reasons.push((cause, "the node isn’t in the cluster"));
+            }
             Action::Command(id, command, target) => {
                 let node = &mut self.state.nodes[id.index()];
                 if node.runs {
@@ -114,7 +119,7 @@ impl Cluster {
                 self.invoke(cause, *client, call, false);
             }
             Action::Ask(client, many) => self.ask(cause, *client, *many, false),
-            Action::Reshape(change) => self.request_change(change, cause),
+            Action::Reshape(change) => self.reshape(change, cause),
             Action::SetPace(id, pace) => {
                 let client = &mut self.state.clients[id.index()];
                 client.pace = *pace;
@@ -194,7 +199,8 @@ impl Cluster {
         if network.site_of(endpoint) == site {
             return;
         }
-        let (there, others) = (network.sides(site).0, network.endpoints());
+        let (mut there, others) = (network.sides(site).0, network.endpoints());
+        there.retain(|one| !self.is_absent(*one));
         let links = links_after_move(endpoint, &there, &others, &|from, to| network.is_cut(from, to));
         for each in links {
             self.apply(&each, cause);
@@ -206,7 +212,8 @@ impl Cluster {
     }
 
     fn expand_site_action(&self, site: SiteId, what: SiteAction) -> Vec<Action> {
-        let (here, others) = self.state.network.sides(site);
+        let (mut here, others) = self.state.network.sides(site);
+        here.retain(|one| !self.is_absent(*one));
         what.one_by_one(&here, &others)
     }
 
@@ -240,7 +247,7 @@ impl Cluster {
             self.touch(id);
             let node = &mut self.state.nodes[n];
             node.parameters = parameters.to_vec();
-            if node.runs {
+            if node.runs && !self.state.membership.roster.absent.contains(id) {
                 node.line.push_back(Work::Configuration { cause });
                 self.serve(id);
             }

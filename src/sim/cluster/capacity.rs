@@ -60,7 +60,9 @@ impl Cluster {
     fn has_room(&self, id: NodeId, key: Key) -> bool {
         let (mut view, mut is_full) = (ReplicaView::default(), false);
         for (other, node) in (0..).map(NodeId).zip(&self.state.nodes) {
-            if other != id && !(node.runs && self.state.network.carries(other.into(), id.into())) {
+            if self.state.is_absent(other)
+                || other != id && !(node.runs && self.state.network.carries(other.into(), id.into()))
+            {
                 continue;
             }
             view.keys.clear();

@@ -67,7 +67,6 @@ impl Cluster {
     }
 
     pub(super) fn invoke(&mut self, cause: EventId, id: ClientId, call: Call, own: bool) {
-        let nodes = self.state.nodes.len() as u16;
         let op = OpId(self.history.operations.len() as u32);
         let node = self.first_node(id, Some(call));
         let client = &mut self.state.clients[id.index()];
@@ -97,11 +96,11 @@ impl Cluster {
         }
         self.check_health(invoked_event, id);
         let client = &mut self.state.clients[id.index()];
-        client.advance_turn(nodes);
+        client.advance_turn(&self.state.network);
         // Only reads are hedged, because a write that is sent twice may be applied twice.
         if client.setup.hedge > Span::ZERO
             && matches!(call, Call::Read { .. })
-            && nodes > 1
+            && self.state.network.next_listed(node) != node
             && !self.state.replicas.asks_all()
         {
             self.state.queue.push(self.state.now + client.setup.hedge, Due::Hedge { op });
@@ -224,7 +223,6 @@ impl Cluster {
 
     pub(super) fn timeout(&mut self, op: OpId, attempt: u8) {
         let Operation { client: id, call, .. } = self.history.operations[op.index()];
-        let nodes = self.state.nodes.len() as u16;
         let client = &mut self.state.clients[id.index()];
         let unanswered = client.waiting.iter().position(|one| one.op == op && one.attempt == attempt);
         if unanswered.is_some() || !self.revision.has(Fix::ClientKeepsLeader) {
@@ -241,7 +239,7 @@ impl Cluster {
         client.restraint.timed_out(&client.setup, self.state.now);
         if attempt < client.setup.retries && client.restraint.try_spend_retry(&client.setup) {
             waiting.attempt += 1;
-            waiting.node = avoided.unwrap_or(NodeId((tried.0 + 1) % nodes));
+            waiting.node = avoided.unwrap_or(self.state.network.next_listed(tried));
             match client.restraint.backoff(&client.setup, attempt) {
                 Span::ZERO => self.retry(op),
                 wait => self.state.queue.push(self.state.now + wait, Due::Retry { op }),
@@ -271,7 +269,7 @@ impl Cluster {
         else {
             return;
         };
-        let next = NodeId((waiting.node.0 + 1) % self.state.nodes.len() as u16);
+        let next = self.state.network.next_listed(waiting.node);
         if client.restraint.try_spend_retry(&client.setup) {
             self.ask_again(op, next);
         }
@@ -360,9 +358,8 @@ impl Cluster {
         let query = QueryId(self.history.queries.len() as u32);
         let first = OpId(self.history.operations.len() as u32);
         let node = self.first_node(id, None);
-        let nodes = self.state.nodes.len() as u16;
         let client = &mut self.state.clients[id.index()];
-        client.advance_turn(nodes);
+        client.advance_turn(&self.state.network);
         client.asking.push((query, own));
         let timeout = client.setup.timeout;
         let invoked_event = self.record(cause, EventKind::Asked { query });

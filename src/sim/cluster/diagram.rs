@@ -67,6 +67,7 @@ impl Cluster {
     pub fn view(&self, node: NodeId) -> ReplicaView {
         let mut view = ReplicaView::default();
         self.state.replicas.view(node, &self.state.nodes[node.index()].parameters, 0, &mut view);
+        self.state.leave_out_absent(node, &mut view);
         view
     }
 

@@ -129,6 +129,10 @@ impl Cluster {
         }
         for place in 0..self.effects.sends.len() {
             let (to, content, mut label) = self.effects.sends[place];
+            if self.state.is_absent(to) {
+                self.state.replicas.discard(content);
+                continue;
+            }
             if let Some(value) = forged_value(lie, id, to.0) {
                 label = self.state.replicas.forge(content, value);
             }
@@ -227,7 +231,8 @@ impl Cluster {
                 .filter(|held| held.key == key)
                 .fold(counter, |most, held| most.max(held.version.counter));
         }
-        Version { counter, node: NodeId(self.state.nodes.len() as u16 - 1) }
+        let last = (0..self.state.nodes.len() as u16).map(NodeId).rfind(|node| !self.state.is_absent(*node));
+        Version { counter, node: last.unwrap_or(NodeId(0)) }
     }
 }
 

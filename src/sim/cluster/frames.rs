@@ -5,7 +5,7 @@ use std::mem::take;
 use super::messages::{Payload, Stage};
 use super::{Cluster, State};
 use crate::collections::sorting::InOrder;
-use crate::frame::{ClientFrame, FlightFrame, Frame, Inspection, LinkFrame, NodeFrame, ReplicaView, Status};
+use crate::frame::{ClientFrame, FlightFrame, Frame, Inspection, LinkFrame, NodeFrame, ReplicaView};
 use crate::ids::{ClientId, Endpoint, NodeId};
 use crate::observe::service::Surroundings;
 use crate::protocol::Answer;
@@ -86,6 +86,7 @@ impl State {
             let (parameters, replica) = known.unwrap_or_else(|| {
                 let mut replica = ReplicaView::default();
                 self.replicas.view(id, &node.parameters, self.keys, &mut replica);
+                self.leave_out_absent(id, &mut replica);
                 (node.parameters.clone(), replica)
             });
             let seen = NodeFrame {
@@ -115,13 +116,12 @@ impl State {
         frame.clients.clear();
         for (c, client) in self.clients.iter().enumerate() {
             let id = ClientId(c as u16);
-            let nearest = self.network.nearest_node(id);
             frame.clients.push(ClientFrame {
                 id,
                 position: self.network.position(id.into()),
                 pending: client.waiting.len() + client.asking.len(),
                 last: client.last,
-                home: client.home(nearest),
+                home: self.home(id),
             });
         }
         self.frame_links(frame);
@@ -143,10 +143,9 @@ impl State {
             arrives: flight.arrives,
             held: flight.held,
         }));
-        frame.leaderless =
-            self.replicas.leaderless(&|node| self.nodes[node.index()].status() == Status::Up, &|from, to| {
-                self.network.carries(from.into(), to.into())
-            });
+        frame.leaderless = self
+            .replicas
+            .leaderless(&|node| self.works(node), &|from, to| self.network.carries(from.into(), to.into()));
     }
 
     fn frame_links(&self, frame: &mut Frame) {

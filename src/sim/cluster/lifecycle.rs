@@ -13,10 +13,22 @@ impl Cluster {
         let node = &mut self.state.nodes[id.index()];
         node.runs = true;
         self.state.replicas.boot(id, &node.parameters);
-        self.handle_task(id, cause, None, Task::Start);
+        if self.state.is_absent(id) {
+            self.touch(id);
+        } else {
+            self.handle_task(id, cause, None, Task::Start);
+        }
     }
 
     pub(super) fn crash(&mut self, id: NodeId, loses_unsynced: bool, cause: EventId) {
+        if self.state.nodes[id.index()].runs {
+            self.stop(id, loses_unsynced, cause);
+            self.record_status(id);
+        }
+    }
+
+    /// Like a crash, but it isn't recorded as the start of an outage.
+    pub(super) fn stop(&mut self, id: NodeId, loses_unsynced: bool, cause: EventId) {
         let node = &mut self.state.nodes[id.index()];
         if !node.runs {
             return;
@@ -38,7 +50,6 @@ impl Cluster {
         }
         self.touch(id);
         self.note(id, ActivityKind::Crashed);
-        self.record_status(id);
         for work in line {
             match work {
                 Work::Message { slot } => self.drop_flight(slot, DropCause::NodeDown),

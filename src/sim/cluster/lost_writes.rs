@@ -112,7 +112,7 @@ impl Cluster {
                 if writes.is_empty() {
                     return;
                 }
-                if of.runs == runs {
+                if of.runs == runs && !self.state.is_absent(node) {
                     self.state.replicas.remove_stored(node, &of.parameters, writes);
                 }
             }

@@ -290,7 +290,9 @@ impl Cluster {
                     | Payload::HealthCheck => {}
                 }
             }
-            EndpointKind::Node(node) if !self.state.nodes[node.index()].runs => {
+            EndpointKind::Node(node)
+                if !self.state.nodes[node.index()].runs || self.state.is_absent(node) =>
+            {
                 self.drop_flight(slot, DropCause::NodeDown);
             }
             EndpointKind::Node(node) => {

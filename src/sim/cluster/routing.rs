@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use super::Cluster;
 use super::messages::Payload;
+use super::{Cluster, State};
 use crate::collections::node_set::Nodes;
 use crate::history::Call;
 use crate::ids::{ClientId, EventId, NodeId};
@@ -34,18 +34,28 @@ pub(crate) struct Routing {
     map: Option<Rc<ShardMap>>,
 }
 
+impl State {
+    /// The node that a client asks unless it has been redirected or has failed over.
+    pub(super) fn home(&self, id: ClientId) -> NodeId {
+        let nearest = self.network.nearest_node(id);
+        let home = self.clients[id.index()].home(nearest);
+        if self.network.is_listed(home) { home } else { nearest }
+    }
+}
+
 impl Cluster {
     /// The node for the first attempt of an operation, or of a multi-key query if there is no call.
     pub(super) fn first_node(&mut self, id: ClientId, call: Option<Call>) -> NodeId {
-        let nearest = self.state.network.nearest_node(id);
         let client = &self.state.clients[id.index()];
         let is_unresponsive = |node: NodeId| client.routing.unresponsive.contains(node);
-        let told = call.and_then(|call| client.redirected_to(call)).filter(|node| !is_unresponsive(*node));
+        let told = call
+            .and_then(|call| client.redirected_to(call))
+            .filter(|node| !is_unresponsive(*node) && self.state.network.is_listed(*node));
         let by_map = || {
             let members = client.routing.map.as_ref()?.owner(call?.key())?.members.iter().copied();
             members.min_by_key(|&node| (is_unresponsive(node), self.is_at_another_site(id, node)))
         };
-        let home = client.home(nearest);
+        let home = self.state.home(id);
         match told.or_else(by_map) {
             Some(node) => node,
             None if is_unresponsive(home) => self.fallback(id, home),
@@ -62,6 +72,7 @@ impl Cluster {
         let (client, nodes) = (&self.state.clients[id.index()], self.state.nodes.len() as u16);
         let is_allowed = |node: &NodeId| {
             !client.routing.unresponsive.contains(*node)
+                && self.state.network.is_listed(*node)
                 && match client.setup.failover {
                     Failover::Off => false,
                     Failover::OwnSite => !self.is_at_another_site(id, *node),
@@ -116,7 +127,9 @@ impl Cluster {
         if !routing.unresponsive.is_empty() && self.state.now >= routing.next_check {
             routing.next_check = self.state.now + CHECK_EVERY;
             for node in routing.unresponsive.iter() {
-                self.send(cause, id.into(), node.into(), HEALTH_CHECK, Payload::HealthCheck);
+                if !self.state.is_absent(node) {
+                    self.send(cause, id.into(), node.into(), HEALTH_CHECK, Payload::HealthCheck);
+                }
             }
         }
     }

@@ -73,6 +73,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/results",
     "lab/meters",
     "lab/load",
+    "lab/membership",
     "lab/sharding/meters",
     "lab/sharding/compact",
     "lab/short",

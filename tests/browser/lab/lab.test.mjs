@@ -302,7 +302,7 @@ protocol = { name = "primary-backup", acks = 0, failover = "automatic", suspect_
 nodes = [{ name = "east" }, { name = "west", x_km = 12000 }, { name = "witness", x_km = 200 }]
 clients = [{ name = "app", x_km = 12000, home = "west", starts = "3s", mix = { write = 1 }, pace = { kind = "closed", think_ms = 20 } }]
 script = [{ at = "500ms", action = "isolate", site = "east" }, { at = "4s", action = "heal-all" }]`;
-  const [old, fixed] = [1, 11].map((revision) => linkOf(failover(revision), 5000));
+  const [old, fixed] = [1, 12].map((revision) => linkOf(failover(revision), 5000));
   const page = await openPage(site.browser, `${site.url}#/lab/${old}`);
   await waitForApp(page);
   await page.waitForSelector('[data-node="east"][data-leads="true"]');

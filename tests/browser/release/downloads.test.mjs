@@ -117,7 +117,7 @@ test('with Save-Data, a changed run is still kept for the next visit', async (t)
   const { page } = await open(t, 'lab/', { init: saveData });
   await page.click('#word-rule');
   await page.click('[data-choice="raft"]');
-  await page.waitForSelector('#more [data-control="continue-work"]', { state: 'attached' });
+  await page.waitForFunction(() => localStorage.getItem('netsplit.unfinished'));
 });
 
 test('the later modules load from a host that does not know the type of .wasm', async (t) => {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
-import { control, linkOf, play, run, settled } from '../support/lab.mjs';
+import { control, linkOf, menuOf, play, run, settled } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -28,13 +28,18 @@ async function change(page, button) {
   await play(page, true);
 }
 
+async function addNode(page) {
+  await control(page, 'add-node').click();
+  await change(page, page.locator('[data-add-at]').first());
+}
+
 for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { width: 390, height: 844 }, touch: true }]]) {
   test(`on ${screen}, a node joins the ring and takes 6 of 24 keys while the run continues`, async () => {
     const page = await sharded('ring', options);
     await control(page, 'show-ring').click();
     await dots(page).nth(23).waitFor();
     const before = await run(page);
-    await change(page, control(page, 'add-node'));
+    await addNode(page);
     await page.locator('[data-keys-moved="6"][data-done="false"]').waitFor();
     await finished(page).waitFor();
     await play(page, false);
@@ -64,7 +69,7 @@ test('a key on the ring names its node, and modulo moves more keys than the ring
   await page.locator('[data-control="ring"]:not([aria-valuenow="7"])').waitFor();
   await ring.press('Escape');
   await shows('No key');
-  await change(page, control(page, 'add-node'));
+  await addNode(page);
   await page.locator('[data-keys-moved="6"][data-done="true"]').waitFor();
   await play(page, false);
   assert.match(await page.locator('[data-meter="keys-moved"]').innerText(), /Hash ring\s+6 \(25%\)\s+Modulo\s+19 \(79%\)/);
@@ -78,13 +83,15 @@ test('a key on the ring names its node, and modulo moves more keys than the ring
 test('under modulo most keys move when a node leaves, and undo takes that back', async () => {
   const page = await sharded('modulo');
   assert.equal(await page.locator('[data-ring]').count(), 0);
+  await menuOf(page, 'n3');
   await change(page, control(page, 'remove-node'));
   await finished(page).waitFor();
   await play(page, false);
   const [title, comparison] = await headline(page);
   assert.ok(Number.parseInt(title) > Number(/^A hash ring would move (\d+)\.$/.exec(comparison)[1]), `${title}: ${comparison}`);
-  await control(page, 'remove-node').click();
-  await page.locator('[data-notice]', { hasText: 'needs at least 2 nodes' }).waitFor();
+  await menuOf(page, 'n2');
+  await page.locator('[data-control="remove-node"]:disabled', { hasText: 'needs at least 2 nodes' }).waitFor();
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
   await page.locator('.headline h2', { hasText: '3 nodes' }).waitFor();
   await finished(page).waitFor({ state: 'detached' });
@@ -95,7 +102,7 @@ test('under modulo most keys move when a node leaves, and undo takes that back',
 test('in a comparison a node joins both runs', async () => {
   const page = await sharded('ring');
   await control(page, 'open-compare').click();
-  await change(page, control(page, 'add-node'));
+  await addNode(page);
   await finished(page).nth(1).waitFor();
   assert.equal(await page.locator('[data-keys-moved="6"]').count(), 2);
   assertClean(page);
@@ -112,7 +119,7 @@ clients = [{ name = "c1", x_km = -400 }]
 `);
   const page = await openPage(site.browser, `${site.url}#/embed/${link}`, { viewport: { width: 800, height: 600 } });
   await waitForApp(page);
-  await change(page, control(page, 'add-node'));
+  await addNode(page);
   await page.locator('[data-keys-moved="12"]').waitFor();
   assert.equal(await page.locator('[data-node]').count(), 4);
   assertClean(page);

@@ -105,6 +105,7 @@ impl<'a> Injector<'a> {
             let alone = history.operations.iter().filter(|one| one.client == id && one.query.is_none());
             let queries = history.queries.iter().filter(|one| one.client == id);
             match alone.count() + queries.count() {
+                0 if client.pace.is_absent() => {}
                 // A limit of 0 means no limit.
                 0 => client.pace = Pace::Silent,
                 started => client.operations = Some(started as u32),

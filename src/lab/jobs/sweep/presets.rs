@@ -121,7 +121,7 @@ impl Preset {
         if self.measure == THROUGHPUT {
             note += &saturate(&mut scenario, self.id == SHARDS);
         } else if !(sends(|mix| mix.read) && sends(|mix| mix.write)) {
-            for client in &mut scenario.clients {
+            for client in scenario.clients.iter_mut().filter(|client| !client.pace.is_absent()) {
                 client.pace = Pace::Open { per_second: PER_SECOND };
                 client.mix = Mix { read: 1, write: 1, ..Mix::default() };
             }

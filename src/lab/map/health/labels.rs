@@ -21,7 +21,7 @@ impl Map<'_> {
 
 /// The label of a healthy node that shares no key with another node.
 fn unreplicated(run: &Run, node: &NodeFrame, state: ReplicaState) -> Option<&'static str> {
-    if state != ReplicaState::UpToDate {
+    if state != ReplicaState::UpToDate || run.is_joining(node.id) {
         return None;
     } else if run.is_scripted() {
         // The simulator can prove that a script's replica is behind, but not that it is up to date.

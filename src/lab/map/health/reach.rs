@@ -17,7 +17,7 @@ pub(super) fn unreachable(run: &Run) -> Vec<bool> {
     let is_unreachable = |node: &NodeFrame| {
         let is_cut = |other: Endpoint| !run.is_connected(node.id.into(), other);
         match (node.replica.predecessor(), leader) {
-            _ if node.replica.leads => false,
+            _ if node.replica.leads || !run.is_present(node.id.into()) => false,
             // These nodes never contact each other.
             _ if run.session.cluster().asks_all() => {
                 !clients.is_empty() && clients.iter().all(|client| is_cut(client.id.into()))
@@ -26,7 +26,8 @@ pub(super) fn unreachable(run: &Run) -> Vec<bool> {
             (Some(predecessor), _) => !run.carries(predecessor.into(), node.id.into()),
             (None, Some(leader)) => is_cut(leader.into()),
             (None, None) => {
-                let others = || nodes.iter().filter(|other| other.id != node.id);
+                let others =
+                    || nodes.iter().filter(|other| other.id != node.id && run.is_present(other.id.into()));
                 others().all(|other| other.status == Status::Down || is_cut(other.id.into()))
                     && others().any(|other| is_cut(other.id.into()))
             }

@@ -89,6 +89,9 @@ impl MapState {
         let run = &workspace.runs[self.side];
         let origin = run.place_of(endpoint);
         self.carries_site = site.is_some();
+        let layout = self.read(workspace).layout();
+        let others = layout.cards.iter().filter(|card| site.is_some_and(|site| site != card.site));
+        self.resting_cards = others.map(|card| (card.site, card.ground)).collect();
         self.has_recorded_move = false;
         self.moving = Some((endpoint, origin));
         self.endpoint_stop = Some(endpoint);
@@ -129,7 +132,7 @@ impl MapState {
             // The user chose this view by dropping the endpoint there.
             self.fitted = false;
         }
-        (self.moving, self.grabbed) = (None, false);
+        (self.moving, self.grabbed, self.drop_site) = (None, false, None);
     }
 
     /// Puts the dragged endpoint back where it was.
@@ -139,6 +142,6 @@ impl MapState {
             self.commit_drag(workspace);
             self.hold = Gesture::Nothing;
         }
-        (self.moving, self.grabbed) = (None, false);
+        (self.moving, self.grabbed, self.drop_site) = (None, false, None);
     }
 }

@@ -25,9 +25,6 @@ const LONG_PRESS_MS: f64 = 500.0;
 /// How often a drag takes effect while the run plays.
 const COMMIT_EVERY_MS: f64 = 250.0;
 
-/// How far from a site's card, sideways and downwards, a dropped endpoint still joins that site.
-const DROP_REACH: (f64, f64) = (24.0, 70.0);
-
 impl MapState {
     /// A pointer went down. Only a finger or a pen can make a long press.
     pub(crate) fn press(&mut self, workspace: &mut Workspace, on: Option<Target>, at: Point, touch: bool) {
@@ -76,6 +73,11 @@ impl MapState {
             Gesture::Endpoint(drag) => {
                 let place = self.view.place(Point::new(at.x + drag.grip.x, at.y + drag.grip.y));
                 self.moving = Some((drag.endpoint, place));
+                self.drop_site = self
+                    .resting_cards
+                    .iter()
+                    .find(|(_, card)| card.contains(at.x, at.y))
+                    .map(|(site, _)| *site);
             }
             Gesture::Chip(drag) => self.hold = Gesture::Chip(ChipDrag { at, ..drag }),
             Gesture::Swipe(began) => self.swipe = Some((began, at)),
@@ -107,7 +109,13 @@ impl MapState {
                 self.revert_drag(workspace);
                 self.relocate(workspace, drag.endpoint, at);
             }
-            Gesture::Endpoint(_) => self.finish_drag(workspace),
+            Gesture::Endpoint(drag) => match drag.site.zip(self.drop_site) {
+                Some(((from, _), to)) => {
+                    self.revert_drag(workspace);
+                    relocation::merge_sites(workspace, self.side, from, to);
+                }
+                None => self.finish_drag(workspace),
+            },
             Gesture::Chip(drag) => self.drop_chip(workspace, drag),
             Gesture::Swipe(began) => {
                 let links = crossed(&self.read(workspace).link_marks(), began, at);
@@ -175,11 +183,8 @@ impl MapState {
 
     /// An endpoint that is dropped on a site's card moves to that site. Anywhere else it gets a new site.
     fn relocate(&self, workspace: &mut Workspace, endpoint: Endpoint, at: Point) {
-        let (layout, reach) = (self.read(workspace).layout(), Rect::around(at, DROP_REACH.0, DROP_REACH.1));
-        let near = layout.cards.iter().filter(|card| card.ground.overlap(&reach) > 0.0);
-        let distance = |card: Rect| card.edge(at).distance(at);
-        match near.min_by(|one, other| distance(one.ground).total_cmp(&distance(other.ground))) {
-            Some(card) => relocation::to_site(workspace, self.side, endpoint, card.site),
+        match self.read(workspace).site_near(at) {
+            Some(site) => relocation::to_site(workspace, self.side, endpoint, site),
             None if Rect::around(at, 0.0, 0.0).inside(self.size) => {
                 relocation::to_place(workspace, self.side, endpoint, unproject(self.view.place(at)));
             }

@@ -38,7 +38,7 @@ impl Map<'_> {
     pub(crate) fn cables(&self) -> Vec<LinkFrame> {
         let mut ends: Vec<Endpoint> = Vec::new();
         for node in self.run.frame.nodes.iter().map(|node| Endpoint::from(node.id)) {
-            if !ends.iter().any(|end| self.is_with(*end, node)) {
+            if self.run.is_present(node) && !ends.iter().any(|end| self.is_with(*end, node)) {
                 ends.push(node);
             }
         }
@@ -163,10 +163,13 @@ impl Map<'_> {
         })
     }
 
-    /// The endpoints at each end of a link or cable.
+    /// The endpoints at each end of a link or cable. Absent ones count, so that a step still applies when they join.
     fn at_ends(&self, a: Endpoint, b: Endpoint) -> [Vec<Endpoint>; 2] {
         [a, b].map(|end| match self.card_of(end) {
-            Some(site) if self.is_cable(a, b) => self.run.placed().members(site),
+            Some(site) if self.is_cable(a, b) => {
+                let all = self.run.names.endpoints().into_iter().zip(&self.run.frame.membership);
+                all.filter(|(_, at)| **at == site).map(|(one, _)| one).collect()
+            }
             _ => vec![end],
         })
     }

@@ -15,8 +15,8 @@ const CABLE: f64 = 44.0;
 /// A smaller gap, which is used before a card is moved far from its place. The visible cable is longer than the gap, because
 /// a card is narrower than the row of its clients.
 const SHORT_CABLE: f64 = 24.0;
-/// The lower right corner of the lab's map, which has “Change the load” and the button that zooms to fit.
-pub(crate) const CONTROLS: Size = Size { width: 165.0, height: 32.0 };
+/// The lower right corner of the lab's map, which has “Add”, “Change the load” and the button that zooms to fit.
+pub(crate) const CONTROLS: Size = Size { width: 220.0, height: 32.0 };
 /// The most iterations for pushing cards apart.
 const STEPS: usize = 80;
 

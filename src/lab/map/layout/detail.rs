@@ -116,6 +116,9 @@ impl Map<'_> {
         if let Some((_, detail)) = state.detail.get().filter(|(known, _)| *known == inputs) {
             return detail;
         }
+        for one in &self.run.absent {
+            if one.node().is_some() { nodes -= 1 } else { clients -= 1 }
+        }
         if let Some(site) = self.inside() {
             nodes = self.run.placed().nodes_at(site).count();
             clients = self.run.placed().members(site).len() - nodes;

@@ -127,7 +127,9 @@ impl Map<'_> {
         // The characters of a scene are placed in `shops`.
         let is_fixed =
             is_large_cluster(self.run.frame.nodes.len()) && self.is_crowded() || self.run.is_from_scene();
-        loose.retain(|one| !is_fixed && self.card_of(*one).is_none() && Some(*one) != held);
+        loose.retain(|one| {
+            !is_fixed && self.run.is_present(*one) && self.card_of(*one).is_none() && Some(*one) != held
+        });
         let room = |one: &Endpoint| self.extent(*one).around(points[self.number_of(*one)]);
         let (wanted, size): (Vec<Rect>, _) = (loose.iter().map(room).collect(), self.state.size);
         let mut rooms = wanted.clone();
@@ -189,7 +191,17 @@ impl Map<'_> {
         } else {
             Size::default()
         };
-        separate(&mut rooms, self.state.size, corner);
+        if self.state.moving.is_some() && self.state.drop_site.is_some() {
+            // The card under the pointer must not make room, or nothing could be dropped on it.
+            for ((site, area), room) in sites.clone().zip(&site_areas).zip(&mut rooms) {
+                if let Some((_, card)) = self.state.resting_cards.iter().find(|(resting, _)| *resting == site)
+                {
+                    *room = room.centred_on(card.centre() - area.ground.centre().to_vec2());
+                }
+            }
+        } else {
+            separate(&mut rooms, self.state.size, corner);
+        }
         let card = |((site, site_area), room): ((SiteId, SiteArea), Rect)| {
             let by = |point: Point| Point::new(point.x + room.centre().x, point.y + room.centre().y);
             site_area.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));

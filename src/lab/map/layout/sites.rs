@@ -13,6 +13,8 @@ use crate::run::projection::{EDGE_KM, difference, project, sum, unproject};
 /// The greatest width at which the world map is drawn, in pixels.
 const WIDEST: f64 = 60_000.0;
 const CAMPUS_KM: f64 = 100.0;
+/// How far from a site's card, sideways and downwards, a dropped endpoint still joins that site.
+const DROP_REACH: (f64, f64) = (24.0, 70.0);
 
 impl Map<'_> {
     /// The site that fills the map. A sharded cluster's only site always does, so that its tiles have all the room.
@@ -37,10 +39,19 @@ impl Map<'_> {
         self.layout().cards.iter().find(|card| card.site == site).map(|card| card.ground)
     }
 
+    /// The site whose card, or whose row of clients, is at a point.
+    pub(crate) fn site_near(&self, at: Point) -> Option<SiteId> {
+        let (layout, reach) = (self.layout(), Rect::around(at, DROP_REACH.0, DROP_REACH.1));
+        let near = layout.cards.iter().filter(|card| card.ground.overlap(&reach) > 0.0);
+        near.min_by(|one, other| one.ground.distance(at).total_cmp(&other.ground.distance(at)))
+            .map(|card| card.site)
+    }
+
     pub(crate) fn is_drawn(&self, endpoint: Endpoint) -> bool {
-        endpoint
-            .client()
-            .is_none_or(|client| self.run.is_client_shown(client) && !self.is_only_in_row(client))
+        self.run.is_present(endpoint)
+            && endpoint
+                .client()
+                .is_none_or(|client| self.run.is_client_shown(client) && !self.is_only_in_row(client))
             && self.inside().is_none_or(|site| self.run.site_of(endpoint) == Some(site))
     }
 

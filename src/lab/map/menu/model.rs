@@ -25,7 +25,6 @@ pub enum Command {
     All(Vec<Action>),
     Inspect(NodeId),
     GoInside(SiteId),
-    AddNode(SiteId),
     /// Moves the playhead to just after this event.
     GoTo(EventId),
 }
@@ -37,7 +36,6 @@ impl Command {
             Self::OneOf(choices) => choices.first().map(|(_, action)| lock_of(action)),
             Self::All(actions) => actions.first().map(lock_of),
             Self::Inspect(_) | Self::GoInside(_) => None,
-            Self::AddNode(_) => Some(Lock::Protocol),
             Self::GoTo(_) => Some(Lock::Time),
         }
     }

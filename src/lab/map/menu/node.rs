@@ -173,7 +173,13 @@ impl Map<'_> {
     fn commands(&self, id: NodeId, menu: &mut Menu) {
         for (index, command) in self.run.session.about().commands.iter().enumerate() {
             let send = |target| Action::Command(id, index as u8, target);
-            let others = self.run.frame.nodes.iter().map(|node| node.id).filter(|other| *other != id);
+            let others = self
+                .run
+                .frame
+                .nodes
+                .iter()
+                .map(|node| node.id)
+                .filter(|other| *other != id && self.run.is_present((*other).into()));
             let effect = if command.target {
                 let to = |node: NodeId| (self.run.names.node(node).to_owned(), send(Some(node)));
                 Command::OneOf(others.map(to).collect())

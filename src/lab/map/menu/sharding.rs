@@ -69,7 +69,9 @@ impl Map<'_> {
     pub(crate) fn membership(&self, node: NodeId) -> Vec<Item> {
         let Some(shards) = self.run.shards() else { return Vec::new() };
         let item = |name, text, hint, change| Item::new(name, text, hint, Action::Reshape(change));
-        let leave = || item("leave", texts::LEAVE, texts::LEAVE_HINT, Reshape::Leave(node));
+        // “Remove” picks the usual way of leaving.
+        let rare = |item| Item { is_under_more: !self.run.is_guided, ..item };
+        let leave = || rare(item("leave", texts::LEAVE, texts::LEAVE_HINT, Reshape::Leave(node)));
         let remove = texts::REMOVE_HINT;
         match self.run.frame.nodes[node.index()].status {
             _ if !shards.map.nodes.contains(&node) => {
@@ -77,7 +79,7 @@ impl Map<'_> {
             }
             _ if crate::sharding::actions::is_only_controller(self.run, node) => Vec::new(),
             Status::Down => {
-                vec![item("remove", texts::REMOVE, remove, Reshape::Remove(node)), leave()]
+                vec![rare(item("remove", texts::REMOVE, remove, Reshape::Remove(node))), leave()]
             }
             Status::Up | Status::Paused => vec![leave()],
         }

@@ -50,7 +50,6 @@ impl Map<'_> {
             let hint = texts::restart_region_hint(count(&down));
             menu.item("bring-site-back", texts::restart_site(name), hint, site_action(SiteAction::BringBack));
         }
-        menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Command::AddNode(site));
         menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Command::GoInside(site));
         menu
     }
@@ -61,7 +60,7 @@ impl Map<'_> {
         let names = &self.run.names;
         let own = match target {
             Target::Endpoint(endpoint) if self.run.has_sites() => self.run.site_of(endpoint),
-            Target::Site(_) => None,
+            Target::Site(site) => Some(site),
             _ => return Vec::new(),
         };
         let others = self.run.occupied_sites().into_iter().filter(|site| own.is_some_and(|own| own != *site));

@@ -93,8 +93,6 @@ texts! {
     NODE = "node";
 
     site(name) = "Site {name}";
-    ADD_NODE = "Add a node";
-    FROM_THE_START = "from the start of the run";
     GO_INSIDE = "Zoom into the site";
     GO_INSIDE_HINT = "show its nodes and their links";
     REALISTIC_DELAYS = "Use realistic delays";

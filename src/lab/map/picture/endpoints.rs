@@ -183,6 +183,8 @@ impl<'a> Marks<'a> {
             _ if !has_role => String::new(),
             Some(label) => shortened(label),
             None if map.run.is_scripted() => String::new(),
+            None if map.run.is_joining(node.id) => texts::JOINING.to_owned(),
+            None if map.run.member_change(node.id).is_some() => texts::LEAVING.to_owned(),
             None if self.is_multi_leader => texts::LEADER.to_owned(),
             None => node.replica.role.to_owned(),
         };

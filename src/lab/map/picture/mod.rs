@@ -211,7 +211,13 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         swipe: map.state.swipe,
         ghost: ghost(map),
         dimmed: Vec::new(),
-        hint: if moves_clients { texts::CLIENTS_MOVE_TOO } else { "" },
+        hint: if dragged_site.and(map.state.drop_site).is_some() {
+            texts::DROP_TO_JOIN
+        } else if moves_clients {
+            texts::CLIENTS_MOVE_TOO
+        } else {
+            ""
+        },
     }
 }
 

@@ -37,6 +37,9 @@ texts! {
     // Drags
     was(site) = "was {site}";
     was_here(name) = "{name} was here";
+    DROP_TO_JOIN = "Drop it here to join this site.";
+    JOINING = "joining";
+    LEAVING = "leaving";
     CLIENTS_MOVE_TOO = "Moving a site moves its clients too.";
 
     // Nodes

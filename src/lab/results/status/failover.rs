@@ -112,13 +112,20 @@ fn situation(workspace: &Workspace) -> Option<Situation> {
 }
 
 fn can_reach(run: &Run, client: ClientId, node: NodeId) -> bool {
-    run.frame.nodes[node.index()].status == NodeStatus::Up && run.is_connected(client.into(), node.into())
+    run.frame.nodes[node.index()].status == NodeStatus::Up
+        && is_listed(run, node)
+        && run.is_connected(client.into(), node.into())
+}
+
+/// Clients don't use a node that is absent, joining or leaving.
+fn is_listed(run: &Run, node: NodeId) -> bool {
+    !run.session.cluster().is_absent(node.into()) && run.member_change(node).is_none()
 }
 
 /// Whether a client's requests fail at a node that it can't reach, and its settings keep it from the nodes that it can reach.
 fn is_stranded(run: &Run, client: &ClientFrame) -> bool {
     let (id, setup, now) = (client.id, &run.session.setup().clients[client.id.index()], run.session.now());
-    let nodes = || run.frame.nodes.iter().map(|node| node.id);
+    let nodes = || run.frame.nodes.iter().map(|node| node.id).filter(|node| is_listed(run, *node));
     let is_lost_home =
         |node: NodeId| (node == client.home || setup.home == Home::RoundRobin) && !can_reach(run, id, node);
     let may_use = |node: NodeId| match setup.failover {
@@ -129,6 +136,7 @@ fn is_stranded(run: &Run, client: &ClientFrame) -> bool {
     let reachable = || nodes().filter(|node| can_reach(run, id, *node));
     let has_just_failed = |request: &Operation| {
         request.client == id
+            && run.is_present(id.into())
             && is_unserved(request, now)
             && request.returned.is_none_or(|ended| now.since(ended) <= STEADY)
             && request.node.is_some_and(is_lost_home)

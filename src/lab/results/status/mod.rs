@@ -4,6 +4,7 @@ pub mod failover;
 mod faults;
 pub mod health;
 mod load;
+mod membership;
 mod moves;
 pub mod restart;
 mod scans;
@@ -93,6 +94,11 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
     }
     if let Some((result, _)) = replay {
         return Some(Status::new(Tone::Plain, result).about(violation.or(why)));
+    }
+    let has_lost_data = trouble.as_ref().is_some_and(|trouble| trouble.tone == Tone::Lost);
+    if let Some(text) = membership::sentence(run).filter(|_| !has_lost_data) {
+        let other = trouble.unwrap_or_default();
+        return Some(Status { text, detail: other.text, ..other });
     }
     let map = map.read(workspace);
     if trouble.is_some() {

@@ -17,7 +17,12 @@ fn offered_nodes(workspace: &Workspace, side: Side) -> Vec<NodeId> {
     if run.is_locked(Lock::Faults) || workspace.page.assignment().is_some() {
         return Vec::new();
     }
-    let crashed = run.frame.nodes.iter().filter(|node| node.status == NodeStatus::Down).map(|node| node.id);
+    let crashed = run
+        .frame
+        .nodes
+        .iter()
+        .filter(|node| node.status == NodeStatus::Down && run.is_present(node.id.into()))
+        .map(|node| node.id);
     SHARDING.get().and_then(|code| (code.crashed_replicas)(run)).unwrap_or_else(|| crashed.collect())
 }
 

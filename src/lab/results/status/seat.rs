@@ -2,7 +2,6 @@
 
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{ClientId, Key};
-use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
 use super::texts;
@@ -14,7 +13,7 @@ use crate::units;
 pub(super) fn sentence(run: &Run, key: Key) -> Option<String> {
     let operations = &run.session.cluster().history().operations;
     let own = || operations.iter().filter(|one| run.is_client_shown(one.client));
-    let is_quiet = run.session.scenario().clients.iter().all(|client| client.pace == Pace::Silent);
+    let is_quiet = run.session.scenario().clients.iter().all(|client| client.pace.sends_nothing());
     if !run.has_shops() || !is_quiet || run.session.is_sharded() || own().any(|one| one.call.key() != key) {
         return None;
     }

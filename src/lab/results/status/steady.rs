@@ -82,7 +82,7 @@ fn long_wait(run: &Run, trace: &RequestTrace) -> Option<String> {
 
 /// Names the round trip that the map highlights.
 fn round_trip(run: &Run, trip: RoundTrip) -> String {
-    let ([from, to], time, nodes) = (trip.wait.link, units::ms(trip.ms), run.frame.nodes.len());
+    let ([from, to], time, nodes) = (trip.wait.link, units::ms(trip.ms), run.voters().len());
     // The nodes of a remote site take turns at replying first, so the site is named instead.
     let site = run.site_of(to).filter(|site| run.site_of(from) != Some(*site));
     let (sender, receiver) =
@@ -95,7 +95,7 @@ fn round_trip(run: &Run, trip: RoundTrip) -> String {
         };
     }
     match role_of(from) {
-        Some(_) if run.has_primary() && trip.awaited + 1 == nodes && trip.is_longest => {
+        Some(_) if run.has_primary() && trip.awaited + 1 == run.members().len() && trip.is_longest => {
             texts::waits_for_farthest(receiver, time)
         }
         Some(_) if !run.has_primary() && trip.awaited == nodes / 2 && nodes > 2 => {
@@ -115,7 +115,7 @@ fn visited(trace: &RequestTrace) -> Vec<Endpoint> {
 }
 
 fn one_node(run: &Run) -> &'static str {
-    match run.frame.nodes.len() {
+    match run.frame.nodes.iter().filter(|node| run.is_present(node.id.into())).count() {
         1 => texts::ONE_REPLICA,
         _ if run.has_primary() => texts::PRIMARY_ALONE,
         _ => texts::NODE_ALONE,

@@ -138,6 +138,15 @@ texts! {
     shops_agree(name) = "The shops agree: the seat is {name}’s.";
     loses(name, winner) = "{name} has a ticket but no seat, and doesn’t know it. The shops kept the newer sale, which was {winner}’s.";
 
+    is_catching_up(node) = "{node} is catching up. Clients will use it once it has joined.";
+    is_leaving(node) = "{node} is leaving, so clients no longer use it.";
+    waits_to_join(node, reason) = "{node} is waiting to join, because {reason}.";
+    waits_to_leave(node, reason) = "{node} is waiting to leave, because {reason}.";
+    NOT_RUNNING = "it isn’t running";
+    REACHES_NO_PEER = "it can’t reach any peer";
+    cant_reach_leader(role, node) = "it can’t reach the {role}, {node}";
+    LEADER_LACKS_MAJORITY = "the leader can’t reach a majority";
+    there_is_no(role) = "there is no {role}";
     A_NODE_IS_OVERLOADED = "«A node is overloaded.»";
     is_limited(reason) = "Throughput is limited, because «{reason}».";
     could_serve(nodes, rate, reason) = "{nodes} nodes could serve {rate}/s, but «{reason}».";

@@ -155,7 +155,7 @@ fn without_leader(run: &Run, why: Leaderless) -> String {
     match why {
         Leaderless::Waits { leader, needed, .. } => {
             let missing = run.place_names(&unreachable_from(run, leader));
-            let is_all = needed as usize + 1 == run.frame.nodes.len();
+            let is_all = needed as usize + 1 == run.voters().len();
             let backups = if is_all {
                 texts::EVERY_BACKUP.to_owned()
             } else {

@@ -43,6 +43,16 @@ impl<'a> Faults<'a> {
     pub(crate) fn during(run: &'a Run, from: Time, to: Time) -> Self {
         let mut bands = fault_spans(&run.session.played_scenario());
         bands.retain(|band| band.from <= to && band.to > from);
+        // No step ends the faults of a node that has left.
+        let has_left = |band: &FaultSpan| match band.endpoint {
+            Some(node) => !run.is_present(node),
+            None => {
+                band.fault == fault_spans::Fault::Cut
+                    && band.to == Time::MAX
+                    && run.cut_links().next().is_none()
+            }
+        };
+        bands.retain(|band| run.absent.is_empty() || to < run.session.now() || !has_left(band));
         Self { run, from, to, bands }
     }
 

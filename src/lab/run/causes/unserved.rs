@@ -83,18 +83,23 @@ impl Run {
 
     /// Says how many nodes a side has and needs, if the request is stuck on a side of a partition that is too small.
     fn missing_quorum(&self, trace: &RequestTrace, obstacle: &Obstacle) -> Option<String> {
-        let (node, nodes) = (trace.stop.as_ref()?.place.node()?, &self.frame.nodes);
+        let node = trace.stop.as_ref()?.place.node()?;
+        let nodes: Vec<_> = self.voters().into_iter().map(|id| &self.frame.nodes[id.index()]).collect();
         let (side, fault) = (self.sides.of_node(node)?, obstacle.fault.as_ref()?);
         let is_between_nodes = fault.is_cut() && fault.place?.iter().all(|end| end.node().is_some());
         // Otherwise the quorum is counted among only some of the nodes.
         let all_count = !self.session.is_sharded()
-            && nodes
-                .iter()
-                .all(|one| one.replica.non_members.is_empty() && one.replica.foreign_keys.is_empty());
+            && nodes.iter().all(|one| {
+                one.replica.non_members.iter().all(|other| self.is_joining(*other))
+                    && one.replica.foreign_keys.is_empty()
+            });
         let (contract, is_read) = (self.session.contract(), trace.operation.call.kind() == CallKind::Read);
         let Needs::Any(needed) = (if is_read { contract.reads } else { contract.writes }) else {
             return None;
         };
+        // The contract is for the initial group.
+        let has_resized = needed > 1 && nodes.len() != usize::from(self.session.group_size());
+        let needed = if has_resized { nodes.len() as u16 / 2 + 1 } else { needed };
         let here =
             nodes.iter().filter(|one| one.status == Status::Up && self.sides.of_node(one.id) == Some(side));
         let here: Vec<NodeId> = here.map(|one| one.id).collect();

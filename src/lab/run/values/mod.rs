@@ -10,7 +10,6 @@ use netsplit_sim::frame::KeyView;
 use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId, Value};
 use netsplit_sim::observe::lost_writes::Overwrite;
-use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
 pub use self::copies::Look;
@@ -124,7 +123,7 @@ impl Run {
     /// The key that “Watch one key” starts with.
     pub(crate) fn key_to_watch(&self) -> Key {
         let scenario = self.session.scenario();
-        let is_quiet = scenario.clients.iter().all(|client| client.pace == Pace::Silent);
+        let is_quiet = scenario.clients.iter().all(|client| client.pace.sends_nothing());
         let scripted = self.scripted_calls().next_back().filter(|_| is_quiet).map(Call::key);
         let usual = if self.session.has_registers() { Key::QUIET } else { Key(0) };
         self.pointed.chosen.or(scenario.seat).or(scripted).unwrap_or(usual)

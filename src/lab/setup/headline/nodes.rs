@@ -37,7 +37,9 @@ pub(super) fn phrase(run: &Run) -> String {
 /// outsider as “standby”, but a crashed one looks like a member.
 fn has_crashed_outsider(run: &Run) -> bool {
     let members = run.members();
-    run.frame.nodes.iter().any(|node| node.status == Status::Down && !members.contains(&node.id))
+    run.frame.nodes.iter().any(|node| {
+        node.status == Status::Down && run.is_present(node.id.into()) && !members.contains(&node.id)
+    })
 }
 
 pub(super) fn choices(run: &Run) -> Vec<Choice> {

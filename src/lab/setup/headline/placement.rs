@@ -20,11 +20,21 @@ struct Placement {
     more_cities: &'static [&'static str],
 }
 
-static PLACEMENTS: [Placement; 4] = [
+static PLACEMENTS: [Placement; 5] = [
     Placement {
         id: "city",
         texts: [texts::IN_ONE_CITY, texts::IN_ONE_CITY_EXPLAINED, texts::IN_ONE_CITY_SYSTEM],
         cities: templates::ONE_CITY,
+        more_cities: &[],
+    },
+    Placement {
+        id: "two-data-centres",
+        texts: [
+            texts::IN_TWO_DATA_CENTRES,
+            texts::IN_TWO_DATA_CENTRES_EXPLAINED,
+            texts::IN_TWO_DATA_CENTRES_SYSTEM,
+        ],
+        cities: &["ashburn", "london"],
         more_cities: &[],
     },
     Placement {

@@ -60,7 +60,7 @@ pub(super) fn current(run: &Run) -> Choice {
         Choice::custom(texts::NO_BUILT_IN_SHARDING.to_owned(), texts::SCRIPT_PLACES_KEYS, "")
     } else if !can_shard(run) {
         Choice::custom(texts::NO_SHARDING.to_owned(), texts::CANNOT_SHARD, "")
-    } else if replicas < run.frame.nodes.len() {
+    } else if replicas < replication_modes::initial_nodes(run.session.scenario()) {
         Choice::custom(texts::keys_on(nodes::counted(replicas)), texts::KEYS_ON_EXPLAINED, texts::RING_SYSTEM)
     } else {
         Choice::new("off", OFF, true, Change::Nothing)

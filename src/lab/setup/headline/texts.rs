@@ -25,6 +25,9 @@ texts! {
     IN_ONE_CITY = "in one city";
     IN_ONE_CITY_EXPLAINED = "Latency is lowest, but one local outage can take down every node.";
     IN_ONE_CITY_SYSTEM = "a regional Spanner instance";
+    IN_TWO_DATA_CENTRES = "in two data centres";
+    IN_TWO_DATA_CENTRES_EXPLAINED = "If Ashburn and London are cut apart, at most one of them has a majority.";
+    IN_TWO_DATA_CENTRES_SYSTEM = "a main site with a disaster recovery site";
     ACROSS_EUROPE = "across Europe";
     ACROSS_EUROPE_EXPLAINED = "Frankfurt, Paris and London fail independently, but are only milliseconds apart.";
     ACROSS_EUROPE_SYSTEM = "a multi-region Spanner instance";

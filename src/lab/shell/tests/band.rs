@@ -228,7 +228,7 @@ fn a_nodes_menu_counts_its_keys_even_while_it_is_down() {
 #[test]
 fn after_a_hot_shard_is_split_a_new_node_takes_one_half() {
     let add_node = |lab: &mut Lab| {
-        lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
+        lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
         settle(lab);
         play_on(lab, 2_500);
     };

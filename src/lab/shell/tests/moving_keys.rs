@@ -34,11 +34,11 @@ fn summary(lab: &Lab) -> Headline {
 }
 
 fn add_node(lab: &mut Lab) {
-    lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
+    lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
 }
 
 fn remove_node(lab: &mut Lab) {
-    lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A));
+    lab.apply(|lab| crate::membership::tests::remove_node(lab, Side::A));
 }
 
 /// The first replica of each key, straight from the shard map.
@@ -147,7 +147,7 @@ fn adding_a_node_keeps_the_past_and_is_undone_in_one_step() {
             .collect::<Vec<_>>()
     };
     let before = past(&lab);
-    lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
+    lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
     settle(&mut lab);
     assert_eq!((past(&lab).len(), lab.run(Side::A).names.sites[3].as_str()), (before.len(), "Mumbai"));
     assert!(lab.run(Side::A).session.now() >= now);
@@ -185,7 +185,7 @@ fn keys_wait_while_the_new_node_is_unreachable() {
 fn a_cluster_keeps_enough_nodes_for_its_replicas() {
     let mut lab = sharded("ring");
     choose(&mut lab, Phrase::Replication, "raft");
-    lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A));
+    lab.apply(|lab| crate::membership::tests::remove_node(lab, Side::A));
     assert!(lab.run(Side::A).session.scenario().script.is_empty());
     assert!(
         lab.workspace.out.notices().iter().any(|notice| notice.text.ends_with("needs at least 3 nodes."))

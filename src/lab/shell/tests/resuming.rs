@@ -1,7 +1,5 @@
 //! A gesture always has a visible effect: it resumes the run, or the meters say that the run is paused.
 
-use netsplit_sim::ids::SiteId;
-
 use super::*;
 use crate::page::route::{Embedded, Route};
 use crate::setup::examples;
@@ -14,7 +12,7 @@ const GESTURES: [Step; 6] = [
     ("drag a client", |lab| drag_by(lab, c(1), 90.0)),
     ("crash", |lab| lab.act_by_menu(Action::Crash(NodeId(1)))),
     ("move to", |lab| lab.apply(|lab| lab.move_to(Side::A, Target::Endpoint(n(3)), "Delhi"))),
-    ("add a node", |lab| lab.apply(|lab| lab.run_command(Side::A, &Command::AddNode(SiteId(0))))),
+    ("add a node", |lab| lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A))),
 ];
 
 fn drag_by(lab: &mut Lab, endpoint: Endpoint, pixels: f64) {

@@ -23,6 +23,7 @@ use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::setup::{LinkQuality, Setup};
 use netsplit_sim::time::Time;
 
+use crate::build::membership::MembershipRules;
 use crate::build::validate::Validator;
 use crate::build::{Built, TimedAction, given_values, sharding};
 use crate::model::limits;
@@ -48,6 +49,7 @@ pub struct ScriptState {
     layout: Option<Layout>,
     has_leader: bool,
     has_controller: bool,
+    membership: MembershipRules,
     /// See [`Scenario::quiet_key`].
     quiet_key: Key,
     /// See [`Entry::controller_choices`].
@@ -74,6 +76,7 @@ impl ScriptState {
             layout: layout.cloned(),
             has_leader: entry.has_leader(),
             has_controller: scenario.has_controller_with(entry),
+            membership: MembershipRules::of(scenario, entry),
             quiet_key: scenario.quiet_key(),
             controller_choices: entry.controller_choices(),
             revision: scenario.revision,
@@ -134,7 +137,7 @@ impl ScriptState {
 
     /// How many nodes replicate a shard; without sharding, all of them.
     pub(crate) fn group_size(&self) -> u16 {
-        self.layout.as_ref().map_or(self.parameters.len(), Layout::copies) as u16
+        self.layout.as_ref().map_or(self.membership.initial.into(), Layout::copies) as u16
     }
 
     pub(crate) fn parameters(&self, node: NodeId) -> &[u64] {
@@ -260,7 +263,7 @@ impl ScriptState {
         given_sharding: &Parameters,
     ) -> Vec<Action> {
         let layout = self.configured(check, field, only, given_sharding);
-        let group = layout.as_ref().map_or(self.parameters.len(), Layout::copies) as u16;
+        let group = layout.as_ref().map_or(self.membership.initial.into(), Layout::copies) as u16;
         let path = format!("{field}.parameters");
         let changes = given_values(check, &path, about.id, &about.parameters, group, given);
         for &(index, value) in &changes {

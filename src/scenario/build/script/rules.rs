@@ -143,7 +143,7 @@ pub(super) fn command(
 
 /// Whether a client with this pace generates writes by itself.
 fn generates_writes(pace: Pace) -> bool {
-    pace != Pace::Silent
+    !pace.sends_nothing()
 }
 
 /// Whether the simulator generates the values for this step. No other step may name such a value.

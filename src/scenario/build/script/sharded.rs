@@ -16,6 +16,9 @@ use crate::problem::texts;
 impl ScriptState {
     /// Rejects an action that can never succeed. The cluster decides about the others when they run.
     pub(super) fn check_sharded(&self, check: &mut Validator, field: &str, about: &About, action: &Action) {
+        if matches!(action, Action::Reshape(change) if self.membership.allows(change)) {
+            return;
+        }
         let at = |name: &str| format!("{field}.{name}");
         let asks = matches!(action, Action::Ask(..));
         let is_about_a_node =

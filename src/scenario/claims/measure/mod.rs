@@ -245,7 +245,9 @@ impl<'a> Window<'a> {
                 copy.insert(op);
             }
         }
-        let nodes = self.session.scenario().nodes.len();
+        let is_present = |node: &NodeId| self.session.is_sharded() || !cluster.is_absent((*node).into());
+        let nodes = (0..self.session.scenario().nodes.len() as u16).map(NodeId).filter(is_present).count();
+        shown.values_mut().for_each(|copies| copies.retain(|node, _| is_present(node)));
         let differ = |copies: &BTreeMap<NodeId, BTreeSet<OpId>>| {
             copies.len() < nodes || copies.values().any(|ops| Some(ops) != copies.values().next())
         };

@@ -194,6 +194,7 @@ impl Describer<'_> {
             Action::Site(site, what) => self.site(site, what),
             Action::Reshape(ref change) => self.reshape(change),
             Action::SetPace(id, Pace::Silent) => phrase!(self, texts::silenced(client(id)), label::LOAD),
+            Action::SetPace(id, pace) if pace.is_absent() => phrase!(self, texts::removed(client(id)), label::remove(client(id))),
             Action::SetPace(id, _) => phrase!(self, texts::changed_pace(client(id)), label::LOAD),
 
             // Time axes leave out single messages and requests, so these have no label of their own.

@@ -11,11 +11,12 @@ use crate::model::settings::texts;
 
 const SPAN: f64 = limits::SPAN.as_ms();
 
-const PACES: [Kind<Pace>; 4] = [
+const PACES: [Kind<Pace>; 5] = [
     ("closed", texts::CLOSED, Pace::Closed { think: Span::from_ms(20) }),
     ("open", texts::OPEN, Pace::Open { per_second: 50.0 }),
     ("silent", texts::SILENT, Pace::Silent),
     ("job", texts::JOB, Pace::Job { accesses: 10, compute: Span::from_ms(1) }),
+    ("absent", texts::ABSENT, Pace::ABSENT),
 ];
 
 const PATTERNS: [Kind<KeyPick>; 5] = [
@@ -128,7 +129,9 @@ const EXPONENT: super::Scale = ("", 0.0, limits::SHAPE, 0.1, 2.0);
 /// When a client sends, if that is given.
 pub fn pace(pace: &mut Pace, is_there: bool, each: &mut dyn Visitor) -> bool {
     each.table("pace", is_there, &mut |each| {
-        if !kind(each, &Setting::choice("pace", texts::PACE, texts::PACE_HELP), &PACES, pace) {
+        let setting = Setting::choice("pace", texts::PACE, texts::PACE_HELP);
+        let old = if pace.is_absent() { PACES.len() - 1 } else { super::variant(&PACES, pace) };
+        if !super::choose(each, &setting, &PACES, old, pace) || pace.is_absent() {
             return;
         }
         match pace {

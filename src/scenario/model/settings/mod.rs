@@ -186,8 +186,23 @@ type Kind<K> = (&'static str, &'static str, K);
 /// Visits a choice of kind. Switching to another kind resets to that kind's initial value. `false` if the kind is
 /// unknown.
 fn kind<K: Copy>(each: &mut dyn Visitor, setting: &Setting, kinds: &[Kind<K>], place: &mut K) -> bool {
-    let same = |(.., begins): &Kind<K>| std::mem::discriminant(begins) == std::mem::discriminant(place);
-    let old = kinds.iter().position(same).unwrap_or_default();
+    choose(each, setting, kinds, variant(kinds, place), place)
+}
+
+/// The index of the first kind with this value's variant.
+fn variant<K>(kinds: &[Kind<K>], value: &K) -> usize {
+    let same = |(.., begins): &Kind<K>| std::mem::discriminant(begins) == std::mem::discriminant(value);
+    kinds.iter().position(same).unwrap_or_default()
+}
+
+/// Like [`kind`], given the index of the current kind.
+fn choose<K: Copy>(
+    each: &mut dyn Visitor,
+    setting: &Setting,
+    kinds: &[Kind<K>],
+    old: usize,
+    place: &mut K,
+) -> bool {
     let names: Vec<_> = kinds.iter().map(|(id, title, _)| (*id, *title)).collect();
     let mut chosen = old;
     let is_known = each.choice(setting, &names, &mut chosen);

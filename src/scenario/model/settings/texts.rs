@@ -89,6 +89,7 @@ texts! {
     PACE_HELP = "When the client starts an operation.";
     CLOSED = "one at a time (closed loop)";
     OPEN = "fixed rate (open loop)";
+    ABSENT = "absent: it hasn’t joined, or has left";
     SILENT = "manual requests only";
     JOB = "job: requests, then computation";
     THINK = "Think time";

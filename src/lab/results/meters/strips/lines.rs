@@ -4,7 +4,6 @@ use netsplit_scenario::describe::round::round_up;
 use netsplit_scenario::metrics::meters::Request;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::ClientId;
-use netsplit_sim::setup::Pace;
 
 use super::{Drawing, Group, Label, SLOTS, Source, State, Strip, latency_y, states};
 use crate::results::meters::latency::Latency;
@@ -126,7 +125,7 @@ impl Drawing<'_> {
         let pooled = if self.scenario.partitioning.is_some() { POOLED_SLOTS } else { 1 };
         // Single requests of the user are drawn with their own latency.
         let held =
-            if self.scenario.clients.iter().all(|one| one.pace == Pace::Silent) { 1 } else { HELD_SLOTS };
+            if self.scenario.clients.iter().all(|one| one.pace.sends_nothing()) { 1 } else { HELD_SLOTS };
         let rows: Vec<_> = groups.iter().map(|group| self.slots(requests, &[], group)).collect();
         let states: Vec<_> = rows.iter().map(|slots| states(slots, kind)).collect();
         let mut line = Line { of_writes, is_other, points: Vec::new(), is_out: Vec::new() };

@@ -11,7 +11,7 @@ use crate::setup::headline::tests::begun;
 use crate::sharding::{band, moves};
 
 fn add_node(lab: &mut Lab) {
-    lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
+    lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
     settle(lab);
 }
 

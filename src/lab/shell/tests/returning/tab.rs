@@ -22,6 +22,7 @@ pub(super) struct Tab {
     pub(super) past: Vec<(String, Option<u64>)>,
     pub(super) number: Option<u64>,
     pub(super) runs: String,
+    pub(super) announced: Vec<String>,
     /// Whether it reads and writes [`STORAGE`].
     has_storage: bool,
 }
@@ -34,7 +35,14 @@ impl Tab {
     }
 
     pub(super) fn without_storage(hash: &str) -> Self {
-        Self { lab: page(hash), past: Vec::new(), number: None, runs: String::new(), has_storage: false }
+        Self {
+            lab: page(hash),
+            past: Vec::new(),
+            number: None,
+            runs: String::new(),
+            announced: Vec::new(),
+            has_storage: false,
+        }
     }
 
     /// A tab that shares unfinished work with the other tabs.
@@ -59,6 +67,7 @@ impl Tab {
         for effect in effects {
             match effect {
                 Effect::Store(OPEN, number) => self.number = number.parse().ok(),
+                Effect::Announce(text) => self.announced.push(text),
                 Effect::Address(_) => self.past.push(here.clone()),
                 Effect::Fetch(_) => {
                     let scenes = packed_scenes(Stage::Cluster);

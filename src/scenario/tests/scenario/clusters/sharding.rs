@@ -314,7 +314,7 @@ fn without_a_split_all_of_it_is_refused() {
     let asks = |n: u32| format!("script[{n}].action: operations on several keys {needs}");
     let mut expected = vec![
         format!("clients[1].mix: scan, query_all and pair {needs}"),
-        "nodes[4].spare: a standby node needs sharded data: give the scenario a [partitioning]".to_owned(),
+        "nodes[4].spare: no node can join this cluster, so a standby node needs sharded data: give the scenario a [partitioning]".to_owned(),
     ];
     let of_a_node = |n: u32| changes(n) + ", or protocol settings that let the controller change the members";
     expected.push(of_a_node(1));

@@ -56,7 +56,7 @@ fn the_short_form_is_short() {
         text::write(&Scenario::default()),
         "\
 version = 1
-revision = 11
+revision = 12
 
 [protocol]
 name = \"primary-backup\"
@@ -211,7 +211,7 @@ fn problems_name_line_field_and_what_was_expected() {
              line 6: nodes[1].name: expected text in quotes, but found 5\n\
              line 7: nodes[2].name: missing; expected a name such as \"n1\"\n\
              line 8: nodes[2].x_km: expected a whole number from -100000 to 100000, but found 1.5\n\
-             line 12: clients[1].pace.kind: expected closed, open, silent or job, but found \"fast\"",
+             line 12: clients[1].pace.kind: expected closed, open, silent, job or absent, but found \"fast\"",
         ),
         (
             "[protocol]\nname = \"primary-backup\"\nacks = 3\nresend = 50\n\

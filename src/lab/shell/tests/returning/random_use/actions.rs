@@ -6,6 +6,7 @@ use netsplit_sim::time::Span;
 
 use super::super::tab::Tab;
 use super::super::*;
+use crate::membership::{Newcomer, Place};
 use crate::page::outbox::Offer;
 use crate::playback::{bookmarks, branches};
 use crate::results::reset;
@@ -49,7 +50,8 @@ pub(super) const CHANGES: &[(&str, u64, Act)] = &[
     ("setting", 2, change_setting),
     ("load", 1, change_load),
     ("protocol", 1, change_protocol),
-    ("add a node", 1, |tab, _| simply(tab, |lab| lab.sharding.add_node(&mut lab.workspace, Side::A))),
+    ("add", 2, add_something),
+    ("remove", 2, remove_something),
     ("undo", 2, |tab, _| simply(tab, Lab::undo)),
     ("redo", 1, |tab, _| simply(tab, Lab::redo)),
     ("compare", 2, |tab, _| simply(tab, Lab::start_comparison)),
@@ -147,6 +149,20 @@ fn move_to_city(tab: &mut Tab, random: &mut Random) -> String {
         tab.does(|lab| lab.move_to(Side::A, Target::Endpoint(endpoint), city));
     }
     format!("{endpoint:?}, {city}")
+}
+
+fn add_something(tab: &mut Tab, random: &mut Random) -> String {
+    let newcomer = pick(random, &[Newcomer::Node, Newcomer::Node, Newcomer::Client]);
+    let place = Place::Named(pick(random, &["London", "Tokyo", "Singapore"]).to_owned());
+    tab.does(|lab| lab.add(Side::A, newcomer, &place));
+    format!("{newcomer:?}, {place:?}")
+}
+
+fn remove_something(tab: &mut Tab, random: &mut Random) -> String {
+    let names = &tab.lab.run(Side::A).names;
+    let name = names.endpoint(pick(random, &names.endpoints())).to_owned();
+    tab.does(|lab| lab.remove(Side::A, &name));
+    name
 }
 
 fn change_setting(tab: &mut Tab, random: &mut Random) -> String {

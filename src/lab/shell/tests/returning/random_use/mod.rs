@@ -2,6 +2,7 @@
 //! how it was reached.
 
 mod actions;
+mod past;
 mod removals;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};

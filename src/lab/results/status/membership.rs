@@ -1,0 +1,38 @@
+//! Says that a node is joining or leaving, and why that has to wait.
+
+use netsplit_protocols::profile::Coordinator;
+use netsplit_sim::frame::Status::Up;
+use netsplit_sim::ids::NodeId;
+
+use super::texts;
+use crate::run::Run;
+
+pub(super) fn sentence(run: &Run) -> Option<String> {
+    let change = run.session.cluster().member_changes().min_by_key(|change| change.node)?;
+    let (node, has_leaders) = (change.node, run.session.profile().coordinator != Coordinator::AnyReplica);
+    let (name, role) = (run.names.node(node), run.leader_word().unwrap_or(texts::PRIMARY));
+    let is_up = |one: NodeId| run.frame.nodes[one.index()].status == Up;
+    let reaches =
+        |other: NodeId| other != node && is_up(other) && run.is_connected(node.into(), other.into());
+    // A leader removes a node without that node's help.
+    let needs_node = change.is_join || !has_leaders;
+    let obstacle = match run.leader() {
+        _ if needs_node && !is_up(node) => Some(texts::NOT_RUNNING.to_owned()),
+        _ if !has_leaders => {
+            (!run.voters().into_iter().any(reaches)).then(|| texts::REACHES_NO_PEER.to_owned())
+        }
+        Some(leader) if needs_node && !reaches(leader) => {
+            Some(texts::cant_reach_leader(role, run.names.node(leader)))
+        }
+        _ if run.has_primary() && !change.is_join => None,
+        Some(_) if run.frame.leaderless.is_none() || run.has_primary() => None,
+        Some(_) => Some(texts::LEADER_LACKS_MAJORITY.to_owned()),
+        None => Some(texts::there_is_no(role)),
+    };
+    Some(match (change.is_join, obstacle) {
+        (true, Some(why)) => texts::waits_to_join(name, why),
+        (false, Some(why)) => texts::waits_to_leave(name, why),
+        (true, None) => texts::is_catching_up(name),
+        (false, None) => texts::is_leaving(name),
+    })
+}

@@ -1,0 +1,74 @@
+//! Decides which nodes may join and leave a cluster that has no controller.
+
+use netsplit_protocols::Entry;
+use netsplit_sim::action::Reshape;
+use netsplit_sim::protocol::Joining;
+
+use crate::build::validate::Validator;
+use crate::model::{Role, Scenario};
+use crate::problem::texts;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct MembershipRules {
+    pub(crate) joining: Joining,
+    /// The number of nodes that aren't spare.
+    pub(crate) initial: u16,
+}
+
+impl MembershipRules {
+    pub(crate) fn of(scenario: &Scenario, entry: &Entry) -> Self {
+        let initial = scenario.initial_size();
+        let joining = match entry.joining() {
+            _ if scenario.has_controller_with(entry) => Joining::Controller,
+            // A single node has stronger guarantees, which a read replica would violate.
+            Joining::ReadReplicas if initial < 2 => Joining::Never,
+            joining => joining,
+        };
+        Self { joining, initial }
+    }
+
+    pub(crate) fn allows_spares(self) -> bool {
+        matches!(self.joining, Joining::Members | Joining::ReadReplicas)
+    }
+
+    pub(crate) fn allows(self, change: &Reshape) -> bool {
+        match *change {
+            Reshape::Leave(_) if self.joining == Joining::Members => true,
+            Reshape::Join(node) | Reshape::Leave(node) => {
+                self.allows_spares() && node.0 >= self.initial && Role::of(node.into()).is_none()
+            }
+            _ => false,
+        }
+    }
+}
+
+impl Scenario {
+    /// How nodes join and leave this cluster while it runs.
+    pub fn joining(&self) -> Joining {
+        self.membership_rules().joining
+    }
+
+    pub(crate) fn membership_rules(&self) -> MembershipRules {
+        let unknown = MembershipRules { joining: Joining::Never, initial: self.initial_size() };
+        netsplit_protocols::find(&self.protocol.name)
+            .map_or(unknown, |entry| MembershipRules::of(self, entry))
+    }
+
+    /// The number of nodes that aren't spare, and at least 1.
+    pub(crate) fn initial_size(&self) -> u16 {
+        u16::try_from(self.nodes.iter().filter(|node| !node.spare).count().max(1)).unwrap_or(u16::MAX)
+    }
+}
+
+pub(super) fn check_spares(check: &mut Validator, scenario: &Scenario, entry: &Entry) {
+    let rules = MembershipRules::of(scenario, entry);
+    for (index, _) in scenario.nodes.iter().enumerate().filter(|(_, node)| node.spare) {
+        let problem = match scenario.partitioning {
+            Some(_) if index == 0 => texts::FIRST_IS_NO_SPARE,
+            None if !rules.allows_spares() => texts::SPARE_NEEDS_SHARDING,
+            None if index < rules.initial.into() => texts::SPARES_COME_LAST,
+            _ => continue,
+        };
+        check.add(format!("nodes[{}].spare", index + 1), problem);
+    }
+}

@@ -1,0 +1,61 @@
+// Building a cluster on the map. The joins themselves are tested natively (src/lab/membership/tests.rs).
+
+import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, menuOf, play, settled } from '../support/lab.mjs';
+import { test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
+
+const site = useSite();
+
+const LAPTOP = { viewport: { width: 1280, height: 720 }, newcomer: true };
+const PHONE = { viewport: { width: 390, height: 844 }, newcomer: true, touch: true };
+
+async function firstScreen(options) {
+  const page = await openPage(site.browser, `${site.url}#/lab`, options);
+  await waitForApp(page);
+  return page;
+}
+
+for (const [input, options, activate] of [
+  ['mouse', LAPTOP, (element) => element.click()],
+  ['touch', PHONE, (element) => element.tap()],
+  ['keyboard', LAPTOP, (element) => element.press('Enter')],
+]) {
+  test(`by ${input}, a sixth Raft node waits on the minority side, and catches up after the heal`, async () => {
+    const page = await firstScreen(options);
+    for (const [word, choice, phrase] of [['machines', '5', '5 nodes'], ['places', 'two-data-centres', 'two data centres'], ['rule', 'raft', 'Raft']]) {
+      await activate(page.locator(`#word-${word}`));
+      await activate(page.locator(`[data-choice="${choice}"]`));
+      await expect(page.locator(`#word-${word}`)).toContainText(phrase);
+      await settled(page);
+    }
+    await activate(page.locator('[data-link="n1-n2"]'));
+    await control(page, 'mend').waitFor();
+    await activate(control(page, 'add-node'));
+    await expect(page.locator('#add-effect')).toContainText('joins now');
+    await activate(page.locator('[data-add-at="London"]'));
+    await play(page, true);
+    await page.locator('[data-node="n6"][data-state="behind"]').waitFor();
+    await page.getByText('n6 is waiting to join').first().waitFor();
+    await activate(control(page, 'mend'));
+    await page.locator('[data-node="n6"][data-state="up-to-date"][aria-label*="follower"]').waitFor();
+    assertClean(page);
+    await closePage(page);
+  });
+}
+
+test('a client is added on empty land, and removed in its menu', async () => {
+  const page = await firstScreen(LAPTOP);
+  await control(page, 'add-node').click();
+  await control(page, 'add-kind-client').click();
+  await assertGood(page, '.add-bar');
+  const { width, height } = await page.locator('.add-layer').boundingBox();
+  await page.locator('.add-layer').click({ position: { x: width / 2, y: height - 10 } });
+  await expect(page.locator('[data-site]')).toHaveCount(4);
+  await menuOf(page, 'Dev');
+  await control(page, 'remove-client').click();
+  await expect(page.locator('[data-site]')).toHaveCount(3);
+  await expect(control(page, 'add-node')).toBeFocused();
+  assertClean(page);
+  await closePage(page);
+});

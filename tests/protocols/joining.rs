@@ -1,0 +1,107 @@
+//! Nodes join and leave a cluster that has no controller.
+
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
+use netsplit_sim::history::Outcome;
+use netsplit_sim::ids::{NodeId, Value};
+use netsplit_sim::protocol::Joining;
+use netsplit_test_seeds::scaled;
+use netsplit_tests::join_trials;
+use netsplit_tests::scripted::{fault, outcomes, seek};
+
+/// The client uses n3 whenever it can. `steps` are inline tables without their braces.
+fn source(protocol: &str, steps: &[&str]) -> String {
+    format!(
+        "protocol = {{ {protocol} }}
+        nodes = [{{ name = 'n1' }}, {{ name = 'n2', x_km = 500 }}, {{ name = 'n3', x_km = 900, spare = true }}]
+        clients = [{{ name = 'c1', home = 'n3', pace = {{ kind = 'silent' }} }}]
+        script = [{{ {} }}]",
+        steps.join(" }, { ")
+    )
+}
+
+fn play(protocol: &str, steps: &[&str], until_ms: u64) -> Session {
+    let mut session = Session::new(text::parse(&source(protocol, steps)).unwrap()).unwrap();
+    seek(&mut session, until_ms);
+    session
+}
+
+const WRITE: &str = "at_ms = 2000, action = 'write', client = 'c1', value = 1";
+const READ: &str = "at_ms = 9000, action = 'read', client = 'c1'";
+const WRITTEN_AND_READ: [Outcome; 2] = [Outcome::Written, Outcome::Read(Some(Value(1)))];
+
+#[test]
+fn a_newcomer_serves_the_writes_from_before_it_joined() {
+    for protocol in
+        ["name = 'raft', reads = 'any'", "name = 'primary-backup', reads = 'any'", "name = 'gossip'"]
+    {
+        let session = play(protocol, &[WRITE, &fault(6_000, "join", 3), READ], 10_000);
+        assert_eq!(outcomes(&session), WRITTEN_AND_READ, "{protocol}");
+        let asked: Vec<_> =
+            session.cluster().history().operations.iter().filter_map(|one| one.node).collect();
+        assert!(asked[0] == NodeId(0) && asked[1] == NodeId(2), "{protocol}: {asked:?}");
+    }
+}
+
+#[test]
+fn a_gossip_peer_leaves_only_after_handing_over_its_writes() {
+    let cut = "at_ms = 1500, action = 'partition', groups = [['n1', 'n2'], ['n3']]";
+    let steps = [
+        &fault(0, "join", 3),
+        cut,
+        WRITE,
+        &fault(3_000, "leave", 3),
+        "at_ms = 6000, action = 'heal-all'",
+        READ,
+    ];
+    let mut session = play("name = 'gossip'", &steps, 5_900);
+    assert!(!session.cluster().is_absent(NodeId(2).into()));
+    seek(&mut session, 10_000);
+    assert!(session.cluster().is_absent(NodeId(2).into()));
+    assert_eq!(outcomes(&session), WRITTEN_AND_READ);
+}
+
+#[test]
+fn a_read_replica_doesnt_count_towards_a_commit() {
+    let session = play(
+        "name = 'primary-backup', acks = 1",
+        &[&fault(0, "join", 3), &fault(1_000, "crash", 2), WRITE],
+        5_000,
+    );
+    assert!(matches!(outcomes(&session)[..], [Outcome::Unknown(_)]));
+}
+
+#[test]
+fn a_newcomer_shares_its_neighbours_cut_until_that_heals() {
+    let cut = "at_ms = 0, action = 'cut', between = ['n1', 'n2']";
+    let heal = "at_ms = 6000, action = 'heal', between = ['n1', 'n2']";
+    let mut session = play("name = 'gossip'", &[cut, WRITE, &fault(3_000, "join", 3), heal], 5_900);
+    let is_cut =
+        |session: &Session| session.cluster().link(NodeId(0).into(), NodeId(2).into()).unwrap().cut_forward;
+    assert!(is_cut(&session) && session.cluster().member_changes().count() == 1);
+    seek(&mut session, 9_000);
+    assert!(!is_cut(&session) && session.cluster().member_changes().count() == 0);
+}
+
+#[test]
+fn a_fixed_group_and_a_misplaced_spare_node_are_rejected() {
+    let problem = |source: &str| text::parse(source).unwrap_err()[0].to_string();
+    assert!(
+        problem(&source("name = 'paxos'", &[READ])).contains("nodes[3].spare: no node can join this cluster")
+    );
+    let first_is_spare = source("name = 'raft'", &[READ]).replace("'n1'", "'n1', spare = true");
+    assert!(problem(&first_is_spare).contains("must be listed after all the other nodes"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn random_joins_and_departures_keep_the_past_and_the_guarantees() {
+    for entry in netsplit_protocols::ALL.iter().filter(|entry| entry.joining() != Joining::Never) {
+        let counts: Vec<_> = (0..scaled(100)).map(|seed| join_trials::trial(entry, seed).unwrap()).collect();
+        assert!(
+            counts.iter().any(|[joins, departures]| *joins > 0 && *departures > 0),
+            "{}",
+            (entry.about)().id
+        );
+    }
+}
