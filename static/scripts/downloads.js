@@ -12,10 +12,11 @@ globalThis.netsplitDownloads = (() => {
   const awaited = new Set();
   let timer = 0;
 
-  const bar = Object.assign(document.createElement('label'), { className: 'download' });
+  const bar = Object.assign(document.createElement('aside'), { className: 'download' });
   const progress = document.createElement('progress');
   const percentage = Object.assign(document.createElement('span'), { translate: false });
   bar.append('Downloading…', progress, percentage);
+  for (const element of [bar, progress]) element.setAttribute('aria-label', 'Download');
 
   const awaitedNow = () => [...running.values()].filter((download) => download.isAwaited);
 

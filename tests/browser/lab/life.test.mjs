@@ -115,7 +115,11 @@ for (const [how, missing] of Object.entries(MISSING)) {
     await playUntil(page, 200);
     await openTool(page, 'models');
     await page.locator('.models[data-busy="true"]').or(control(page, 'try-again')).first().waitFor();
-    if (how === 'never answered') await page.clock.fastForward(20_000);
+    if (how === 'never answered') {
+      // The timeout starts with the worker.
+      if (page.workers().length === 0) await page.waitForEvent('worker');
+      await page.clock.fastForward(20_000);
+    }
     // Well before the page would lose its patience by itself.
     await control(page, 'try-again').waitFor({ timeout: 15_000 });
     await page.locator('.models[data-busy="false"]').waitFor();

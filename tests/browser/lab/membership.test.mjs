@@ -29,12 +29,14 @@ for (const [input, options, activate] of [
       await expect(page.locator(`#word-${word}`)).toContainText(phrase);
       await settled(page);
     }
-    await activate(page.locator('[data-link="n1-n2"]'));
+    await play(page, true);
+    // The link's label covers its middle, and opens its menu.
+    await activate(page.locator(input === 'keyboard' ? '[data-link="n1-n2"]' : '[data-menu="n1-n2"]').first());
+    if (input !== 'keyboard') await activate(page.locator('.menu [data-action="cut"]'));
     await control(page, 'mend').waitFor();
     await activate(control(page, 'add-node'));
     await expect(page.locator('#add-effect')).toContainText('joins now');
     await activate(page.locator('[data-add-at="London"]'));
-    await play(page, true);
     await page.locator('[data-node="n6"][data-state="behind"]').waitFor();
     await page.getByText('n6 is waiting to join').first().waitFor();
     await activate(control(page, 'mend'));
@@ -49,8 +51,8 @@ test('a client is added on empty land, and removed in its menu', async () => {
   await control(page, 'add-node').click();
   await control(page, 'add-kind-client').click();
   await assertGood(page, '.add-bar');
-  const { width, height } = await page.locator('.add-layer').boundingBox();
-  await page.locator('.add-layer').click({ position: { x: width / 2, y: height - 10 } });
+  const { height } = await page.locator('.add-layer').boundingBox();
+  await page.locator('.add-layer').click({ position: { x: 10, y: height - 10 } });
   await expect(page.locator('[data-site]')).toHaveCount(4);
   await menuOf(page, 'Dev');
   await control(page, 'remove-client').click();

@@ -65,7 +65,7 @@ test('a run with a join and queries travels in its link: the same hash in a fres
   await playOn(page, 60);
   await page.locator('.asks [data-action="query-all"]').click();
   await page.locator('.asks [data-action="pair"]').click();
-  await byMenu(page, 'n3', 'leave');
+  await byMenu(page, 'n3', 'remove-node');
   await playOn(page, 1000);
   const here = { ...(await run(page)), ...(await split(page)) };
   assert.deepEqual(here.outside, ['n3']);

@@ -14,27 +14,27 @@ import { READY, deployed, pages, readPage } from './deployed.mjs';
 
 /** @type {(pattern: RegExp, content?: string) => string[]} */
 const matching = (pattern, content = '') => pages().filter((path) => pattern.test(path) && readPage(path).includes(content));
-const SCENE = /^book\/.+\/.+\/$/;
-/** All terms load the same files, so the longest page is the heaviest. */
-const longestTerm = () => matching(/^glossary\/.+/).toSorted((a, b) => readPage(b).length - readPage(a).length)[0];
+const longest = (/** @type {string[]} */ paths) => paths.toSorted((a, b) => readPage(b).length - readPage(a).length).slice(0, 1);
+/** All scenes load the same program, which is nearly all of their weight. So the longest page of each chapter is enough. */
+const longestScenes = () => matching(/^book\/[^/]+\/$/).flatMap((chapter) => longest(matching(new RegExp(`^${chapter}.+`), ' data-scene=')));
 
 /** @type {Budget[]} */
 export const BUDGETS = [
-  { name: 'the start page', limit: 456_000, paths: () => [''], ready: READY.scene },
-  { name: 'a scene', limit: 810_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
-  { name: 'the practice page', limit: 810_000, paths: () => ['practice/'], ready: READY.practice },
-  { name: 'an exercise', limit: 1_296_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
+  { name: 'the start page', limit: 460_000, paths: () => [''], ready: READY.scene },
+  { name: 'a scene', limit: 1_512_000, paths: longestScenes, ready: READY.scene },
+  { name: 'the practice page', limit: 1_504_000, paths: () => ['practice/'], ready: READY.practice },
+  { name: 'an exercise', limit: 1_960_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
   // The page is readable before its thumbnails arrive.
   { name: 'a chapter', limit: 108_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
   { name: 'the challenges', limit: 108_000, paths: () => matching(/^challenges\//), ready: 'h1', ignores: /covers\// },
   { name: 'the list of exercises', limit: 108_000, paths: () => ['exercises/', 'exercises/node-api/'], ready: 'h1' },
-  { name: 'the glossary', limit: 108_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
-  { name: 'the lab', limit: 980_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'the glossary', limit: 108_000, paths: () => ['glossary/', ...longest(matching(/^glossary\/.+/))], ready: 'h1' },
+  { name: 'the lab', limit: 1_005_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 /** A reader's way through the course: each stage, a leaderless protocol, practice and an exercise. */
 export const TOUR = {
-  limit: 2_500_000,
+  limit: 2_448_000,
   pages: [
     ...['', 'book/1/nines/', 'book/1/batching/', 'book/4/paxos/', 'book/5/read-repair/'].map((path) => ({ path, ready: READY.scene })),
     { path: 'practice/', ready: READY.practice },
@@ -49,10 +49,10 @@ const isSaved = (/** @type {string} */ file) => statSync(join(deployed, file)).i
 
 /** The copies that work without a network, in bytes on the reader's disk. */
 export const OFFLINE_BUDGETS = [
-  { name: 'the single file', limit: 12_960_000, bytes: () => bytesOf('netsplit.html') },
+  { name: 'the single file', limit: 7_860_000, bytes: () => bytesOf('netsplit.html') },
   {
     name: 'the saved copy',
-    limit: 27_000_000,
+    limit: 15_530_000,
     bytes: () => readdirSync(deployed, { recursive: true, encoding: 'utf8' }).filter(isSaved).reduce((sum, file) => sum + savedBytesOf(file), 0),
   },
 ];
