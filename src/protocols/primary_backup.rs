@@ -378,8 +378,7 @@ impl Protocol for PrimaryBackup {
     }
 
     fn next_step(replicas: &[Option<&Self>], change: MemberChange, _settled: Nodes) -> NextStep {
-        let has_caught_up = replicas[change.node.index()].is_some_and(|node| node.following.has_caught_up());
-        if has_caught_up || !change.is_join { NextStep::Finish } else { NextStep::Wait }
+        read_replicas::next_step(replicas, change)
     }
 
     fn forge(message: &mut Message, value: Value) {

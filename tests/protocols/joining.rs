@@ -105,3 +105,9 @@ fn random_joins_and_departures_keep_the_past_and_the_guarantees() {
         );
     }
 }
+
+#[test]
+#[ignore = "slow"]
+fn a_read_replica_finishes_joining_while_the_primary_is_idle() {
+    assert_eq!(join_trials::trial(&netsplit_protocols::PRIMARY_BACKUP, 805), Ok([1, 0]));
+}

@@ -6,7 +6,7 @@ use netsplit_protocols::sharded::{Flaw, build_with};
 use netsplit_test_seeds::scaled;
 use netsplit_tests::liveness::failures;
 use netsplit_tests::sharded_trials;
-use netsplit_tests::trials::Subject;
+use netsplit_tests::trials::{Subject, Trial};
 
 #[test]
 #[ignore = "slow"]
@@ -62,4 +62,13 @@ fn the_contract_of_local_writes_with_version_vectors_requires_a_replica_at_each_
 #[ignore = "slow"]
 fn clients_of_a_paxos_acceptor_are_served_while_a_proposer_is_down() {
     assert_eq!(failures(&Subject::from(&netsplit_protocols::PAXOS), [22, 61].into_iter()).0, [""; 0]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_checks_allow_for_an_aborted_handover_and_a_late_split() {
+    let named = |wanted| sharded_trials::subjects().into_iter().find(|(name, _)| name == wanted).unwrap().1;
+    assert_eq!(failures(&named("range of primary-backup"), 8..9).0, [""; 0]);
+    let quorum = named("range of quorum");
+    assert_eq!(Trial::new(&quorum, 680).report(&quorum).broken, []);
 }

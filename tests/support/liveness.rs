@@ -87,6 +87,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         start_handover(&mut cluster, seed, layout.keys);
     }
     let has_controller = controller_survives(&cluster, victims);
+    let sealed = sealed_keys(&cluster);
     for &victim in victims {
         cluster.act(&Action::Crash(victim));
     }
@@ -109,7 +110,10 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
             // The first two nodes are the storage node and the lock service. Any worker may fail.
             _ if about.id == "lock" => victims.iter().all(|victim| victim.0 > 1),
             // A restarted primary has to commit its log before it serves a read, and that takes the nodes of a write.
-            (Call::Read { .. }, Needs::Primary(_)) if !can_serve(reads, &ever_down) => {
+            // Aborting a handover restarts the sealed replicas too.
+            (Call::Read { key }, Needs::Primary(_))
+                if !can_serve(reads, &ever_down) || sealed.contains(&key) =>
+            {
                 can_serve(reads, victims) && can_serve(writes, victims)
             }
             (Call::Read { .. }, _) => can_serve(reads, victims),
@@ -158,6 +162,12 @@ fn frame(cluster: &Cluster) -> Frame {
 fn newest_map(frame: &Frame) -> Option<&ShardMap> {
     let maps = frame.nodes.iter().filter_map(|node| Some(&*node.replica.sharding.as_ref()?.map));
     maps.max_by_key(|map| map.version)
+}
+
+fn sealed_keys(cluster: &Cluster) -> Vec<Key> {
+    let frame = frame(cluster);
+    let moves = newest_map(&frame).into_iter().flat_map(|map| &map.moves);
+    moves.filter(|moved| moved.sealing).flat_map(|moved| moved.to.keys.iter().copied()).collect()
 }
 
 /// Moves a shard to other nodes, and runs on until shortly after its sealing has begun.

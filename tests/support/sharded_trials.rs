@@ -12,6 +12,7 @@ use netsplit_sim::random::Random;
 use netsplit_sim::setup::Setup;
 use netsplit_sim::sharding::ShardState;
 use netsplit_sim::time::{Span, Time};
+use netsplit_sim::trace::EventKind;
 
 use crate::trials::{Sharding, Subject, TrialStep};
 
@@ -154,6 +155,18 @@ pub fn name(change: &Reshape) -> &'static str {
         Reshape::Merge(_) => "merge",
         Reshape::Shift(..) => "shift",
         Reshape::Assign(..) => "assign",
+    }
+}
+
+/// The controller splits and merges ranges by itself as their load decays, so a move may have begun just before the trial's end.
+pub fn wait_for_late_split(cluster: &mut Cluster) {
+    let (now, notes, second) = (cluster.now(), cluster.about().notes, Span::from_s(1));
+    let mut recent = cluster.trace().kept().iter().rev().take_while(|event| now.since(event.at) < second);
+    let is_automatic = |note: u8| ["split a range", "joined ranges"].contains(&notes[usize::from(note)].name);
+    if recent.any(|event| matches!(event.kind, EventKind::Noted { note, .. } if is_automatic(note)))
+        && unsettled(cluster).is_some()
+    {
+        cluster.run_until(now + second, u64::MAX);
     }
 }
 

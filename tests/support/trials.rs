@@ -390,6 +390,9 @@ impl Trial {
             None => ACTIVE + QUIET,
         };
         assert_eq!(machine.run_until(end, u64::MAX), Progress::Reached);
+        if self.layout.is_some() {
+            sharded_trials::wait_for_late_split(&mut machine);
+        }
         (machine, seen)
     }
 

@@ -1,5 +1,5 @@
 //! Downloads the modules that the deployed lab doesn't start with: one for each protocol, one for [sharding](super::sharding_code),
-//! one for [scripting](super::scripting_code), the [tools](super::tools), the views of [assignments](crate::assignments), and the
+//! one for [scripting](super::scripting_code), the [tools](super::tools), the views of [assignments], and the
 //! [worker's code](in_worker).
 //!
 //! The build splits the program at the functions in this file. Code that is reached only through one of them goes into its

@@ -3,12 +3,26 @@
 //! don't count towards a number of acknowledgements either.
 
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
+use netsplit_sim::protocol::{Context, MemberChange, NextStep};
 use netsplit_watch_macro::watched;
 
-use super::PrimaryBackup;
 use super::about::Settings;
 use super::primary::Peer;
+use super::{PrimaryBackup, Role};
+
+pub(super) fn next_step(replicas: &[Option<&PrimaryBackup>], change: MemberChange) -> NextStep {
+    let log = |node: &PrimaryBackup| (node.disk.end(), node.disk.last_chain());
+    // After a snapshot or a restart, an idle primary sends nothing that would tell the replica that it is up to date.
+    let has_caught_up = |reader: &PrimaryBackup| {
+        reader.following.has_caught_up()
+            || replicas.iter().flatten().any(|other| other.role == Role::Primary && log(other) == log(reader))
+    };
+    if !change.is_join || replicas[change.node.index()].is_some_and(has_caught_up) {
+        NextStep::Finish
+    } else {
+        NextStep::Wait
+    }
+}
 
 #[watched]
 impl PrimaryBackup {

@@ -13,7 +13,7 @@ use crate::slider::{SliderPlayer, readings};
 use crate::theatre::picture::picture;
 use crate::{Performer, Player, Scene};
 
-const SLIDER: &str = "stage = 'slider'\nslider = { label = 'A', lasts_ms = 2000, say = 'A.', \
+const SLIDER: &str = "stage = 'slider'\nslider = { label = 'A', lasts_ms = 2000, shows = ['names'], say = 'A.', \
     plots = [{ title = 'Writes', y = 'write.mean_ms' }], stops = [{ name = 'a', label = '1' }, { name = 'b', label = '2' }] }";
 const DIAGRAM: &str = "stage = 'diagram'\ndiagram = { to_ms = 1200 }";
 
