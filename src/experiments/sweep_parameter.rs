@@ -319,7 +319,10 @@ pub fn set_value(scenario: &mut Scenario, id: &str, value: f64) -> Result<(), St
     let value = value.clamp(least, most);
     match id {
         "distances" => spread(scenario, value),
-        "nodes" => scenario.resize_nodes(value as usize),
+        "nodes" => {
+            scenario.start_with_final_nodes();
+            scenario.resize_nodes(value as usize);
+        }
         "keys" => scenario.resize_keys(value as u32),
         "clients" => scenario.resize_clients(value as usize),
         "read_share" => {

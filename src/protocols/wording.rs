@@ -83,6 +83,11 @@ fn look_up(table: &[(&str, &'static str)], identifier: &str) -> Option<&'static 
     table.iter().find(|(known, _)| *known == identifier).map(|(_, wording)| *wording)
 }
 
+/// Whether a leader that gives this reason has aborted a join although the newcomer responds.
+pub fn aborts_slow_join(reason: &str) -> bool {
+    reason == crate::texts::TOO_SLOW
+}
+
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeSet;

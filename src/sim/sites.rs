@@ -96,6 +96,21 @@ impl SiteAction {
     }
 }
 
+/// The endpoint whose cuts a newcomer inherits: the best-connected node at its site, or else a client there, or else the nearest
+/// node. `distance_km` is `None` within the newcomer's site.
+pub fn closest_neighbour(
+    present: &[Endpoint],
+    distance_km: &dyn Fn(Endpoint) -> Option<f64>,
+    is_cut: &dyn Fn(Endpoint, Endpoint) -> bool,
+) -> Option<Endpoint> {
+    let candidates =
+        present.iter().copied().filter(|one| one.node().is_some() || distance_km(*one).is_none());
+    candidates.min_by_key(|&one| {
+        let cuts = present.iter().filter(|other| is_cut(one, **other)).count();
+        (distance_km(one).map(|km| km as u64), one.client().is_some(), cuts)
+    })
+}
+
 /// The heals and cuts that give an endpoint the connectivity of the site that it moves to, given the endpoints that are
 /// already there. A link is cut if it is cut for all nodes of that site, or for all its clients if it has no other nodes. An
 /// empty site says nothing about any link, so they all stay as they are.

@@ -4,7 +4,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{NodeId, Value};
-use netsplit_sim::protocol::Joining;
+use netsplit_sim::protocol::{Joining, Needs};
 use netsplit_test_seeds::scaled;
 use netsplit_tests::join_trials;
 use netsplit_tests::scripted::{fault, outcomes, seek};
@@ -81,6 +81,26 @@ fn a_newcomer_shares_its_neighbours_cut_until_that_heals() {
     assert!(is_cut(&session) && session.cluster().member_changes().count() == 1);
     seek(&mut session, 9_000);
     assert!(!is_cut(&session) && session.cluster().member_changes().count() == 0);
+}
+
+#[test]
+fn the_contract_and_the_metrics_count_only_the_nodes_that_exist() {
+    let write = "at_ms = 8000, action = 'write', client = 'c1', value = 1";
+    let steps = [&fault(2_000, "join", 3), &fault(4_000, "leave", 1), &fault(6_000, "leave", 2), write];
+    let mut scenario = text::parse(&source("name = 'raft'", &steps)).unwrap();
+    scenario.nodes.iter_mut().for_each(|node| node.price = 1.0);
+    let mut session = Session::new(scenario).unwrap();
+    seek(&mut session, 4_000);
+    assert_eq!((session.voter_count(), session.contract().writes), (3, Needs::Any(2)));
+    assert_eq!(session.metrics().value("price_per_hour"), Some(2.5));
+    seek(&mut session, 10_000);
+    assert_eq!((session.voter_count(), session.contract().writes), (1, Needs::Any(1)));
+    let metrics = session.metrics();
+    assert!(matches!(
+        metrics.visible_at(&metrics.writes()[0]).collect::<Vec<_>>()[..],
+        [(NodeId(2), Some(_))]
+    ));
+    assert!(metrics.value("visible_everywhere.p50_ms").is_some());
 }
 
 #[test]

@@ -69,7 +69,7 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
     }
     let session = &lab.shown_run().session;
     let (contract, nodes, has_shards) =
-        (session.contract(), session.group_size(), session.layout().is_some());
+        (session.contract(), session.voter_count(), session.layout().is_some());
     let needs = if has_shards { needs_of_shard } else { needs };
     html! {
         <section class="contract" aria-label={texts::CONTRACT}>

@@ -182,7 +182,7 @@ fn visible(query: &Query<'_>, from: Time, to: Time, measured: &mut Measured) {
     let end = writes.partition_point(|write| write.invoked < to).max(start);
     let (mut took, mut missing) = (Vec::new(), 0u64);
     for write in &writes[start..end] {
-        for at in &write.visible {
+        for (_, at) in query.metrics.visible_at(write) {
             match at {
                 Some(at) => took.push(at.since(write.invoked).0),
                 None => missing += 1,

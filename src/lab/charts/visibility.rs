@@ -35,9 +35,10 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Chart {
         let y = Some(row as f64);
         let mut seen: Vec<(f64, &str)> = Vec::new();
         let mut missing: Vec<&str> = Vec::new();
-        for (node, at) in names.nodes.iter().zip(&write.visible) {
+        for (node, at) in run.session.cached_metrics().visible_at(write) {
+            let node = names.node(node);
             match at {
-                Some(at) => seen.push((since(*at), node)),
+                Some(at) => seen.push((since(at), node)),
                 None => missing.push(node),
             }
         }

@@ -123,6 +123,29 @@ fn a_fixed_group_says_beforehand_that_it_replays() {
 }
 
 #[test]
+fn a_node_that_has_left_stays_away_under_a_protocol_with_a_fixed_group() {
+    let mut lab = two_data_centres("raft");
+    does(&mut lab, |lab, side| lab.remove(side, "n2"));
+    play_on(&mut lab, 2_000);
+    does(&mut lab, |lab, side| assert!(crate::setup::protocol::choose(&mut lab.workspace, side, "quorum")));
+    assert_eq!(drawn(&lab), "Ashburn London n1 n3 n4 n5 Ada Bo");
+}
+
+#[test]
+fn the_caption_says_when_a_newcomer_is_too_slow_to_join() {
+    let mut lab = page("#/lab");
+    let source = "protocol = { name = 'raft' }
+        nodes = [{ name = 'n1' }, { name = 'n2', x_km = 500, spare = true }]
+        clients = [{ name = 'c1', mix = { write = 1 }, pace = { kind = 'open', per_second = 20 } }]
+        links = [{ between = ['n1', 'n2'], jitter = { kind = 'constant', ms = 200 } }]
+        script = [{ at_ms = 1000, action = 'join', node = 'n2' }]";
+    assert!(lab.load(netsplit_scenario::format::text::parse(source).unwrap()));
+    play_on(&mut lab, 10_000);
+    let caption = lab.status(Side::A).unwrap().text;
+    assert!(caption.starts_with("n2 didn’t catch up fast enough"), "{caption}");
+}
+
+#[test]
 fn a_limit_or_a_lock_is_explained() {
     let (mut lab, mut scenario) = (page("#/lab"), templates::round_robin("raft", &["london"], 1));
     scenario.resize_clients(limits::CLIENTS);

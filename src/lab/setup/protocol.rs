@@ -1,8 +1,9 @@
 //! Switches a run to another protocol, on the same cluster and with the same faults.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::Step;
 use netsplit_scenario::model::names::Names;
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::protocol::About;
 
 use super::texts;
@@ -17,19 +18,36 @@ use crate::{describe, examples};
 struct Had {
     flaw: bool,
     script: bool,
+    nodes: usize,
 }
 
 impl Had {
     fn of(scenario: &Scenario) -> Self {
-        Self { flaw: scenario.flaws().next().is_some(), script: scenario.protocol.script.is_some() }
+        Self {
+            flaw: scenario.flaws().next().is_some(),
+            script: scenario.protocol.script.is_some(),
+            nodes: scenario.nodes.len(),
+        }
     }
+}
+
+/// The run's scenario, with only its final nodes if this protocol can't replay a departure. A comparison keeps them all, because
+/// its gestures need the same nodes in both runs.
+fn fit_nodes(workspace: &Workspace, side: Side, protocol: &str) -> Scenario {
+    let mut scenario = workspace.runs[side].session.scenario().clone();
+    let is_departure =
+        |step: &Step| matches!(step.action, StepAction::Do(Action::Reshape(Reshape::Leave(_))));
+    if workspace.runs.both().is_none() && scenario.with_protocol(protocol).1.iter().any(is_departure) {
+        scenario.start_with_final_nodes();
+    }
+    scenario
 }
 
 /// Returns whether the protocol was changed.
 pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {
-    let session = &workspace.runs[side].session;
+    let (old, session) = (fit_nodes(workspace, side, id), &workspace.runs[side].session);
     let had = Had::of(session.scenario());
-    let (before, (mut scenario, dropped)) = (session.about().clone(), session.scenario().with_protocol(id));
+    let (before, (mut scenario, dropped)) = (session.about().clone(), old.with_protocol(id));
     scenario.fit_workload(before.id);
     // An example's note is wrong for another protocol.
     let about = netsplit_protocols::find(id).map(|entry| (entry.about)());
@@ -45,9 +63,9 @@ pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {
 
 /// Like [`choose`], for a replication mode: a protocol with preset parameters.
 pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &ReplicationMode) -> bool {
-    let session = &workspace.runs[side].session;
+    let (old, session) = (fit_nodes(workspace, side, mode.protocol), &workspace.runs[side].session);
     let had = Had::of(session.scenario());
-    let (before, (mut scenario, dropped)) = (session.about().clone(), mode.over(session.scenario()));
+    let (before, (mut scenario, dropped)) = (session.about().clone(), mode.over(&old));
     // An example's description doesn't fit another mode. A description that the user wrote is kept.
     if let Some(example) = examples::origin(&scenario) {
         scenario.note.clear();
@@ -74,6 +92,9 @@ fn report_switch(workspace: &mut Workspace, side: Side, before: &About, dropped:
     } else {
         let steps = left_out(&workspace.runs[side].names, before, dropped);
         workspace.report_removal(&texts::protocol_changed_without(title, steps));
+    }
+    if had.nodes > workspace.runs[side].session.scenario().nodes.len() {
+        workspace.out.notify(Tone::Plain, texts::STARTS_WITH_FINAL_NODES);
     }
     if had.flaw && workspace.runs[side].session.scenario().flaws().next().is_none() {
         workspace.out.notify(Tone::Plain, texts::FLAW_IS_OFF);

@@ -26,6 +26,7 @@ texts! {
     NO_SHARDING = "off: every node stores all keys";
 
     with_a_flaw(headline, flaw) = "{headline} With a deliberate flaw: {flaw}.";
+    STARTS_WITH_FINAL_NODES = "This protocol can’t remove those nodes during a run, so the replay starts without the nodes that left.";
     FLAW_IS_OFF = "The deliberate flaw is switched off.";
 
     WHAT_WAS_FIXED = "Rerun with these simulator bugs fixed: one node could depose a healthy primary, clients forgot the leader too \

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Endpoint, EndpointKind};
-use netsplit_sim::sites::links_after_move;
+use netsplit_sim::sites::{closest_neighbour, links_after_move};
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::texts;
@@ -163,21 +163,18 @@ impl<'a> CutTracker<'a> {
     /// The cuts that a newcomer inherits from its nearest neighbour, as it does in the simulator.
     fn arrive(&mut self, new: Endpoint) -> Vec<StepAction> {
         let (cuts, site) = (&self.cuts, self.placed.site_of(new));
-        let cut_from = |one: Endpoint| {
-            self.endpoints.iter().filter(move |other| cuts.contains(&(one.min(**other), one.max(**other))))
-        };
-        let is_local = |one: Endpoint| site.is_some() && self.placed.site_of(one) == site;
-        let present = self.endpoints.iter().copied().filter(|one| !self.absent.contains(one));
-        let neighbour = present.filter(|one| one.node().is_some() || is_local(*one)).min_by_key(|&one| {
-            (
-                (!is_local(one)).then(|| self.placed.distance_km(new, one) as u64),
-                one.client().is_some(),
-                cut_from(one).count(),
-            )
-        });
+        let is_cut = |a: Endpoint, b: Endpoint| cuts.contains(&(a.min(b), a.max(b)));
+        let is_remote = |one| site.is_none() || self.placed.site_of(one) != site;
+        let present: Vec<Endpoint> =
+            self.endpoints.iter().copied().filter(|one| !self.absent.contains(one)).collect();
+        let neighbour = closest_neighbour(
+            &present,
+            &|one| is_remote(one).then(|| self.placed.distance_km(new, one)),
+            &is_cut,
+        );
         let mut inherited = Vec::new();
         if let Some(neighbour) = neighbour {
-            for &other in cut_from(neighbour) {
+            for &other in self.endpoints.iter().filter(|other| is_cut(neighbour, **other)) {
                 inherited.push(StepAction::Do(Action::Cut(new, other)));
                 self.inherited.push([new, neighbour, other]);
             }

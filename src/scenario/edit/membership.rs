@@ -105,6 +105,23 @@ impl Scenario {
         self.nodes.iter_mut().for_each(|node| node.spare = false);
     }
 
+    /// Replaces an unsharded cluster's joins and departures with their result, so that the run has its final nodes from the start.
+    pub fn start_with_final_nodes(&mut self) {
+        if self.partitioning.is_some() || !self.membership_rules().allows_spares() {
+            return;
+        }
+        let has = |change: Reshape| {
+            let action = StepAction::Do(Action::Reshape(change));
+            self.script.iter().any(|step| step.action == action)
+        };
+        let is_gone = |id: &NodeId| {
+            has(Reshape::Leave(*id)) || self.nodes[id.index()].spare && !has(Reshape::Join(*id))
+        };
+        let gone: Vec<NodeId> = (0..self.nodes.len() as u16).rev().map(NodeId).filter(is_gone).collect();
+        self.start_with_spares();
+        gone.into_iter().for_each(|node| self.remove_node(node));
+    }
+
     /// Removes a node from the start of the run, together with the steps that name it. The last node stays.
     pub fn remove_node(&mut self, gone: NodeId) {
         if self.nodes.len() < 2 || gone.index() >= self.nodes.len() {

@@ -97,7 +97,9 @@ impl Metrics {
                 for strip in &self.visibility.writes {
                     let called = of == Quantity::VisibleEverywhere;
                     let since = if called { Some(strip.invoked) } else { strip.acknowledged };
-                    if let (Some(since), Some(at)) = (since, strip.everywhere().filter(|at| inside(*at))) {
+                    if let (Some(since), Some(at)) =
+                        (since, self.visibility.everywhere(strip).filter(|at| inside(*at)))
+                    {
                         spread.add(at.since(since));
                     }
                 }

@@ -12,6 +12,7 @@ pub mod distribution;
 pub(crate) mod load;
 pub mod lost_writes;
 pub mod meters;
+mod presence;
 pub(crate) mod queries;
 pub(crate) mod queueing;
 pub(crate) mod samples;
@@ -44,6 +45,7 @@ use crate::metrics::tally::{CurrentState, Tally};
 use crate::metrics::visibility::{Found, Visibility};
 use crate::model::Scenario;
 
+use presence::Presence;
 use queries::{Jobs, Queries};
 
 pub use charts::{NodeWork, Quantity};
@@ -79,8 +81,7 @@ pub struct Metrics {
     usual: Vec<MedianLatencies>,
     felt: Outages,
     jobs: Jobs,
-    /// The price of all nodes per hour.
-    price: f64,
+    presence: Presence,
     /// How many finished queries and rounds are in the tally.
     counted: (usize, usize),
     list: Vec<Metric>,
@@ -109,7 +110,7 @@ impl Metrics {
                 scenario.initial_size().into()
             }),
             jobs: Jobs::new(scenario.clients.iter().map(|client| client.pace).collect()),
-            price: scenario.nodes.iter().map(|node| node.price).sum(),
+            presence: Presence::of(scenario),
             ..Self::new(nodes, clients)
         }
     }
@@ -118,7 +119,11 @@ impl Metrics {
     pub fn observe(&mut self, cluster: &Cluster, script: &[TimedAction]) {
         let history = cluster.history();
         self.load.observe(cluster, cluster.extent());
+        self.presence.observe(cluster);
         for (id, event) in cluster.trace().numbered(self.seen) {
+            while let Some(node) = self.presence.next_departure(event.at) {
+                self.node_left(node);
+            }
             self.event(event, history);
             self.jobs.event(event, history, script);
             if let Some(queries) = &mut self.queries {
@@ -151,7 +156,8 @@ impl Metrics {
         };
         self.take_ended();
         (self.tally.messages, self.tally.control_messages) = (Some(totals.messages), totals.control_messages);
-        (self.tally.elapsed, self.tally.price) = (Span(self.now.0), self.price);
+        (self.tally.elapsed, self.tally.price) =
+            (Span(self.now.0), self.presence.price(Time::ZERO, self.now));
         self.usual = self.tally.median_latencies();
         self.felt = self.outages(history, |_| true);
         self.tally.by_time = self.felt.between(Time::ZERO, Time::MAX);
@@ -188,13 +194,13 @@ impl Metrics {
                     tally.add_visible(strip, NodeId(n as u16), at);
                 }
             }
-            if strip.everywhere().filter(inside).is_some() {
-                tally.add_everywhere(strip);
+            if let Some(at) = self.visibility.everywhere(strip).filter(inside) {
+                tally.add_everywhere(strip, at);
             }
             if let Some(told) = strip.acknowledged {
                 tally.acknowledged += usize::from(inside(&told));
-                for (n, at) in strip.visible.iter().enumerate() {
-                    tally.missing[n] += usize::from(told < to && at.is_none_or(|at| at >= to));
+                for (node, at) in self.visibility.replicas(strip) {
+                    tally.missing[node.index()] += usize::from(told < to && at.is_none_or(|at| at >= to));
                 }
             }
         }
@@ -210,7 +216,8 @@ impl Metrics {
         let sent = self.traffic(from, to);
         (tally.messages, tally.control_messages) =
             (sent.map(|sent| sent.messages), sent.unwrap_or_default().control_messages);
-        (tally.elapsed, tally.price) = (to.min(self.now).since(from), self.price);
+        (tally.elapsed, tally.price) =
+            (to.min(self.now).since(from), self.presence.price(from, to.min(self.now)));
         tally.list(&self.nodes, &self.clients, None)
     }
 
@@ -227,6 +234,11 @@ impl Metrics {
     /// Every write, compare-and-set, addition and insertion, in the order of the calls. No copy can show a removal.
     pub fn writes(&self) -> &[WriteVisibility] {
         &self.visibility.writes
+    }
+
+    /// When each node showed a write. It leaves out the nodes that joined after the write, or left without it.
+    pub fn visible_at(&self, write: &WriteVisibility) -> impl Iterator<Item = (NodeId, Option<Time>)> {
+        self.visibility.replicas(write)
     }
 
     /// Finished queries, in the order of their ends.
@@ -391,13 +403,14 @@ impl Metrics {
         let acknowledged = matches!(operation.outcome, Outcome::Written | Outcome::Swapped);
         if acknowledged {
             // Writes that were visible before the acknowledgement count as 0.
-            for (n, visible) in self.visibility.writes[write].visible.iter().enumerate() {
+            let strip = &self.visibility.writes[write];
+            for (node, visible) in self.visibility.replicas(strip) {
                 match visible {
-                    Some(_) => self.tally.add_after_acknowledgement(NodeId(n as u16), Span::ZERO),
-                    None => self.tally.missing[n] += 1,
+                    Some(_) => self.tally.add_after_acknowledgement(node, Span::ZERO),
+                    None => self.tally.missing[node.index()] += 1,
                 }
             }
-            if self.visibility.writes[write].everywhere().is_some() {
+            if self.visibility.everywhere(strip).is_some() {
                 self.tally.add_everywhere_after_acknowledgement(Span::ZERO);
             }
             self.tally.acknowledged += 1;
@@ -409,13 +422,23 @@ impl Metrics {
         }
     }
 
+    fn node_left(&mut self, node: NodeId) {
+        self.tally.missing[node.index()] = 0;
+        for write in self.visibility.left(node) {
+            let strip = &self.visibility.writes[write];
+            if let Some(at) = self.visibility.everywhere(strip) {
+                self.tally.add_everywhere(strip, at);
+            }
+        }
+    }
+
     fn take_found(&mut self) {
         for Found { write, node, everywhere } in self.found.drain(..) {
             let strip = &self.visibility.writes[write];
             let Some(at) = strip.visible[node.index()] else { continue };
             self.tally.add_visible(strip, node, at);
-            if everywhere {
-                self.tally.add_everywhere(strip);
+            if everywhere && let Some(at) = self.visibility.everywhere(strip) {
+                self.tally.add_everywhere(strip, at);
             }
             if strip.acknowledged.is_some() {
                 self.tally.missing[node.index()] -= 1;

@@ -10,6 +10,7 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
 use netsplit_sim::time::Time;
 
@@ -25,7 +26,7 @@ pub struct WriteVisibility {
 }
 
 impl WriteVisibility {
-    /// When the last node showed it, if all have.
+    /// When the last node showed it, if all have. See [`super::Metrics::visible_at`] for a run in which nodes leave.
     pub fn everywhere(&self) -> Option<Time> {
         let all: Option<Vec<Time>> = self.visible.iter().copied().collect();
         all?.into_iter().max()
@@ -44,6 +45,10 @@ pub(crate) struct Found {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Visibility {
     nodes: usize,
+    /// Those of the first `nodes` nodes that have left, or haven't joined yet.
+    absent: Nodes,
+    /// The nodes that don't count for a write, if there are any.
+    exempt: BTreeMap<OpId, Nodes>,
     pub(crate) writes: Vec<WriteVisibility>,
     facts: Vec<WriteState>,
     /// The index in `writes` of each operation that writes.
@@ -108,7 +113,30 @@ impl Visibility {
 
     /// Counts a spare node for the writes from now on.
     pub(crate) fn started(&mut self, node: NodeId) {
+        self.absent = (self.nodes as u16..node.0).map(NodeId).fold(self.absent.without(node), Nodes::with);
         self.nodes = self.nodes.max(node.index() + 1);
+    }
+
+    /// Stops waiting for a node, and returns the writes that it lacked.
+    pub(crate) fn left(&mut self, node: NodeId) -> Vec<usize> {
+        self.absent.insert(node);
+        let lacks =
+            |write: &usize| self.replicas(&self.writes[*write]).any(|replica| replica == (node, None));
+        let lacked: Vec<usize> = (0..self.writes.len()).filter(lacks).collect();
+        for &write in &lacked {
+            self.exempt.entry(self.writes[write].op).or_default().insert(node);
+        }
+        lacked
+    }
+
+    pub(crate) fn replicas(&self, write: &WriteVisibility) -> impl Iterator<Item = (NodeId, Option<Time>)> {
+        let exempt = self.exempt.get(&write.op).copied().unwrap_or_default();
+        (0..).map(NodeId).zip(write.visible.iter().copied()).filter(move |(node, _)| !exempt.contains(*node))
+    }
+
+    /// When the last of a write's replicas showed it, if all have.
+    pub(crate) fn everywhere(&self, write: &WriteVisibility) -> Option<Time> {
+        self.replicas(write).try_fold(None, |latest, (_, at)| Some(latest.max(Some(at?))))?
     }
 
     pub(crate) fn find(&self, op: OpId) -> Option<usize> {
@@ -122,6 +150,9 @@ impl Visibility {
         self.writes.push(WriteVisibility { op, key, invoked: at, acknowledged: None, visible });
         self.facts.push(WriteState { value, version: None, newer_than: None, shown: Vec::new() });
         self.by_op.insert(op, index);
+        if !self.absent.is_empty() {
+            self.exempt.insert(op, self.absent);
+        }
         if let Some(value) = value {
             self.unversioned.insert((key, value), index);
         }
@@ -210,32 +241,32 @@ impl Visibility {
         if !copy.rise(at, version) {
             return;
         }
-        while let Some(first) = copy.waiting.first_entry() {
-            if *first.key() > version {
-                break;
-            }
-            let write = first.remove();
-            see(&mut self.writes, write, node, at, found);
+        let mut reached = Vec::new();
+        while let Some(first) = copy.waiting.first_entry().filter(|first| *first.key() <= version) {
+            reached.push(first.remove());
+        }
+        for write in reached {
+            self.record(write, node, at, found);
         }
     }
 
     fn see(&mut self, write: usize, node: NodeId, at: Time, found: &mut Vec<Found>) {
-        see(&mut self.writes, write, node, at, found);
+        self.record(write, node, at, found);
         if let Some(version) = self.facts[write].version
             && let Some(copy) = self.copies.get_mut(&(node, self.writes[write].key))
         {
             copy.waiting.remove(&version);
         }
     }
-}
 
-fn see(writes: &mut [WriteVisibility], write: usize, node: NodeId, at: Time, found: &mut Vec<Found>) {
-    let strip = &mut writes[write];
-    if let Some(visible @ None) = strip.visible.get_mut(node.index()) {
-        // A copy may have shown a newer version before this write was even called.
-        *visible = Some(at.max(strip.invoked));
-        let everywhere = strip.visible.iter().all(Option::is_some);
-        found.push(Found { write, node, everywhere });
+    fn record(&mut self, write: usize, node: NodeId, at: Time, found: &mut Vec<Found>) {
+        let strip = &mut self.writes[write];
+        let is_exempt = self.exempt.get(&strip.op).is_some_and(|exempt| exempt.contains(node));
+        if !is_exempt && let Some(visible @ None) = strip.visible.get_mut(node.index()) {
+            // A copy may have shown a newer version before this write was even called.
+            *visible = Some(at.max(strip.invoked));
+            found.push(Found { write, node, everywhere: self.everywhere(&self.writes[write]).is_some() });
+        }
     }
 }
 

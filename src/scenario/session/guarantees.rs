@@ -4,7 +4,8 @@ use netsplit_protocols::profile::{Purpose, SESSION_CHOICES};
 use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Choice, Consistency, Contract, Level, Promise};
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::{Choice, Consistency, Contract, Joining, Level, Promise};
 use netsplit_sim::time::{Span, Time};
 
 use super::Session;
@@ -18,7 +19,33 @@ impl Session {
     /// The contract with the current parameters and after the commands so far. If nodes have different parameters, it has
     /// only the guarantees that hold for all of them.
     pub fn contract(&self) -> Contract {
-        self.contract_and_reasons(self.parameters_now(), Time::MAX).0
+        let mut contract = self.contract_and_reasons(self.parameters_now(), Time::MAX).0;
+        let (initial, voters) = (self.group_size(), self.voter_count());
+        if voters != initial {
+            // A parameter that counts replicas, such as Raft's members, follows its default.
+            let mut parameters = self.parameters_now().to_vec();
+            for (value, parameter) in
+                parameters.iter_mut().flat_map(|values| values.iter_mut().zip(&self.about().parameters))
+            {
+                if *value == parameter.range.default_value(initial) {
+                    *value = parameter.range.default_value(voters);
+                }
+            }
+            let resized = self.contract_of(&parameters, voters);
+            (contract.reads, contract.writes) = (resized.reads, resized.writes);
+        }
+        contract
+    }
+
+    /// Like [`Self::group_size`], after the joins and departures that have finished. A read replica doesn't count.
+    pub fn voter_count(&self) -> u16 {
+        let built = &self.runner.built;
+        if built.layout.is_some() || built.entry.joining() != Joining::Members {
+            return self.group_size();
+        }
+        let (cluster, nodes) = (self.cluster(), built.setup.nodes.len() as u16);
+        let present = (0..nodes).filter(|node| !cluster.is_absent(NodeId(*node).into())).count();
+        (present - cluster.member_changes().filter(|change| change.is_join).count()) as u16
     }
 
     pub(super) fn parameters_now(&self) -> &[Vec<u64>] {

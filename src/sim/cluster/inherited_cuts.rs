@@ -3,7 +3,7 @@
 use super::Cluster;
 use crate::action::Action;
 use crate::ids::Endpoint;
-use crate::sites::SiteAction;
+use crate::sites::{SiteAction, closest_neighbour};
 
 /// A link in one direction.
 pub(super) type Link = (Endpoint, Endpoint);
@@ -52,15 +52,12 @@ impl Cluster {
         }
     }
 
-    /// The best-connected node at an endpoint's site, or else a client there, or else the nearest node.
     fn neighbour(&self, of: Endpoint, all: &[Endpoint]) -> Option<Endpoint> {
         let network = &self.state.network;
-        let present = || all.iter().copied().filter(|one| !self.is_absent(*one));
-        let is_local =
-            |one: Endpoint| !network.places().is_empty() && network.site_of(one) == network.site_of(of);
-        present().filter(|one| one.node().is_some() || is_local(*one)).min_by_key(|&one| {
-            let km = (!is_local(one)).then(|| network.distance_km(of, one) as u64);
-            (km, one.client().is_some(), present().filter(|other| network.is_cut(one, *other)).count())
+        let present: Vec<Endpoint> = all.iter().copied().filter(|one| !self.is_absent(*one)).collect();
+        let is_remote = |one| network.places().is_empty() || network.site_of(one) != network.site_of(of);
+        closest_neighbour(&present, &|one| is_remote(one).then(|| network.distance_km(of, one)), &|a, b| {
+            network.is_cut(a, b)
         })
     }
 }

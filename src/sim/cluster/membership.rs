@@ -6,6 +6,7 @@
 //! Without a controller, the operator starts the node, repeats the change until the protocol has finished it, and then lists
 //! the node for clients. A leaving node is taken off that list first, and switched off last.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use super::{Cluster, State};
@@ -18,7 +19,7 @@ use crate::protocol::{Joining, MemberChange, NextStep, Roster};
 use crate::queue::Due;
 use crate::revision::LaterFix;
 use crate::setup::{Home, Setup};
-use crate::time::Span;
+use crate::time::{Span, Time};
 use crate::trace::EventKind;
 
 const CHECK_EVERY: Span = Span::from_ms(50);
@@ -27,7 +28,8 @@ const CHECK_EVERY: Span = Span::from_ms(50);
 pub(super) struct Membership {
     joining: Joining,
     pub(super) roster: Roster,
-    departed: Nodes,
+    joined: Vec<(NodeId, Time)>,
+    departed: Vec<(NodeId, Time)>,
     /// The unfinished changes, with the actions that asked for them.
     changes: Vec<(MemberChange, EventId)>,
 }
@@ -45,12 +47,16 @@ impl Membership {
         };
         let spares = (0..).map(NodeId).zip(&setup.nodes).filter(|(id, node)| node.spare && starts_later(*id));
         let roster = Roster { absent: spares.map(|(id, _)| id).collect(), added: Nodes::default() };
-        Self { joining, roster, departed: Nodes::default(), changes: Vec::new() }
+        Self { joining, roster, joined: Vec::new(), departed: Vec::new(), changes: Vec::new() }
     }
 
     fn is_left_to_operator(&self) -> bool {
         matches!(self.joining, Joining::Members | Joining::ReadReplicas)
     }
+}
+
+fn time_of(node: NodeId, times: &[(NodeId, Time)]) -> Option<Time> {
+    times.iter().find(|(other, _)| *other == node).map(|(_, at)| *at)
 }
 
 impl State {
@@ -71,7 +77,7 @@ impl State {
         view.non_members.retain(|other| !self.is_absent(*other));
         if self.is_absent(node) {
             *view = ReplicaView {
-                role: if self.membership.departed.contains(node) { "removed" } else { "standby" },
+                role: if time_of(node, &self.membership.departed).is_some() { "removed" } else { "standby" },
                 stores: Stores::Nothing,
                 is_epoch: view.is_epoch,
                 foreign_keys: (0..self.keys).map(Key).chain([Key::QUIET]).collect(),
@@ -97,6 +103,24 @@ impl Cluster {
         self.state.membership.changes.iter().map(|(change, _)| *change)
     }
 
+    /// When a node was started and when it was switched off, with [`Time::MAX`] for “not yet”. A controller's spare nodes are
+    /// on standby, so they exist for the whole run.
+    pub fn lifetime(&self, node: NodeId) -> Range<Time> {
+        let membership = &self.state.membership;
+        match time_of(node, &membership.departed) {
+            _ if !membership.is_left_to_operator() => Time::ZERO..Time::MAX,
+            None if self.state.is_absent(node) => Time::MAX..Time::MAX,
+            left => time_of(node, &membership.joined).unwrap_or(Time::ZERO)..left.unwrap_or(Time::MAX),
+        }
+    }
+
+    /// The reasons that any node has given since this node's unfinished join or departure began, newest first.
+    pub fn reasons_during_change(&self, node: NodeId) -> impl Iterator<Item = &'static str> {
+        let change = self.state.membership.changes.iter().find(|(change, _)| change.node == node);
+        let is_later = move |event: EventId| change.is_some_and(|(_, cause)| event > *cause);
+        self.reasons.iter().rev().filter(move |(event, _)| is_later(*event)).map(|(_, reason)| *reason)
+    }
+
     pub(super) fn reshape(&mut self, reshape: &Reshape, cause: EventId) {
         let is_left_to_operator = self.state.membership.is_left_to_operator();
         match *reshape {
@@ -118,7 +142,7 @@ impl Cluster {
     fn refusal(&self, change: MemberChange) -> Option<&'static str> {
         let (MemberChange { node, is_join }, membership) = (change, &self.state.membership);
         Some(match (is_join, self.state.is_absent(node)) {
-            _ if membership.departed.contains(node) => "the node has left, and can’t return",
+            _ if time_of(node, &membership.departed).is_some() => "the node has left, and can’t return",
             (true, true) => return None,
             (true, false) => "the node has already joined",
             (false, true) => "the node hasn’t joined",
@@ -197,7 +221,8 @@ impl Cluster {
     }
 
     fn switch_on(&mut self, node: NodeId, cause: EventId) {
-        let roster = &mut self.state.membership.roster;
+        let Membership { roster, joined, .. } = &mut self.state.membership;
+        joined.push((node, self.state.now));
         (roster.absent, roster.added) = (roster.absent.without(node), roster.added.with(node));
         self.touch_all();
         let cause = self.record(cause, EventKind::Started { node });
@@ -210,7 +235,7 @@ impl Cluster {
     fn switch_off(&mut self, node: NodeId, cause: EventId) {
         let Membership { roster, departed, .. } = &mut self.state.membership;
         (roster.absent, roster.added) = (roster.absent.with(node), roster.added.without(node));
-        departed.insert(node);
+        departed.push((node, self.state.now));
         self.stop(node, false, cause);
         self.start(node, cause);
         self.touch_all();

@@ -1,6 +1,7 @@
 //! Says that a node is joining or leaving, and why that has to wait.
 
 use netsplit_protocols::profile::Coordinator;
+use netsplit_protocols::wording::aborts_slow_join;
 use netsplit_sim::frame::Status::Up;
 use netsplit_sim::ids::NodeId;
 
@@ -32,7 +33,15 @@ pub(super) fn sentence(run: &Run) -> Option<String> {
     Some(match (change.is_join, obstacle) {
         (true, Some(why)) => texts::waits_to_join(name, why),
         (false, Some(why)) => texts::waits_to_leave(name, why),
+        (true, None) if was_too_slow(run, node) => texts::is_too_slow_to_join(name),
         (true, None) => texts::is_catching_up(name),
         (false, None) => texts::is_leaving(name),
     })
+}
+
+/// The reason doesn't name its node, so it only counts while there is a single newcomer.
+fn was_too_slow(run: &Run, node: NodeId) -> bool {
+    let cluster = run.session.cluster();
+    cluster.member_changes().filter(|change| change.is_join).count() == 1
+        && cluster.reasons_during_change(node).any(aborts_slow_join)
 }

@@ -138,6 +138,7 @@ texts! {
     shops_agree(name) = "The shops agree: the seat is {name}’s.";
     loses(name, winner) = "{name} has a ticket but no seat, and doesn’t know it. The shops kept the newer sale, which was {winner}’s.";
 
+    is_too_slow_to_join(node) = "{node} didn’t catch up fast enough, so the leader aborted its join. The join is retried until it succeeds or you remove {node}.";
     is_catching_up(node) = "{node} is catching up. Clients will use it once it has joined.";
     is_leaving(node) = "{node} is leaving, so clients no longer use it.";
     waits_to_join(node, reason) = "{node} is waiting to join, because {reason}.";

@@ -97,9 +97,6 @@ impl Run {
         let Needs::Any(needed) = (if is_read { contract.reads } else { contract.writes }) else {
             return None;
         };
-        // The contract is for the initial group.
-        let has_resized = needed > 1 && nodes.len() != usize::from(self.session.group_size());
-        let needed = if has_resized { nodes.len() as u16 / 2 + 1 } else { needed };
         let here =
             nodes.iter().filter(|one| one.status == Status::Up && self.sides.of_node(one.id) == Some(side));
         let here: Vec<NodeId> = here.map(|one| one.id).collect();

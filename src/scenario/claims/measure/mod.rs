@@ -102,10 +102,9 @@ impl<'a> Window<'a> {
             ["link", a, b, statistic] => self.link(a, b, statistic),
             ["up_share"] => {
                 let nodes = self.session.scenario().nodes.len() as u16;
-                let shares: Option<Vec<f64>> = (0..nodes).map(|n| self.up_share(NodeId(n))).collect();
-                shares.and_then(|shares| share(shares.iter().sum(), shares.len() as f64))
+                self.up_share(0..nodes)
             }
-            ["node", node, "up_share"] => self.up_share(self.session.find(node)?.node()?),
+            ["node", node, "up_share"] => self.up_share([self.session.find(node)?.node()?.0]),
             ["heard", node, from, "count"] => Some(self.received_kinds(node, from)?.len() as f64),
             ["seen", node, statistic] => self.seen(self.session.find(node)?.node()?, statistic),
             ["broken", checker] => self.violated(checker),
@@ -265,11 +264,22 @@ impl<'a> Window<'a> {
     }
 
     /// The share of the window in which a node ran, according to the script.
-    fn up_share(&self, node: NodeId) -> Option<f64> {
+    fn up_share(&self, nodes: impl IntoIterator<Item = u16>) -> Option<f64> {
+        let (mut up, mut whole) = (0.0, 0.0);
+        for node in nodes.into_iter().map(NodeId) {
+            let lifetime = self.session.cluster().lifetime(node);
+            let (from, to) = (self.from.max(lifetime.start), self.to.min(lifetime.end));
+            up += self.up_ns(node, from, to) as f64;
+            whole += to.since(from).0 as f64;
+        }
+        share(up, whole)
+    }
+
+    fn up_ns(&self, node: NodeId, from: Time, to: Time) -> u64 {
         let (mut runs, mut paused) = (true, false);
-        let (mut since, mut up_ns) = (self.from, 0);
-        for timed in self.session.script().iter().take_while(|timed| timed.at < self.to) {
-            let at = timed.at.max(self.from);
+        let (mut since, mut up_ns) = (from, 0);
+        for timed in self.session.script().iter().take_while(|timed| timed.at < to) {
+            let at = timed.at.max(from);
             if runs && !paused {
                 up_ns += at.since(since).0;
             }
@@ -286,9 +296,9 @@ impl<'a> Window<'a> {
             }
         }
         if runs && !paused {
-            up_ns += self.to.since(since).0;
+            up_ns += to.since(since).0;
         }
-        share(up_ns as f64, self.to.since(self.from).0 as f64)
+        up_ns
     }
 
     /// `None` if the window begins in the thinned part of the trace.

@@ -164,12 +164,10 @@ impl Tally {
         self.after_acknowledgement[node.index()].add(span);
     }
 
-    pub(crate) fn add_everywhere(&mut self, strip: &WriteVisibility) {
-        if let Some(at) = strip.everywhere() {
-            self.everywhere.add(at.since(strip.invoked));
-            if let Some(told) = strip.acknowledged {
-                self.add_everywhere_after_acknowledgement(at.since(told));
-            }
+    pub(crate) fn add_everywhere(&mut self, strip: &WriteVisibility, at: Time) {
+        self.everywhere.add(at.since(strip.invoked));
+        if let Some(told) = strip.acknowledged {
+            self.add_everywhere_after_acknowledgement(at.since(told));
         }
     }
 
