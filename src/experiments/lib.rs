@@ -17,6 +17,7 @@ pub mod fault_search;
 pub mod history_check;
 pub mod literature;
 pub mod real_systems;
+pub mod replication_modes;
 pub mod run_file;
 pub mod statistics;
 pub mod sweep;

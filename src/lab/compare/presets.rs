@@ -1,6 +1,7 @@
 //! Suggests runs to compare with this one: a protocol parameter at the other end of its range, and a protocol with a stronger
 //! or weaker guarantee. The suggestions are derived from the protocols' own descriptions.
 
+use netsplit_experiments::replication_modes;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::consistency;
 use netsplit_sim::collections::sorting::InOrder;
@@ -9,8 +10,8 @@ use netsplit_sim::protocol::{Consistency, Parameter, Range};
 use netsplit_sim::time::Span;
 
 use super::texts;
+use crate::run::Run;
 use crate::run::side::Side;
-use crate::run::{Run, replication_modes};
 use crate::units;
 use crate::workspace::Workspace;
 

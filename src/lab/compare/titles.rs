@@ -1,13 +1,14 @@
 //! A short title for each run of a comparison, such as `A: Quorum, R = 1`.
 
+use netsplit_experiments::replication_modes;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::About;
 
 use super::differences::{Difference, differences};
 use super::presets::{in_words, uses_modes};
 use super::texts;
+use crate::run::Run;
 use crate::run::side::Side;
-use crate::run::{Run, replication_modes};
 use crate::workspace::Workspace;
 
 /// Cached, because the page asks for them at every frame.

@@ -7,11 +7,11 @@ mod tests;
 pub(crate) mod texts;
 
 use netsplit_experiments::fault_search::{FaultType, SearchOptions, SearchResult, Tally};
+use netsplit_experiments::replication_modes::ReplicationMode;
 use netsplit_scenario::model::ProtocolChoice;
 use netsplit_sim::protocol::Fault;
 
 use crate::run::Run;
-use crate::run::replication_modes::ReplicationMode;
 use crate::units;
 use failure::Shown;
 

@@ -1,5 +1,7 @@
 //! Starts and stops a fault search, and collects the results of its workers.
 
+use netsplit_experiments::replication_modes::{self, ReplicationMode};
+
 use crate::worker::{Report, Task};
 use netsplit_checkers::Verdict;
 use netsplit_experiments::fault_search::{Tally, is_intervention};
@@ -14,7 +16,6 @@ use crate::page::job_queue::{JobQueue, WORKERS, workers_for};
 use crate::page::outbox::Outbox;
 use crate::page::panels::Panel;
 use crate::run::Run;
-use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::units;
 use crate::workspace::Workspace;

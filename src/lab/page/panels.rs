@@ -26,6 +26,7 @@ impl Panel {
     pub const CHARTS: Self = Self("charts");
     pub const FAULT_SEARCH: Self = Self("hunt");
     pub const SWEEP: Self = Self("runs");
+    pub const ALL_MODES: Self = Self("modes");
     pub const COMPARE: Self = Self("compare");
     pub const SETUP: Self = Self("setup");
     pub const ASSIGNMENT: Self = Self("task");

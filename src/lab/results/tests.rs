@@ -2,6 +2,7 @@
 
 use netsplit_checkers::Verdict;
 use netsplit_experiments::fault_search::is_intervention;
+use netsplit_experiments::replication_modes;
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{ParameterValue, Partitioning};
@@ -23,7 +24,6 @@ use crate::page::emphasis::plain;
 use crate::run::Run;
 use crate::run::causes::unserved::is_unserved;
 use crate::run::causes::{Subject, Wait};
-use crate::run::replication_modes;
 use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;

@@ -15,7 +15,6 @@ mod presence;
 pub(crate) mod previous_protocol;
 pub(crate) mod projection;
 pub(crate) mod replicas;
-pub(crate) mod replication_modes;
 pub(crate) mod script;
 pub mod selection;
 mod shard_view;

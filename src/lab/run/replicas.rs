@@ -1,6 +1,5 @@
 //! Queries about the nodes and links of the current frame: which nodes store a key, and which can reach each other.
 
-use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{LinkFrame, NodeFrame, Stores};
@@ -40,7 +39,8 @@ impl Run {
 
     /// The value that a node has for one of the protocol's parameters.
     pub(crate) fn parameter(&self, node: NodeId, id: &str) -> Option<u64> {
-        parameter(&self.session, node, id)
+        let place = self.session.about().parameters.iter().position(|parameter| parameter.id == id)?;
+        self.session.parameters(node).get(place).copied()
     }
 
     pub(crate) fn carries(&self, from: Endpoint, to: Endpoint) -> bool {
@@ -91,9 +91,4 @@ impl Run {
         scenario.clients.iter().all(|client| client.pace.sends_nothing())
             && !scenario.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::SetPace(_, pace)) if !pace.sends_nothing()))
     }
-}
-
-pub(super) fn parameter(session: &Session, node: NodeId, id: &str) -> Option<u64> {
-    let place = session.about().parameters.iter().position(|parameter| parameter.id == id)?;
-    session.parameters(node).get(place).copied()
 }

@@ -1,5 +1,6 @@
 //! Switches a run to another protocol, on the same cluster and with the same faults.
 
+use netsplit_experiments::replication_modes::ReplicationMode;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Step, StepAction};
@@ -8,7 +9,6 @@ use netsplit_sim::protocol::About;
 
 use super::texts;
 use crate::page::outbox::Tone;
-use crate::run::replication_modes::ReplicationMode;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 use crate::{describe, examples};

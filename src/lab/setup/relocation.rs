@@ -1,5 +1,6 @@
 //! Moves a node or a client to another site, or a site to another city, at the playhead.
 
+use netsplit_experiments::replication_modes;
 use netsplit_protocols::profile::Offered;
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::model::cities::City;
@@ -10,9 +11,9 @@ use netsplit_sim::time::Time;
 
 use super::{texts, topology};
 use crate::page::outbox::Tone;
+use crate::run::Run;
 use crate::run::selection::Target;
 use crate::run::side::Side;
-use crate::run::{Run, replication_modes};
 use crate::workspace::Workspace;
 
 /// Moves a node, a client or a site to a site or a city, given by its name.

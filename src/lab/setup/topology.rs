@@ -1,9 +1,9 @@
 //! Edits the topology: which nodes and sites there are, and their names. These changes apply from the start of the run.
 
+use netsplit_experiments::replication_modes;
 use netsplit_scenario::Scenario;
 use netsplit_sim::ids::EndpointKind;
 
-use crate::run::replication_modes;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::workspace::Workspace;

@@ -1,5 +1,6 @@
 //! The user's actions that involve more than one feature.
 
+use netsplit_experiments::replication_modes::ReplicationMode;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, NodeId};
@@ -11,7 +12,6 @@ use crate::on_demand::Opaque;
 use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::results::meters::with_meters;
-use crate::run::replication_modes::ReplicationMode;
 use crate::run::selection::{Selected, Target};
 use crate::run::side::Side;
 use crate::setup::controls::Entry;

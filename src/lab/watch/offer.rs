@@ -1,6 +1,7 @@
 //! Offers one change of the settings that fixes the anomaly, or one that would cause it. A replay decides whether the change
 //! does that, and measures its price.
 
+use netsplit_experiments::replication_modes::replication_factor;
 use netsplit_protocols::profile::alternatives::{self, Aim, Alternative, Setting};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{ParameterValue, StepAction};
@@ -15,7 +16,6 @@ use super::replay::Replayed;
 use super::{Watch, texts, values};
 use crate::page::effect::Effect;
 use crate::run::Run;
-use crate::run::replication_modes::replication_factor;
 use crate::run::side::Side;
 use crate::run::values::copies::{Held, returned};
 use crate::run::values::{Look, Loss, entries_of};

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_experiments::replication_modes::MODES;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{Lock, Step, StepAction};
 use netsplit_scenario::{Scenario, link};
@@ -17,7 +18,6 @@ use crate::results::why::bars::Look;
 use crate::results::why::explanation::Explanation;
 use crate::run::causes::Subject;
 use crate::run::causes::steps::is_command;
-use crate::run::replication_modes::MODES;
 
 const FRAME_MS: u32 = 100;
 

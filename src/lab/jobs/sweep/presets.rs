@@ -1,5 +1,6 @@
 //! Ready-made sweeps. Each one runs on the lab's nodes and network, under the protocol that has its parameter.
 
+use netsplit_experiments::replication_modes::{MODES, no_replication, replication_factor};
 use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::model::{ParameterValue, Partitioning, StepAction};
 use netsplit_scenario::{Scenario, Session};
@@ -10,7 +11,6 @@ use netsplit_sim::setup::{Mix, Pace};
 use crate::jobs::texts;
 use crate::load::{capacity, with_total_rate};
 use crate::run::Run;
-use crate::run::replication_modes::{MODES, no_replication, replication_factor};
 use crate::units;
 
 /// The most replicas that a preset waits for, so that a large cluster doesn't take minutes.

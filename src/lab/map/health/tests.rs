@@ -362,7 +362,7 @@ fn a_cut_off_backup_stays_unreachable_when_the_primary_crashes() {
 #[test]
 fn under_no_protocol_is_a_node_up_to_date_while_it_serves_stale_reads() {
     let mut with_stale_reads = Vec::new();
-    for mode in crate::run::replication_modes::MODES.iter() {
+    for mode in netsplit_experiments::replication_modes::MODES.iter() {
         let mut lab = running(mode.over(&world("primary-backup", &[])).0);
         for step in 0..30 {
             if step == 15 {

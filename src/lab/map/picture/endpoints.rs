@@ -1,5 +1,6 @@
 //! The marks of nodes and clients on the map.
 
+use netsplit_experiments::replication_modes;
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
@@ -11,7 +12,6 @@ use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::on_demand::Opaque;
-use crate::run::replication_modes;
 use crate::run::value_colours::{Seen, last_seen};
 use netsplit_shards::load::NodeLoad;
 use netsplit_shards::tile::Tile;

@@ -1,5 +1,6 @@
 //! Replays under another protocol, and their comparisons.
 
+use netsplit_experiments::replication_modes;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
@@ -8,7 +9,6 @@ use crate::results::reset;
 use crate::results::status::tests::said;
 use crate::results::why::lost_writes;
 use crate::results::why::tests::{SYNCHRONOUS, TOKYO, failed_over, heal, isolate, three_cities};
-use crate::run::replication_modes;
 use crate::run::side::Side;
 use crate::shell::To;
 use crate::shell::tests::driver::Driver;

@@ -1,6 +1,7 @@
 //! Chooses a protocol that avoids the anomaly that the “Why?” panel shows. Its contract has to rule out a violation, and a
 //! replay has to show that it serves an unserved request.
 
+use netsplit_experiments::replication_modes::{self, ReplicationMode};
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
 use netsplit_scenario::model::Lock;
@@ -11,7 +12,6 @@ use super::explanation::Explanation;
 use super::symptom::{EVENTS, Symptom};
 use super::{Question, Why, question, texts};
 use crate::run::Run;
-use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 

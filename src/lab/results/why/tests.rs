@@ -3,6 +3,7 @@
 mod causes;
 
 use netsplit_checkers::VerdictKind;
+use netsplit_experiments::replication_modes;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{Step, StepAction};
@@ -21,7 +22,6 @@ use crate::Lab;
 use crate::page::emphasis::plain;
 use crate::results::status::tests::said;
 use crate::run::causes::unserved::is_unserved;
-use crate::run::replication_modes;
 use crate::run::side::Side;
 use crate::shell::To;
 use crate::shell::tests::driver::Driver;

@@ -7,6 +7,7 @@ mod replication;
 mod sharding;
 pub(crate) mod texts;
 
+use netsplit_experiments::replication_modes::{self, ReplicationMode};
 use netsplit_gradebook::assignment::Permission;
 use netsplit_scenario::Scenario;
 use netsplit_sim::time::Span;
@@ -16,7 +17,6 @@ use crate::page::Page;
 use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
 use crate::run::Run;
-use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 

@@ -1,11 +1,11 @@
-//! The sentence's third phrase: how keys are replicated. The choices themselves are in [`crate::run::replication_modes`].
+//! The sentence's third phrase: how keys are replicated. The choices themselves are in [`netsplit_experiments::replication_modes`].
 
+use netsplit_experiments::replication_modes::{self, ReplicationMode};
 use netsplit_protocols::scripted;
 use netsplit_scenario::Scenario;
 
 use super::{Change, Choice};
 use crate::run::Run;
-use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 

@@ -1,13 +1,14 @@
 //! The sentence's last phrase: how keys are spread over the nodes.
 
+use netsplit_experiments::replication_modes;
 use netsplit_protocols::partitioning;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Lock, ParameterValue};
 use netsplit_shards::moves::VIRTUAL_NODES;
 
 use super::{Change, Choice, keep_mode, nodes, texts};
+use crate::run::Run;
 use crate::run::side::Side;
-use crate::run::{Run, replication_modes};
 use crate::setup::sharding::change_scheme;
 use crate::workspace::Workspace;
 

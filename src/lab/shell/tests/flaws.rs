@@ -1,10 +1,10 @@
 //! Deliberate flaws have their own control, are marked in comparisons, and don't survive a change of protocol.
 
+use netsplit_experiments::replication_modes::MODES;
 use netsplit_sim::time::Time;
 
 use super::{lab, play_on, settle};
 use crate::compare::{Titles, apply_preset};
-use crate::run::replication_modes::MODES;
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
 use crate::setup::settings::{Settings, controls};

@@ -1,5 +1,6 @@
 //! Checks the page's predictions about a partition against what then happens.
 
+use netsplit_experiments::replication_modes;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
 use netsplit_sim::action::Action;
@@ -10,7 +11,6 @@ use super::{c, lab, n, play_on, press_item, settle};
 use crate::examples::{BEGINNINGS, place_of};
 use crate::playback::bookmarks;
 use crate::results::why::lost_writes;
-use crate::run::replication_modes;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::headline;

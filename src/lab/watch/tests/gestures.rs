@@ -1,5 +1,6 @@
 //! Compares the drawn values with the simulator's own, for every protocol under random gestures.
 
+use netsplit_experiments::replication_modes::{MODES, ReplicationMode};
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Outcome;
@@ -9,7 +10,6 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 
 use super::*;
-use crate::run::replication_modes::{MODES, ReplicationMode};
 use crate::run::values::Look;
 use crate::setup::sharding::change_scheme;
 use crate::shell::tests::play_on;

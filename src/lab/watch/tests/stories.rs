@@ -1,11 +1,11 @@
 //! The four examples and their fixes, and the ways into and out of watching.
 
+use netsplit_experiments::replication_modes::MODES;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Key, NodeId};
 
 use super::*;
 use crate::map::picture::values::ArrowKind;
-use crate::run::replication_modes::MODES;
 use crate::setup::protocol::choose_mode;
 use crate::setup::sharding::change_scheme;
 use crate::shell::tests::play_on;

@@ -1,5 +1,6 @@
 //! Tests that the map shows the state that each protocol is about.
 
+use netsplit_experiments::replication_modes::MODES;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates::{ONE_CITY, THREE_CONTINENTS, round_robin};
 use netsplit_sim::action::{Action, Lie};
@@ -11,7 +12,6 @@ use super::super::*;
 use crate::Lab;
 use crate::geometry::Rect;
 use crate::map::health::tests::{running, with, world};
-use crate::run::replication_modes::MODES;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::headline::{Phrase, tests::choose};

@@ -481,7 +481,12 @@ fn screen_readers_hear_the_shown_numbers_of_a_paused_run() {
 }
 
 fn switched_to(mode: &str, scenario: &Scenario) -> Scenario {
-    crate::run::replication_modes::MODES.iter().find(|one| one.id == mode).expect("a mode").over(scenario).0
+    netsplit_experiments::replication_modes::MODES
+        .iter()
+        .find(|one| one.id == mode)
+        .expect("a mode")
+        .over(scenario)
+        .0
 }
 
 fn words(meter: &Meter) -> (&str, &str) {
@@ -523,7 +528,7 @@ fn a_lock_shows_a_lost_update_even_though_its_tokens_are_in_order() {
 fn broadcast_retransmits_when_it_is_chosen_in_the_lab() {
     let scenario = switched_to("causal-broadcast", &three_cities("raft", &[]));
     let session = netsplit_scenario::Session::new(scenario).expect("valid");
-    assert_eq!(crate::run::replication_modes::setting(&session, "retransmit"), Some(1));
+    assert_eq!(netsplit_experiments::replication_modes::setting(&session, "retransmit"), Some(1));
 }
 
 #[test]

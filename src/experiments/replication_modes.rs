@@ -1,4 +1,4 @@
-//! The replication menu of the headline. It collects the presets from every protocol's profile, applies one to a scenario,
+//! The replication modes of the lab and of `netsplit compare`. This module collects the presets from every protocol's profile, applies one to a scenario,
 //! and finds the one that describes a run.
 
 use std::sync::LazyLock;
@@ -12,29 +12,27 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Parameter;
 
-use super::replicas::parameter;
-
 /// A [`Preset`] together with its protocol.
 #[derive(Debug)]
-pub(crate) struct ReplicationMode {
+pub struct ReplicationMode {
     /// The value of `data-choice` in the menu.
-    pub(crate) id: &'static str,
-    pub(crate) protocol: &'static str,
+    pub id: &'static str,
+    pub protocol: &'static str,
     /// The phrase in the headline, such as `synchronous replication`.
-    pub(crate) says: &'static str,
-    pub(crate) explains: &'static str,
+    pub says: &'static str,
+    pub explains: &'static str,
     /// The closest real system.
-    pub(crate) system: &'static str,
+    pub system: &'static str,
     /// See [`Preset::min_replicas`].
-    pub(crate) least_replicas: u16,
+    pub least_replicas: u16,
     phrase_with_values: fn(ParameterLookup<'_>, usize) -> Option<String>,
     settings: &'static [(&'static str, PresetValue)],
-    pub(crate) offered: Offered,
-    pub(crate) is_multi_leader: bool,
+    pub offered: Offered,
+    pub is_multi_leader: bool,
 }
 
 /// The presets of all protocols, in the order of the menu. The first one that matches a run describes it.
-pub(crate) static MODES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
+pub static MODES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
     let mut entries: Vec<&Entry> = netsplit_protocols::ALL.iter().collect();
     entries.put_in_order_by_key(|entry| entry.profile().menu_rank);
     let mut modes = Vec::new();
@@ -46,7 +44,7 @@ pub(crate) static MODES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
 });
 
 /// The preset of the single copy. It also describes any other protocol while each key has only one replica.
-pub(crate) fn no_replication() -> &'static Preset {
+pub fn no_replication() -> &'static Preset {
     &SINGLE_COPY.profile().presets[0]
 }
 
@@ -86,7 +84,7 @@ impl ReplicationMode {
     }
 
     /// The phrase in the headline of a run that is in this mode.
-    pub(crate) fn phrase(&self, session: &Session) -> String {
+    pub fn phrase(&self, session: &Session) -> String {
         let lookup = |id: &str| setting(session, id).unwrap_or(0) as usize;
         (self.phrase_with_values)(&lookup, replication_factor(session) as usize)
             .unwrap_or_else(|| self.says.to_owned())
@@ -106,7 +104,7 @@ impl ReplicationMode {
 
     /// The scenario under this mode, and the steps that were dropped because they don't apply to it. A mode never has a
     /// deliberate flaw.
-    pub(crate) fn over(&self, old: &Scenario) -> (Scenario, Vec<Step>) {
+    pub fn over(&self, old: &Scenario) -> (Scenario, Vec<Step>) {
         let (mut scenario, dropped) = old.with_protocol(self.protocol);
         scenario.remove_flaws();
         let entry = netsplit_protocols::find(self.protocol);
@@ -127,14 +125,14 @@ impl ReplicationMode {
     }
 
     /// Raises the replication factor of sharded data to this mode's minimum, if there are enough nodes.
-    pub(crate) fn ensure_replicas(&self, scenario: &mut Scenario) {
+    pub fn ensure_replicas(&self, scenario: &mut Scenario) {
         let (has, needs) = (scenario.group_size(), self.least_replicas.min(initial_nodes(scenario) as u16));
         if let Some(partitioning) = scenario.partitioning.as_mut().filter(|_| has < needs) {
             partitioning.parameters.insert("replicas".to_owned(), ParameterValue::Count(needs.into()));
         }
     }
 
-    pub(crate) fn apply(&self, scenario: &mut Scenario) {
+    pub fn apply(&self, scenario: &mut Scenario) {
         let Some(entry) = netsplit_protocols::find(self.protocol) else { return };
         let n = match entry.profile().replication_factor.and_then(|id| scenario.protocol.parameters.get(id)) {
             Some(ParameterValue::Count(n)) => Some(*n),
@@ -150,12 +148,12 @@ impl ReplicationMode {
 }
 
 /// The nodes that aren't on standby when the run starts.
-pub(crate) fn initial_nodes(scenario: &Scenario) -> usize {
+pub fn initial_nodes(scenario: &Scenario) -> usize {
     scenario.nodes.iter().filter(|node| !node.spare).count()
 }
 
 /// The modes in the menu. With a single node all modes of a protocol behave the same, so only one is offered.
-pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
+pub fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
     let mut offered: Vec<&ReplicationMode> = MODES.iter().filter(|mode| mode.is_offered(scenario)).collect();
     if initial_nodes(scenario) == 1 {
         offered.dedup_by_key(|mode| mode.protocol);
@@ -164,31 +162,32 @@ pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
 }
 
 /// The current value of one of the protocol's parameters.
-pub(crate) fn setting(session: &Session, id: &str) -> Option<u64> {
-    parameter(session, NodeId(0), id)
+pub fn setting(session: &Session, id: &str) -> Option<u64> {
+    let index = session.about().parameters.iter().position(|parameter| parameter.id == id)?;
+    session.parameters(NodeId(0)).get(index).copied()
 }
 
 /// How many replicas each key has under the current settings.
-pub(crate) fn replication_factor(session: &Session) -> u64 {
+pub fn replication_factor(session: &Session) -> u64 {
     match session.profile().replication_factor.and_then(|id| setting(session, id)) {
         Some(n) => replicas(session.scenario(), Some(n)),
         None => session.group_size().into(),
     }
 }
 
-pub(crate) fn current(session: &Session) -> Option<&'static ReplicationMode> {
+pub fn current(session: &Session) -> Option<&'static ReplicationMode> {
     current_among(session, session.group_size())
 }
 
 /// Whether the map presents every node as a leader. It asks at every frame, so other protocols skip the search for their mode.
-pub(crate) fn is_multi_leader(session: &Session) -> bool {
+pub fn is_multi_leader(session: &Session) -> bool {
     session.profile().presets.iter().any(Preset::is_multi_leader)
         && !session.is_sharded()
         && current(session).is_some_and(|mode| mode.is_multi_leader)
 }
 
 /// The mode that the current settings amount to in a group of this many nodes.
-pub(crate) fn current_among(session: &Session, nodes: u16) -> Option<&'static ReplicationMode> {
+pub fn current_among(session: &Session, nodes: u16) -> Option<&'static ReplicationMode> {
     let (about, replicas) = (session.about(), replication_factor(session));
     let is_set = |(id, to): &(&str, PresetValue)| {
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);
@@ -198,7 +197,7 @@ pub(crate) fn current_among(session: &Session, nodes: u16) -> Option<&'static Re
 }
 
 /// The phrase for a run's mode, and the nearest real system. If no mode matches, both are the protocol's title.
-pub(crate) fn words(session: &Session) -> (&'static str, &'static str) {
+pub fn words(session: &Session) -> (&'static str, &'static str) {
     let title = session.about().title;
     current(session).map_or((title, title), |mode| (mode.says, mode.system))
 }
