@@ -90,16 +90,20 @@ impl ReplicationMode {
             .unwrap_or_else(|| self.says.to_owned())
     }
 
+    fn can_run(&self, scenario: &Scenario) -> bool {
+        scenario.partitioning.is_none()
+            || netsplit_protocols::find(self.protocol).is_some_and(|entry| entry.sharded.is_some())
+    }
+
     fn is_offered(&self, scenario: &Scenario) -> bool {
-        let is_shardable =
-            netsplit_protocols::find(self.protocol).is_some_and(|entry| entry.sharded.is_some());
         let fits = match self.offered {
             Offered::Always => true,
             Offered::FromThreeNodes => initial_nodes(scenario) >= 3,
-            Offered::WithSites => !scenario.sites.is_empty(),
+            // With one node per site, a local quorum is the same as R = W = 1.
+            Offered::WithSites => scenario.site_ids().any(|site| scenario.nodes_at(site).count() > 1),
             Offered::Never => false,
         };
-        fits && (is_shardable || scenario.partitioning.is_none())
+        fits && self.can_run(scenario)
     }
 
     /// The scenario under this mode, and the steps that were dropped because they don't apply to it. A mode never has a
@@ -152,13 +156,24 @@ pub fn initial_nodes(scenario: &Scenario) -> usize {
     scenario.nodes.iter().filter(|node| !node.spare).count()
 }
 
-/// The modes in the menu. With a single node all modes of a protocol behave the same, so only one is offered.
+/// The modes that are worth suggesting for a scenario. With a single node all modes of a protocol behave the same, so only one is offered.
 pub fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
     let mut offered: Vec<&ReplicationMode> = MODES.iter().filter(|mode| mode.is_offered(scenario)).collect();
     if initial_nodes(scenario) == 1 {
         offered.dedup_by_key(|mode| mode.protocol);
     }
     offered
+}
+
+/// The modes in the lab's menus: those that are [`offered`], and then one for each other protocol that can run the scenario.
+pub fn listed(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
+    let mut listed = offered(scenario);
+    for mode in MODES.iter().filter(|mode| mode.can_run(scenario)) {
+        if listed.iter().all(|other| other.protocol != mode.protocol) {
+            listed.push(mode);
+        }
+    }
+    listed
 }
 
 /// The current value of one of the protocol's parameters.
@@ -222,6 +237,17 @@ mod tests {
         let ids: Vec<&str> = offered(&scenario).iter().map(|mode| mode.id).collect();
         let first = "synchronous asynchronous read-replicas session-tokens failover semisynchronous raft local-quorum quorum one gossip";
         assert!(ids.join(" ").starts_with(first), "{ids:?}");
+    }
+
+    #[test]
+    fn every_protocol_is_listed_but_local_quorums_need_a_site_with_two_nodes() {
+        for nodes in 1..=4 {
+            let modes = listed(&templates::round_robin("raft", templates::THREE_CONTINENTS, nodes));
+            for id in netsplit_protocols::ALL.iter().map(|entry| (entry.about)().id) {
+                assert!(modes.iter().any(|mode| mode.protocol == id), "{id} on {nodes} nodes");
+            }
+            assert_eq!(modes.iter().any(|mode| mode.id == "local-quorum"), nodes == 4);
+        }
     }
 
     #[test]

@@ -66,8 +66,11 @@ fn example(entry: &DeValue<'_>) -> Result<String, String> {
     let group = field("group").and_then(DeValue::as_str).filter(|group| !group.is_empty());
     let group = match field("retired") {
         Some(DeValue::Boolean(true)) => None,
-        _ => Some(group.ok_or("group: expected a heading of the menu, such as \"Replication\"")?),
+        _ => Some(group.ok_or("group: expected a heading of the menu, such as \"How do nodes agree?\"")?),
     };
+    let in_menu =
+        field("in_menu").map_or(Some(true), DeValue::as_bool).ok_or("in_menu: expected true or false")?;
+    let group = group.filter(|_| in_menu);
     let speed = field("ms_per_second").and_then(DeValue::as_integer);
     let speed = speed.and_then(|speed| u64::from_str_radix(speed.as_str(), speed.radix()).ok());
     let speed = speed.filter(|speed| *speed > 0).ok_or("ms_per_second: expected a whole number above 0")?;

@@ -216,9 +216,9 @@ pub enum Offered {
     Always,
     /// Only in a cluster of three or more nodes.
     FromThreeNodes,
-    /// Only in a cluster with sites.
+    /// Only in a cluster in which a site has several nodes.
     WithSites,
-    /// The preset only names a run that already has its settings.
+    /// The preset only names a run that already has its settings, unless the menu would otherwise lack its protocol.
     Never,
 }
 

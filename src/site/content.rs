@@ -37,6 +37,8 @@ pub(crate) struct Example {
     pub(crate) id: String,
     pub(crate) title: String,
     pub(crate) note: String,
+    /// The question that it answers.
+    pub(crate) group: String,
     /// The names of the terms whose pages link to it.
     pub(crate) terms: Vec<String>,
     /// The ids of the scenes whose end cards link to it.
@@ -176,7 +178,8 @@ fn examples(folder: &Path) -> Result<Vec<Example>, String> {
     let example = |(id, entry): (&str, &Tree)| {
         let [terms, scenes, lessons] = ["terms", "scenes", "lessons"].map(|name| names(entry, name));
         let run = runs.find(id).map_err(|problems| format!("{}: {}", file.display(), problems.join("\n")))?;
-        Ok(Example { id: id.to_owned(), title: run.title, note: run.note, terms, scenes, lessons })
+        let group = text_field(entry, "group").unwrap_or_default().to_owned();
+        Ok(Example { id: id.to_owned(), group, title: run.title, note: run.note, terms, scenes, lessons })
     };
     let listed = list.iter().filter(|entry| !matches!(field(entry, "retired"), Some(Value::Boolean(true))));
     listed.filter_map(|entry| Some((text_field(entry, "run")?, entry))).map(example).collect()

@@ -76,7 +76,7 @@ fn offered(presets: &[Preset], open: bool, changes: &str, handle: &Handle) -> Ht
                     let make = handle.to(To::A).press(move |lab, _| compare::apply_preset(&mut lab.workspace, number));
                     html! {
                         <button type="button" data-control={format!("compare-with-{number}")} onclick={make}>
-                            { preset.text.clone() }<span>{ preset.hint.clone() }</span>
+                            { preset.text }<span>{ preset.hint.clone() }</span>
                         </button>
                     }
                 }) }

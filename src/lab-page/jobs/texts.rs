@@ -49,6 +49,8 @@ texts! {
     PRESETS = "Presets";
     LEAVE_PRESET = "Sweep my own settings";
     METRIC = "Metric";
+    FIND_METRIC = "Find a metric";
+    metrics_found(count, all) = "Found {count} of {all} metrics.";
     SAVE_ALL_METRICS = "Save all metrics as CSV";
     PARAMETER = "Parameter";
     VALUES = "Values";

@@ -17,7 +17,7 @@ pub(crate) const PANEL: PanelView = PanelView::new::<ResultsPanel>(Panel::RESULT
 
 #[component]
 fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
-    html! { <CheckList handle={handle.clone()} /> }
+    html! { <><CheckList handle={handle.clone()} />{ super::contract::contract(&handle.read()) }</> }
 }
 
 /// Always shown, because users first want to know whether data was lost.

@@ -1,6 +1,7 @@
 //! The results of a run, and their explanations.
 
 pub(crate) mod checks;
+mod contract;
 pub(crate) mod meters;
 pub(crate) mod metrics;
 pub(crate) mod models;

@@ -3,6 +3,5 @@
 pub(crate) mod controls;
 pub(crate) mod flaw;
 pub(crate) mod headline;
-pub(crate) mod protocol;
 pub(crate) mod revision;
 pub(crate) mod texts;

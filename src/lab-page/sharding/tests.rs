@@ -3,8 +3,8 @@
 use netsplit_lab::geometry::Size;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::setup::controls::{Entry, Field};
+use netsplit_lab::setup::headline::try_scheme;
 use netsplit_lab::setup::settings::{self, Settings};
-use netsplit_lab::setup::sharding::scheme_control;
 use netsplit_lab::workspace::editing::Reach;
 use netsplit_lab::{Lab, examples};
 use netsplit_sim::action::{Action, Reshape};
@@ -78,13 +78,8 @@ fn it_is_drawn_in_every_state() {
         shoot(&mut lab, &name("refused"));
     }
     let mut lab = fresh();
-    let Field::Choice { of, .. } = &scheme_control(lab.run(Side::A))[0].field else {
-        panic!("it is a choice")
-    };
-    for (id, _) in &of.clone()[1..] {
-        lab.apply(|lab| {
-            lab.setup.enter(&mut lab.workspace, Side::A, "scheme", &Entry::Choice(id.clone()), true);
-        });
+    for id in netsplit_protocols::partitioning::ALL.iter().map(|entry| (entry.about)().id) {
+        lab.apply(|lab| try_scheme(&mut lab.workspace, id));
         play(&mut lab, 60);
         shoot(&mut lab, id);
         for control in settings::controls(lab.run(Side::A), Settings::Sharding) {

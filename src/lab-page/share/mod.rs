@@ -1,4 +1,4 @@
-//! The share card: link, QR code, embed snippet, locks, files and pictures. It also handles files that are dropped on the page.
+//! The share card: link, QR code, embed snippet, locks and downloads. It also handles files that are dropped on the page.
 
 mod clipboard;
 pub(crate) mod picture;
@@ -39,8 +39,6 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
     });
     let lab = handle.read();
     let Some(card) = lab.share.card() else { return html! {} };
-    let save_map = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
-    let diagram = |form: &'static str| handle.press(move |lab, side| lab.save_diagram(side, form));
     html! {
         <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
             <div class="share-head">
@@ -87,24 +85,10 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                     }) }
                 </details>
             }
-            <details class="share-part" name="share">
-                <summary data-control="share-files">{ texts::FILES }</summary>
-                { saves(handle) }
-            </details>
-            <details class="share-part" name="share">
-                <summary data-control="share-pictures">{ texts::PICTURES }</summary>
-                <p class="small">{ texts::PICTURES_SAY }</p>
-                <p class="exports">
-                    { press("save-stage-svg", texts::MAP_SVG, save_map("svg")) }
-                    { press("save-stage-png", texts::MAP_PNG, save_map("png")) }
-                    { press("save-spacetime-svg", texts::SPACE_TIME_SVG, diagram("svg")) }
-                    { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
-                </p>
-            </details>
-            <p class="exports">
-                if lab.page().has_tools() && !lab.present.is_on() { { press("share-slide", texts::ADD_AS_SLIDE, handle.press(add_as_slide)) } }
-                { press("handout", texts::HANDOUT, handle.press(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }
-            </p>
+            { downloads(handle) }
+            if lab.page().has_tools() && !lab.present.is_on() {
+                <p class="exports">{ press("share-slide", texts::ADD_AS_SLIDE, handle.press(add_as_slide)) }</p>
+            }
             if card.showing { <FullScreenCode handle={handle.clone()} /> }
         </section>
     }
@@ -171,7 +155,9 @@ pub(crate) fn squares(code: &Code) -> Html {
     }
 }
 
-fn saves(handle: &Handle) -> Html {
+fn downloads(handle: &Handle) -> Html {
+    let save_map = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
+    let diagram = |form: &'static str| handle.press(move |lab, side| lab.save_diagram(side, form));
     let chosen = handle.listen(|handle, file| {
         read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
     });
@@ -181,7 +167,16 @@ fn saves(handle: &Handle) -> Html {
         })
     };
     html! {
-        <>
+        <details class="share-part" name="share">
+            <summary data-control="share-files">{ texts::DOWNLOADS }</summary>
+            <p class="small">{ texts::PICTURES_SAY }</p>
+            <p class="exports">
+                { press("save-stage-svg", texts::MAP_SVG, save_map("svg")) }
+                { press("save-stage-png", texts::MAP_PNG, save_map("png")) }
+                { press("save-spacetime-svg", texts::SPACE_TIME_SVG, diagram("svg")) }
+                { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
+                { press("handout", texts::HANDOUT, handle.press(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }
+            </p>
             <p class="small">{ texts::SCENARIO_SAYS }</p>
             <p class="exports">
                 { press("save-scenario", texts::SAVE_SCENARIO, handle.press(|lab, side| share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out))) }
@@ -191,12 +186,9 @@ fn saves(handle: &Handle) -> Html {
             <p class="exports">
                 { press("save-run", texts::RUN_AS_JSON, export(history_check::RUN)) }
                 { press("save-figures", texts::METRICS_AS_CSV, handle.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
-            </p>
-            <p class="small">{ texts::HISTORY_SAYS }</p>
-            <p class="exports">
                 { for history_check::export_formats().into_iter().map(|(name, title)| press(format!("export-{name}"), title, export(name))) }
             </p>
-        </>
+        </details>
     }
 }
 

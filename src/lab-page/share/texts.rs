@@ -23,8 +23,7 @@ texts! {
     LOCKS_SAY = "People who open the link can’t change what you lock here. Locks are a teaching aid, not security, \
         because anyone can open an unlocked copy.";
     lock(what) = "Lock {what}";
-    FILES = "Files";
-    PICTURES = "Images";
+    DOWNLOADS = "Downloads";
     PICTURES_SAY = "Save the map or the space-time diagram as it is now, on a white background. Charts have their own save buttons.";
     MAP_SVG = "Map as SVG";
     MAP_PNG = "Map as PNG";
@@ -34,16 +33,15 @@ texts! {
     SCENARIO_SAYS = "The scenario is a text file (TOML) that you can edit. To open one, choose it here or drop it anywhere on the lab.";
     SAVE_SCENARIO = "Save the scenario";
     OPEN_SCENARIO = "Open a scenario";
-    RUN_SAYS = "The run up to the current time, in full or as metrics only:";
+    RUN_SAYS = "The run up to the current time, its metrics, or its history of operations in the format of another tool:";
     RUN_AS_JSON = "Run as JSON";
     METRICS_AS_CSV = "Metrics as CSV";
-    HISTORY_SAYS = "The history of client operations, in formats for other tools:";
     list_and(most, last) = "{most}; and {last}";
     locked(what) = "The person who shared this link has locked {what}.";
     OPEN_UNLOCKED = "Open an unlocked copy";
     OPEN_IN_NETSPLIT = "Open in Netsplit";
     ADD_AS_SLIDE = "Add as a slide";
-    HANDOUT = "Save a printable handout";
+    HANDOUT = "Printable handout";
 }
 
 /// The legend below the map on a handout.

@@ -1,11 +1,10 @@
 //! The lab's row below the site's header: the run's name, the way out of a mode, the examples, sharing, and a menu with the rest.
 
-use netsplit_lab::page::site_address;
 use netsplit_lab::setup::topology;
 
 use super::texts;
 use crate::widgets::fields::name_field;
-use crate::widgets::icons::{Icon, button, icon};
+use crate::widgets::icons::{Icon, icon};
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 use crate::widgets::select::example_menu;
@@ -13,7 +12,6 @@ use crate::widgets::select::example_menu;
 #[component]
 pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let current = |here: bool| here.then_some("page");
     let (route, theme) = (&lab.page().route, lab.page().theme.next());
     let theme_words = texts::colours(lab.page().theme.name(), theme.name());
     let presents = lab.present.is_on() || lab.present.is_preparing();
@@ -34,19 +32,16 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 // The browser closes it on Escape or a click elsewhere. Its list of changed runs is part of the tools.
                 <button type="button" data-control="more" popovertarget="more" onclick={handle.press(|_, _| _ = lazy::wanted())}>{ texts::MORE }</button>
                 <div class="menu-more" id="more" popover="auto">
-                    <nav aria-label={texts::PAGES}>
-                        <a href="#/history" aria-current={current(route.is_history())}>{ texts::HISTORIES }</a>
-                        <a href={site_address("validation/")} aria-current={current(route.is_evidence())}>{ texts::VALIDATION }</a>
-                    </nav>
-                    <p>
-                        <button type="button" class="share-button" data-control="present" aria-label={texts::PRESENT} popovertarget="more" popovertargetaction="hide"
-                            aria-expanded={presents.to_string()} onclick={handle.press(|lab, _| lab.present.toggle_preparing())}>
-                            { icon(Icon::PRESENT) }<span>{ texts::PRESENT }</span>
-                        </button>
-                        { button(Icon::THEME, theme_words, "theme", false, handle.press(move |lab, _| lab.workspace.page.choose_theme(theme, &mut lab.workspace.out))) }
-                        <button type="button" class="quiet question" data-control="help" title={texts::HELP_WITH_KEY} aria-label={texts::HELP}
-                            onclick={handle.press(|lab, _| lab.workspace.page.help = !lab.page().help)}>{ "?" }</button>
-                    </p>
+                    <button type="button" class="share-button" data-control="present" popovertarget="more" popovertargetaction="hide"
+                        aria-expanded={presents.to_string()} onclick={handle.press(|lab, _| lab.present.toggle_preparing())}>
+                        { texts::PRESENT }{ icon(Icon::PRESENT) }
+                    </button>
+                    <button type="button" class="share-button" data-control="theme" title={theme_words}
+                        onclick={handle.press(move |lab, _| lab.workspace.page.choose_theme(theme, &mut lab.workspace.out))}>
+                        { texts::theme(lab.page().theme.name()) }{ icon(Icon::THEME) }
+                    </button>
+                    <button type="button" class="share-button" data-control="help" title={texts::HELP_WITH_KEY}
+                        onclick={handle.press(|lab, _| lab.workspace.page.help = !lab.page().help)}>{ texts::HELP }</button>
                     { lazy::here().map(|tools| (tools.changed_runs)(handle)).unwrap_or_default() }
                 </div>
             </div>

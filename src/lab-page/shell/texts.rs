@@ -2,14 +2,14 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::widgets::texts::{COMPARE, PAGES, THIS_RUN, TRY_AGAIN, VALIDATION};
+pub(crate) use crate::widgets::texts::{COMPARE, THIS_RUN, TRY_AGAIN};
 
 texts! {
     PRESENT = "Slides";
     colours(now, next) = "Theme: {now}. Switch to {next}";
     LAB = "Lab";
     LAB_CONTROLS = "Lab controls";
-    HISTORIES = "Check a history";
+    theme(name) = "Theme: {name}";
     SHARE = "Share";
     HELP_WITH_KEY = "Help (?)";
     HELP = "Help";

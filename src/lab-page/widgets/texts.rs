@@ -15,6 +15,7 @@ texts! {
     ZOOM_IN_WITH_KEY = "Zoom in (+)";
     ZOOM_OUT_WITH_KEY = "Zoom out (−)";
     and_more(count) = "and {count} more";
+    ALL_EXAMPLES = "All examples…";
     DESIGN_CHALLENGES = "System design challenges…";
     CUSTOM_RUN = "Custom run";
     KINDS = "Types";

@@ -9,8 +9,8 @@ use netsplit_sim::protocol::About;
 use super::texts;
 use crate::run::Run;
 use crate::setup::controls::{self, AppliesFrom, Control, Field, list};
+use crate::setup::headline::sharding::scheme_name;
 use crate::setup::settings::{self, Settings};
-use crate::setup::sharding;
 use crate::{describe, units};
 
 const NAMED: usize = 2;
@@ -34,14 +34,16 @@ const NONE: &str = "–";
 
 fn all_settings(run: &Run) -> Vec<Setting> {
     let scenario = run.session.scenario();
-    let value = run.session.about().title.to_owned();
-    let mut all = vec![Setting { endpoint: String::new(), what: texts::PROTOCOL.to_owned(), value }];
+    let named = |what: &str, value| Setting { endpoint: String::new(), what: what.to_owned(), value };
+    let mut all = vec![
+        named(texts::PROTOCOL, run.session.about().title.to_owned()),
+        named(texts::SHARDING, scheme_name(run)),
+    ];
     let mut add = |endpoint: &str, prefix: &str, controls: Vec<Control>| {
         all.extend(controls.into_iter().map(|control| setting(endpoint, prefix, &control)));
     };
     add("", "", settings::controls(run, Settings::Protocol));
     add("", "", settings::controls(run, Settings::Flaw));
-    add("", "", sharding::scheme_control(run));
     add("", texts::OF_SHARDING, settings::controls(run, Settings::Sharding));
     add("", texts::OF_NETWORK, settings::controls(run, Settings::Network));
     add("", texts::OF_CLUSTER, settings::controls(run, Settings::Cluster));

@@ -102,33 +102,32 @@ fn a_run_compared_with_itself_shows_no_difference() {
 }
 
 #[test]
-fn sides_with_different_sharding_are_titled_by_their_schemes() {
+fn sides_are_titled_in_the_words_of_the_sentence() {
     let mut lab = page("#/lab");
-    does(&mut lab, |lab| lab.enter("scheme", &Entry::Choice("ring".to_owned()), true));
+    does(&mut lab, |lab| lab.shard_by(Side::A, "ring"));
     does(&mut lab, |lab| lab.start_comparison());
-    lab.dispatch(To::B, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, "scheme", &Entry::Choice("modulo".to_owned()), true);
-    });
-    settle(&mut lab);
-    assert_eq!(lab.side_titles().expect("two runs"), ["A: Consistent hashing", "B: Hash modulo n"]);
+    does(&mut lab, |lab| lab.shard_by(Side::B, "modulo"));
+    assert_eq!(lab.side_titles().expect("two runs"), ["A: hash ring sharding", "B: modulo sharding"]);
+    does(&mut lab, |lab| lab.switch_mode(Side::B, "raft"));
+    assert_eq!(lab.side_titles().expect("two runs")[1], "B: Raft consensus, modulo sharding");
 }
 
 #[test]
-fn a_side_is_titled_by_its_protocol_and_what_differs() {
+fn side_b_keeps_the_name_of_the_chosen_mode() {
+    let mut lab = comparing();
+    for (number, preset) in table(&mut lab).presets.iter().enumerate() {
+        does(&mut lab, |lab| compare::apply_preset(&mut lab.workspace, number));
+        assert_eq!(lab.side_titles().expect("two runs")[1], format!("B: {}", preset.text));
+    }
+}
+
+#[test]
+fn sides_in_the_same_mode_are_titled_by_the_setting_that_differs() {
     let mut lab = page("#/lab");
     does(&mut lab, |lab| lab.switch_protocol("quorum"));
     does(&mut lab, |lab| lab.start_comparison());
-    lab.dispatch(To::B, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, "r", &Entry::Number(1.0), true);
-    });
-    lab.dispatch(To::B, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, "repair", &Entry::Choice("off".to_owned()), true);
-    });
-    settle(&mut lab);
-    assert_eq!(
-        lab.side_titles().expect("two runs"),
-        ["A: Leaderless quorums, R = 2, Read repair = on", "B: Leaderless quorums, R = 1, Read repair = off"]
-    );
+    does(&mut lab, |lab| lab.enter("repair", &Entry::Choice("off".to_owned()), true));
+    assert_eq!(lab.side_titles().expect("two runs"), ["A: Read repair = off", "B: Read repair = on"]);
 }
 
 #[test]
@@ -426,8 +425,8 @@ fn both_runs_stay_in_lockstep_under_any_actions() {
                 lab.dispatch(To::A, &|lab, _| compare::apply_preset(&mut lab.workspace, preset))
             }
             14 => {
-                let id = ["quorum", "raft", "gossip", "primary-backup"][draw(4) as usize];
-                lab.dispatch(To::Chosen, &|lab, side| lab.choose_protocol(side, id))
+                let id = ["quorum", "raft", "gossip", "synchronous"][draw(4) as usize];
+                lab.dispatch(To::Chosen, &|lab, side| lab.switch_mode(side, id))
             }
             15 => {
                 let client = Some(ClientId(draw(2) as u16));

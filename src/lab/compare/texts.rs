@@ -8,16 +8,11 @@ texts! {
     COMPARING = "Comparison started. B is identical to A, so change something in B";
     now_shows(side) = "Controls and panels now show {side}";
 
-    preset_hint(value, summary) = "A has {value}. {summary}";
-    instead(protocol) = "Switch to {protocol}";
-    consistency_hint(a, b, summary) = "A: {a}; B: {b}. {summary}";
     preset_made(difference) = "B now differs from A in one way: {difference}";
 
     WITHOUT_FLAW = "Without the flaw";
     without_flaw_hint(flaw) = "A has a deliberate flaw: {flaw}. B runs the correct protocol.";
     with_flaw(title, flaw) = "{title}, with a deliberate flaw: {flaw}";
-
-    NOT_SHARDED = "Not sharded";
 
     AVAILABILITY = "Availability";
     AVAILABILITY_BY_TIME = "Availability by time";
@@ -33,6 +28,7 @@ texts! {
     LESS = "less";
 
     PROTOCOL = "Protocol";
+    SHARDING = "Sharding";
     OF_SHARDING = "Sharding: ";
     OF_NETWORK = "Network: ";
     OF_CLUSTER = "Cluster: ";

@@ -1,14 +1,11 @@
-//! A short title for each run of a comparison, such as `A: Quorum, R = 1`.
+//! A short title for each run of a comparison, such as `A: Raft consensus`.
 
-use netsplit_experiments::replication_modes;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::About;
 
 use super::differences::{Difference, differences};
-use super::presets::{in_words, uses_modes};
 use super::texts;
 use crate::run::Run;
-use crate::run::side::Side;
+use crate::setup::headline::{replication, sharding};
 use crate::workspace::Workspace;
 
 /// Cached, because the page asks for them at every frame.
@@ -46,37 +43,18 @@ impl Titles {
     }
 }
 
-/// The protocol, and the parameters that differ. If only the sharding or another setting differs, that is the title.
+/// The mode or the sharding scheme, in the words of the sentence. If the runs share both, it is the first setting that differs.
 fn titles(runs: [&Run; 2]) -> [String; 2] {
-    let differences = differences(runs);
-    // The nearest real system of a mode, such as a standalone PostgreSQL server, has no shards.
-    let is_sharded = runs.iter().any(|run| run.scheme().is_some());
-    let [one, other] = runs.map(|run| {
-        let (phrase, system) = replication_modes::words(&run.session);
-        if is_sharded { phrase } else { system }
-    });
-    if uses_modes(runs[0]) && (one != other || differences.is_empty()) {
-        return [format!("A: {one}"), format!("B: {other}")];
-    }
-    let [a, b] = runs.map(|Run { session, .. }| (session.about().clone(), session.parameters(NodeId(0))));
-    let schemes = runs.map(|run| run.scheme().map_or(texts::NOT_SHARDED, |about| about.title));
-    if (a.0.id, &a.1) == (b.0.id, &b.1) && schemes[0] != schemes[1] {
-        return [format!("A: {}", schemes[0]), format!("B: {}", schemes[1])];
-    }
-    if let Some(Difference { what, a, b }) = differences.first().filter(|_| (a.0.id, &a.1) == (b.0.id, &b.1))
-    {
-        return [format!("A: {what} = {a}"), format!("B: {what} = {b}")];
-    }
-    let title = |side: Side, (about, values): &(About, Vec<u64>), others: &[u64]| {
-        let mut text = format!("{}: {}", side.letter(), about.title);
-        if a.0.id == b.0.id {
-            let settings = about.parameters.iter().take_while(|one| !one.is_flaw()).zip(values).zip(others);
-            for ((parameter, &value), _) in settings.filter(|((_, here), there)| here != there).take(2) {
-                let name = parameter.symbol.unwrap_or(parameter.title);
-                text.push_str(&format!(", {name} = {}", in_words(parameter, value)));
-            }
+    let (modes, schemes) = (runs.map(|run| replication::current(run).says), runs.map(sharding::scheme_name));
+    // The caller adds the flaw.
+    let has_same_flaw = runs[0].session.flaw() == runs[1].session.flaw();
+    let [a, b] = match (modes[0] == modes[1], schemes[0] == schemes[1], differences(runs).first()) {
+        (false, false, _) => [0, 1].map(|side| format!("{}, {}", modes[side], schemes[side])),
+        (true, false, _) => schemes,
+        (true, true, Some(Difference { what, a, b })) if has_same_flaw => {
+            [a, b].map(|value| format!("{what} = {value}"))
         }
-        text
+        _ => modes,
     };
-    [title(Side::A, &a, &b.1), title(Side::B, &b, &a.1)]
+    [format!("A: {a}"), format!("B: {b}")]
 }

@@ -25,12 +25,16 @@ pub const WELCOME: &str = "three-cities";
 pub const BEGINNINGS: [&str; 3] = ["two-shops", "first-one-fails", "five-on-three-continents"];
 
 /// A browser's menu shows the first two groups and the start of the third without scrolling.
-const FIRST_GROUPS: [&str; 3] = ["Consistency", "Sharding", "Replication"];
+const FIRST_GROUPS: [&str; 3] = [
+    "Why do clients see different values?",
+    "How does sharding spread data and load?",
+    "What does replication cost?",
+];
 
 pub struct Example {
     /// The name of its file in `static/runs`, without `.toml`.
     pub id: &'static str,
-    /// The heading that the menu lists it under. A retired example has none, and opens only from its address or a link.
+    /// The question that the menu lists it under, or `None` if it isn't in the menu.
     group: Option<&'static str>,
     pub title: &'static str,
     note: &'static str,
@@ -115,6 +119,7 @@ pub fn menu() -> Vec<(&'static str, Vec<usize>)> {
             None => groups.push((heading, vec![number])),
         }
     }
+    groups.retain(|(_, numbers)| !numbers.is_empty());
     groups
 }
 

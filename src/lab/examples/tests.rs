@@ -60,20 +60,21 @@ fn every_protocol_has_an_example_that_fills_the_meters_within_five_seconds() {
 }
 
 #[test]
-fn the_menu_lists_every_example_once_in_a_few_short_groups() {
+fn the_menu_lists_about_twenty_examples_in_a_few_short_groups() {
     let groups = menu();
     assert!(
         groups.len() <= 8 && groups.iter().all(|(_, numbers)| (2..=9).contains(&numbers.len())),
         "{groups:?}"
     );
     let mut listed: Vec<usize> = groups.into_iter().flat_map(|(_, numbers)| numbers).collect();
+    assert!(listed.len() <= 24, "give some examples `in_menu = false`");
     listed.sort_unstable();
     assert_eq!(listed, (0..ALL.len()).filter(|number| ALL[*number].is_listed()).collect::<Vec<_>>());
 }
 
 #[test]
-fn a_retired_example_still_opens_from_its_address() {
-    for id in ["answer-first", "quorum-of-three"] {
+fn an_example_outside_the_menu_opens_from_its_address() {
+    for id in ["answer-first", "quorum-of-three", "fifth-node-modulo"] {
         let lab = crate::shell::tests::page(&format!("#/example/{id}"));
         assert_eq!(lab.run(Side::A).session.scenario(), &scenario(id));
         assert!(!ALL[place_of(id)].is_listed());
@@ -82,12 +83,11 @@ fn a_retired_example_still_opens_from_its_address() {
 
 #[test]
 fn the_menu_shows_consistency_sharding_and_the_first_screens_example_without_scrolling() {
-    // Chrome shows 20 rows, and the first two may be the challenges and the user's own run.
+    // Chrome shows 20 rows, and the first three may be two pages and the user's own run.
     let groups = menu();
-    let sharding = groups.iter().position(|(heading, _)| *heading == "Sharding").expect("it is a group");
-    let rows: usize = groups[..=sharding].iter().map(|(_, numbers)| 1 + numbers.len()).sum();
-    assert_eq!((groups[0].0, groups[sharding + 1].1[0]), ("Consistency", place_of(WELCOME)));
-    assert!(rows + 2 <= 18, "{rows}");
+    let rows: usize = groups[..2].iter().map(|(_, numbers)| 1 + numbers.len()).sum();
+    assert_eq!((groups[2].0, groups[2].1[0]), (super::FIRST_GROUPS[2], place_of(WELCOME)));
+    assert!(rows + 2 <= 17, "{rows}");
 }
 
 #[test]

@@ -127,7 +127,7 @@ fn a_node_that_has_left_stays_away_under_a_protocol_with_a_fixed_group() {
     let mut lab = two_data_centres("raft");
     does(&mut lab, |lab, side| lab.remove(side, "n2"));
     play_on(&mut lab, 2_000);
-    does(&mut lab, |lab, side| assert!(crate::setup::protocol::choose(&mut lab.workspace, side, "quorum")));
+    does(&mut lab, |lab, side| lab.switch_mode(side, "quorum"));
     assert_eq!(drawn(&lab), "Ashburn London n1 n3 n4 n5 Ada Bo");
 }
 

@@ -28,6 +28,7 @@ pub mod time_scale;
 pub mod value_colours;
 pub mod values;
 
+use netsplit_experiments::replication_modes;
 use netsplit_protocols::partitioning;
 use netsplit_scenario::metrics::lost_writes::LostWrites;
 use netsplit_scenario::model::{Lock, Locks, ProtocolChoice, StepAction};
@@ -257,12 +258,6 @@ impl Run {
         let now = self.session.seek_target();
         let bookmarks = &self.session.scenario().bookmarks;
         bookmarks.iter().find(|bookmark| bookmark.at == now).map(|bookmark| bookmark.caption.as_str())
-    }
-
-    /// The protocols that this cluster can run: not every one can be sharded.
-    pub fn protocols(&self) -> impl Iterator<Item = &'static netsplit_protocols::Entry> + use<> {
-        let is_sharded = self.session.scenario().partitioning.is_some();
-        netsplit_protocols::ALL.iter().filter(move |entry| !is_sharded || entry.sharded.is_some())
     }
 
     /// `None` without sharding, and from the viewpoint of one node.

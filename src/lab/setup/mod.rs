@@ -36,8 +36,6 @@ const COMMIT_EVERY_MS: f64 = 250.0;
 pub struct Setup {
     forms: PerSide<Form>,
     faults: FaultForm,
-    /// Whether the list of protocols is open.
-    lists_protocols: bool,
 }
 
 #[derive(Default)]
@@ -68,14 +66,6 @@ impl Setup {
 
     pub fn faults(&self) -> &FaultForm {
         &self.faults
-    }
-
-    pub fn lists_protocols(&self) -> bool {
-        self.lists_protocols
-    }
-
-    pub fn list_protocols(&mut self, is_open: bool) {
-        self.lists_protocols = is_open;
     }
 
     /// Call it when a side has a different run.

@@ -43,25 +43,7 @@ fn fit_nodes(workspace: &Workspace, side: Side, protocol: &str) -> Scenario {
     scenario
 }
 
-/// Returns whether the protocol was changed.
-pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {
-    let (old, session) = (fit_nodes(workspace, side, id), &workspace.runs[side].session);
-    let had = Had::of(session.scenario());
-    let (before, (mut scenario, dropped)) = (session.about().clone(), old.with_protocol(id));
-    scenario.fit_workload(before.id);
-    // An example's note is wrong for another protocol.
-    let about = netsplit_protocols::find(id).map(|entry| (entry.about)());
-    if let Some(about) = about.filter(|_| examples::origin(&scenario).is_some()) {
-        (scenario.title, scenario.note) = (about.title.to_owned(), about.summary.to_owned());
-    }
-    workspace.begin_undo_group();
-    workspace
-        .edit_from_start(side, scenario)
-        .then(|| report_switch(workspace, side, &before, &dropped, had))
-        .is_some()
-}
-
-/// Like [`choose`], for a replication mode: a protocol with preset parameters.
+/// Returns whether the mode was changed.
 pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &ReplicationMode) -> bool {
     let (old, session) = (fit_nodes(workspace, side, mode.protocol), &workspace.runs[side].session);
     let had = Had::of(session.scenario());

@@ -18,13 +18,6 @@ texts! {
     opened(title) = "Opened: {title}";
     no_such_example(id) = "There is no example called “{id}”. Choose one under “Examples”.";
 
-    NOT_SHARDED_NOW = "Sharding is off, so every node stores all keys";
-    sharded_now(scheme) = "Now sharded: {scheme}. The change applies from the start of the run.";
-    more_keys_now(keys) = " The run now has {keys} keys, so that there is something to shard.";
-    SHARDING = "Sharding";
-    SHARDING_HELP = "How keys are assigned to nodes.";
-    NO_SHARDING = "off: every node stores all keys";
-
     with_a_flaw(headline, flaw) = "{headline} With a deliberate flaw: {flaw}.";
     STARTS_WITH_FINAL_NODES = "This protocol can’t remove those nodes during a run, so the replay starts without the nodes that left.";
     FLAW_IS_OFF = "The deliberate flaw is switched off.";

@@ -15,7 +15,7 @@ use crate::results::meters::with_meters;
 use crate::run::selection::{Selected, Target};
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
-use crate::setup::headline::Phrase;
+use crate::setup::headline::{self, Phrase};
 use crate::setup::{protocol, relocation, settings};
 use crate::share::handout::{self, Handout};
 use crate::share::pictures::{self, DrawMap};
@@ -110,8 +110,17 @@ impl Lab {
     }
 
     pub fn choose_phrase(&mut self, word: Phrase, number: usize) {
-        if let Some(rule) = self.headline.choose(&mut self.workspace, word, number) {
-            self.replay_under(rule);
+        self.headline.close_menu(&mut self.workspace.out);
+        if let Some(choice) = headline::choices(self.run(Side::A), word).get(number) {
+            self.choose_entry(Side::A, word, choice.id);
+        }
+    }
+
+    /// Applies the entry with this id. The sentence and the settings both list these entries.
+    pub fn choose_entry(&mut self, side: Side, word: Phrase, id: &str) {
+        if let Some(mode) = headline::choose(&mut self.workspace, side, word, id) {
+            let switch = |workspace: &mut Workspace| protocol::choose_mode(workspace, side, mode);
+            self.replay.after_switch(&mut self.workspace, &mut self.why, &switch);
         }
     }
 
@@ -149,16 +158,6 @@ impl Lab {
         let mode = self.fault_search.search().and_then(|search| search.weaker_mode);
         if mode.is_some_and(|mode| protocol::choose_mode(&mut self.workspace, side, mode)) {
             self.fault_search.start(&mut self.workspace, side, self.jobs.cores());
-        }
-    }
-
-    /// Chooses a protocol from the list in the settings.
-    pub fn choose_protocol(&mut self, side: Side, id: &str) {
-        self.setup.list_protocols(false);
-        self.workspace.out.push(Effect::Show("protocol"));
-        if self.run(side).session.about().id != id {
-            let switch = |workspace: &mut Workspace| protocol::choose(workspace, side, id);
-            self.replay.after_switch(&mut self.workspace, &mut self.why, &switch);
         }
     }
 

@@ -20,7 +20,9 @@ fn the_terms_scenes_and_lessons_that_an_example_names_link_to_it() {
 
 #[test]
 #[ignore = "slow"]
-fn the_search_leaves_out_retired_examples() {
-    let index = crate::search::index(&content());
-    assert!(index.contains("example/overlapping-quorums") && !index.contains("example/quorum-of-three"));
+fn the_search_and_the_list_leave_out_only_retired_examples() {
+    for text in [&SITE["search.txt"], &SITE["examples/index.html"]] {
+        let ids = ["overlapping-quorums", "fifth-node-modulo", "quorum-of-three"];
+        assert_eq!(ids.map(|id| text.contains(&format!("example/{id}"))), [true, true, false]);
+    }
 }

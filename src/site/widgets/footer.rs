@@ -8,6 +8,8 @@ pub(crate) const BOOK_TITLE: &str = "Distributed systems for fun and profit";
 pub(crate) fn footer(root: &str) -> Html {
     let links = [
         ("progress/", "Progress"),
+        ("examples/", "Examples"),
+        ("lab/#/history", "Check a history"),
         ("validation/", "Validation"),
         ("teach/#offline", "Use offline"),
         ("teach/#embedding", "Embed"),

@@ -48,6 +48,14 @@ test('Validation has its own address, and its links lead to the lab', async () =
   await closePage(page);
 });
 
+test('“All examples” leads to an example that the menu leaves out', async () => {
+  const page = await open('');
+  await control(page, 'example').selectOption('examples/');
+  await page.getByRole('link', { name: 'Chain replication' }).click();
+  await page.locator('.headline h2', { hasText: 'chain replication' }).waitFor();
+  await closePage(page);
+});
+
 test('a term in the lab leads to its page in the glossary', async () => {
   const page = await open('');
   await openTool(page, 'clients');

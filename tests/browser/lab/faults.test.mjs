@@ -34,8 +34,7 @@ const PAIRS = cluster({ protocol: 'primary-backup' });
 
 async function choose(page, id) {
   await openTool(page, 'setup');
-  if (!(await page.locator('[data-protocol]').count())) await control(page, 'protocol').click();
-  await page.locator(`[data-protocol="${id}"]`).click();
+  await control(page, 'protocol').selectOption({ 'primary-backup': 'synchronous', broadcast: 'causal-broadcast' }[id] ?? id);
   await page.waitForFunction(
     (id) => document.querySelector('[data-protocol-chosen]')?.dataset.protocolChosen === id,
     id,
@@ -45,19 +44,13 @@ async function choose(page, id) {
 test('every protocol can be read and chosen in turn, and the run goes on', async () => {
   const page = await openFirstExample(site.browser, site.url);
   await openSettings(page);
-  const all = protocols();
-  await control(page, 'protocol').click();
-  await expect(page.locator('[data-protocol]')).toHaveCount(all.length);
-  for (const { id, title, summary } of all) {
-    const card = page.locator(`[data-protocol="${id}"]`);
-    const words = await card.textContent();
-    assert.ok(words.includes(title) && words.includes(summary), words);
-  }
-  for (const { id, parameters } of all) {
+  for (const { id, summary, parameters } of protocols()) {
     await choose(page, id);
     for (const parameter of parameters) {
       await expect(page.locator(`[data-control^="${parameter.id}"]`), `${parameter.id} of ${id}`).not.toHaveCount(0);
     }
+    await expect(page.locator('[data-protocol-chosen]')).toContainText(summary);
+    await openTool(page, 'clients');
     assert.ok((await page.locator('[data-contract="writes"]').textContent()).length > 3);
     await expect(page.locator('[data-fault-row]')).toHaveCount(14);
     await playUntil(page, Number((await run(page)).ns / 1_000_000n) + 20);
@@ -77,19 +70,6 @@ test('another protocol keeps the faults, and one undo takes it back', async () =
   await page.waitForFunction(
     () => document.querySelector('[data-protocol-chosen]').dataset.protocolChosen === 'primary-backup',
   );
-  assertClean(page);
-  await closePage(page);
-});
-
-test('the picker works by keyboard and gives the focus back', async () => {
-  const page = await openLab(site.browser, site.url, PAIRS);
-  await openTool(page, 'setup');
-  await control(page, 'protocol').focus();
-  await page.keyboard.press('Enter');
-  await page.locator('[data-protocol="quorum"]').focus();
-  await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement.id === 'protocol');
-  assert.equal(await page.locator('[data-protocol-chosen="quorum"]').count(), 1);
   assertClean(page);
   await closePage(page);
 });
@@ -289,7 +269,6 @@ test('the whole page is accessible with everything unfolded, wide and narrow', a
     const page = await openLab(site.browser, site.url, cluster({ protocol: 'raft', nodes: 3 }), { viewport: { width, height: 740 } });
     await playUntil(page, 1500);
     await openSettings(page);
-    await control(page, 'protocol').click();
     assert.deepEqual(await accessibilityProblems(page), [], `${width}`);
     await openTool(page, 'inside');
     await control(page, 'inside-of').selectOption('0');

@@ -220,7 +220,7 @@ test('what a person did is there after a reload, another example, and a look at 
   const { hash } = await run(page);
   await page.reload();
   await isThere(hash);
-  await control(page, 'example').selectOption({ label: 'Across an ocean' });
+  await control(page, 'example').selectOption({ label: 'Two primaries' });
   await isAnother(hash);
   await page.goBack();
   await isThere(hash);

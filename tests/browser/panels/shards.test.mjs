@@ -19,7 +19,8 @@ const PHONE = { viewport: { width: 360, height: 740 }, touch: true };
 
 /** Chooses one of the lab's examples. */
 async function choose(page, example) {
-  await control(page, 'example').selectOption({ label: example });
+  if (example === BLOCKS) await page.evaluate(() => { location.hash = '#/example/three-shards'; });
+  else await control(page, 'example').selectOption({ label: example });
   await openTool(page, 'split');
   await page.waitForFunction(
     (example) => document.querySelector('select#example').selectedOptions[0]?.textContent === example

@@ -73,10 +73,10 @@ test('keys browse a list or a menu until Enter', async () => {
   await shows('skewed');
 
   await control(page, 'more').click();
-  await page.keyboard.type('val');
-  await page.locator('#more a:focus', { hasText: 'Validation' }).waitFor();
+  await page.keyboard.type('hel');
+  await page.locator('[data-control="help"]:focus').waitFor();
   await page.keyboard.press('Home');
-  await page.locator('#more a:focus', { hasText: 'Check a history' }).waitFor();
+  await page.locator('[data-control="present"]:focus').waitFor();
   assertClean(page);
   await closePage(page);
 });

@@ -37,7 +37,7 @@ async function saved(page, name) {
 }
 
 async function openPictures(page) {
-  for (const name of ['share', 'share-pictures']) await control(page, name).click();
+  for (const name of ['share', 'share-files']) await control(page, name).click();
 }
 
 /** Checks a saved picture, in which each of `colours` must cover some pixels. */

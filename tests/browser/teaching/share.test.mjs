@@ -96,7 +96,6 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
   assert.equal(json.scenario.title, 'Two by hand');
   assert.ok(json.history.length > 3 && json.history[0].client === 'c1');
   assert.match((await saved(page, 'save-figures')).bytes.toString(), /^name,title,unit,value,meaning\r\n/);
-  await control(page, 'share-pictures').click();
   const svg = (await saved(page, 'save-stage-svg')).bytes.toString();
   assert.ok(svg.startsWith('<svg xmlns=') && svg.includes('>n2</text>'));
   const png = (await saved(page, 'save-stage-png')).bytes;
@@ -148,7 +147,7 @@ test('the code for the back row fills the screen and Escape takes it away', asyn
     await page.keyboard.press('Escape');
     await page.waitForSelector('.share-wall', { state: 'detached' });
     assert.equal(await page.locator('.share').count(), 1, 'the card stays');
-    for (const part of ['embed', 'locks', 'files', 'pictures']) {
+    for (const part of ['embed', 'locks', 'files']) {
       await control(page, `share-${part}`).click();
       await assertGood(page, '.share');
     }

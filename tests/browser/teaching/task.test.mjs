@@ -169,6 +169,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   await control(page, 'students').getByRole('button', { name: 'Student 0', exact: true }).click();
   await page.waitForSelector('[data-site="London"]');
   await control(page, 'share').click();
+  await control(page, 'share-files').click();
   const handout = await saved(page, 'handout');
   assert.ok(handout.includes(`href="${link}"`) && !handout.includes('p99_ms'), 'it has the assignment in words');
   await control(page, 'share-close').click();

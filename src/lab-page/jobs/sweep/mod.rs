@@ -10,17 +10,13 @@ use super::texts;
 use crate::charts::ChartView;
 use crate::widgets::buttons::{link, press, toggle};
 use crate::widgets::prelude::*;
-use crate::widgets::select::options;
+use crate::widgets::select::{Choice, options_with_more};
 use crate::widgets::tables::head;
-use crate::widgets::texts::MORE_CHOICES;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<SweepPanel>(Panel::SWEEP, texts::SWEEP_TAB);
 
 /// Low enough to fit in the panel without scrolling.
 const CHART_HEIGHT: f64 = 170.0;
-
-/// An entry of a list: its value, its text, and whether it comes before “More”.
-type Choice = (String, String, bool);
 
 #[component]
 fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
@@ -43,11 +39,14 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
         (knob.id.clone(), format!("{}{unit}", knob.title), form.is_common_knob(&knob.id))
     };
     let knobs: Vec<Choice> = form.knobs().iter().map(knob).collect();
-    let measures: Vec<Choice> = form
-        .measures()
-        .iter()
-        .map(|(name, title, _)| (name.clone(), title.clone(), ParameterSweep::is_common_measure(name)))
-        .collect();
+    let second_knobs = [&[(String::new(), texts::NONE.to_owned(), true)], &knobs[..]].concat();
+    let all = form.measures();
+    let listed =
+        all.iter().filter(|(name, title, _)| name == form.measure() || form.lists_measure(name, title));
+    let measures: Vec<Choice> = listed.map(|(name, title, _)| (name.clone(), title.clone(), true)).collect();
+    let matches = all.iter().filter(|(name, title, _)| form.lists_measure(name, title)).count();
+    let found =
+        if form.filter().is_empty() { String::new() } else { texts::metrics_found(matches, all.len()) };
     let help = form.find(form.knob()).map_or_else(String::new, |knob| match knob.bounds {
         (least, most) if knob.choices.is_empty() => texts::from_to(least, most),
         _ => texts::any_of(knob.choices.join(", ")),
@@ -56,9 +55,10 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
         <section class="runs" data-running={running.to_string()} data-done={done.to_string()} data-of={of.to_string()}>
             { preset_buttons(handle, form) }
             <form onsubmit={submit}>
-                { select(handle, "sweep-knob", texts::PARAMETER, &knobs, form.knob(), None) }
+                { select(handle, "sweep-knob", texts::PARAMETER, &knobs, form.knob()) }
                 { text(handle, "sweep-values", texts::VALUES, form.values(), &help) }
-                { select(handle, "sweep-measure", texts::METRIC, &measures, form.measure(), None) }
+                { select(handle, "sweep-measure", texts::METRIC, &measures, form.measure()) }
+                { text(handle, "sweep-filter", texts::FIND_METRIC, form.filter(), &found) }
                 <p class="buttons">
                     if running {
                         { press("sweep-stop", texts::STOP, handle.press(|lab, _| lab.sweep.stop(&mut lab.workspace.out))) }
@@ -67,7 +67,7 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
                     }
                     if form.preset().is_some() { { link("sweep-own", texts::LEAVE_PRESET, handle.press(|lab, _| lab.sweep.leave_preset())) } }
                 </p>
-                { select(handle, "sweep-second", texts::SECOND_PARAMETER, &knobs, form.second(), Some(texts::NONE)) }
+                { select(handle, "sweep-second", texts::SECOND_PARAMETER, &second_knobs, form.second()) }
                 if !form.second().is_empty() {
                     { text(handle, "sweep-second-values", texts::VALUES, form.second_values(), texts::UP_TO_FOUR) }
                 }
@@ -198,25 +198,11 @@ fn plot(form: &ParameterSweep, runs: &SweepRuns) -> Option<Plot> {
     Some(plot)
 }
 
-fn select(
-    handle: &Handle,
-    name: &'static str,
-    label: &'static str,
-    of: &[Choice],
-    chosen: &str,
-    none: Option<&'static str>,
-) -> Html {
-    let (mut common, mut more) = (Vec::new(), Vec::new());
-    common.extend(none.map(|none| (String::new(), none.to_owned())));
-    for (value, text, is_common) in of {
-        let list = if *is_common { &mut common } else { &mut more };
-        list.push((value.clone(), text.clone()));
-    }
+fn select(handle: &Handle, name: &'static str, label: &'static str, of: &[Choice], chosen: &str) -> Html {
     html! {
         <label class="field"><span>{ label }</span>
             <select data-control={name} onchange={handle.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text))}>
-                { options(common, chosen) }
-                <optgroup label={MORE_CHOICES}>{ options(more, chosen) }</optgroup>
+                { options_with_more(of, chosen) }
             </select>
         </label>
     }

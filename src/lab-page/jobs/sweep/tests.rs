@@ -27,19 +27,22 @@ fn done(lab: &Lab) -> usize {
     lab.sweep.runs().map_or(0, |runs| runs.results.done())
 }
 
+fn list<'a>(html: &'a str, name: &str) -> &'a str {
+    let (_, list) = html.split_once(&format!("data-control=\"{name}\"")).expect("it has the list");
+    list.split_once("</select>").expect("the list ends").0
+}
+
 #[test]
-fn the_lists_start_with_the_common_choices_and_have_all_others_under_more() {
-    let (lab, html) = picture(fresh(), "runs");
-    for (name, all, is_common, is_rare) in [
-        ("sweep-knob", lab.sweep.knobs().len(), "acks", "breaker_ms"),
-        ("sweep-measure", lab.sweep.measures().len(), "write.p50_ms", "write.p9999_ms"),
-    ] {
-        let (_, list) = html.split_once(&format!("data-control=\"{name}\"")).expect("it has the list");
-        let (list, _) = list.split_once("</select>").expect("the list ends");
-        let (common, more) = list.split_once("<optgroup label=\"More\"").expect("it has more");
-        assert_eq!(list.matches("<option").count(), all);
-        assert!(common.matches("<option").count() <= 14, "{common}");
-        assert!(common.contains(&format!("\"{is_common}\"")) && more.contains(&format!("\"{is_rare}\"")));
+fn rare_parameters_are_under_more_and_rare_metrics_need_the_filter() {
+    let (mut lab, mut html) = picture(fresh(), "runs");
+    let (common, more) = list(&html, "sweep-knob").split_once("<optgroup").expect("it has more");
+    assert!(common.contains("\"acks\"") && more.contains("\"breaker_ms\""));
+    assert_eq!(list(&html, "sweep-measure").matches("<option").count(), 12);
+    for (filter, count) in [("P9999_ms write.", 1), ("no such metric", 1), ("", 13)] {
+        fill(&mut lab, &[("filter", filter)]);
+        (lab, html) = picture(lab, "runs");
+        assert_eq!(list(&html, "sweep-measure").matches("<option").count(), count, "{filter}");
+        assert_eq!(lab.sweep.measure(), "write.p9999_ms");
     }
 }
 

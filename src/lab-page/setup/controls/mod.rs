@@ -6,16 +6,16 @@ mod row;
 use netsplit_gradebook::assignment::Permission;
 use netsplit_gradebook::assignment::rules::RETRY_SETTINGS;
 use netsplit_lab::setup::controls::{Control, Entry, Field};
+use netsplit_lab::setup::flaw;
+use netsplit_lab::setup::headline::{self, Phrase};
 use netsplit_lab::setup::settings::{self, Settings};
-use netsplit_lab::setup::sharding::scheme_control;
-use netsplit_lab::setup::{flaw, headline};
 use netsplit_lab::workspace::locks::{Lock, REASON};
 
 use super::texts;
-use crate::setup::protocol::{contract, description, gallery};
 use crate::widgets::buttons::moment;
 use crate::widgets::prelude::*;
-use crate::widgets::select::all_or_one;
+use crate::widgets::select::{all_or_one, options_with_more};
+use crate::widgets::terms::word;
 
 pub(crate) use row::control_row;
 
@@ -25,7 +25,6 @@ pub(crate) const PANEL: PanelView = PanelView::new::<SettingsPanel>(Panel::SETUP
 fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let explained = use_state(|| false);
     let (is_explained, explain) = (*explained, explained.setter());
-    let results = handle.look(|lab, side| lab.checks.results(&mut lab.workspace.runs[side]));
     let lab = &*handle.read();
     let at_start = lab.shown_run().session.now() == Time::ZERO;
     let is_scripted = lab.shown_run().is_scripted();
@@ -41,7 +40,9 @@ fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
         <div class={classes!("controls", "columns", is_explained.then_some("explained"))}>
             <fieldset class="lockable" disabled={locked(Lock::Protocol) || forbidden(Permission::Settings)}>
                 { why(lab, Lock::Protocol) }{ rule(Permission::Settings) }
-                if forbidden(Permission::Settings) || !forbidden(Permission::Replication) { { gallery(lab, handle) } }
+                if forbidden(Permission::Settings) || !forbidden(Permission::Replication) {
+                    { phrase_row(lab, Phrase::Replication, ["protocol", texts::REPLICATION], handle) }
+                }
                 { protocol_parameters(lab, handle) }
                 if !is_scripted {
                     <div class="flaw-setting">
@@ -50,7 +51,6 @@ fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
                     </div>
                 }
                 { description(lab) }
-                { contract(lab, &results) }
             </fieldset>
             <div>
                 <fieldset class="lockable" disabled={locked(Lock::Protocol) || forbidden(Permission::Network)}>
@@ -79,13 +79,13 @@ fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
                         <details class="group splitting">
                             <summary>{ texts::SHARDING }</summary>
                             { rule(Permission::Sharding) }
-                            { for scheme_control(lab.shown_run()).into_iter().map(row) }
+                            { phrase_row(lab, Phrase::Sharding, ["scheme", texts::SCHEME], handle) }
                             <p class="small">
                                 if let Some(scheme) = lab.shown_run().scheme() {
                                     { scheme.summary }
                                     if !scheme.paper.is_empty() { <>{ " " }<i>{ scheme.paper }</i></> }
                                 } else {
-                                    { texts::NOT_SPLIT }
+                                    { for headline::choices(lab.shown_run(), Phrase::Sharding).iter().find(|one| one.is_chosen).map(|one| one.explains) }
                                 }
                             </p>
                             { rows(Settings::Sharding) }
@@ -101,6 +101,35 @@ fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
                 <p class="summary" data-note="">{ headline::note(lab.shown_run()) }</p>
             </div>
         </div>
+    }
+}
+
+/// A menu of the sentence as a setting. A comparison has no sentence, so there this is the way to change one side.
+fn phrase_row(lab: &Lab, phrase: Phrase, [name, label]: [&'static str; 2], handle: &Handle) -> Html {
+    let choices = headline::choices(lab.shown_run(), phrase);
+    let chosen = choices.iter().find(|one| one.is_chosen).map_or("", |one| one.id);
+    let entries: Vec<_> =
+        choices.into_iter().map(|one| (one.id.to_owned(), one.says, !one.is_under_more)).collect();
+    let onchange = handle.to(To::Chosen).enter(move |lab, side, id| lab.choose_entry(side, phrase, &id));
+    html! {
+        <div class="control choice wide-choice">
+            <label for={name}>{ label }
+                if lab.shown_run().session.now() != Time::ZERO { <span class="replays" title={texts::REPLAYS}>{ " ↺" }</span> }
+            </label>
+            <select id={name} data-control={name} {onchange}>{ options_with_more(&entries, chosen) }</select>
+        </div>
+    }
+}
+
+fn description(lab: &Lab) -> Html {
+    let run = lab.shown_run();
+    let about = run.session.about();
+    let title = run.session.profile().term.map_or_else(|| about.title.into(), |term| word(term, about.title));
+    html! {
+        <>
+            <p class="summary" data-protocol-chosen={about.id}><b>{ title }</b>{ ". " }{ about.summary }</p>
+            if !run.is_scripted() { <p class="small"><i>{ texts::BASED_ON }{ about.paper }</i></p> }
+        </>
     }
 }
 

@@ -9,8 +9,12 @@ use super::texts;
 use crate::browser::platform;
 use crate::widgets::prelude::*;
 
-/// The entry of the examples that leads to the page with this path.
-const CHALLENGES: &str = "challenges/";
+/// The entries of the examples that lead to other pages, by their paths.
+const PAGES: [(&str, &str); 2] =
+    [("examples/", texts::ALL_EXAMPLES), ("challenges/", texts::DESIGN_CHALLENGES)];
+
+/// An entry of a list: its value, its text, and whether it comes before “More”.
+pub(crate) type Choice = (String, String, bool);
 
 /// Each option is its value and its text.
 pub(crate) fn options<N: Into<AttrValue>, W: Into<AttrValue>>(
@@ -27,6 +31,15 @@ pub(crate) fn options<N: Into<AttrValue>, W: Into<AttrValue>>(
         }
     };
     of.into_iter().map(option).collect()
+}
+
+pub(crate) fn options_with_more(of: &[Choice], chosen: &str) -> Html {
+    let part = |is_common: bool| {
+        options(of.iter().filter(|one| one.2 == is_common).map(|one| (one.0.clone(), one.1.clone())), chosen)
+    };
+    html! {
+        <>{ part(true) }if of.iter().any(|one| !one.2) { <optgroup label={texts::MORE_CHOICES}>{ part(false) }</optgroup> }</>
+    }
 }
 
 /// A dropdown that selects one node or client, or all of them.
@@ -58,10 +71,10 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     let choose = move |event: Event| {
         // A `<select>` isn't an `<input>`, but its value is read the same way.
         let menu = event.target_unchecked_into::<web_sys::HtmlInputElement>();
-        if menu.value() == CHALLENGES {
+        if let Some((path, _)) = PAGES.iter().find(|(path, _)| menu.value() == *path) {
             // The Back button may restore this page as it is now.
             menu.set_value(&previous);
-            platform::open_page(CHALLENGES);
+            platform::open_page(path);
         } else {
             open.emit(event);
         }
@@ -74,7 +87,7 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     });
     html! {
         <select id="example" class="example" data-control="example" onchange={choose}>
-            <option value={CHALLENGES}>{ texts::DESIGN_CHALLENGES }</option>
+            { for PAGES.map(|(path, title)| html! { <option value={path}>{ title }</option> }) }
             { options(own, &chosen) }
             { groups.collect::<Html>() }
         </select>

@@ -41,7 +41,7 @@ const EXTRA_MEASURES: [&str; 11] = [
     "broken.linearizable",
 ];
 
-/// The other metrics that the list shows before “More”.
+/// The other metrics that the list shows without a filter.
 const COMMON_MEASURES: [&str; 3] = ["availability", "balance.max_over_mean", "moved.keys"];
 /// How many parameters from the start of the list are common. They are the protocol's main settings.
 const MAIN_KNOBS: usize = 3;
@@ -72,6 +72,8 @@ pub struct ParameterSweep {
     second: String,
     second_values: String,
     measure: String,
+    /// The words to look for in the names and titles of the metrics.
+    filter: String,
     seeds: String,
     seconds: String,
     problem: String,
@@ -113,9 +115,27 @@ impl ParameterSweep {
         COMMON_KNOBS.contains(&id) || self.knobs.iter().take(MAIN_KNOBS).any(|knob| knob.id == id)
     }
 
-    /// Whether the list shows this metric before “More”.
-    pub fn is_common_measure(name: &str) -> bool {
-        EXTRA_MEASURES.contains(&name) || COMMON_MEASURES.contains(&name)
+    /// Whether a metric has every word of the filter. Without a filter, only the common metrics are listed.
+    pub fn lists_measure(&self, name: &str, title: &str) -> bool {
+        if self.filter.trim().is_empty() {
+            return EXTRA_MEASURES.contains(&name) || COMMON_MEASURES.contains(&name);
+        }
+        let text = format!("{name} {title}").to_ascii_lowercase();
+        self.filter.to_ascii_lowercase().split(' ').all(|word| text.contains(word))
+    }
+
+    /// Chooses the first match, unless the chosen metric is one, so that the closed list shows the effect of typing.
+    fn set_filter(&mut self, filter: String) {
+        self.filter = filter;
+        let matches = self.measures.iter().filter(|(name, title, _)| self.lists_measure(name, title));
+        let best = matches.min_by_key(|(name, ..)| *name != self.measure);
+        if let Some((name, ..)) = best.filter(|_| !self.filter.trim().is_empty()) {
+            self.measure = name.clone();
+        }
+    }
+
+    pub fn filter(&self) -> &str {
+        &self.filter
     }
 
     pub fn knob(&self) -> &str {
@@ -181,6 +201,7 @@ impl ParameterSweep {
             SATURATED_SEEDS.clone_into(&mut self.seeds);
         }
         self.second.clear();
+        self.filter.clear();
         self.preset = Some(prepared);
         self.list_choices();
     }
@@ -242,6 +263,7 @@ impl ParameterSweep {
             "sweep-second" => self.choose_second_knob(text),
             "sweep-second-values" => self.second_values = text,
             "sweep-measure" => self.measure = text,
+            "sweep-filter" => self.set_filter(text),
             "sweep-seeds" => self.seeds = text,
             _ => self.seconds = text,
         }

@@ -3,8 +3,8 @@
 mod cache;
 pub(crate) mod nodes;
 pub(crate) mod placement;
-mod replication;
-mod sharding;
+pub(crate) mod replication;
+pub(crate) mod sharding;
 pub(crate) mod texts;
 
 use netsplit_experiments::replication_modes::{self, ReplicationMode};
@@ -192,35 +192,32 @@ impl Headline {
     pub(crate) fn dismiss_menu(&mut self) {
         self.open = None;
     }
+}
 
-    /// Applies an entry of a menu. A replication mode is returned instead, because the caller replays the run under it.
-    pub(crate) fn choose(
-        &mut self,
-        workspace: &mut Workspace,
-        word: Phrase,
-        number: usize,
-    ) -> Option<&'static ReplicationMode> {
-        self.close_menu(&mut workspace.out);
-        let choice =
-            choices(&workspace.runs[Side::A], word).into_iter().nth(number).filter(|one| !one.is_chosen)?;
-        workspace.begin_undo_group();
-        match choice.change {
-            Change::Nothing => {}
-            Change::Nodes(count) => nodes::resize_cluster(workspace, Side::A, count),
-            Change::Placement(cities) => placement::move_to(workspace, Side::A, cities),
-            Change::Replication(mode) => return Some(mode),
-            Change::EarlierScript => replication::return_to_script(workspace, Side::A),
-            Change::Sharding(scheme) => sharding::shard_by(workspace, Side::A, scheme),
-            Change::Cache(lifetime) => {
-                cache::set_lifetime(workspace, Side::A, lifetime);
-                // Without a cache its phrase disappears, so the keyboard's focus needs a new place.
-                workspace
-                    .out
-                    .extend((lifetime == Span::ZERO).then(|| Effect::Show(Phrase::Replication.name())));
-            }
+/// Applies an entry of a menu. A replication mode is returned instead, because the caller replays the run under it.
+pub(crate) fn choose(
+    workspace: &mut Workspace,
+    side: Side,
+    word: Phrase,
+    id: &str,
+) -> Option<&'static ReplicationMode> {
+    let choice =
+        choices(&workspace.runs[side], word).into_iter().find(|one| one.id == id && !one.is_chosen)?;
+    workspace.begin_undo_group();
+    match choice.change {
+        Change::Nothing => {}
+        Change::Nodes(count) => nodes::resize_cluster(workspace, side, count),
+        Change::Placement(cities) => placement::move_to(workspace, side, cities),
+        Change::Replication(mode) => return Some(mode),
+        Change::EarlierScript => replication::return_to_script(workspace, side),
+        Change::Sharding(scheme) => sharding::shard_by(workspace, side, scheme),
+        Change::Cache(lifetime) => {
+            cache::set_lifetime(workspace, side, lifetime);
+            // Without a cache its phrase disappears, so the keyboard's focus needs a new place.
+            workspace.out.extend((lifetime == Span::ZERO).then(|| Effect::Show(Phrase::Replication.name())));
         }
-        None
     }
+    None
 }
 
 /// Replays the run with another sharding scheme, as if it had been chosen in the sentence.

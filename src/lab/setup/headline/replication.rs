@@ -50,7 +50,7 @@ pub(super) fn phrase(run: &Run) -> String {
 }
 
 /// Describes the present settings, whether the menu offers them or not.
-pub(super) fn current(run: &Run) -> Choice {
+pub(crate) fn current(run: &Run) -> Choice {
     let session = &run.session;
     if run.is_scripted() {
         return script_entry(true);
@@ -72,7 +72,7 @@ pub(super) fn current(run: &Run) -> Choice {
 
 pub(super) fn choices(run: &Run) -> Vec<Choice> {
     let chosen = current(run).id;
-    let modes = replication_modes::offered(run.session.scenario());
+    let modes = replication_modes::listed(run.session.scenario());
     let has_script = run.is_scripted() || run.earlier_script.is_some();
     let mut choices = Vec::from_iter(has_script.then(|| script_entry(run.is_scripted())));
     for (place, &mode) in modes.iter().enumerate() {

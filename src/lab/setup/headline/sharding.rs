@@ -68,6 +68,11 @@ pub(super) fn current(run: &Run) -> Choice {
     }
 }
 
+/// The name of the run's scheme. Unlike the sentence, it ignores how a protocol places keys by itself.
+pub(crate) fn scheme_name(run: &Run) -> String {
+    if run.scheme().is_some() { current(run).says } else { texts::NO_SHARDING.to_owned() }
+}
+
 pub(super) fn choices(run: &Run) -> Vec<Choice> {
     if !can_shard(run) {
         return Vec::new();

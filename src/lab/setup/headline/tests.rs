@@ -182,7 +182,7 @@ fn the_replication_menu_starts_with_the_common_modes() {
     let common: Vec<&str> = choices.iter().filter(|one| !one.is_under_more).map(|one| one.id).collect();
     assert_eq!(
         common.join(" "),
-        "synchronous asynchronous read-replicas session-tokens failover raft local-quorum quorum one multi-leader multi-leader-siblings"
+        "synchronous asynchronous read-replicas session-tokens failover raft quorum one multi-leader multi-leader-siblings"
     );
     assert!(choices.iter().any(|one| one.id == "paxos" && one.is_under_more));
 }

@@ -1,5 +1,6 @@
 //! Shorthands for the actions on run A that many tests need.
 
+use netsplit_experiments::replication_modes::listed;
 use netsplit_scenario::Scenario;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
@@ -10,6 +11,7 @@ use crate::map::menu::model::Command;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
+use crate::setup::headline::Phrase;
 use crate::shell::Lab;
 use crate::workspace::editing::Reach;
 use crate::{compare, playback, setup};
@@ -55,7 +57,21 @@ pub(crate) trait Driver {
     }
 
     fn switch_protocol(&mut self, id: &str) {
-        self.apply(|lab| lab.choose_protocol(Side::A, id));
+        self.apply(|lab| {
+            let session = &lab.run(Side::A).session;
+            if session.about().id != id {
+                let mode = listed(session.scenario()).into_iter().find(|mode| mode.protocol == id);
+                lab.switch_mode(Side::A, mode.expect("the protocol is listed").id);
+            }
+        });
+    }
+
+    fn switch_mode(&mut self, side: Side, id: &str) {
+        self.apply(|lab| lab.choose_entry(side, Phrase::Replication, id));
+    }
+
+    fn shard_by(&mut self, side: Side, id: &str) {
+        self.apply(|lab| lab.choose_entry(side, Phrase::Sharding, id));
     }
 
     fn toggle_link(&mut self, a: Endpoint, b: Endpoint) {

@@ -82,5 +82,5 @@ fn captions_and_comparisons_name_the_flaw() {
     lab.apply(|lab| apply_preset(&mut lab.workspace, 0));
     settle(&mut lab);
     let titles = Titles::default().get(&lab.workspace).expect("two runs");
-    assert_eq!(titles, ["A: Raft, with a deliberate flaw: votes for any log", "B: Raft"]);
+    assert_eq!(titles, ["A: Raft consensus, with a deliberate flaw: votes for any log", "B: Raft consensus"]);
 }

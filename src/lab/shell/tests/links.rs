@@ -132,8 +132,9 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
         play_to(&mut lab, Time(4_321_987_654));
         lab
     };
-    let [real, watched] = ["Real systems", "Consistency"]
-        .map(|heading| examples::menu().into_iter().find(|(group, _)| *group == heading).expect("a group").1);
+    let real = "postgresql mysql cassandra redis etcd mongodb kafka redis-cluster";
+    let real: Vec<usize> = real.split(' ').map(examples::place_of).collect();
+    let watched = examples::menu().remove(0).1;
     let others = (0..examples::ALL.len())
         .filter(|number| !real.contains(number) && !watched.contains(number))
         .collect();

@@ -292,7 +292,6 @@ fn every_protocol_runs_under_the_same_faults_and_can_be_inspected() {
         let bad = lab.workspace.out.notices().iter().find(|notice| notice.tone == Tone::Bad);
         assert!(bad.is_none(), "{id}: {bad:?}");
         assert!(lab.run(Side::A).frame.nodes.iter().all(|node| !node.replica.role.is_empty()), "{}", id);
-        assert!(!lab.setup.lists_protocols());
         assert_eq!(
             [Settings::Protocol, Settings::Flaw]
                 .map(|of| settings::controls(lab.run(Side::A), of))

@@ -155,27 +155,18 @@ fn the_first_buyer_loses_the_seat_unless_every_replica_must_respond() {
 }
 
 #[test]
-fn sharded_sides_are_not_named_after_unsharded_systems() {
-    let mut lab = begun(1);
-    lab.enter("scheme", &crate::setup::controls::Entry::Choice("ring".to_owned()), true);
-    play_on(&mut lab, 1_000);
-    lab.start_comparison();
-    assert_eq!(lab.side_titles().expect("two runs")[1], "B: asynchronous replication");
-}
-
-#[test]
 fn a_comparison_names_its_sides_and_begins_with_its_main_difference() {
     let mut lab = begun(1);
     play_on(&mut lab, 3_000);
     lab.act(Action::HealAll);
     play_on(&mut lab, 3_000);
     lab.start_comparison();
-    assert_eq!(lab.side_titles().expect("two runs")[1], "B: PostgreSQL, asynchronous");
+    assert_eq!(lab.side_titles().expect("two runs")[1], "B: asynchronous replication");
     lab.dispatch(To::A, &|lab, _| compare::apply_preset(&mut lab.workspace, 0));
     settle(&mut lab);
     assert_eq!(
         lab.side_titles().expect("two runs"),
-        ["A: PostgreSQL, asynchronous", "B: PostgreSQL, all standbys synchronous"]
+        ["A: asynchronous replication", "B: synchronous replication"]
     );
     let table = compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();

@@ -318,7 +318,7 @@ fn any_run_can_be_split_by_every_scheme_and_put_together_again() {
     play(&mut lab, 200);
     for entry in netsplit_protocols::partitioning::ALL {
         let about = (entry.about)();
-        lab.enter("scheme", &Entry::Choice(about.id.to_owned()), true);
+        lab.apply(|lab| crate::setup::headline::try_scheme(&mut lab.workspace, about.id));
         frames(&mut lab, 400);
         assert!(lab.run(Side::A).shows_shards(), "{}", about.id);
         assert_eq!(lab.run(Side::A).scheme().map(|about| about.id), Some(about.id));
@@ -338,7 +338,7 @@ fn any_run_can_be_split_by_every_scheme_and_put_together_again() {
             &lab.workspace.out.notices()
         );
     }
-    lab.enter("scheme", &Entry::Choice("off".to_owned()), true);
+    lab.shard_by(Side::A, "off");
     frames(&mut lab, 400);
     assert!(!lab.run(Side::A).shows_shards() && lab.run(Side::A).session.scenario().partitioning.is_none());
 }
@@ -368,13 +368,10 @@ fn modulo_moves_four_fifths_where_the_ring_moves_one() {
 #[test]
 fn a_split_cluster_is_offered_what_can_be_split() {
     let mut lab = open(RING);
-    assert!(lab.run(Side::A).protocols().all(|entry| entry.sharded.is_some()));
-    lab.switch_protocol("masking");
-    assert_eq!(
-        lab.run(Side::A).session.scenario().partitioning,
-        None,
-        "it can't be sharded, so the data come together"
-    );
+    for mode in ["abd", "masking", "two-phase-commit"] {
+        lab.switch_mode(Side::A, mode);
+        assert_eq!(lab.run(Side::A).session.about().id, "abd");
+    }
 }
 
 #[test]

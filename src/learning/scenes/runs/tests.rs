@@ -77,7 +77,7 @@ fn the_claims_of_the_examples_hold() {
         let run = read_tree(runs.shared_file(&id).expect("the id names one run"));
         fields.require("ms_per_second", "the playback speed");
         // The lab's build and the site's tests check these.
-        for name in ["group", "retired", "former_texts", "terms", "scenes", "lessons"] {
+        for name in ["group", "in_menu", "retired", "former_texts", "terms", "scenes", "lessons"] {
             fields.get(name);
         }
         items(fields, "checks", |fields| check_example(fields, run.clone())).len()

@@ -96,7 +96,7 @@ fn a_comparison_looks_the_same_after_a_reload() {
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(1))));
     play_on(&mut tab.lab, 5_000);
     tab.does(Lab::start_comparison);
-    tab.does(|lab| _ = setup::protocol::choose(&mut lab.workspace, Side::B, "primary-backup"));
+    tab.does(|lab| lab.switch_mode(Side::B, "asynchronous"));
     let before = look(&mut tab.lab);
     tab.store();
     tab.reload();

@@ -7,7 +7,7 @@ use super::*;
 use crate::follow::Choice;
 use crate::present::list::{self, Slide};
 use crate::present::{STORED_SCREEN, Step};
-use crate::{examples, setup, sharding};
+use crate::{examples, sharding};
 
 const SIZE: Size = Size { width: 819.0, height: 400.0 };
 const QUESTION: &str = "What happens next?";
@@ -207,7 +207,7 @@ fn a_hot_shard_shows_its_skew_with_the_question_and_its_queue_at_the_reveal() {
 fn a_comparison_keeps_both_pictures_and_its_question() {
     let mut lab = after_a_partition();
     does(&mut lab, Lab::start_comparison);
-    does(&mut lab, |lab| _ = setup::protocol::choose(&mut lab.workspace, Side::B, "raft"));
+    does(&mut lab, |lab| lab.switch_mode(Side::B, "raft"));
     does(&mut lab, Lab::pause);
     let mut slide = ask(&mut lab);
     assert_reveals(&mut slide, &mut lab);

@@ -122,7 +122,7 @@ const REMOVALS: [(&str, &[Act]); 16] = [
         "the starting cluster",
         &[
             Lab::edit_assignment,
-            |lab| lab.choose_protocol(Side::A, "raft"),
+            |lab| lab.switch_mode(Side::A, "raft"),
             |lab| lab.assignments.start_from_map(&mut lab.workspace),
         ],
     ),
@@ -171,7 +171,7 @@ fn actions_of_all_kinds_are_undone_and_redone_in_order() {
         |lab| branches::rename(&mut lab.workspace, 1, "Cut"),
         |lab| branches::remove(&mut lab.workspace, 0),
         |lab| reset::reset(&mut lab.workspace),
-        |lab| lab.choose_protocol(Side::A, "raft"),
+        |lab| lab.switch_mode(Side::A, "raft"),
         remove_slide,
         Lab::start_comparison,
         crash,

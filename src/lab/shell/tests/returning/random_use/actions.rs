@@ -10,6 +10,7 @@ use crate::membership::{Newcomer, Place};
 use crate::page::outbox::Offer;
 use crate::playback::{bookmarks, branches};
 use crate::results::reset;
+use crate::setup::headline::{self, Phrase};
 use crate::setup::settings::{self, Settings};
 use crate::{examples, setup};
 
@@ -183,9 +184,10 @@ fn change_load(tab: &mut Tab, random: &mut Random) -> String {
 
 fn change_protocol(tab: &mut Tab, random: &mut Random) -> String {
     let side = tab.lab.shown_side();
-    let ids: Vec<&str> = tab.lab.run(side).protocols().map(|entry| (entry.about)().id).collect();
+    let ids: Vec<&str> =
+        headline::choices(tab.lab.run(side), Phrase::Replication).iter().map(|one| one.id).collect();
     let id = pick(random, &ids);
-    tab.does(|lab| lab.choose_protocol(side, id));
+    tab.does(|lab| lab.choose_entry(side, Phrase::Replication, id));
     id.to_owned()
 }
 

@@ -1,71 +1,17 @@
-//! The protocol picker, and the guarantees of the chosen protocol. Protocols describe themselves, so nothing here is specific
-//! to one.
+//! The protocol's contract: its consistency model, its durability, the nodes that it needs, and the faults that it tolerates.
 
-use netsplit_lab::results::checks::CheckResult;
+mod texts;
+
 use netsplit_scenario::describe::consistency;
 use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
 
-use super::texts;
 use crate::widgets::prelude::*;
-use crate::widgets::terms::{linked, word};
+use crate::widgets::terms::linked;
 
-pub(crate) fn gallery(lab: &Lab, handle: &Handle) -> Html {
-    let (chosen, choosing) = (lab.shown_run().session.about(), lab.setup.lists_protocols());
-    let title = match lab.shown_run().session.profile().term {
-        Some(term) => word(term, chosen.title),
-        None => html! { { chosen.title } },
-    };
-    html! {
-        <div class="gallery" id="protocol" tabindex="-1" role="group" aria-label={texts::PROTOCOL}>
-            <header>
-                <div>
-                    <p class="kicker">{ texts::PROTOCOL }</p>
-                    <h2 data-protocol-chosen={chosen.id}>{ title }</h2>
-                </div>
-                <button type="button" data-control="protocol" onclick={handle.press(|lab, _| lab.setup.list_protocols(!lab.setup.lists_protocols()))}
-                    aria-expanded={choosing.to_string()} aria-controls="protocols">
-                    { if choosing { texts::KEEP_PROTOCOL } else { texts::CHOOSE_PROTOCOL } }
-                </button>
-            </header>
-            if choosing {
-                <p class="small">{ texts::SAME_CLUSTER }</p>
-                <ul id="protocols">{ for lab.shown_run().protocols().map(|entry| card(entry, lab, handle)) }</ul>
-            }
-        </div>
-    }
-}
-
-pub(crate) fn description(lab: &Lab) -> Html {
-    let about = lab.shown_run().session.about();
-    html! { <><p class="summary">{ about.summary }</p>if !lab.shown_run().is_scripted() { <p class="small"><i>{ texts::BASED_ON }{ about.paper }</i></p> }</> }
-}
-
-/// The chosen protocol has its settings, the others their defaults.
-fn card(entry: &netsplit_protocols::Entry, lab: &Lab, handle: &Handle) -> Html {
-    let (about, nodes) = ((entry.about)(), lab.shown_run().session.scenario().group_size());
-    let id = about.id;
-    let is_chosen = id == lab.shown_run().session.about().id;
-    let contract = if is_chosen {
-        lab.shown_run().session.contract()
-    } else {
-        (entry.contract)(&entry.lab_parameters(nodes), nodes)
-    };
-    html! {
-        <li key={id}>
-            <button type="button" class="pick" data-protocol={id}
-                onclick={handle.to(To::Chosen).press(move |lab, side| lab.choose_protocol(side, id))}
-                aria-pressed={is_chosen.to_string()}>
-                <span class="head"><b>{ about.title }</b><i>{ consistency(&contract) }</i></span>
-                <span>{ about.summary }</span>
-                <span class="paper">{ about.paper }</span>
-            </button>
-        </li>
-    }
-}
-
-pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
+pub(super) fn contract(lab: &Lab) -> Html {
+    // A script has no contract, only its author's goal.
     if lab.shown_run().is_scripted() {
-        return goals(results);
+        return html! { <p class="contract">{ texts::GOAL_IS_NO_GUARANTEE }</p> };
     }
     let session = &lab.shown_run().session;
     let (contract, nodes, has_shards) =
@@ -73,7 +19,7 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
     let needs = if has_shards { needs_of_shard } else { needs };
     html! {
         <section class="contract" aria-label={texts::CONTRACT}>
-            <h3>{ texts::GUARANTEES }</h3>
+            <h3>{ texts::CONTRACT }</h3>
             if has_shards {
                 <p class="small">{ texts::CONTRACT_PER_SHARD }</p>
             }
@@ -83,7 +29,6 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
                 <div><dt>{ texts::NODES_PER_READ }</dt><dd data-contract="reads">{ needs(contract.reads, nodes) }</dd></div>
                 <div><dt>{ texts::NODES_PER_WRITE }</dt><dd data-contract="writes">{ needs(contract.writes, nodes) }</dd></div>
             </dl>
-            { guarantee_table(texts::GUARANTEED, results) }
             <details>
                 <summary>{ survived(&contract, nodes) }</summary>
                 <table class="promises faults">
@@ -93,37 +38,6 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
                 </table>
             </details>
         </section>
-    }
-}
-
-/// A script has no contract, only its author's goal.
-fn goals(results: &[CheckResult]) -> Html {
-    html! {
-        <section class="contract" aria-label={texts::GOAL}>
-            <h3>{ texts::GOAL }</h3>
-            <p class="small">{ texts::GOAL_IS_NO_GUARANTEE }</p>
-            { guarantee_table(texts::PART_OF_GOAL, results) }
-        </section>
-    }
-}
-
-fn guarantee_table(heading: &'static str, results: &[CheckResult]) -> Html {
-    html! {
-        <table class="promises">
-            <thead><tr><th scope="col">{ texts::GUARANTEE }</th><th scope="col">{ heading }</th>
-                <th scope="col">{ texts::SO_FAR }</th></tr></thead>
-            <tbody>{ for results.iter().map(guarantee_row) }</tbody>
-        </table>
-    }
-}
-
-fn guarantee_row(check: &CheckResult) -> Html {
-    html! {
-        <tr class={classes!(check.kind.name(), check.promised.then_some("made"))} data-promise={check.name} title={check.explanation}>
-            <th scope="row">{ word(check.name, check.title) }</th>
-            <td>{ if check.promised { texts::YES } else { texts::NO } }</td>
-            <td class="so-far">{ check.look().1 }</td>
-        </tr>
     }
 }
 
@@ -206,21 +120,21 @@ mod tests {
 
     #[test]
     fn a_sharded_cluster_has_the_contract_of_one_shard() {
-        let settings = |partitioning: &str| {
+        let panel = |partitioning: &str| {
             let nodes = r#"nodes = [{ name = "a" }, { name = "b" }, { name = "c" }, { name = "d" }]"#;
             let protocol = r#"protocol = { name = "primary-backup" }"#;
             let mut lab = open_text(&format!("keys = 8\n{protocol}\n{nodes}\n{partitioning}"));
-            lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out);
-            picture(lab, "setup").1
+            lab.workspace.page.open_panel(Panel::RESULTS, &mut lab.workspace.out);
+            picture(lab, Panel::RESULTS.0).1
         };
-        let unreplicated = settings(r#"partitioning = { scheme = "modulo", replicas = 1 }"#);
+        let unreplicated = panel(r#"partitioning = { scheme = "modulo", replicas = 1 }"#);
         for text in ["on only one disk", "the node that stores the key", texts::CONTRACT_PER_SHARD] {
             assert!(unreplicated.contains(text), "{text}");
         }
         assert!(!unreplicated.contains("disk of every"));
-        let replicated = settings(r#"partitioning = { scheme = "modulo", replicas = 2 }"#);
+        let replicated = panel(r#"partitioning = { scheme = "modulo", replicas = 2 }"#);
         assert!(replicated.contains("only the shard’s primary"));
-        assert!(!settings("").contains(texts::CONTRACT_PER_SHARD));
+        assert!(!panel("").contains(texts::CONTRACT_PER_SHARD));
         assert_eq!(needs_of_shard(Needs::Any(2), 3), "any 2 of the shard’s 3 replicas");
         assert_eq!(needs_of_shard(Needs::Primary(2), 3), "all 3 replicas of the shard");
     }
