@@ -58,9 +58,7 @@ pub(super) fn card(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
 
 /// A button for each kind of change that the level permits, so that a newcomer doesn't have to search the lab for it.
 fn changes(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
-    use Permission::{
-        Clients, Hardware, Network, NodeCount, Placement, Replication, Retries, Settings, Sharding,
-    };
+    use Permission::{NodeCount, Placement, Replication, Sharding};
     let permits = |permission| challenge.level.assignment.terms.permits(permission);
     let nodes = lab.run(Side::A).names.nodes.len();
     let resize = |control: &'static str, label: &'static str, count: usize| {
@@ -76,7 +74,7 @@ fn changes(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
             if permits(NodeCount) { { resize("level-add", texts::ADD_NODE, nodes + 1) }{ resize("level-remove", texts::REMOVE_NODE, nodes - 1) } }
             if permits(Replication) && !lab.is_comparing() { { menu("level-replication", texts::REPLICATION, Phrase::Replication) } }
             if permits(Sharding) && !lab.is_comparing() { { menu("level-sharding", texts::SHARDING, Phrase::Sharding) } }
-            if [Settings, Sharding, Retries, Clients, Hardware, Network].into_iter().any(permits) { { press("level-settings", texts::SETTINGS, open_settings) } }
+            if challenge.permits_settings() { { press("level-settings", texts::SETTINGS, open_settings) } }
             if permits(Placement) && nodes > challenge.level.assignment.terms.fixed_nodes.len() { <span>{ texts::DRAG_A_NODE }</span> }
         </p>
     }

@@ -1,7 +1,7 @@
 //! The component that draws every chart, with its legend and data table. A chart can be inspected with a pointer or the arrow
 //! keys, and saved. The inspected point is local state, so that moving the pointer re-renders nothing else.
 
-pub(crate) mod panel;
+pub(crate) mod series;
 pub(crate) mod texts;
 
 use std::rc::Rc;

@@ -2,7 +2,6 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::WHAT_TO_SHOW;
 
 texts! {
@@ -23,5 +22,3 @@ texts! {
     TIME_RANGE = "Time range";
     SAVE_OPERATIONS = "Save all operations as CSV";
 }
-
-pub(crate) const CHARTS_TAB: PanelTexts = ["Charts", "Every metric over time."];

@@ -33,4 +33,4 @@ texts! {
 }
 
 pub(crate) const COMPARE_TAB: PanelTexts =
-    ["Compare", "Two runs with different settings, under the same faults."];
+    ["Two runs", "Two runs with different settings, under the same faults."];

@@ -104,9 +104,7 @@ fn a_clients_menu_and_an_operations_card_offer_to_follow_except_in_a_comparison(
         let client = Target::Endpoint(ClientId(0).into());
         lab.apply(|lab| lab.maps[Side::A].open_menu(&mut lab.workspace, client));
         let (mut lab, menu) = picture(lab, "menu");
-        for choice in ["Latest", "New write", "New read"] {
-            assert_eq!(values(&menu, "data-choice").contains(&choice), !is_comparing, "{choice}");
-        }
+        assert_eq!(values(&menu, "data-action").contains(&"follow"), !is_comparing);
         let side = lab.shown_side();
         lab.run_mut(side).select(Some(Selected::Operation(OpId(0))));
         let (_, panel) = picture(lab, "operations");

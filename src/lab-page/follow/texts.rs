@@ -4,10 +4,8 @@ use netsplit_texts::texts;
 
 texts! {
     FOLLOW = "Follow a request";
-    FOLLOW_HINT = "see its messages, and where its time goes";
+    FOLLOW_HINT = "see where the latest one spent its time";
     FOLLOW_SAYS = "See a request go from its key to its shard and replicas. Select a key or a shard to choose which.";
-    LATEST = "Latest";
-    new_call(kind) = "New {kind}";
     FOLLOW_THIS = "Follow it on the map";
     NEXT = "Next request";
     DONE = "Done";

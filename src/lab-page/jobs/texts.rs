@@ -75,4 +75,4 @@ texts! {
 }
 
 pub(crate) const SWEEP_TAB: PanelTexts =
-    ["Parameter sweep", "Repeat the run while one setting varies, and plot a metric."];
+    ["Sweep", "Repeat the run while one setting varies, and plot a metric."];

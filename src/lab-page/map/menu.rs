@@ -83,7 +83,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
     };
     let places = lab.map(side).places_for(target);
     // With shards, following is the main reason to send a request.
-    let mut follow_last = follow_choices(lab, target, handle);
+    let mut follow_last = follow_item(lab, target, handle);
     let follow_first = follow_last.take_if(|_| lab.run(side).shows_shards());
     let leading = if follow_first.is_some() { 0 } else { menu.leading_facts };
     let leading: Vec<_> = menu.facts.drain(..leading).collect();
@@ -113,7 +113,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
     Some(((target, ((subject, lab.maps[side].size()), cluster)), html))
 }
 
-/// Takes the rare items, the groups and the facts out of a menu. A node or a client has so many that they go under “More”.
+/// Takes the rare items and the groups out of a menu. For a node or a client they go under “More”, and the State panel has the facts.
 fn rest(lab: &Lab, target: Target, menu: &mut Menu, handle: &Handle) -> Html {
     let (run, in_effect) = (lab.run(handle.side(lab)), menu.in_effect());
     let groups: Html =
@@ -143,10 +143,6 @@ fn rest(lab: &Lab, target: Target, menu: &mut Menu, handle: &Handle) -> Html {
             </summary>
             <div class="items">{ for rare }</div>
             { groups }
-            <details class="own" data-group="facts">
-                <summary>{ texts::DATA_AND_STATE }</summary>
-                { facts(take(&mut menu.facts)) }
-            </details>
             if !is_fixed {
                 <div class="place">
                     { coordinate(lab, endpoint, false, handle) }
@@ -157,20 +153,18 @@ fn rest(lab: &Lab, target: Target, menu: &mut Menu, handle: &Handle) -> Html {
     }
 }
 
-/// Offers to follow a client's latest request, or to send a new one and follow that.
-fn follow_choices(lab: &Lab, target: Target, handle: &Handle) -> Option<Html> {
+/// Offers to follow a client's latest request.
+fn follow_item(lab: &Lab, target: Target, handle: &Handle) -> Option<Html> {
     let Target::Endpoint(endpoint) = target else { return None };
     let client = endpoint.client().filter(|_| lab.workspace.can_follow_requests())?;
     let latest = handle.press(move |lab, _| lab.follow_request(Choice::Latest(client)));
-    let calls = lab.calls_to_follow().into_iter().filter(|_| !lab.run(Side::A).is_locked(Lock::Workload));
-    let new = calls.map(|call| {
-        (
-            follow_texts::new_call(call.kind().name()),
-            handle.press(move |lab, _| lab.send_and_follow(client, call)),
-        )
-    });
-    let all = [(follow_texts::LATEST.to_owned(), latest)].into_iter().chain(new);
-    Some(choices("follow", follow_texts::FOLLOW.to_owned(), follow_texts::FOLLOW_HINT.to_owned(), all))
+    Some(single(
+        "follow",
+        follow_texts::FOLLOW.to_owned(),
+        follow_texts::FOLLOW_HINT.to_owned(),
+        false,
+        latest,
+    ))
 }
 
 pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {

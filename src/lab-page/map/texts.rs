@@ -9,14 +9,13 @@ texts! {
     inside(site) = "Inside {site}";
     THE_CLUSTER = "The cluster";
     MAP_HELP = "Map of nodes, clients and links. Tab into the map, then use the arrow keys to move around. Enter grabs a \
-        node or cuts a link, and M opens a menu. Messages in flight are listed under “Node state”.";
+        node or cuts a link, and M opens a menu. Messages in flight are listed under “State”.";
     LINKS = "Links";
     NODES_AND_CLIENTS = "Nodes and clients";
     ZOOM_IN = "Zoom in";
     ZOOM_OUT = "Zoom out";
     SHOW_EVERYTHING = "Zoom to fit";
     menu_of(endpoint) = "Menu for {endpoint}";
-    DATA_AND_STATE = "Data and state";
     scale(distance) = "Scale: this line is {distance}";
     key_is(key) = "{key} =";
     WRITE_SET = "W";

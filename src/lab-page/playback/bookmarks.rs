@@ -66,6 +66,7 @@ fn BookmarksPanel(HandleProps { handle }: &HandleProps) -> Html {
                     <p class="small">{ texts::BRANCHES_SAY }</p>
                     <ol class="branch-list">{ for branches.iter().map(|(one, depth)| branch(lab, one, *depth, handle)) }</ol>
                 }
+                <p>{ press("fork", texts::FORK_WITH_KEY, handle.to(To::Each).press(|lab, side| branches::fork(&mut lab.workspace, side))) }</p>
             </section>
         </div>
     }

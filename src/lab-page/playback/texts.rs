@@ -6,10 +6,9 @@ use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::SHOW;
 
 texts! {
-    FORK_WITH_KEY = "Fork: keep this run and try something else (F)";
-    BOOKMARK_WITH_KEY = "Bookmark this moment (B)";
+    FORK_WITH_KEY = "Fork here (F)";
     ALL_CONTROLS = "All controls";
-    ALL_CONTROLS_HINT = "Show or hide the controls for speed, single steps, bookmarks and zoom";
+    ALL_CONTROLS_HINT = "Show or hide the controls for speed, single steps and zoom";
 
     TIME = "Time";
     TIME_OF_THE_RUN = "Simulated time, in milliseconds";
@@ -37,7 +36,7 @@ texts! {
     PREVIOUS_BOOKMARK = "Previous (P)";
     NEXT_BOOKMARK = "Next (N)";
     BRANCHES = "Branches";
-    NO_BRANCHES = "None yet. Fork the run (F) to try something different from this point without losing the original.";
+    NO_BRANCHES = "None yet. Fork the run to try something different from this point without losing the original.";
     BRANCHES_SAY = "Each branch has its own actions and bookmarks.";
     caption_at(time) = "Caption at {time}";
     REMOVE_BOOKMARK = "Remove this bookmark";

@@ -1,6 +1,6 @@
 //! The time bar: play, step, speed, scrub, undo.
 
-use netsplit_lab::playback::{self, bookmarks, branches};
+use netsplit_lab::playback;
 use netsplit_lab::units::{self, SPEEDS};
 use netsplit_lab::workspace::locks::{Lock, REASON};
 use netsplit_scenario::describe::fault_spans::FaultSpan;
@@ -131,10 +131,6 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     <button type="button" class="quiet" data-control="ease" aria-pressed={lab.clock().easing.on.to_string()}
                         title={texts::SLOW_DOWN} aria-label={texts::SLOW_DOWN}
                         onclick={handle.press(|lab, _| lab.workspace.clock.easing.toggle())}>{ icon(Icon::EASE) }</button>
-                }
-                if !few && has_tools {
-                    { button(Icon::FORK, texts::FORK_WITH_KEY, "fork", false, handle.to(To::Each).press(|lab, side| branches::fork(&mut lab.workspace, side))) }
-                    { button(Icon::FLAG, texts::BOOKMARK_WITH_KEY, "bookmark", false, handle.press(|lab, _| bookmarks::begin(&mut lab.workspace))) }
                 }
                 <div class={if few && !can_undo && !can_redo { "history unused" } else { "history" }}>
                     { button(Icon::UNDO, texts::UNDO, "undo", !can_undo, handle.press(|lab, _| lab.workspace.undo())) }

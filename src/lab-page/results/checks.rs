@@ -15,42 +15,23 @@ use crate::widgets::terms::word;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<ResultsPanel>(Panel::RESULTS, texts::RESULTS_TAB);
 
+/// The check whose row lists the lost writes.
+const LOST_WRITES: &str = "no-lost-writes";
+
 #[component]
 fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
-    html! { <><CheckList handle={handle.clone()} />{ super::contract::contract(&handle.read()) }</> }
-}
-
-/// Always shown, because users first want to know whether data was lost.
-const FIRST_CHECK: &str = "no-lost-writes";
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct CheckListProps {
-    pub(crate) handle: Handle,
-    /// Shows only lost writes and violations, and counts the rest.
-    #[prop_or_default]
-    pub(crate) brief: bool,
-}
-
-#[component]
-pub(crate) fn CheckList(CheckListProps { handle, brief }: &CheckListProps) -> Html {
     let lab = &mut *handle.write();
     let side = lab.shown_side();
     let (results, losses) =
         (lab.checks.results(&mut lab.workspace.runs[side]), lab.run_mut(side).session.loss_groups());
     let session = &lab.shown_run().session;
-    let shown =
-        |check: &&CheckResult| !brief || check.name == FIRST_CHECK || check.kind == VerdictKind::Broken;
-    let others = results.iter().filter(|check| !shown(check) && check.kind == VerdictKind::Holds).count();
     html! {
         <>
-            <ul class="guarantees" aria-label={texts::GUARANTEES}>{ for results.iter().filter(shown).map(|check| {
-                let lost = (check.name == FIRST_CHECK).then(|| lost_writes(&losses, check.open, session, handle));
+            <ul class="guarantees" aria-label={texts::GUARANTEES}>{ for results.iter().map(|check| {
+                let lost = (check.name == LOST_WRITES).then(|| lost_writes(&losses, check.open, session, handle));
                 row(check, lost, lab.workspace.shows_results(side), handle)
             }) }</ul>
-            if *brief {
-                <p class="small">{ texts::others_hold(others) }
-                    <button type="button" class="text" onclick={handle.press(|lab, _| lab.workspace.page.panel = Some(Panel::RESULTS))}>{ texts::SEE_ALL }</button></p>
-            }
+            { super::contract::contract(lab) }
         </>
     }
 }

@@ -1,15 +1,14 @@
-//! The panel with the run's metrics, and the charts of single operations.
+//! The panel with the run's metrics, as charts and as numbers.
 
 use std::rc::Rc;
 
-use netsplit_lab::charts::latency::latency;
 use netsplit_lab::charts::visibility::strips;
 use netsplit_lab::results::checks::{MetricRow, changed, highlighted_operations};
 use netsplit_lab::share::files;
 use netsplit_scenario::metrics::Series;
 
-use super::texts;
-use crate::charts::ChartView;
+use super::{queries, texts};
+use crate::charts::{ChartView, series};
 use crate::widgets::prelude::*;
 use crate::widgets::tables::head;
 
@@ -18,21 +17,26 @@ pub(crate) const PANEL: PanelView = PanelView::new::<MetricsPanel>(Panel::METRIC
 #[component]
 fn MetricsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lit = handle.look(|lab, side| highlighted_operations(&lab.checks, &mut lab.workspace, side));
+    let series = series::view(handle, &lit);
     let lab = &*handle.read();
     let figures = changed(lab.shown_run());
     let select = handle.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
-    let save = |name: &'static str, data: Series| {
-        handle.press(move |lab, side| {
-            files::save_csv(&mut lab.workspace.runs[side], name, data, &mut lab.workspace.out);
-        })
-    };
+    let save = handle.press(|lab, side| {
+        files::save_csv(
+            &mut lab.workspace.runs[side],
+            "time-to-visible",
+            Series::Writes,
+            &mut lab.workspace.out,
+        );
+    });
     html! {
         <div class="columns">
-            { self::figures(&figures) }
             <div>
-                <ChartView figure={Rc::new(latency(lab.shown_run(), &lit))} select={select.clone()} save={save("latency", Series::Operations)} />
-                <ChartView figure={Rc::new(strips(lab.shown_run(), &lit))} {select} save={save("time-to-visible", Series::Writes)} />
+                { series }
+                <ChartView figure={Rc::new(strips(lab.shown_run(), &lit))} {select} {save} />
+                if lab.shown_run().shows_shards() { { queries::list(lab) } }
             </div>
+            { self::figures(&figures) }
         </div>
     }
 }

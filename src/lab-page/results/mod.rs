@@ -5,6 +5,7 @@ mod contract;
 pub(crate) mod meters;
 pub(crate) mod metrics;
 pub(crate) mod models;
+mod queries;
 pub(crate) mod status;
 pub(crate) mod texts;
 pub(crate) mod why;

@@ -7,8 +7,6 @@ pub(crate) use crate::widgets::texts::{METRIC, TRY_AGAIN};
 
 texts! {
     GUARANTEES = "Guarantees";
-    others_hold(count) = "Other guarantees that hold: {count}. ";
-    SEE_ALL = "See all";
     GO_TO_THAT_MOMENT = "Go to that moment";
     DETAILS = "Details";
     details_of(guarantee) = "Details: {guarantee}";
@@ -19,6 +17,8 @@ texts! {
     WHOLE_RUN = "whole run";
     METRICS_HELP = "A dash means that nothing was measured. Select a metric to see its definition.";
     MORE_METRICS = "More metrics";
+    QUERY_KEYS = "Multi-key queries";
+    NO_QUERIES = "None yet. You can send one from a client’s menu.";
 
     LINEARIZABLE_BOX = "Linearizable";
     SEQUENTIAL_BOX = "Sequential";
@@ -62,7 +62,6 @@ texts! {
 pub(crate) const RESULTS_TAB: PanelTexts =
     ["Results", "The guarantees, checked against what the clients saw."];
 
-pub(crate) const MODELS_TAB: PanelTexts =
-    ["Consistency models", "The models that this run satisfies, strongest first."];
+pub(crate) const MODELS_TAB: PanelTexts = ["Models", "The consistency models that this run satisfies."];
 
-pub(crate) const METRICS_TAB: PanelTexts = ["Metrics", "Latency, staleness and availability in numbers."];
+pub(crate) const METRICS_TAB: PanelTexts = ["Metrics", "The run in numbers, and over time."];

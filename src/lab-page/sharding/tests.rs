@@ -1,4 +1,4 @@
-//! Tests the band and the sharding panel, driving the lab as the page does.
+//! Tests the band, driving the lab as the page does.
 
 use netsplit_lab::geometry::Size;
 use netsplit_lab::run::side::Side;
@@ -33,7 +33,7 @@ const RANGES: &str = "Range or hash sharding";
 fn it_is_drawn_in_every_state() {
     let shoot = |lab: &mut Lab, name: &str| {
         let taken = std::mem::replace(lab, fresh());
-        let (taken, html) = picture(taken, "split");
+        let (taken, html) = picture(taken, "band");
         keep("split-states", name, &html);
         let (taken, html) = picture(taken, "stage");
         keep("stage-states", name, &html);

@@ -7,16 +7,13 @@ use web_sys::Element;
 use super::caption::selection;
 use super::{tabs, texts};
 use crate::present::views::question_card;
-use crate::widgets::buttons::toggle;
+use crate::widgets::buttons::{press, toggle};
 use crate::widgets::handle::act;
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
 
 pub(crate) const PANELS: &[PanelView] = &[
     crate::views::node_state::PANEL,
-    crate::views::replicas::PANEL,
-    crate::sharding::PANEL,
-    crate::views::glossary::PANEL,
     crate::views::spacetime::PANEL,
     crate::views::operations::PANEL,
     crate::views::events::PANEL,
@@ -25,10 +22,9 @@ pub(crate) const PANELS: &[PanelView] = &[
     crate::results::checks::PANEL,
     crate::results::models::PANEL,
     crate::results::metrics::PANEL,
-    crate::charts::panel::PANEL,
     crate::fault_search::PANEL,
-    crate::jobs::sweep::PANEL,
     crate::compare::PANEL,
+    crate::jobs::sweep::PANEL,
     crate::setup::controls::PANEL,
     crate::assignments::setting::PANEL,
     crate::assignments::grading::PANEL,
@@ -36,9 +32,12 @@ pub(crate) const PANELS: &[PanelView] = &[
 
 /// The panel to show, and all those of its tab. If the open one no longer applies to the run, the tab's first is shown.
 fn shown(lab: &Lab) -> Option<(&'static PanelView, Vec<&'static PanelView>)> {
-    let find = |panel: &Panel| PANELS.iter().find(|view| view.panel == *panel && (view.is_there)(lab));
+    // Choosing “Two runs” starts a comparison, so it is offered before there is one.
+    let is_offered = |view: &PanelView| (view.is_there)(lab) || view.panel == Panel::COMPARE;
+    let find = |panel: &Panel| PANELS.iter().find(|view| view.panel == *panel && is_offered(view));
     let views: Vec<&PanelView> = tabs::open(lab)?.panels.iter().filter_map(find).collect();
-    let open = views.iter().find(|view| lab.page().is_open(view.panel)).or(views.first())?;
+    let mut there = views.iter().copied().filter(|view| (view.is_there)(lab));
+    let open = there.clone().find(|view| lab.page().is_open(view.panel)).or(there.next())?;
     Some((open, views))
 }
 
@@ -48,14 +47,19 @@ pub(crate) fn OpenPanel(HandleProps { handle }: &HandleProps) -> Html {
     let Some((open, views)) = shown(lab) else { return Html::default() };
     let choice = |view: &&PanelView| {
         let panel = view.panel;
-        let choose = handle.press(move |lab, _| lab.workspace.page.panel = Some(panel));
+        let choose = handle.to(To::A).press(move |lab, _| lab.choose_panel(panel));
         toggle(format!("panel-{}", panel.0), view.title, panel == open.panel, choose)
     };
+    let former = Panel::MERGED.map(|(name, panel)| {
+        press(format!("panel-{name}"), "", handle.press(move |lab, _| lab.choose_panel(panel)))
+    });
     let height = lab.workspace.panel_height();
     let enlarge = if height.is_full() { texts::SHOW_MAP } else { texts::ENLARGE_PANEL };
     html! {
         <>
             { resizer(height, handle) }
+            // Scripts can rely on a button for every panel that there has been.
+            <div hidden=true>{ for former }if views.len() == 1 { { choice(&open) } }</div>
             <div class="panel-head">
                 if views.len() > 1 {
                     <div class="panel-choice" role="group" aria-label={texts::VIEWS}>{ for views.iter().map(choice) }</div>

@@ -3,31 +3,39 @@
 use web_sys::HtmlElement;
 
 use super::texts;
+use crate::widgets::buttons::press;
 use crate::widgets::dom::use_drawn;
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 
 pub(crate) struct Tab {
     pub(crate) title: &'static str,
+    /// The panel that the tab's `data-control` is named after.
+    name: Panel,
     /// The tab opens on the first one.
     pub(crate) panels: &'static [Panel],
 }
 
 /// The digit keys open them in this order.
 pub(crate) const TABS: &[Tab] = &[
+    Tab { title: texts::STATE, name: Panel::NODE_STATE, panels: &[Panel::NODE_STATE] },
     Tab {
-        title: texts::NODE_STATE,
-        panels: &[Panel::NODE_STATE, Panel::REPLICAS, Panel::SHARDING, Panel::TERMS],
+        title: texts::TIMELINE,
+        name: Panel::SPACE_TIME,
+        panels: &[Panel::SPACE_TIME, Panel::OPERATIONS, Panel::EVENTS, Panel::CODE, Panel::BOOKMARKS],
     },
-    Tab { title: texts::SPACE_TIME_DIAGRAM, panels: &[Panel::SPACE_TIME, Panel::OPERATIONS] },
-    Tab { title: texts::EVENT_LOG, panels: &[Panel::EVENTS, Panel::CODE, Panel::BOOKMARKS] },
-    Tab { title: texts::GUARANTEES, panels: &[Panel::RESULTS, Panel::MODELS, Panel::METRICS, Panel::CHARTS] },
-    Tab { title: texts::FIND_A_FAILURE, panels: &[Panel::FAULT_SEARCH] },
-    Tab { title: texts::PARAMETER_SWEEP, panels: &[Panel::SWEEP] },
-    Tab { title: texts::COMPARE, panels: &[Panel::COMPARE] },
-    Tab { title: texts::SETTINGS, panels: &[Panel::SETUP] },
-    Tab { title: texts::ASSIGNMENT, panels: &[Panel::ASSIGNMENT, Panel::GRADING] },
+    Tab {
+        title: texts::GUARANTEES,
+        name: Panel::RESULTS,
+        panels: &[Panel::RESULTS, Panel::MODELS, Panel::METRICS, Panel::FAULT_SEARCH],
+    },
+    Tab { title: texts::COMPARE, name: Panel::COMPARE, panels: &[Panel::COMPARE, Panel::SWEEP] },
+    Tab { title: texts::SETTINGS, name: Panel::SETUP, panels: &[Panel::SETUP] },
+    Tab { title: texts::ASSIGNMENT, name: Panel::ASSIGNMENT, panels: &[Panel::ASSIGNMENT, Panel::GRADING] },
 ];
+
+/// These have hidden buttons, because their hooks are stable.
+const FORMER_TABS: &[[Panel; 1]] = &[[Panel::EVENTS], [Panel::FAULT_SEARCH], [Panel::SWEEP]];
 
 /// The tab of the open panel. “Why?” takes the panel's place while it is open.
 pub(super) fn open(lab: &Lab) -> Option<&'static Tab> {
@@ -37,8 +45,12 @@ pub(super) fn open(lab: &Lab) -> Option<&'static Tab> {
 
 /// The tabs that are offered. The instructor's panel opens from an assignment's card, so students see no tab for it.
 pub(super) fn offered(lab: &Lab) -> impl Iterator<Item = &'static Tab> {
-    let is_editing = lab.page().is_teaching();
-    TABS.iter().filter(move |tab| is_editing || !tab.panels.contains(&Panel::ASSIGNMENT))
+    let (page, challenge) = (lab.page(), lab.assignments.challenge(lab.page()));
+    TABS.iter().filter(move |tab| {
+        let is_needed =
+            tab.name != Panel::ASSIGNMENT && challenge.is_none_or(|level| level.needs_tab(tab.name));
+        is_needed || tab.panels.iter().any(|panel| page.is_open(*panel))
+    })
 }
 
 #[component]
@@ -49,14 +61,17 @@ pub(crate) fn Tabs(HandleProps { handle }: &HandleProps) -> Html {
     let button = |tab: &'static Tab| {
         let is_open = open.is_some_and(|open| open.panels == tab.panels);
         html! {
-            <button type="button" data-control={format!("open-{}", tab.panels[0].0)} aria-expanded={is_open.to_string()}
+            <button type="button" data-control={format!("open-{}", tab.name.0)} aria-expanded={is_open.to_string()}
                 onclick={handle.to(To::A).press(|lab, _| lab.toggle_tab(tab.panels))}>
                 { tab.title }
-                if violated > 0 && tab.panels[0] == Panel::RESULTS {
+                if violated > 0 && tab.name == Panel::RESULTS {
                     <i class="number" data-violated={violated.to_string()}>{ violated }<span class="unseen">{ texts::VIOLATED }</span></i>
                 }
             </button>
         }
+    };
+    let former = |panels: &'static [Panel; 1]| {
+        press(format!("open-{}", panels[0].0), "", handle.to(To::A).press(|lab, _| lab.toggle_tab(panels)))
     };
     // The content security policy forbids the `style` attribute. Setting a property fails only on a read-only style.
     let toolbox = use_node_ref();
@@ -66,6 +81,7 @@ pub(crate) fn Tabs(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <section class="toolbox" ref={toolbox} aria-label={texts::TOOLS}>
             <div class="tabs">{ for offered(lab).map(button) }</div>
+            <div hidden=true>{ for FORMER_TABS.iter().map(former) }</div>
             if let Some(tab) = open {
                 <div class="panel" id="panel" tabindex="-1">
                     <h2 class="unseen">{ tab.title }</h2>

@@ -24,13 +24,10 @@ texts! {
     BACK_TO_THE_LAB = "Back to the lab";
 
     TOOLS = "Tools";
-    NODE_STATE = "Node state";
-    SPACE_TIME_DIAGRAM = "Space-time diagram";
-    EVENT_LOG = "Event log";
+    STATE = "State";
+    TIMELINE = "Timeline";
     GUARANTEES = "Guarantees";
     VIOLATED = " violated";
-    FIND_A_FAILURE = "Find a failure";
-    PARAMETER_SWEEP = "Parameter sweep";
     SETTINGS = "Settings";
     ASSIGNMENT = "Assignment";
 
@@ -62,8 +59,8 @@ pub(crate) const KEY_HELP: &[(&str, &str)] = &[
     ("F", "fork: keep this run and try something else"),
     ("B", "bookmark this moment"),
     ("P, N", "previous bookmark, next bookmark"),
-    ("1 … 8", "open or close a tab under the map"),
-    ("I", "open Node state"),
+    ("1 … 5", "open or close a tab under the map"),
+    ("I", "open State"),
     ("C", "open Guarantees"),
     ("+ −, 0", "zoom in, zoom out, show everything"),
     ("S", "share this run"),
@@ -91,7 +88,7 @@ pub(crate) const HELP_SAYS: &[(&str, &str)] = &[
     ("Drag", " a node or a client. The farther away it is, the longer its messages take."),
     ("Click", " a link to cut it, or swipe across several. Click it again to heal it."),
     ("Right-click", " or long-press a node to crash, pause or isolate it, or a client to read or write."),
-    ("Click a message", " to hold, drop or duplicate it. Node state lists all messages in flight."),
+    ("Click a message", " to hold, drop or duplicate it. The State tab lists all messages in flight."),
     (
         "A crown",
         " marks a node that believes it is the leader. Two crowns mean a split brain, or an old leader that doesn’t know about the new one yet.",

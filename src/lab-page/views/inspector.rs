@@ -1,11 +1,11 @@
-//! Details of the selection. Nodes, clients, links and messages show the content of their menus; operations and events show
-//! their causes and effects.
+//! Details of the selection. Nodes, clients, links and messages show the content of their menus; an event shows its
+//! causes and effects, and an operation its card.
 
 use netsplit_lab::map::menu::model::{Command, Menu};
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::{Event, EventKind};
 
-use super::texts;
+use super::{operations, texts};
 use crate::map::menu::{group, item};
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
@@ -18,6 +18,9 @@ const STAGES: usize = 8;
 #[component]
 pub(crate) fn Inspector(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
+    if let Some(operation) = lab.shown_run().selected_operation() {
+        return html! { <div data-inspector="true">{ operations::card(lab, operation, handle) }</div> };
+    }
     let Some(mut shown) = inspected(lab) else { return Html::default() };
     let target = match lab.shown_run().selected {
         Some(Selected::Target(target)) => Some(target),
@@ -48,7 +51,7 @@ fn inspected(lab: &Lab) -> Option<Menu> {
             lab.map(lab.shown_side()).menu_of(Target::Message(id)).or_else(|| message(lab, id))
         }
         Selected::Target(target) => lab.map(lab.shown_side()).menu_of(target),
-        Selected::Operation(op) => operation(lab, op),
+        Selected::Operation(_) => None,
         Selected::Event(_) => event(lab),
     }
 }
@@ -84,28 +87,6 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
     Some(menu).filter(|menu| !menu.facts.is_empty())
 }
 
-fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
-    let (history, names) = (lab.shown_run().session.cluster().history(), &lab.shown_run().names);
-    let operation = history.operations.get(op.index())?;
-    let call = describe::call(operation.call);
-    let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
-    let asked = units::playhead(operation.invoked);
-    menu.fact(texts::INVOKED, asked.clone());
-    let no_node = if operation.is_from_cache() { texts::OWN_CACHE } else { texts::NOT_SENT };
-    menu.fact(texts::CONTACTED_NODE, operation.node.map_or(no_node, |node| names.node(node)));
-    menu.item("go-call", texts::GO_TO_CALL, asked, Command::GoTo(operation.invoked_event));
-    if let Some(at) = operation.returned {
-        menu.fact(texts::COMPLETED, units::playhead(at));
-        menu.fact(texts::LATENCY, units::span(at.since(operation.invoked)));
-        let there = Command::GoTo(operation.returned_event);
-        menu.item("go-return", texts::GO_TO_RESPONSE, units::playhead(at), there);
-    } else {
-        menu.fact(texts::COMPLETED, texts::NOT_YET);
-    }
-    menu.fact(texts::OUTCOME, describe::outcome(operation, history, names));
-    Some(menu)
-}
-
 fn event(lab: &Lab) -> Option<Menu> {
     let (id, event) =
         lab.shown_run().selected_event().filter(|(_, event)| lab.shown_run().is_visible(event))?;
@@ -131,7 +112,7 @@ fn event(lab: &Lab) -> Option<Menu> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shell::tests::{fresh, play};
+    use crate::shell::tests::{fresh, picture, play};
 
     #[test]
     fn whatever_is_selected_is_shown() {
@@ -152,10 +133,6 @@ mod tests {
         let operations = lab.run(Side::A).session.cluster().history().operations.clone();
         let returned = operations.iter().find(|operation| operation.returned.is_some()).expect("one ended");
         lab.run_mut(Side::A).select(Some(Selected::Operation(returned.id)));
-        let shown = inspected(&lab).expect("an operation");
-        assert!(shown.facts.iter().any(|(name, _)| name == texts::LATENCY), "{shown:?}");
-        let answer = shown.items.iter().find(|item| item.name == "go-return").expect("it can be gone to");
-        lab.run_command(Side::A, &answer.command);
-        assert_eq!(Some(lab.run(Side::A).session.now()), returned.returned);
+        assert!(picture(lab, "inside").1.contains("operation-answer"));
     }
 }

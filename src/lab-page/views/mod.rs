@@ -2,11 +2,9 @@
 
 pub(crate) mod code;
 pub(crate) mod events;
-pub(crate) mod glossary;
 pub(crate) mod inspector;
 pub(crate) mod node_state;
 pub(crate) mod operations;
-pub(crate) mod replicas;
 pub(crate) mod spacetime;
 pub(crate) mod texts;
 mod time_window;

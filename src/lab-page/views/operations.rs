@@ -254,7 +254,7 @@ fn short(operation: &Operation, history: &History) -> String {
     }
 }
 
-fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
+pub(super) fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
     let (lines, source) = explained(lab.shown_run(), operation);
     let violations = lab.shown_views().operations.broken();
     let violations = violations.iter().filter(|(_, witness)| witness.operations.contains(&operation.id));

@@ -3,7 +3,7 @@
 use netsplit_texts::texts;
 
 use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{KEYS_OF_SHARD, PAGES, WHAT_TO_SHOW, and_more, place_of};
+pub(crate) use crate::widgets::texts::{and_more, place_of};
 
 texts! {
     BEFORE = "before";
@@ -67,18 +67,19 @@ texts! {
     ROLES = "Nodes by role";
     replicas_of(key) = "Replicas by value of {key}";
 
+    NOTATION = "Notation and definitions";
+    IN_THE_GLOSSARY = "The glossary explains [replica], [partition](network-partition), [stale](stale-read), [linearizable], \
+        [convergence], and [p50 and p99](tail-latency).";
     DETAILS = "Details";
     CLOCK = "clock";
     DATA = "Data";
     WHOLE_CLUSTER = "Whole cluster";
     DISK_OF_DOWN = "This node is down, so you are seeing what is on its disk.";
     NOTHING_WRITTEN = "Nothing has been written yet.";
-    more_keys(count) = "and {count} more keys";
     SHOW_WRITE = "Show which client wrote this value";
     LOG = "Log";
     in_snapshot(index) = "Entries up to {index} are in a snapshot. ";
     log_reaches(committed, applied) = "Committed up to {committed}, applied up to {applied}.";
-    earlier(entries) = "Show {entries} before these";
     LOG_SIGNS = "A filled entry is committed, and ✓ means that the node has applied it.";
     COMMITTED_AND_APPLIED = ", committed and applied";
     AND_COMMITTED = ", committed";
@@ -96,16 +97,8 @@ texts! {
     GO_TO_ARRIVAL = "Go to when it arrived";
     GO_TO_LOSS = "Go to when it was lost";
     GO_THERE = "Go to this event";
-    INVOKED = "invoked";
-    CONTACTED_NODE = "node";
-    NOT_SENT = "none: the request wasn’t sent";
-    OWN_CACHE = "none: served from the client’s cache";
     GO_TO_CALL = "Go to the request";
-    COMPLETED = "completed";
-    LATENCY = "latency";
     GO_TO_RESPONSE = "Go to the response";
-    NOT_YET = "not yet";
-    OUTCOME = "outcome";
     WHEN = "time";
     NUMBER = "event number";
     RIGHT_AFTER = "right after it happened";
@@ -147,41 +140,27 @@ texts! {
     violated(guarantee) = "{guarantee}: violated. ";
     show_that_write(write) = "Show the write that it returned: {write}";
 
-    LOGS_OF_NODES = "Logs of every node";
     KEYS_OF_NODES = "Keys of every node";
-    from_viewpoint(node) = "as seen by {node}, ";
-    KEYS = "Keys";
-    LOGS = "Logs";
-    at(time) = "at {time}";
     STATE_ON_DISK = "state on disk";
     in_the_last(time) = "in the last {time}";
     AT_LATEST_EVENT = "at the latest event";
     ONLY_DIFFERING = "Only keys that differ";
-    KEYS_THAT_DIFFER = "keys that differ";
-    rows_shown(from, to, all, keys) = "{from} to {to} of {all} {keys}. ";
     KEY_COLUMN = "key";
-    NO_KEY_DIFFERS = "No key differs.";
     REPLICAS_AGREE = "All replicas agree.";
     ONE_KEY_DIFFERS = "1 key differs between replicas.";
     keys_differ(count) = "{count} keys differ between replicas.";
     changed(moment) = " ● new: changed {moment}. Click a value to select its write.";
-    FIRST_PAGE = "First page";
     PREVIOUS_PAGE = "Previous page";
     FROM = "from ";
+    of_rows(count) = " of {count}";
+    LOG_PAGES = "Pages of the logs";
+    KEY_PAGES = "Pages of the keys";
     NEXT_PAGE = "Next page";
-    LAST_PAGE = "Last page";
     NEW = "new";
-    NO_CONFLICTS = "No entries conflict.";
     logs_diverge(index, entries) = "The logs diverge at index {index}, with {entries} in conflict.";
     logs_doomed(index, entries, doom) = "The logs diverge at index {index}: {entries} {doom}.";
-    FOLLOW_THE_RUN = "Follow the newest entries";
-    log_state(committed, applied) = "commit index {committed}, last applied {applied}";
+    FOLLOW_THE_RUN = "Follow the run";
     IN_A_SNAPSHOT = "in a snapshot";
-    LOGS_EMPTY = "The logs are empty.";
-    INDEX = "index";
-    LOGS_LEGEND = "A bar on the left marks a committed entry. ✓ applied. ≠ another log has a different entry at this index. ✕ discarded once the node hears from the new leader.";
-    CONFLICTS = "conflicts";
-    AND_APPLIED = ", applied";
 
     function_at(file, from, to) = " in protocols/{file}, lines {from} to {to}";
     HANDLING = "event: ";
@@ -212,48 +191,28 @@ texts! {
     PLAYHEAD = "Playhead";
 }
 
-pub(crate) const NODES_TAB: PanelTexts = ["Nodes", "Each node’s state, and the messages in flight."];
+pub(crate) const STATE_TAB: PanelTexts = ["State", "Each node’s state and data, and the messages in flight."];
 
 pub(crate) const SPACE_TIME_TAB: PanelTexts =
-    ["Messages", "Each node is a lane and each message is an arrow."];
+    ["Diagram", "Each node is a lane and each message is an arrow."];
 
 pub(crate) const OPERATIONS_TAB: PanelTexts =
     ["Operations", "Each client’s requests, from start to response."];
 
 pub(crate) const EVENTS_TAB: PanelTexts = ["Events", "Every event of the run, with search and filters."];
 
-pub(crate) const REPLICAS_TAB: PanelTexts = ["Replicas", "The data on each replica, and where they differ."];
-
 pub(crate) const CODE_TAB: PanelTexts = ["Code", "The lines of the protocol that handled an event."];
 
-pub(crate) const TERMS_TAB: PanelTexts = ["Terms", "Short definitions of the terms in these panels."];
-
-/// The glossary terms of every run, with their definitions. A protocol's profile adds its own. Terms in brackets link to the
-/// full glossary.
+/// The notation of every run. A protocol's profile adds its own terms.
 pub(crate) const WORDS: &[(&str, &str)] = &[
     ("k1, k2, …", "Keys: the names under which values are stored."),
-    ("[replica]", "A node that stores a copy of the data."),
-    ("[partition](network-partition)", "A network fault that keeps some nodes from reaching the others."),
     (
         "v5",
         "The value written by the run’s fifth request, counting reads too. A higher number isn’t always the newer value.",
     ),
     ("acknowledged", "A write is acknowledged when its client receives a response that says it succeeded."),
     (
-        "[stale](stale-read)",
-        "A read is stale if it misses a newer write of its key that was acknowledged before the read began.",
-    ),
-    (
-        "[linearizable]",
-        "Each operation appears to take effect at one instant between its request and its response, as if there were a single copy of the data.",
-    ),
-    (
         "by the clock",
         "In real-time order: one operation precedes another if it finished before the other began, even if they came from different clients.",
-    ),
-    ("[convergence]", "Once writes stop, all replicas end up with the same values."),
-    (
-        "[p50, p99](tail-latency)",
-        "Half of all requests finish within the p50 time, and 99% within the p99 time.",
     ),
 ];

@@ -14,12 +14,10 @@ impl Icon {
     pub(crate) const STEP: Self = Self("M6 5v14l9-7zM19 5v14");
     pub(crate) const BACK: Self = Self("M18 5v14l-9-7zM5 5v14");
     pub(crate) const EASE: Self = Self("M3 15h4l3-8 4 8h7M3 19h18");
-    pub(crate) const FLAG: Self = Self("M6 21V4h12l-3 4.5 3 4.5H6");
     pub(crate) const CLOSER: Self = Self("M12 5v14M5 12h14");
     pub(crate) const FURTHER: Self = Self("M5 12h14");
     pub(crate) const UNDO: Self = Self("M9 6 4 11l5 5M4 11h10a5.5 5.5 0 0 1 0 11h-3");
     pub(crate) const REDO: Self = Self("M15 6l5 5-5 5M20 11H10a5.5 5.5 0 0 0 0 11h3");
-    pub(crate) const FORK: Self = Self("M5 12h5c4 0 4-6 9-6M10 12c4 0 4 6 9 6M16 3l3 3-3 3M16 15l3 3-3 3");
     pub(crate) const SHARE: Self = Self("M5 12v8h14v-8M12 3v13M7.5 7.5 12 3l4.5 4.5");
     pub(crate) const PRESENT: Self = Self("M3 4h18M5 4v11h14V4M12 15v5M8 21l4-4 4 4");
     pub(crate) const THEME: Self = Self("M12 3a9 9 0 1 0 0 18zM12 3a9 9 0 0 1 0 18");

@@ -31,6 +31,5 @@ texts! {
     STOP = "Stop";
     WHAT_TO_SHOW = "Data to show";
     SHOW = "Show";
-    KEYS_OF_SHARD = "keys";
     RUNS_DONE = "Runs finished";
 }

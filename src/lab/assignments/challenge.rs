@@ -1,7 +1,7 @@
 //! The state that a level of the design challenges adds to its assignment: its hints, and the results for its debrief.
 
-use netsplit_gradebook::assignment::link_of;
 use netsplit_gradebook::assignment::marks::Mark;
+use netsplit_gradebook::assignment::{Permission, link_of};
 use netsplit_gradebook::level::{self, Level};
 use netsplit_sim::time::Time;
 
@@ -9,6 +9,7 @@ use super::{Assignments, texts};
 use crate::page::Page;
 use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
+use crate::page::panels::Panel;
 use crate::run::side::Side;
 use crate::setup::headline::nodes::resize_cluster;
 use crate::workspace::Workspace;
@@ -20,6 +21,8 @@ static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/levels.rs"))
 const WARM: Time = Time(5_000_000_000);
 /// In virtual seconds per second. The lab would play a single site too slowly for the meters to follow a change.
 const SLOWEST: f64 = 0.5;
+/// This many of the first levels hide the tabs that they don't need.
+const EARLY_LEVELS: usize = 5;
 
 /// The levels' ids, in order.
 pub fn ids() -> Vec<&'static str> {
@@ -61,6 +64,25 @@ impl Challenge {
 
     pub fn is_solved(&self) -> bool {
         self.own.as_ref().is_some_and(Mark::is_solved)
+    }
+
+    /// Whether the level permits a change that is made under Settings.
+    pub fn permits_settings(&self) -> bool {
+        use Permission::{Clients, Hardware, Network, Retries, Settings, Sharding};
+        [Settings, Sharding, Retries, Clients, Hardware, Network]
+            .into_iter()
+            .any(|one| self.level.assignment.terms.permits(one))
+    }
+
+    /// Whether the level offers the tab that is named after this panel.
+    pub fn needs_tab(&self, name: Panel) -> bool {
+        self.number > EARLY_LEVELS
+            || match name {
+                Panel::SPACE_TIME => false,
+                Panel::COMPARE => self.level.assignment.terms.permits(Permission::Replication),
+                Panel::SETUP => self.permits_settings(),
+                _ => true,
+            }
     }
 
     pub(crate) fn counts_as_progress(&self) -> bool {

@@ -15,9 +15,8 @@ use crate::describe::{self, Names};
 use crate::run::Run;
 use crate::units;
 
-/// Only this many of the latest operations are drawn.
+/// A comparison draws only this many of the latest operations.
 const LATEST: usize = 400;
-const ROWS: usize = 30;
 /// The number of time intervals in the table of a comparison.
 const PARTS: u64 = 6;
 /// With more changes than this, their lines would hide the chart.
@@ -101,7 +100,7 @@ fn begin(latest: &[&[Point]]) -> Time {
 }
 
 /// How long light takes from each client to its node and back. Clients with similar times share a line.
-fn floors(run: &Run) -> Vec<(String, f64)> {
+pub(super) fn floors(run: &Run) -> Vec<(String, f64)> {
     let floor = |client: &netsplit_sim::frame::ClientFrame| {
         let link = run.session.cluster().link(client.home.into(), client.id.into());
         let one_way = light(link.map_or(0.0, |link| link.distance_km));
@@ -122,52 +121,6 @@ fn floors(run: &Run) -> Vec<(String, f64)> {
         few => few.join(", "),
     };
     floors.into_iter().map(|(names, ms)| (text(names), ms)).collect()
-}
-
-pub fn latency(run: &Run, lit: &[OpId]) -> Chart {
-    let points = latest(run);
-    let mut plot = past(run, begin(&[points]), run.session.now());
-    let floors = floors(run);
-    plot.series = dots(points, lit);
-    plot.up = Axis::log(plot.series.iter().flat_map(Series::values).chain(floors.iter().map(|(_, ms)| *ms)));
-    let floor =
-        |(names, ms): &(String, f64)| Series::level(texts::LIGHT, names, "formula", &plot.across, *ms);
-    let floors: Vec<Series> = floors.iter().map(floor).collect();
-    plot.series.splice(0..0, floors);
-    let row = |point: &Point| {
-        let took = match point.outcome {
-            PointOutcome::Success if is_stale(point) => texts::stale(units::ms(point.latency_ms)),
-            PointOutcome::Success => units::ms(point.latency_ms),
-            _ => texts::NO_RESULT.to_owned(),
-        };
-        let client = run.names.client(point.client).to_owned();
-        let cells = [describe::call_kind(point.kind).to_owned(), client, units::playhead(point.ended), took];
-        Row { cells: cells.map(Cell::Text).to_vec(), op: Some(point.op) }
-    };
-    let rows: Vec<Row> = points.iter().rev().take(ROWS).map(row).collect();
-    let says = texts::latest_operations(rows.len());
-    let table = Table::new(
-        says,
-        &[(texts::WHAT, ""), (texts::CLIENT, ""), (texts::ENDED, ""), (texts::TOOK, "")],
-        rows,
-    );
-    figure("latency", plot, places(points, &run.names).collect(), table)
-}
-
-pub(crate) fn figure(name: &str, plot: Plot, places: Vec<Place>, table: Table) -> Chart {
-    let failed = places.iter().filter(|place| place.y == Some(f64::INFINITY)).count();
-    let count = places.len();
-    Chart {
-        name: name.to_owned(),
-        title: texts::LATENCY.to_owned(),
-        about: texts::OF_EACH_OPERATION.to_owned(),
-        spoken: texts::spoken_latency(count, failed),
-        plots: vec![plot],
-        height: 152.0,
-        places,
-        table,
-        ..Chart::default()
-    }
 }
 
 pub fn compared(runs: [&Run; 2]) -> Chart {
@@ -204,5 +157,16 @@ pub fn compared(runs: [&Run; 2]) -> Chart {
     let says = texts::MEDIANS;
     let table =
         Table::new(says, &[(texts::WHEN, ""), ("A", "ms"), ("B", "ms")], (0..PARTS).map(row).collect());
-    figure("compare-latency", plot, places, table)
+    let failed = places.iter().filter(|place| place.y == Some(f64::INFINITY)).count();
+    Chart {
+        name: "compare-latency".to_owned(),
+        title: texts::LATENCY.to_owned(),
+        about: texts::OF_EACH_OPERATION.to_owned(),
+        spoken: texts::spoken_latency(places.len(), failed),
+        plots: vec![plot],
+        height: 152.0,
+        places,
+        table,
+        ..Chart::default()
+    }
 }

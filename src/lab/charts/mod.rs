@@ -16,18 +16,17 @@ pub mod visibility;
 
 use netsplit_scenario::metrics::availability::Outages;
 use netsplit_scenario::metrics::csv;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 
 use crate::charts::chart::axis::Axis;
 use crate::charts::chart::{Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
-use crate::charts::latency::{dots, past, places};
+use crate::charts::latency::{dots, floors, past, places};
 use crate::charts::percentiles::{availability, spread};
 use crate::geometry::nice_at_least;
 use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
 use crate::run::Run;
-use crate::run::selection::Selected;
 use crate::units;
 use choice::{ChartKind, Kinds};
 use measure::{Measured, Query, Windows};
@@ -102,8 +101,8 @@ impl Charts {
         }
     }
 
-    /// The chosen chart. `of` is the quantity that the distribution shows.
-    pub fn draw(&mut self, run: &mut Run, of: &'static str) -> Chart {
+    /// The chosen chart. `of` is the quantity that the distribution shows, and `lit` are the operations to highlight.
+    pub fn draw(&mut self, run: &mut Run, of: &'static str, lit: &[OpId]) -> Chart {
         run.session.metrics();
         let ((chart, kinds), (from, to), now) = (self.shown(run), self.view(run), run.session.now());
         let name = format!("chart-{}", chart.name());
@@ -146,10 +145,6 @@ impl Charts {
 
         let operations: Vec<_> =
             windows.iter().flat_map(|(_, measured)| measured.dots.iter().copied()).collect();
-        let lit = match run.selected {
-            Some(Selected::Operation(op)) => vec![op],
-            _ => Vec::new(),
-        };
         let axes = past(run, from, to);
         let middle = |number: u64| Time(number * step.0 + step.0 / 2).as_ms();
         // A single line needs no legend, because the title describes it.
@@ -164,7 +159,13 @@ impl Charts {
         let mut plots: Vec<Plot> = Vec::new();
         for (place, title) in titles.iter().enumerate() {
             let is_first = place == 0;
-            let mut series = if is_first { dots(&operations, &lit) } else { Vec::new() };
+            let mut series = if is_first { dots(&operations, lit) } else { Vec::new() };
+            if chart == ChartKind::Latency && formulas.is_empty() {
+                let light = |(names, ms): &(String, f64)| {
+                    Series::level(texts::LIGHT, names, "formula", &axes.across, *ms)
+                };
+                series.extend(floors(run).iter().map(light));
+            }
             let formulas = formulas.iter().filter(|_| is_first);
             // Nodes are compared, so they share an axis.
             let alike =

@@ -8,6 +8,8 @@ use netsplit_sim::setup::{Mix, Pace, Position};
 use super::*;
 use crate::charts::chart::drawing::{Drawing, Shape};
 use crate::page::effect::Effect;
+use crate::results::checks::highlighted_operations;
+use crate::run::selection::Selected;
 use crate::run::side::Side;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
@@ -23,7 +25,8 @@ fn play_to(lab: &mut Lab, ms: u64) {
 
 fn show(lab: &mut Lab, chart: ChartKind) -> Chart {
     lab.views[Side::A].charts.chart = chart;
-    lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "read")
+    let lit = highlighted_operations(&lab.checks, &mut lab.workspace, Side::A);
+    lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "read", &lit)
 }
 
 fn column(figure: &Chart, title: &str) -> Vec<Option<f64>> {

@@ -99,12 +99,6 @@ texts! {
     AND_STALE = ", stale";
     and_others(one, two) = "{one}, {two}…";
     LIGHT = "round trip of light";
-    stale(took) = "{took}, stale";
-    latest_operations(count) = "The latest {count} operations, newest first.";
-    WHAT = "what";
-    CLIENT = "client";
-    ENDED = "ended";
-    TOOK = "took";
     LATENCY = "Latency";
     OF_EACH_OPERATION = "of each operation, ms";
     spoken_latency(count, failed) = "Latency of {count} operations over time, in milliseconds; {failed} got no \

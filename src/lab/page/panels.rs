@@ -10,9 +10,6 @@ pub struct Panel(pub &'static str);
 
 impl Panel {
     pub const NODE_STATE: Self = Self("inside");
-    pub const REPLICAS: Self = Self("data");
-    pub const SHARDING: Self = Self("split");
-    pub const TERMS: Self = Self("words");
     pub const SPACE_TIME: Self = Self("spacetime");
     pub const OPERATIONS: Self = Self("operations");
     pub const EVENTS: Self = Self("events");
@@ -23,7 +20,6 @@ impl Panel {
     /// The consistency models that the run satisfies.
     pub const MODELS: Self = Self("models");
     pub const METRICS: Self = Self("metrics");
-    pub const CHARTS: Self = Self("charts");
     pub const FAULT_SEARCH: Self = Self("hunt");
     pub const SWEEP: Self = Self("runs");
     pub const ALL_MODES: Self = Self("modes");
@@ -33,11 +29,8 @@ impl Panel {
     pub const GRADING: Self = Self("grades");
 
     /// The panels that a link can open: all but the instructor's.
-    pub const LINKED: [Self; 17] = [
+    pub const LINKED: [Self; 13] = [
         Self::NODE_STATE,
-        Self::REPLICAS,
-        Self::SHARDING,
-        Self::TERMS,
         Self::SPACE_TIME,
         Self::OPERATIONS,
         Self::EVENTS,
@@ -46,11 +39,18 @@ impl Panel {
         Self::RESULTS,
         Self::MODELS,
         Self::METRICS,
-        Self::CHARTS,
         Self::FAULT_SEARCH,
         Self::SWEEP,
         Self::COMPARE,
         Self::SETUP,
+    ];
+
+    /// The names of former panels, which links and scripts still use, each with the panel that has its content.
+    pub const MERGED: [(&str, Self); 4] = [
+        ("data", Self::NODE_STATE),
+        ("words", Self::NODE_STATE),
+        ("split", Self::METRICS),
+        ("charts", Self::METRICS),
     ];
 }
 

@@ -123,7 +123,15 @@ pub struct MetricRow {
 }
 
 /// The important metrics, in this order. A name that ends in a dot matches one metric for each node.
-const FIRST: [&str; 18] = [
+const FIRST: [&str; 26] = [
+    "balance.max_over_mean",
+    "balance.variation",
+    "moved.keys",
+    "moved.least_keys",
+    "moved.bytes",
+    "available.keys",
+    "available.down_1",
+    "available.down_2",
     "read.p50_ms",
     "read.p99_ms",
     "write.p50_ms",

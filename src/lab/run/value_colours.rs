@@ -1,5 +1,5 @@
 //! Maps each value to its write, and each write to a hue. The writes of a key are numbered in call order, and consecutive ones
-//! have different hues, so a replica that lags stands out in the Node state and Data panels. If two replicas would still show
+//! have different hues, so a replica that lags stands out in the State panel. If two replicas would still show
 //! different writes in the same hue, the later write gets another.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -44,7 +44,6 @@ struct PendingChange {
     seen: usize,
     /// The expected reason for a refusal, if the page can predict one.
     why: Option<&'static str>,
-    refused: bool,
 }
 
 #[derive(Default)]
@@ -123,7 +122,7 @@ impl Sharding {
         self.close_card(workspace);
         workspace.begin_undo_group();
         if workspace.act_in_group(side, reach, Action::Reshape(change)) {
-            self.pending[side] = Some(PendingChange { seen, why, refused: false });
+            self.pending[side] = Some(PendingChange { seen, why });
             self.check_refusal(workspace, side);
             let is_leading = |node: &NodeFrame| {
                 let role = node.replica.sharding.as_ref().and_then(|view| view.controller);
@@ -138,7 +137,7 @@ impl Sharding {
 
     /// Checks whether the cluster has refused the last change.
     fn check_refusal(&mut self, workspace: &mut Workspace, side: Side) {
-        let Some(pending) = self.pending[side].as_mut().filter(|pending| !pending.refused) else { return };
+        let Some(pending) = self.pending[side].as_mut() else { return };
         let run = &workspace.runs[side];
         let is_refusal = |event: &Event| match event.kind {
             EventKind::Noted { note, .. } => {
@@ -148,16 +147,11 @@ impl Sharding {
         };
         let trace = run.session.cluster().trace();
         // After a step back in time it may happen again.
-        pending.refused = trace.since(pending.seen).iter().any(is_refusal);
+        let is_refused = trace.since(pending.seen).iter().any(is_refusal);
         pending.seen = trace.len();
-        if let Some(text) = self.refusal(side) {
-            workspace.out.notify(Tone::Bad, text);
+        if let Some(refused) = self.pending[side].take_if(|_| is_refused) {
+            workspace.out.notify(Tone::Bad, texts::refused(refused.why.unwrap_or(texts::LOOK_INSIDE_IT)));
         }
-    }
-
-    pub fn refusal(&self, side: Side) -> Option<String> {
-        let pending = self.pending[side].as_ref().filter(|pending| pending.refused)?;
-        Some(texts::refused(pending.why.unwrap_or(texts::LOOK_INSIDE_IT)))
     }
 
     /// Drags the split point at `from` to another key. With `by_keys`, it takes effect once the key presses stop.

@@ -34,11 +34,14 @@ impl Lab {
 
     /// Performs the command of a menu item. For an item with several choices, the page passes the chosen one.
     pub fn run_command(&mut self, side: Side, command: &Command) {
-        if let Command::One(query @ Action::Ask(client, _)) = command
+        // A watched key and a ticket shop show a request in their own way.
+        let shows_requests = self.workspace.is_watching() || self.run(side).has_shops();
+        if let Command::One(request @ (Action::Ask(client, _) | Action::Operate(client, _))) = command
+            && (matches!(request, Action::Ask(..)) || !shows_requests)
             && self.maps[side].menu().is_some()
             && self.workspace.can_follow_requests()
         {
-            return self.act_and_follow(*client, query.clone());
+            return self.act_and_follow(*client, request.clone());
         }
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
         if let Command::One(_) | Command::All(_) = command {
@@ -63,21 +66,30 @@ impl Lab {
         self.watch.send(&mut self.workspace, client, call);
     }
 
-    /// Opens the first of a tab's panels, or closes the tab if it is open. The tab for comparisons starts one.
+    /// Opens the first of a tab's panels, or closes the tab if it is open. A running comparison comes first in its tab.
     pub fn toggle_tab(&mut self, panels: &[Panel]) {
         let workspace = &mut self.workspace;
         // “Why?” hides the open panel, and the playhead stays at the moment that it explained.
         let was_hidden = self.why.dismiss().is_some();
-        match (workspace.page.panel.filter(|open| panels.contains(open)), panels.first()) {
+        let first = panels.iter().find(|panel| (**panel == Panel::COMPARE) == workspace.runs.is_comparing());
+        match (workspace.page.panel.filter(|open| panels.contains(open)), first.or(panels.first())) {
             (Some(open), _) if was_hidden => workspace.page.open_panel(open, &mut workspace.out),
             (Some(_), _) => workspace.page.panel = None,
-            (None, Some(&Panel::COMPARE)) if !workspace.runs.is_comparing() => compare::start(workspace),
             (None, Some(first)) => workspace.page.open_panel(*first, &mut workspace.out),
             (None, None) => {}
         }
     }
 
-    /// Selects a node, or nothing, and opens the Node state panel.
+    /// Switches to another panel of the open tab. The one for two runs starts a comparison.
+    pub fn choose_panel(&mut self, panel: Panel) {
+        if panel == Panel::COMPARE && !self.is_comparing() {
+            compare::start(&mut self.workspace);
+        } else {
+            self.workspace.page.panel = Some(panel);
+        }
+    }
+
+    /// Selects a node, or nothing, and opens the State panel.
     pub fn inspect_node(&mut self, side: Side, node: Option<NodeId>) {
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
         if map.menu().is_some() {

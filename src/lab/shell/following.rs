@@ -31,12 +31,8 @@ impl Lab {
         self.follow_request(measured.map_or(Choice::Latest(client), Choice::Operation));
     }
 
-    /// The calls that a client's menu offers to send and follow: a write and a read, if the protocol has them.
-    pub fn calls_to_follow(&self) -> Vec<Call> {
-        self.calls_for(self.workspace.watched())
-    }
-
-    fn calls_for(&self, key: Key) -> Vec<Call> {
+    /// A write and a read, if the protocol has them.
+    pub(crate) fn calls_for(&self, key: Key) -> Vec<Call> {
         let (value, supported) = (Value::FRESH, self.run(Side::A).session.supported_calls());
         let writes = [Call::Write { key, value }, Call::Add { key, amount: 1 }, Call::Insert { key, value }];
         let is_supported = |call: &Call| supported.contains(&call.kind());

@@ -111,6 +111,9 @@ impl Lab {
         let has_tools = workspace.page.has_tools();
         let fits = |panel: &Panel| has_tools || SLIDE_PANELS.contains(panel);
         let panel = Panel::LINKED.into_iter().find(is_named).filter(applies).filter(fits);
+        // Slides never showed any of the former panels.
+        let merged = Panel::MERGED.into_iter().find(|(name, _)| has_tools && is_named(&Panel(name)));
+        let panel = panel.or(merged.map(|(_, panel)| panel));
         if panel.is_some() || view.get(suffix::TAB) == Some(suffix::NO_TAB) {
             workspace.page.panel = panel;
         }

@@ -41,7 +41,7 @@ pub fn explain(run: &Run, page: &Page) -> Vec<String> {
     sentences
 }
 
-/// The values that any node stores beside this one, while the Node state panel shows them. They are siblings, left by concurrent
+/// The values that any node stores beside this one, while the State panel shows them. They are siblings, left by concurrent
 /// writes. Elements of a set are not siblings.
 fn siblings(run: &Run, page: &Page, op: OpId) -> Vec<OpId> {
     let is_write = |op: OpId| {

@@ -251,7 +251,7 @@ test('siblings are seen on the stage, and pressing one tells who wrote both', as
   assert.equal(await page.locator('[data-node="n1"]').getAttribute('data-values'), '2');
   await menuOf(page, 'n1');
   await page.locator('[data-action="look"]').click();
-  const chips = page.locator('[data-key="k1"] [data-value]');
+  const chips = page.locator('[data-key="k1"] [data-at="n1"] [data-value]');
   await chips.first().waitFor();
   assert.equal(await chips.count(), 2);
   await chips.first().click();

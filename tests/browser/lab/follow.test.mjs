@@ -25,7 +25,7 @@ test('a request is sent while paused, followed, reloaded and closed, and a faile
   await page.waitForSelector('[data-run-time-ns="4800000000"][data-replaying="false"]');
   const write = async () => {
     await menuOf(page, 'Ada');
-    await page.click('.menu [data-action="follow"][data-choice="New write"]');
+    await page.click('.menu [data-action="write"]');
   };
 
   await write();

@@ -97,7 +97,7 @@ test('a finger that scrolls leaves every slider and the time as they were', asyn
 test('a finger along the shards drags a border between them, and one across scrolls', async () => {
   const split = SCENARIO.replace('keys = 2', 'keys = 100').replace('[protocol]', '[partitioning]\nscheme = "range"\n[protocol]');
   const page = await openLab(site.browser, site.url, split, PHONE);
-  await openTool(page, 'split');
+  await openTool(page, 'metrics');
   const border = page.locator('[data-split]').first();
   await border.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
   const top = await scrolled(page);

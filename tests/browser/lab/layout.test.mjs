@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
-import { TABS, centre, control, drag, openFirstExample, openPresent, openTool, play, playUntil, settled } from '../support/lab.mjs';
+import { PANELS, centre, control, drag, openFirstExample, openPresent, openTool, play, playUntil, settled } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -18,13 +18,11 @@ async function open(options = {}) {
 
 const latency = (page) => page.locator('[data-latency="writes"] .meter-now [data-value]');
 
-test('a first visitor meets the sentence, the map, three meters, eight tabs, and at most eighteen other controls', async () => {
+test('a first visitor meets the sentence, the map, three meters, five tabs, and at most eighteen other controls', async () => {
   const page = await open();
   assert.equal(await page.locator('.headline .choose').count(), 4);
   assert.equal(await page.locator('[data-meter]').count(), 3);
-  assert.deepEqual(await page.locator('.tabs button').allInnerTexts(), [
-    'Node state', 'Space-time diagram', 'Event log', 'Guarantees', 'Find a failure', 'Parameter sweep', 'Compare', 'Settings',
-  ]);
+  assert.deepEqual(await page.locator('.tabs button').allInnerTexts(), ['State', 'Timeline', 'Guarantees', 'Compare', 'Settings']);
   const pressed = await page.locator('#app').locator('a[href], button:not(.tabs *), select, input, summary, [tabindex="0"]').evaluateAll((elements) =>
     elements.filter((element) => element.checkVisibility()).map((element) => element.dataset.control ?? element.id));
   assert.ok(pressed.length <= 18, `${pressed.length} things: ${pressed.join(', ')}`);
@@ -45,7 +43,7 @@ test('every panel opens between the map and its tab, covers nothing, and scales 
     const page = await open({ viewport: { width, height } });
     await play(page, false);
     const meters = await box(page, '.meters');
-    for (const name of TABS.flat().filter((name) => name !== 'split')) {
+    for (const name of PANELS) {
       await openTool(page, name);
       const [map, panel, tabs] = [await box(page, '#stage'), await box(page, '#panel'), await box(page, '.tabs')];
       assert.ok(map.height > height / 5 && map.y + map.height <= panel.y, `${name}: ${JSON.stringify([map, panel])}`);
@@ -113,7 +111,7 @@ test('the Guarantees tab counts the violated guarantees', async () => {
 test('all controls can be shown, stay after a reload, and can be hidden again', async () => {
   const page = await open();
   await control(page, 'tools').click();
-  for (const name of ['step', 'speed', 'fork', 'bookmark', 'closer']) await control(page, name).waitFor();
+  for (const name of ['step', 'speed', 'closer']) await control(page, name).waitFor();
   await page.reload();
   await control(page, 'step').waitFor();
   await control(page, 'tools').click();

@@ -139,7 +139,9 @@ journey('whatever needs the worker is done when it comes at last', async () => {
     await control(page, 'try-again').waitFor();
     if (idle) await page.locator(idle).first().waitFor();
   };
-  await openTool(page, 'runs');
+  // This former tab's hook skips the Compare tab's first view, which would start a worker.
+  await control(page, 'open-runs').dispatchEvent('click');
+  await control(page, 'sweep-run').waitFor();
   await lose(() => control(page, 'sweep-run').click(), '.runs[data-running="false"]');
   await tryAgain(page);
   await page.waitForFunction(() => Number(document.querySelector('.runs').dataset.done) > 0);

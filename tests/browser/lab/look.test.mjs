@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertLooksAsBefore } from '../support/baselines.mjs';
 import { accessibilityProblems, assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { TABS, control, linkOf, openTool, settled } from '../support/lab.mjs';
+import { PANELS, control, linkOf, openTool, settled } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -57,8 +57,8 @@ at_ms = 130
 caption = "n3 is gone, and n1 can't reach n2"
 `;
 
-// A comparison has its own tests, and only a sharded run has shards.
-const VIEWS = TABS.flat().filter((name) => !['compare', 'split'].includes(name));
+// A comparison has its own tests.
+const VIEWS = PANELS.filter((name) => name !== 'compare');
 const SIZES = {
   desk: { viewport: { width: 1280, height: 720 } },
   phone: { viewport: { width: 360, height: 740 }, touch: true },
@@ -70,7 +70,7 @@ const DRAWINGS = {
   timeline: '.timebar .scrub',
   spacetime: '#spacetime',
   operations: '#operations',
-  charts: '.series .chart > svg',
+  metrics: '.series .chart > svg',
   models: '.lattice',
 };
 /** Every drawing is kept at both sizes and in both themes. A canvas reads the theme's colours itself, so it has all four combinations. */

@@ -45,7 +45,7 @@ test('a student sees a broken promise, finds its witness, and reads the code tha
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
   await page.locator('[data-link="n1-n2"].cut').waitFor({ state: 'attached' });
   await playUntil(page, 900);
-  await page.keyboard.press('4');
+  await page.keyboard.press('3');
   await page.locator('[data-verdict="linearizable"][data-state="broken"]').waitFor();
   // Who is to blame: the lamp unfolds, and its button takes the playhead there.
   await page.locator('[data-verdict="linearizable"] button').first().click();
@@ -55,7 +55,7 @@ test('a student sees a broken promise, finds its witness, and reads the code tha
   await control(page, 'window-all').click();
   await page.locator('[data-view="operations"] [data-witness="true"]').first().waitFor({ state: 'attached' });
   // An event, its cause, and the code that handled it.
-  await page.keyboard.press('3');
+  await openTool(page, 'events');
   const rows = page.locator('[data-view="events"] [data-event]');
   await rows.first().waitFor();
   const handled = page.locator('[data-view="events"] [data-event]', { hasText: /n\d handled/ }).last();
@@ -97,7 +97,8 @@ test('by keyboard alone: cut, play, step back, bookmark, and open every view', a
   await page.keyboard.press(',');
   await settled(page);
   assert.equal((await run(page)).hash, before.hash);
-  for (const [place, [name]] of TABS.entries()) {
+  for (const [place, panels] of Object.values(TABS).entries()) {
+    const name = panels.find((panel) => panel !== 'compare');
     await page.keyboard.press(String(place + 1));
     assert.ok((await page.locator(`[data-view="${name}"]`).textContent()).trim().length > 20, `${name} says something`);
   }

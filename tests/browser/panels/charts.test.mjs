@@ -76,7 +76,7 @@ async function saved(page, name) {
 
 test('charts are read with the keyboard and a pointer, and their numbers are a table and a file', async () => {
   const page = await open('primary-backup', 1_200);
-  await openTool(page, 'charts');
+  await openTool(page, 'metrics');
   const svg = page.locator('.series .chart > svg');
   for (const chart of CHARTS) {
     await showChart(page, chart);
@@ -114,6 +114,7 @@ test('charts are read with the keyboard and a pointer, and their numbers are a t
   await alone.close();
   // Pointing reads too, and a dot selects its operation.
   await showChart(page, 'latency');
+  await svg.scrollIntoViewIfNeeded();
   const at = await dot(svg, '.dots.write');
   await page.mouse.move(at.x, at.y);
   await page.waitForFunction(() => /: write/.test(document.querySelector('.series figcaption').dataset.reading));
@@ -124,35 +125,33 @@ test('charts are read with the keyboard and a pointer, and their numbers are a t
   await closePage(page);
 });
 
-test('copies that differ are found side by side, and a value selects its write everywhere', async () => {
+test('copies that differ are found side by side, and a value selects its write', async () => {
   const page = await open('raft', 1_400);
-  await openTool(page, 'data');
-  const cell = (key, node) => page.locator(`.data tr[data-key="${key}"] td[data-node="${node}"]`);
+  await openTool(page, 'inside');
+  const cell = (key, node) => page.locator(`.data tr[data-key="${key}"] td[data-at="${node}"]`);
   await page.locator('.data tr[data-key]').first().waitFor();
-  assert.equal(await page.locator('.data thead [data-column]').count(), 3);
+  assert.equal(await page.locator('.data thead [data-replica]').count(), 3);
   // n2 has been cut off for a while.
-  const states = await page.locator('.data td[data-node="n2"]').evaluateAll((cells) => cells.map((cell) => cell.dataset.state));
+  const states = await page.locator('.data td[data-at="n2"]').evaluateAll((cells) => cells.map((cell) => cell.dataset.state));
   assert.ok(states.some((state) => state === 'older' || state === 'missing'), states.join());
   assert.match(await page.locator('.data td[data-state="older"], .data td[data-state="missing"]').first().innerText(), /older|missing/);
   const differing = Number(await page.locator('[data-differing]').getAttribute('data-differing'));
   await control(page, 'data-differing').click();
   await page.waitForFunction((rows) => document.querySelectorAll('.data tr[data-key]').length === rows, differing);
   const chip = cell(await page.locator('.data tr[data-key]').first().getAttribute('data-key'), 'n1').locator('.chip').first();
-  const operation = await chip.getAttribute('data-operation');
-  await chip.focus();
-  await page.keyboard.press('Enter');
-  await page.locator(`.data .chip.selected[data-operation="${operation}"][aria-current="true"]`).first().waitFor();
-  assert.equal(await page.locator(`.data .chip.selected:not([data-operation="${operation}"])`).count(), 0);
-  // The same operation in the logs, which stand at their newest entry.
-  await control(page, 'data-logs').click();
-  await page.locator('.data tr[data-index]').first().waitFor();
-  const indexes = await page.locator('.data tr[data-index]').evaluateAll((rows) => rows.map((row) => Number(row.dataset.index)));
-  assert.deepEqual(indexes, indexes.toSorted((a, b) => a - b));
-  assert.ok(indexes.length <= 50);
-  assert.ok((await page.locator('.data td[data-state="applied"]').count()) > 3);
+  await chip.press('Enter');
+  assert.match(await page.locator('.told').first().textContent(), /^c\d asked n\d/);
+  // The logs show their newest entries, until another page is chosen.
+  const first = page.locator('.node-rows thead .entries li', { hasText: /^1$/ });
+  const from = page.locator('.log-pages [data-control="data-from"]');
+  await from.fill('1');
+  await from.press('Enter');
+  await first.waitFor();
+  await control(page, 'data-follow').click();
+  await first.waitFor({ state: 'detached' });
   // A node that is down shows what its disk holds.
   await goTo(page, 1_700);
-  await page.locator('.data [data-column="n3"]', { hasText: 'state on disk' }).waitFor();
+  await page.locator('.data [data-replica="n3"]', { hasText: 'state on disk' }).waitFor();
   assertClean(page);
   await closePage(page);
 });
@@ -160,27 +159,27 @@ test('copies that differ are found side by side, and a value selects its write e
 test('the panel’s charts are read and select, and the panel is no taller for it', async () => {
   const page = await open('primary-backup', 400);
   await openTool(page, 'metrics');
-  const chart = page.locator('.chart[data-chart="latency"]');
+  const chart = page.locator('.chart[data-chart="chart-latency"]');
   const svg = chart.locator('> svg');
   const box = await svg.boundingBox();
   assert.ok(box.y + box.height < 720, `the chart ends at ${box.y + box.height}`);
   const before = await chart.boundingBox();
   const at = await dot(svg, '.dots.read');
   await page.mouse.move(at.x, at.y);
-  await page.waitForFunction(() => document.querySelector('[data-chart="latency"] figcaption').dataset.reading);
+  await page.waitForFunction(() => document.querySelector('[data-chart="chart-latency"] figcaption').dataset.reading);
   assert.match(await chart.locator('figcaption').innerText(), /^c\d: read [\d.]+ ms/);
   assert.deepEqual(await chart.boundingBox(), before, 'reading moves nothing');
   await page.mouse.click(at.x, at.y);
-  await page.waitForFunction(() => document.querySelector('[data-chart="latency"] > svg .lit')?.getAttribute('d'));
+  await page.waitForFunction(() => document.querySelector('[data-chart="chart-latency"] > svg .lit')?.getAttribute('d'));
   // With the keyboard alone, in every chart of the panel.
-  for (const name of ['latency', 'time-to-visible']) {
+  for (const name of ['chart-latency', 'time-to-visible']) {
     const one = page.locator(`#panel [data-chart="${name}"] > svg`);
     await one.focus();
     await page.keyboard.press('ArrowRight');
     await page.waitForFunction((name) => document.querySelector(`#panel [data-chart="${name}"] > svg`).getAttribute('aria-valuetext') !== 'nothing selected', name);
     assert.match(await one.getAttribute('aria-valuetext'), /\d/, name);
   }
-  for (const table of ['latency-numbers', 'time-to-visible-numbers']) {
+  for (const table of ['chart-latency-numbers', 'time-to-visible-numbers']) {
     await control(page, table).locator('summary').click();
     await control(page, table).locator('tbody tr').first().waitFor();
   }
@@ -192,7 +191,7 @@ test('the panel’s charts are read and select, and the panel is no taller for i
 test('nothing overlaps, and everybody can use it', async () => {
   for (const options of [{}, { viewport: { width: 360, height: 740 }, touch: true }]) {
     const page = await open('raft', 1_800, options);
-    await openTool(page, 'charts');
+    await openTool(page, 'metrics');
     for (const chart of CHARTS) {
       await showChart(page, chart);
       assert.deepEqual(await overlappingTexts(page, '.series'), [], chart);
@@ -204,12 +203,9 @@ test('nothing overlaps, and everybody can use it', async () => {
     }
     // look.test.mjs has axe look at the views in both themes.
     assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
-    await openTool(page, 'data');
-    for (const part of ['data-keys', 'data-logs']) {
-      await control(page, part).click();
-      await page.locator('.data tbody tr').first().waitFor();
-      assert.deepEqual(await overlappingTexts(page, '.data'), [], part);
-    }
+    await openTool(page, 'inside');
+    await page.locator('.data tbody tr').first().scrollIntoViewIfNeeded();
+    assert.deepEqual(await overlappingTexts(page, '.data'), []);
     assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
     const sideways = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     assert.ok(sideways <= 0, `the page scrolls sideways by ${sideways}`);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, drag, openFirstExample, openSettings, playUntil, run, settled } from '../support/lab.mjs';
+import { centre, control, drag, openFirstExample, openSettings, openTool, playUntil, run, settled } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -43,7 +43,7 @@ async function figure(page, name) {
 
 test('a copy beside the run shows no difference, and one parameter makes one', async () => {
   const page = await openFirstExample(site.browser, site.url, DESK);
-  await control(page, 'open-compare').click();
+  await openTool(page, 'compare');
   await page.waitForSelector('#b-stage');
   await playUntil(page, 300);
   let [a, b] = await both(page);
@@ -74,7 +74,7 @@ test('a copy beside the run shows no difference, and one parameter makes one', a
 
 test('a gesture on the one stage happens on the other, and one undo takes back both', async () => {
   const page = await openFirstExample(site.browser, site.url, DESK);
-  await control(page, 'open-compare').click();
+  await openTool(page, 'compare');
   await page.waitForSelector('#b-stage [data-link="n1-n2"]');
   await playUntil(page, 40);
   const cuts = () => page.locator('[data-link="n1-n2"]').evaluateAll((links) => links.map((link) => link.ariaPressed));
@@ -110,7 +110,7 @@ test('a gesture on the one stage happens on the other, and one undo takes back b
 
 test('a comparison that is ended is there again by Back, and after a reload', async () => {
   const page = await openFirstExample(site.browser, site.url, DESK);
-  await control(page, 'open-compare').click();
+  await openTool(page, 'compare');
   await page.waitForSelector('#b-stage');
   await control(page, 'compare-with-0').click();
   await playUntil(page, 200);
@@ -134,7 +134,7 @@ test('a comparison that is ended is there again by Back, and after a reload', as
 
 test('controls change the chosen side, and a comparison is a link that is verified', async () => {
   const page = await openFirstExample(site.browser, site.url, DESK);
-  await control(page, 'open-compare').click();
+  await openTool(page, 'compare');
   await page.waitForSelector('#b-stage');
   await openSettings(page);
   const base = async () => control(page, 'base_ms').inputValue();
@@ -172,7 +172,7 @@ test('controls change the chosen side, and a comparison is a link that is verifi
 
 test('on a phone the stages stand one above the other, and a finger reaches both', async () => {
   const page = await openFirstExample(site.browser, site.url, PHONE);
-  await control(page, 'open-compare').click();
+  await openTool(page, 'compare');
   await page.waitForSelector('#b-stage');
   await control(page, 'compare-with-0').click();
   await playUntil(page, 60);

@@ -1,4 +1,4 @@
-// The Shards panel: its queries travel in a link, and it fits every screen. What it says is tested natively
+// The Metrics panel of a sharded run: its queries travel in a link, and it fits every screen. What it says is tested natively
 // (src/lab-page/shell/tests/hooks.rs).
 
 import assert from 'node:assert/strict';
@@ -21,7 +21,7 @@ const PHONE = { viewport: { width: 360, height: 740 }, touch: true };
 async function choose(page, example) {
   if (example === BLOCKS) await page.evaluate(() => { location.hash = '#/example/three-shards'; });
   else await control(page, 'example').selectOption({ label: example });
-  await openTool(page, 'split');
+  await openTool(page, 'metrics');
   await page.waitForFunction(
     (example) => document.querySelector('select#example').selectedOptions[0]?.textContent === example
       && document.querySelector('[data-map-version]'),
@@ -53,6 +53,13 @@ async function byMenu(page, node, action) {
   await page.locator(`.menu [data-action="${action}"]`).click();
 }
 
+/** Sends a query from the first client's menu, and stops following it. */
+async function query(page, action) {
+  await byMenu(page, await page.locator('[data-client]').first().getAttribute('data-client'), action);
+  await control(page, 'follow-done').click();
+  await page.locator(`.asks [data-kind="${action}"]`).first().waitFor();
+}
+
 /** Plays for some virtual time. */
 async function playOn(page, ms) {
   const { ns } = await run(page);
@@ -64,8 +71,8 @@ test('a run with a join and queries travels in its link: the same hash in a fres
   await playOn(page, 600);
   await byMenu(page, 'n5', 'join');
   await playOn(page, 60);
-  await page.locator('.asks [data-action="query-all"]').click();
-  await page.locator('.asks [data-action="pair"]').click();
+  await query(page, 'query-all');
+  await query(page, 'pair');
   await byMenu(page, 'n3', 'remove-node');
   await playOn(page, 1000);
   const here = { ...(await run(page)), ...(await split(page)) };
@@ -79,7 +86,7 @@ test('a run with a join and queries travels in its link: the same hash in a fres
     String(here.ns),
   );
   await settled(there);
-  await openTool(there, 'split');
+  await openTool(there, 'metrics');
   assert.deepEqual({ ...(await run(there)), ...(await split(there)) }, here);
   const native = JSON.parse(netsplit('run', link, '--json'));
   assert.equal(native.hash, here.hash);
@@ -96,11 +103,11 @@ test('the panel fits wide and narrow: nothing is cut off or drawn over something
     for (const example of [RING, RANGE, BLOCKS]) {
       if (example !== RING) await choose(page, example);
       await playOn(page, 1000);
-      await page.locator('.asks [data-action="query-all"]').click();
+      await query(page, 'query-all');
       if (example === RING) await byMenu(page, 'n5', 'join');
       if (example === BLOCKS) await byMenu(page, 'n2', 'crash');
       await playOn(page, 60);
-      await assertGood(page, '.split');
+      await assertGood(page, '#panel');
     }
     assertClean(page);
     await closePage(page);

@@ -1,4 +1,4 @@
-// The Node state panel: what it shows without scrolling, and how it shares the selection and the key with the map.
+// The State panel: what it shows without scrolling, and how it shares the selection and the key with the map.
 
 import assert from 'node:assert/strict';
 

@@ -169,10 +169,10 @@ test('many runs are drawn as they end, and are the ones of the command line', as
   await closePage(page);
 });
 
-test('write latency by W is two clicks from the first screen, and its chart needs no scrolling', async () => {
+test('write latency by W is three clicks from the first screen, and its chart needs no scrolling', async () => {
   const page = await openRoute('lab', { viewport: { width: 1280, height: 720 } });
   const protocol = await page.locator('.headline').innerText();
-  await control(page, 'open-runs').click();
+  await openTool(page, 'runs');
   await control(page, 'sweep-preset-w').click();
   await page.locator('.runs[data-running="false"][data-done="30"]').waitFor();
   assert.match(await control(page, 'sweep-note').innerText(), /Uses leaderless quorums/);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { linkOf } from '../support/lab.mjs';
+import { linkOf, openTool } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -36,8 +36,7 @@ function untilChips(page, count) {
 
 test('an open panel leaves room for every replica', async () => {
   const page = await open('#/lab/RUN', LAPTOP);
-  await page.getByRole('button', { name: 'Node state' }).click();
-  await page.waitForSelector('#panel');
+  await openTool(page, 'inside');
   await untilChips(page, CHIPS);
   assertClean(page);
   await closePage(page);

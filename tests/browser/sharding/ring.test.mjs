@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
-import { control, linkOf, menuOf, play, run, settled } from '../support/lab.mjs';
+import { control, linkOf, menuOf, openTool, play, run, settled } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -101,7 +101,7 @@ test('under modulo most keys move when a node leaves, and undo takes that back',
 
 test('in a comparison a node joins both runs', async () => {
   const page = await sharded('ring');
-  await control(page, 'open-compare').click();
+  await openTool(page, 'compare');
   await addNode(page);
   await finished(page).nth(1).waitFor();
   assert.equal(await page.locator('[data-keys-moved="6"]').count(), 2);

@@ -40,15 +40,19 @@ export async function run(page) {
   };
 }
 
-/** The panels of each tab, by their names in `data-view`. A tab is named after its first panel. */
-export const TABS = [
-  ['inside', 'data', 'split', 'words'], ['spacetime', 'operations'], ['events', 'code', 'story'],
-  ['clients', 'models', 'metrics', 'charts'], ['hunt'], ['runs'], ['compare'], ['setup'],
-];
+/** Each tab's name in `data-control`, and its panels by their names in `data-view`. */
+export const TABS = {
+  inside: ['inside'],
+  spacetime: ['spacetime', 'operations', 'events', 'code', 'story'],
+  clients: ['clients', 'models', 'metrics', 'hunt'],
+  compare: ['compare', 'runs'],
+  setup: ['setup'],
+};
+export const PANELS = Object.values(TABS).flat();
 
-/** Opens a panel by its tab, unless it is open. */
+/** Opens a panel by its tab, unless it is open. `compare` starts a comparison. */
 export async function openTool(page, name) {
-  const tab = control(page, `open-${TABS.find((panels) => panels.includes(name))[0]}`);
+  const tab = control(page, `open-${Object.keys(TABS).find((one) => TABS[one].includes(name))}`);
   await settled(page);
   if ((await tab.getAttribute('aria-expanded')) === 'false') await tab.click();
   await tab.and(page.locator('[aria-expanded="true"]')).waitFor();

@@ -72,7 +72,7 @@ test('the map, the diagram, a chart, the handout and the covers look the same ou
   await page.emulateMedia({ colorScheme: 'light' });
   assert.ok(map === (await saved(page, 'save-stage-svg')) && diagram === (await saved(page, 'save-spacetime-svg')), 'the theme changed a picture');
   await control(page, 'share-close').click();
-  await openTool(page, 'charts');
+  await openTool(page, 'metrics');
   await assertPortable(blank, 'chart', await saved(page, 'chart-latency-svg'), [0xfcfbf8, 0xf9eed5, 0x1d1c1a]);
   assertClean(page);
   await closePage(page);
@@ -92,12 +92,12 @@ test('so do the other charts, a map with sites, a hash ring, and a comparison', 
   const blank = await site.browser.newPage();
   const page = await openLab(site.browser, site.url, SCENARIO);
   await goTo(page, 1500);
-  await openTool(page, 'charts');
+  await openTool(page, 'metrics');
   for (const chart of await control(page, 'series-chart').locator('option').evaluateAll((options) => options.map(({ value }) => value))) {
     await control(page, 'series-chart').selectOption(chart);
     await assertPortable(blank, `chart-${chart}`, await saved(page, `chart-${chart}-svg`), [0xfcfbf8]);
   }
-  await control(page, 'open-compare').click();
+  await openTool(page, 'compare');
   await page.waitForSelector('.compare-bar');
   await openPictures(page);
   await assertPortable(blank, 'comparison', await saved(page, 'save-stage-svg'), [0xfcfbf8, 0xc22f17]);

@@ -103,9 +103,9 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
   assert.ok(png.length > 5_000, `${png.length} bytes`);
   await control(page, 'share-close').click();
   await openTool(page, 'metrics');
-  const chart = (await saved(page, 'latency-svg')).bytes.toString();
+  const chart = (await saved(page, 'chart-latency-svg')).bytes.toString();
   assert.ok(chart.includes('stroke="#0b5a8c"') && !chart.includes('var('), 'it has its own colours');
-  assert.match((await saved(page, 'latency-csv')).bytes.toString(), /^op/);
+  assert.match((await saved(page, 'series-operations')).bytes.toString(), /^op/);
   const blank = await page.context().newPage();
   const alone = await blank.evaluate((texts) => texts.map((text) =>
     new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('parsererror')?.textContent ?? ''), [svg, chart]);

@@ -78,10 +78,10 @@ fn keys_of(split: &str, node: &str) -> u32 {
     shards(split).iter().filter(|(_, owner, ..)| owner == node).map(|(_, _, keys, _)| keys).sum()
 }
 
-/// The key-space bar, also where the ring would take its place, followed by the Shards panel.
+/// The key-space bar, also where the ring would take its place, followed by the guarantees.
 fn bar_and_panel(lab: &mut Lab) -> String {
     lab.run_mut(Side::A).prefers_ring = Some(false);
-    html(lab, "band") + &html(lab, "split")
+    html(lab, "band") + &html(lab, "clients")
 }
 
 fn on_standby(lab: &mut Lab) -> Vec<String> {
@@ -136,10 +136,12 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     for old in ["n1", "n2", "n3", "n4"] {
         assert!(keys_of(&after, old) <= keys_of(&before, old), "nothing moved to {old}");
     }
-    let figure = |name: &str| number(&after, &format!(r#"data-metric="{name}""#), "data-value");
-    assert!((figure("keys_moved_least") - 12.0).abs() < 1e-9, "its fair share");
+    let metrics = html(&mut lab, "metrics");
+    let figure =
+        |name: &str| number(&metrics, &format!(r#"data-metric="{name}" data-window="run""#), "data-value");
+    assert!((figure("moved.least_keys") - 12.0).abs() < 1e-9, "its fair share");
     // A key that is written while it is copied is sent again.
-    assert!(figure("keys_moved") <= f64::from(2 * gained));
+    assert!(figure("moved.keys") <= f64::from(2 * gained));
     // The workload continues on the keys that have moved.
     lab.choose_speed(15);
     play(&mut lab, 200);
@@ -163,15 +165,18 @@ fn the_chapters_figure_says_what_can_be_read_while_n2_is_down_and_after() {
     let reach = |lab: &mut Lab| {
         let split = bar_and_panel(lab);
         let reach: Vec<String> = shards(&split).into_iter().map(|(.., reach)| reach).collect();
-        (reach.join(" "), number(&split, r#"data-metric="keys_available""#, "data-value"))
+        (
+            reach.join(" "),
+            number(&html(lab, "metrics"), r#"data-metric="available.keys" data-window="run""#, "data-value"),
+        )
     };
     assert_eq!(reach(&mut lab), ("all all all".to_owned(), 1.0));
     lab.act_by_menu(Action::Crash(NodeId(1)));
     let (shards, available) = reach(&mut lab);
     assert_eq!(shards, "all none some");
     assert!((available - 8.0 / 12.0).abs() < 1e-9, "{available}");
-    let split = html(&mut lab, "split");
-    let said = tags(&split, r#"data-metric="keys_available""#)[0];
+    let split = html(&mut lab, "metrics");
+    let said = tags(&split, r#"data-metric="available.keys" data-window="run""#)[0];
     assert!(said.contains("66.7") || said.contains("67"), "{said}");
     lab.act_by_menu(Action::Restart(NodeId(1)));
     play_until(&mut lab, "B can be read again", |lab| reach(lab).0 == "all all all");
@@ -192,7 +197,7 @@ fn holders(lab: &mut Lab) -> Vec<String> {
 /// Runs a query and returns its list entry: (state, keys answered, keys requested, shards queried), and its text.
 fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
     let newest = |lab: &mut Lab| {
-        let split = html(lab, "split");
+        let split = html(lab, "metrics");
         let mut rows =
             split.split("<li ").filter(|row| row.contains("data-query=") && value(row, "data-kind") == kind);
         rows.next().map(str::to_owned)
@@ -224,7 +229,7 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     lab.apply(|lab| {
         lab.setup.enter(&mut lab.workspace, Side::A, "partitioning.deadline_ms", &Entry::Number(100.0), true);
     });
-    assert!(!html(&mut lab, "split").contains("data-query="));
+    assert!(!html(&mut lab, "metrics").contains("data-query="));
     play(&mut lab, 125);
     let held = holders(&mut lab);
     // Two keys on two nodes, one of which will be down.
@@ -289,11 +294,8 @@ fn a_change_that_the_cluster_refuses_says_why() {
     lab.apply(|lab| {
         lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(2), false);
     });
-    play_until(&mut lab, "it is refused", |lab| html(lab, "split").contains("data-refused="));
-    let split = html(&mut lab, "split");
     let refusal = "The controller refused this change: there would be fewer nodes than replicas";
-    assert!(tags(&split, "data-refused=")[0].contains(refusal), "{split}");
-    assert!(html(&mut lab, "notices").contains("The controller refused"));
+    play_until(&mut lab, "it is refused", |lab| html(lab, "notices").contains(refusal));
     assert!(on_standby(&mut lab).is_empty());
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod driver;
 mod exits;
 mod hooks;
+mod tabs;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -346,9 +347,9 @@ fn a_crowd_is_drawn_without_words() {
         let html;
         (lab, html) = picture(lab, tab.panel.0);
         assert!((1..1_000_000).contains(&html.len()), "{} takes {} bytes", tab.title, html.len());
-        if tab.panel == Panel::REPLICAS {
-            assert_eq!(count(&html, "data-column="), 32);
-            assert!(html.contains("data-column=\"n200\"") && html.contains("And 224 more nodes."));
+        if tab.panel == Panel::NODE_STATE {
+            assert_eq!(count(&html, "data-replica="), 32);
+            assert!(html.contains("data-replica=\"n200\"") && html.contains("And 224 more nodes."));
         }
     }
 }

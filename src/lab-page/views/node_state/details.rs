@@ -1,18 +1,18 @@
-//! Everything that one node stores, as its protocol describes it: its fields, data, log and tables.
+//! One node, as its protocol describes it: its fields, log and tables.
 
 use netsplit_lab::page::announcer::describe_state;
 use netsplit_lab::run::Run;
+use netsplit_lab::views::node_state::log::LogWindow;
 use netsplit_lab::views::{node_state, selected_write};
-use netsplit_sim::frame::{EntryView, KeyView, LogView, NodeFrame, Status, TableView};
+use netsplit_sim::frame::{EntryView, LogView, NodeFrame, Status, TableView};
 
 use crate::views::texts;
 use crate::widgets::prelude::*;
 
-const MOST: usize = 12;
-/// The maximum number of log entries shown here. The replicas view shows them all.
-const ENTRIES: usize = 48;
+/// How many log entries are shown, unless the table of nodes shows more.
+const ENTRIES: u64 = 12;
 
-pub(super) fn node(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
+pub(super) fn node(lab: &Lab, node: &NodeFrame, window: Option<&LogWindow>, handle: &Handle) -> Html {
     let run = lab.shown_run();
     let inspection = node_state::inspect(run, node);
     let clock = (node.clock_ahead_ns != 0 || node.clock_drift_ppm != 0)
@@ -25,8 +25,7 @@ pub(super) fn node(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
                 if node.status == Status::Down { <p class="small">{ texts::DISK_OF_DOWN }</p> }
                 <dl class="fields">{ for fields.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl>
             </section>
-            { keys(run, node, handle) }
-            { for inspection.log.iter().map(|view| log(lab, view, handle)) }
+            { for inspection.log.iter().map(|view| log(lab, view, window, handle)) }
             { for inspection.tables.iter().map(table) }
         </>
     }
@@ -38,43 +37,11 @@ pub(super) fn selected_write(lab: &Lab) -> Html {
     html! { <div role="status">{ for sentences.into_iter().map(|text| html! { <p class="told">{ text }</p> }) }</div> }
 }
 
-fn keys(run: &Run, node: &NodeFrame, handle: &Handle) -> Html {
-    let keys: Vec<&[KeyView]> = node.replica.keys.chunk_by(|one, next| one.key == next.key).collect();
-    html! {
-        <section>
-            <h3>{ texts::DATA }</h3>
-            if keys.is_empty() { <p class="nothing">{ texts::NOTHING_WRITTEN }</p> }
-            <dl class="copy-of">{ for keys.iter().take(MOST).map(|values| key(run, values, handle)) }</dl>
-            if keys.len() > MOST { <p class="small">{ texts::more_keys(keys.len() - MOST) }</p> }
-        </section>
-    }
-}
-
-fn key(run: &Run, values: &[KeyView], handle: &Handle) -> Html {
-    let name = describe::key(values[0].key);
-    let value = |held: &KeyView| {
-        chip(
-            run,
-            held.op,
-            describe::stored_value(run.session.cluster().history(), held.key, held.value),
-            handle,
-        )
-    };
-    html! {
-        <div data-key={name.clone()}>
-            <dt>{ name }</dt>
-            <dd>
-                { for values.iter().take(MOST).map(value) }
-                if values.len() > MOST { <span class="small">{ texts::and_more(values.len() - MOST) }</span> }
-            </dd>
-        </div>
-    }
-}
-
 /// A stored value. Clicking it selects its write.
 pub(super) fn chip(run: &Run, op: OpId, value: String, handle: &Handle) -> Html {
+    let is_selected = run.selected == Some(Selected::Operation(op));
     html! {
-        <button type="button" class={format!("chip version-{}", run.versions.hue(op))} data-value={value.clone()}
+        <button type="button" class={format!("chip version-{}", run.versions.hue(op))} data-value={value.clone()} aria-current={is_selected.then_some("true")}
             aria-pressed={(run.pointed_write == Some(op)).to_string()} title={texts::SHOW_WRITE} onclick={point(op, handle)}>{ value }</button>
     }
 }
@@ -85,23 +52,27 @@ fn point(op: OpId, handle: &Handle) -> Callback<MouseEvent> {
     })
 }
 
-fn log(lab: &Lab, view: &LogView, handle: &Handle) -> Html {
+/// The entries up to the end of the table's window, in full, and with the protocol's marks.
+fn log(lab: &Lab, view: &LogView, window: Option<&LogWindow>, handle: &Handle) -> Html {
     let lit = selected_write::highlighted(lab.shown_run(), lab.page());
-    let entries = &view.entries[view.entries.len().saturating_sub(ENTRIES)..];
+    let end =
+        view.entries.partition_point(|entry| window.is_none_or(|window| entry.index < window.indexes.end));
+    let count = window.map_or(0, |window| window.indexes.end - window.indexes.start).max(ENTRIES);
+    let entries = &view.entries[end.saturating_sub(count as usize)..end];
     let mut cells: Vec<Html> = entries.iter().map(|entry| cell(lab, view, entry, &lit, handle)).collect();
     // The index after the last entry, in case a mark points there.
     let next = view.entries.last().map_or(view.compacted, |entry| entry.index) + 1;
-    if view.marks.iter().any(|(_, index)| *index == next) {
+    let is_at_end = end == view.entries.len();
+    if is_at_end && view.marks.iter().any(|(_, index)| *index == next) {
         let index = html! { <span class="index">{ next.to_string() }</span> };
         cells.push(html! {
             <li><span class="cell free">{ index }<span class="says"></span><span class="unseen"></span></span>{ marks(view, next) }</li>
         });
     }
-    let is_shown = |index: u64| index == next || entries.iter().any(|entry| entry.index == index);
+    let is_shown =
+        |index: u64| is_at_end && index == next || entries.iter().any(|entry| entry.index == index);
     let elsewhere = view.marks.iter().filter(|(_, index)| !is_shown(*index));
     let elsewhere: Vec<String> = elsewhere.map(|(name, index)| format!("{name}: {index}")).collect();
-    let latest = cells.split_off(cells.len().saturating_sub(MOST));
-    let earlier = units::count(cells.len() as u64, "entry");
     html! {
         <section class="wide">
             <h3>{ texts::LOG }</h3>
@@ -109,10 +80,9 @@ fn log(lab: &Lab, view: &LogView, handle: &Handle) -> Html {
                 if view.compacted > 0 { { texts::in_snapshot(view.compacted) } }
                 { texts::log_reaches(view.committed, view.applied) }
             </p>
-            if !cells.is_empty() { <details><summary>{ texts::earlier(earlier) }</summary><ol class="log">{ for cells }</ol></details> }
-            <ol class="log">{ for latest.iter().cloned() }</ol>
+            <ol class="log">{ for cells }</ol>
             if !elsewhere.is_empty() { <p class="small">{ elsewhere.join(" · ") }</p> }
-            if !latest.is_empty() { <p class="small">{ texts::LOG_SIGNS }</p> }
+            if !entries.is_empty() { <p class="small">{ texts::LOG_SIGNS }</p> }
         </section>
     }
 }

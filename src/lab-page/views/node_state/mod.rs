@@ -1,10 +1,13 @@
-//! The Node state panel: all nodes side by side, followed by the details of the selection, the messages in flight and the recent
+//! The State panel: all nodes side by side, followed by the details of the selection, every key, the messages in flight and the recent
 //! events. Nothing here is specific to a protocol.
 
 mod activity;
 mod details;
+mod keys;
+mod pages;
 mod shapes;
 pub(crate) mod table;
+mod terms;
 
 use netsplit_lab::views::node_state::{Focus, Group, Overview, census, is_crowded};
 use web_sys::Element;
@@ -16,7 +19,7 @@ use crate::widgets::prelude::*;
 use crate::widgets::select::all_or_one;
 use table::Interaction;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<NodeState>(Panel::NODE_STATE, texts::NODES_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<NodeState>(Panel::NODE_STATE, texts::STATE_TAB);
 
 /// The least width of a log entry with a term, and with an epoch, in pixels at the default font size.
 const ENTRY_WIDTHS: [f64; 2] = [56.0, 70.0];
@@ -39,7 +42,7 @@ fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
     let is_dense = run.viewpoint.is_none() && run.frame.nodes.len() > ROOMY;
     let entry_width = if is_dense { DENSE_ENTRY } else { ENTRY_WIDTHS[usize::from(run.has_epochs())] };
     let entries = (*log_width / entry_width) as usize;
-    let (overview, more) = Overview::for_panel(run, key, entries);
+    let (overview, more) = Overview::for_panel(run, key, entries, lab.shown_views().replicas.log_from());
     use_effect_with(overview.log.is_some(), {
         let (heading, width) = (log_heading.clone(), log_width.setter());
         move |_| {
@@ -61,6 +64,7 @@ fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
                 </div>
             }
             { table::table(run, &overview, Some(Interaction { handle, log_heading: &log_heading })) }
+            { for pages::of_logs(lab, &overview, handle) }
             { for more.map(|more| html! { <p class="small" data-more-nodes="true">{ more }</p> }) }
             if let Some(why) = run.frame.leaderless.filter(|_| run.viewpoint.is_none()) {
                 <p class="leaderless">{ describe::leaderless(why, &run.names) }</p>
@@ -69,11 +73,15 @@ fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
             <p class="state-legend">{ table::legend(run, &overview) }</p>
             { all_or_one(["inside-of", "inside-of", texts::DETAILS, texts::WHOLE_CLUSTER], &run.names.nodes, chosen.map(|node| node.0), choose) }
             <div class="state-details">
-                { for node.map(|node| details::node(lab, node, handle)) }
+                { for node.map(|node| details::node(lab, node, overview.log.as_ref(), handle)) }
                 <Inspector handle={handle.clone()} />
+            </div>
+            { keys::table(lab, &overview, handle) }
+            <div class="state-details">
                 { activity::messages(lab, chosen, handle) }
                 { activity::events(lab, chosen, handle) }
             </div>
+            { terms::list(lab) }
         </div>
     }
 }

@@ -17,7 +17,7 @@ use crate::widgets::select::options;
 use crate::widgets::terms::linked;
 
 /// The most values, shards and facts in one cell. The node's details have the rest.
-const VALUES: usize = 4;
+pub(super) const VALUES: usize = 4;
 const SHARDS: usize = 8;
 const FACTS: usize = 2;
 
@@ -151,21 +151,25 @@ fn values(run: &Run, values: &Values, chosen: Option<Key>, handle: &Handle) -> H
             <span class="value">{ chip(run, stored.op, stored.text.clone(), handle) }{ for stored.version.iter().map(|one| fact(run, one)) }</span>
         }
     };
-    let (state, sign) = values.state.words();
-    let note = match (values.stored.is_empty(), values.state, sign) {
-        (_, _, Some((sign, says))) => {
-            html! { <span class="differs"><span aria-hidden="true">{ sign }{ " " }</span>{ says }</span> }
-        }
+    let note = match (values.stored.is_empty(), values.state, difference(run, values.state)) {
+        (_, _, Some(difference)) => difference,
         (true, State::NotHere, _) => html! { <span class="more">{ texts::NOT_STORED_HERE }</span> },
         (true, ..) => html! { <span class="more">{ texts::NO_VALUE_YET }</span> },
         (false, ..) => Html::default(),
     };
     html! {
-        <td class="values" data-of={describe::key(values.key)} data-state={state}>
+        <td class="values" data-of={describe::key(values.key)} data-state={values.state.words().0}>
             if Some(values.key) != chosen { <span class="more">{ texts::stores_instead(describe::key(values.key)) }</span> }
             { first(&values.stored, VALUES, value) }{ note }
         </td>
     }
+}
+
+/// How a replica's value differs from the newest, if it does.
+pub(super) fn difference(run: &Run, state: State) -> Option<Html> {
+    let (sign, says) = state.words().1?;
+    let says = if state == State::Doomed { run.discard_label() } else { says };
+    Some(html! { <span class="differs"><span aria-hidden="true">{ sign }{ " " }</span>{ says }</span> })
 }
 
 fn log(run: &Run, log: &LogRow, first: u64) -> Html {

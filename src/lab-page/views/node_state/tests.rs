@@ -1,4 +1,4 @@
-//! The Node state panel of every protocol, rendered without a browser.
+//! The State panel of every protocol, rendered without a browser.
 
 use std::path::Path;
 
@@ -32,4 +32,18 @@ fn every_example_has_a_row_for_each_node_and_a_legend_that_links_to_the_glossary
             );
         }
     }
+}
+
+#[test]
+fn the_log_can_be_paged_back_to_its_start_and_a_viewpoint_has_only_its_own_data() {
+    let mut lab = fresh();
+    lab.open_example(netsplit_lab::examples::place_of("leader-and-followers"));
+    lab.choose_speed(15);
+    play(&mut lab, 50);
+    let (mut lab, html) = picture(lab, "inside");
+    assert!(!html.contains("Entry 1:") && values(&html, "data-replica").len() > 1, "{html}");
+    lab.views[Side::A].replicas.show_logs_from(Some(0));
+    lab.run_mut(Side::A).viewpoint = Some(NodeId(2));
+    let (_, html) = picture(lab, "inside");
+    assert!(html.contains("Entry 1:") && values(&html, "data-replica") == ["n3"], "{html}");
 }

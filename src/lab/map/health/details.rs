@@ -1,19 +1,14 @@
-//! The keys and values behind a state, for the menu of a node or a client.
+//! The details of a state, for the menu of a node or a client.
 
-use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::history::Outcome;
-use netsplit_sim::ids::{ClientId, Key, NodeId};
+use netsplit_sim::ids::{ClientId, NodeId};
 
-use super::replica::Lag;
 use super::{ReplicaState, Trouble, texts};
 use crate::map::Map;
 use crate::map::menu::model::Menu;
 use crate::map::sharding_code::SHARDING;
 use crate::run::replicas::stores_data;
 use crate::{describe, units};
-
-/// The most keys that a menu lists. The Node state panel has all of them.
-const LISTED: usize = 6;
 
 impl Map<'_> {
     pub(crate) fn add_replica_facts(&self, node: NodeId, menu: &mut Menu) {
@@ -32,45 +27,7 @@ impl Map<'_> {
         menu.fact(&texts::replica(self.run.names.node(node.id)), state);
         menu.leading_facts = menu.facts.len();
         if let Some(code) = SHARDING.get().filter(|_| self.run.shows_shards()) {
-            return (code.add_shard_facts)(self, node.id, menu);
-        }
-        let mut missing = vec![0; self.state.health.writes.keys.len()];
-        let lag = Lag::new(self.run, &self.state.health.writes, &self.state.health.divergence);
-        lag.missing(node, &mut |write| missing[write.call.key().0 as usize] += 1);
-        // The number of rows never changes, or the buttons below them would move while the run plays.
-        let own =
-            (0..self.run.session.scenario().keys).map(Key).filter(|key| self.run.is_replica_of(node, *key));
-        let mut keys: Vec<(Key, usize)> =
-            own.map(|key| (key, missing.get(key.0 as usize).copied().unwrap_or(0))).collect();
-        if keys.len() > LISTED {
-            let (behind, others): (Vec<_>, Vec<_>) = keys.iter().partition(|(_, missing)| *missing > 0);
-            keys = [behind, others].concat();
-        }
-        for (key, missing) in keys.iter().take(LISTED) {
-            let value = self.value_at(node, *key);
-            let value =
-                if *missing > 0 { texts::value_behind(value, texts::writes(*missing)) } else { value };
-            menu.fact(&describe::key(*key), value);
-        }
-        if keys.len() > LISTED {
-            menu.fact(texts::OTHER_KEYS, (keys.len() - LISTED).to_string());
-        }
-    }
-
-    fn value_at(&self, node: &NodeFrame, key: Key) -> String {
-        let history = self.run.session.cluster().history();
-        let held: Vec<_> = node.replica.keys.iter().filter(|held| held.key == key).collect();
-        match held[..] {
-            [] => texts::NO_VALUE.to_owned(),
-            [one] => {
-                let value = describe::stored_value(history, key, one.value);
-                let write = history.operations.get(one.op.index());
-                let is_acknowledged = write.is_some_and(|write| write.outcome.is_success());
-                // A script's counter comes from no single write.
-                let is_sum = self.run.is_scripted() && history.counts(key);
-                if is_acknowledged || is_sum { value } else { texts::not_acknowledged(value) }
-            }
-            _ => describe::values(&held.iter().map(|held| held.value).collect::<Vec<_>>()),
+            (code.add_shard_facts)(self, node.id, menu);
         }
     }
 

@@ -133,8 +133,10 @@ fn an_isolated_backup_is_behind_by_as_many_writes_as_its_reads_miss() {
     assert_eq!(lab.map(Side::A).replica_state(NodeId(2)), ReplicaState::Behind(missed));
     for target in [NodeId(2).into(), ClientId(2).into()].map(Target::Endpoint) {
         let facts = lab.map(Side::A).menu_of(target).expect("it has a menu").facts;
-        let (_, value) = facts.iter().find(|(name, _)| name == "k1").expect("the key is listed");
-        assert!(value.starts_with('v') && value.ends_with(&format!(", {missed} writes behind")), "{value}");
+        assert!(
+            facts.iter().any(|(_, value)| value.contains(&format!("{missed} writes behind"))),
+            "{facts:?}"
+        );
         let is_client = target == Target::Endpoint(ClientId(2).into());
         assert_eq!(facts[0].1.contains(", missed v"), is_client, "{facts:?}");
     }

@@ -36,9 +36,6 @@ texts! {
 
     replica(node) = "Replica {node}";
     NO_VALUE = "no value";
-    value_behind(value, writes) = "{value}, {writes} behind";
-    not_acknowledged(value) = "{value} (not acknowledged)";
-    OTHER_KEYS = "Other keys";
     diverged(writes) = "diverged by {writes}";
     LAST_READ = "Last read";
     read(key, value) = "{key} = {value}";

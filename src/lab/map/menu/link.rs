@@ -20,6 +20,8 @@ const MOST_LISTED_LINKS: usize = 256;
 const REPLICATION_DELAY: Span = Span::from_ms(300);
 /// A delay needs steps for each pair of nodes, which between large sites would fill the script.
 const MOST_DELAY_STEPS: usize = 128;
+/// The settings of a link that come first.
+const DELAY_AND_LOSS: [&str; 3] = ["round_trip_ms", "base_ms", "loss"];
 
 impl Map<'_> {
     pub(super) fn link_menu(&self, a: Endpoint, b: Endpoint) -> Menu {
@@ -56,6 +58,8 @@ impl Map<'_> {
             menu.fact(texts::AT_LEAST, texts::one_way(units::span(link.floor)));
             menu.fact(texts::LOST, units::percent(link.quality.loss));
             let fields = list(AppliesFrom::Now, |form| controls::link(&mut link.quality.clone(), form));
+            let (fields, rare) =
+                fields.into_iter().partition(|field| DELAY_AND_LOSS.contains(&field.name.as_str()));
             let (quality, network) =
                 (menu.group("quality", texts::QUALITY, fields), self.run.scenario_now().network);
             if link.quality != network {
@@ -66,6 +70,7 @@ impl Map<'_> {
                 let reset = each(&|a, b| Action::SetLink(a, b, network));
                 quality.item("as-network", texts::AS_NETWORK, texts::AS_NETWORK_HINT, reset);
             }
+            menu.group("rare-quality", texts::MORE_SETTINGS, rare);
         }
         menu
     }

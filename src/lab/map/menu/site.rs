@@ -54,7 +54,7 @@ impl Map<'_> {
         menu
     }
 
-    /// The places that a node, a client or a site can move to: the other sites, then the big clouds' regions. Each comes with
+    /// The places that a node, a client or a site can move to: the other sites, then the cities with their cloud regions. Each comes with
     /// its name for [`relocation::move_to`](crate::setup::relocation::move_to).
     pub fn places_for(&self, target: Target) -> Vec<(String, String)> {
         let names = &self.run.names;
@@ -66,14 +66,9 @@ impl Map<'_> {
         let others = self.run.occupied_sites().into_iter().filter(|site| own.is_some_and(|own| own != *site));
         let others = others.map(|site| names.site(site).to_owned());
         let cities = CITIES.iter().filter(|city| self.run.find_site(&city.site_name()).is_none());
-        // A list's type-ahead matches only the first letters, so regions get their own entries.
-        let mut all = Vec::new();
-        for city in cities {
-            all.push((city.site_name(), city.name.to_owned()));
-            all.extend(
-                city.regions.iter().map(|region| ((*region).to_owned(), format!("{region} · {}", city.name))),
-            );
-        }
+        let mut all: Vec<_> = cities
+            .map(|city| (city.site_name(), [&[city.name], city.regions].concat().join(" · ")))
+            .collect();
         all.put_in_order();
         others.map(|name| (name.clone(), name)).chain(all).collect()
     }

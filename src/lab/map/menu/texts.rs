@@ -124,6 +124,7 @@ texts! {
     AT_LEAST = "minimum delay";
     one_way(delay) = "{delay} one way";
     LOST = "message loss";
+    MORE_SETTINGS = "More settings";
     QUALITY = "Delay and loss";
     CUSTOM = "custom";
     AS_NETWORK = "Use the network’s settings";

@@ -6,7 +6,7 @@ use netsplit_sim::ids::NodeId;
 
 use super::{Why, texts};
 use crate::run::side::Side;
-use crate::views::replicas::log::{Logs, Page, State};
+use crate::views::replicas::log::{Logs, State};
 use crate::workspace::Workspace;
 use crate::{describe, units};
 
@@ -49,8 +49,8 @@ impl Why {
         let (logs, from) = (logs(other), (index as usize).saturating_sub(2));
         let operations = &run.session.cluster().history().operations;
         let mut rows = [other, leader].map(|id| (run.place_name(id.into()).to_owned(), Vec::new()));
-        for (_, cells) in logs.rows(Page { from, listed: from + ENTRIES, follows: false }) {
-            for ((_, row), cell) in rows.iter_mut().zip(cells) {
+        for index in (from as u64 + 1..).take(ENTRIES) {
+            for ((_, row), cell) in rows.iter_mut().zip(logs.row(index)) {
                 row.extend(cell.map(|(entry, state)| {
                     let value = entry.op.and_then(|op| operations.get(op.index())?.call.writes());
                     Entry {

@@ -70,17 +70,8 @@ fn values_that_are_held_at_the_same_time_differ_in_colour() {
 fn logs(lab: &Lab) -> Vec<(NodeId, EntryView, State)> {
     let nodes: Vec<&NodeFrame> = lab.run(Side::A).frame.nodes.iter().collect();
     let logs = Logs::of(lab.run(Side::A), &nodes);
-    let (mut from, mut all) = (0, Vec::new());
-    while from < logs.page(None).listed {
-        for (_, cells) in logs.rows(logs.page(Some(from))) {
-            let cells = (0..).map(NodeId).zip(cells);
-            all.extend(
-                cells.filter_map(|(node, cell)| cell.map(|(entry, state)| (node, entry.clone(), state))),
-            );
-            from += 1;
-        }
-    }
-    all
+    let cells = (1..=logs.end()).flat_map(|index| (0..).map(NodeId).zip(logs.row(index)));
+    cells.filter_map(|(node, cell)| cell.map(|(entry, state)| (node, entry.clone(), state))).collect()
 }
 
 fn leads(lab: &Lab) -> Option<(u64, NodeId)> {

@@ -43,7 +43,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     assert!(
         lab.views[Side::A]
             .charts
-            .draw(&mut lab.workspace.runs[Side::A], lab.percentiles.quantity())
+            .draw(&mut lab.workspace.runs[Side::A], lab.percentiles.quantity(), &[])
             .notes
             .iter()
             .any(|note| note.contains("cleared"))

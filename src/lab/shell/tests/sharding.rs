@@ -154,11 +154,6 @@ fn what_the_cluster_refuses_is_explained() {
     assert_eq!(notice.tone, Tone::Bad);
     assert!(notice.text.starts_with("The controller refused this change: "), "{}", notice.text);
     assert!(!notice.text.contains("look inside"), "the page knows why: {}", notice.text);
-    assert_eq!(lab.sharding.refusal(Side::A), Some(notice.text));
-    // The next successful change clears it.
-    lab.apply(|lab| lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(0), None, NodeId(1), true));
-    play(&mut lab, 300);
-    assert_eq!(lab.sharding.refusal(Side::A), None);
 }
 
 #[test]

@@ -119,7 +119,7 @@ fn percentiles_and_seconds_are_those_of_the_run() {
     frames(&mut lab, 8_000);
     lab.run_mut(Side::A).session.metrics();
     lab.views[Side::A].charts.choose_chart(crate::charts::choice::ChartKind::Availability);
-    let figure = lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "all");
+    let figure = lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "all", &[]);
     assert!(
         figure.notes[0].contains("of the time") && figure.notes[0].contains("nines"),
         "{:?}",

@@ -1,4 +1,4 @@
-//! Finds the key that a run is about, which the Node state panel shows until the user chooses another.
+//! Finds the key that a run is about, which the State panel shows until the user chooses another.
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::model::StepAction;

@@ -2,17 +2,15 @@
 
 use std::ops::Range;
 
-use netsplit_sim::frame::LogView;
-
 use super::Overview;
-use crate::views::replicas::log::{Logs, State};
+use crate::views::replicas::log::{Logs, State, end};
 
 /// How many common entries are shown before the first that differs.
 const BEFORE: u64 = 2;
 
 pub struct LogWindow {
     pub indexes: Range<u64>,
-    /// See [`LogView::commit_rule`].
+    /// See [`netsplit_sim::frame::LogView::commit_rule`].
     pub commit_rule: &'static str,
     /// Whether the protocol reports which entries the backups have acknowledged.
     pub has_acknowledgements: bool,
@@ -45,16 +43,13 @@ pub struct Entry {
     pub is_doomed: bool,
 }
 
-fn end(log: &LogView) -> u64 {
-    log.entries.last().map_or(log.compacted, |entry| entry.index)
-}
-
-/// The newest indexes, or those where the logs diverge if that is earlier.
-pub(super) fn latest(logs: &Logs, entries: usize) -> Range<u64> {
+/// The indexes after `from`. By default, the newest, or those where the logs diverge if that is earlier.
+pub(super) fn window(logs: &Logs, entries: usize, from: Option<usize>) -> Range<u64> {
     let entries = entries.max(1) as u64;
-    let newest = (logs.each().map(end).max().unwrap_or(0) + 1).saturating_sub(entries);
+    let newest = (logs.end() + 1).saturating_sub(entries);
     let diverging = logs.part().map(|index| index.saturating_sub(BEFORE.min(entries - 1)));
-    let first = diverging.map_or(newest, |index| index.min(newest)).max(1);
+    let chosen = from.map(|from| (from as u64).saturating_add(1));
+    let first = chosen.or(diverging).map_or(newest, |index| index.min(newest)).max(1);
     first..first + entries
 }
 

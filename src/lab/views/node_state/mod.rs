@@ -1,4 +1,4 @@
-//! The nodes side by side, one row each, with the state that their protocol is about. The Node state panel and the presentation
+//! The nodes side by side, one row each, with the state that their protocol is about. The State panel and the presentation
 //! views both draw an [`Overview`]. It is built from the plain data that a protocol provides, so nothing here knows a protocol.
 
 mod focus;
@@ -27,6 +27,8 @@ pub struct Overview {
     pub rows: Vec<Row>,
     /// `None` if no logs are shown.
     pub log: Option<LogWindow>,
+    /// The whole logs, which only the panel has.
+    pub logs: Logs,
     /// The key whose values are shown. `None` if logs are shown instead.
     pub key: Option<Key>,
     /// The title and meaning of the values' versions, without facts.
@@ -127,7 +129,7 @@ impl Overview {
     }
 
     /// Everything that the panel shows, with room for this many log entries, and a note on the nodes that are left out.
-    pub fn for_panel(run: &Run, key: Key, entries: usize) -> (Self, Option<String>) {
+    pub fn for_panel(run: &Run, key: Key, entries: usize, from: Option<usize>) -> (Self, Option<String>) {
         let mut nodes: Vec<&NodeFrame> = visible(run).collect();
         if is_crowded(run) {
             nodes.put_in_order_by_key(|node| (!node.replica.leads, !run.is_replica_of(node, key), node.id));
@@ -140,7 +142,8 @@ impl Overview {
         if logs.is_empty() {
             overview.add_values(run, &nodes, &inspections, key);
         } else {
-            overview.add_logs(&logs, log::latest(&logs, entries), true);
+            overview.add_logs(&logs, log::window(&logs, entries, from), true);
+            overview.logs = logs;
         }
         overview.add_columns(inspections, key);
         overview.drop_ages_of_concurrent_values();

@@ -51,7 +51,7 @@ fn write(ms: u64, client: &str, key: u32) -> String {
 
 fn opened(run: &mut Run) -> Overview {
     let key = Focus::default().key(run);
-    Overview::for_panel(run, key, 8).0
+    Overview::for_panel(run, key, 8, None).0
 }
 
 fn column(overview: &Overview, row: usize, title: &str) -> Vec<Shape> {
@@ -217,7 +217,7 @@ fn a_shard_names_the_nodes_of_the_cluster_in_its_vectors() {
     let settings = "protocol = { name = \"quorum\", versions = \"vectors\" }\npartitioning = { scheme = \"modulo\", replicas = 3 }";
     let run = scripted(settings, 6, &(1..=6).map(|key| write(500, "Ada", key)).collect::<String>(), 1_000);
     for key in (0..6).map(Key) {
-        let overview = Overview::for_panel(&run, key, 8).0;
+        let overview = Overview::for_panel(&run, key, 8, None).0;
         let members = &run.shard_map().and_then(|map| map.owner(key)).expect("a shard").members;
         for (place, row) in overview.rows.iter().enumerate() {
             let vector: Vec<_> =
@@ -235,7 +235,7 @@ fn a_shard_names_the_nodes_of_the_cluster_in_its_vectors() {
 fn a_large_cluster_is_counted_in_full_and_lists_the_selected_node() {
     let mut run = scripted("protocol = { name = \"gossip\" }", 40, &write(10, "Ada", 1), 14);
     run.select(Some(Selected::Target(Target::Endpoint(NodeId(39).into()))));
-    let (overview, more) = Overview::for_panel(&run, Key(0), 8);
+    let (overview, more) = Overview::for_panel(&run, Key(0), 8, None);
     assert!(is_crowded(&run) && more.is_some() && overview.rows[0].id == NodeId(39));
     let groups: Vec<_> =
         census(&run, Some(Key(0))).into_iter().map(|group| (group.label, group.nodes)).collect();

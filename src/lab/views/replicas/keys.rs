@@ -14,7 +14,7 @@ use super::log::Logs;
 use crate::run::Run;
 use crate::views::texts;
 
-pub const PAGE: usize = 50;
+pub const PAGE: usize = 10;
 const LOOK_BACK: usize = 4_000;
 
 /// How a cell compares with the others of its row.

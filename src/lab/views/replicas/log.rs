@@ -3,11 +3,7 @@
 use netsplit_sim::frame::{EntryView, LogView, NodeFrame, Status};
 use netsplit_sim::ids::{NodeId, Version};
 
-use super::keys::PAGE;
 use crate::run::Run;
-
-/// How many common entries are shown above the first that differs.
-const BEFORE: usize = 3;
 
 /// How an entry compares with those of the other logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,15 +25,6 @@ type Known = (NodeId, LogView, u64, u64);
 #[derive(Clone, Debug, Default)]
 pub struct Logs {
     logs: Vec<Known>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Page {
-    /// The first entry, counted from 0.
-    pub from: usize,
-    pub listed: usize,
-    /// Whether it shows the newest entries and follows the logs.
-    pub follows: bool,
 }
 
 impl Logs {
@@ -103,26 +90,14 @@ impl Logs {
         self.logs.iter().any(|(of, _, _, doomed)| *of == node && u64::from(version.counter as u32) >= *doomed)
     }
 
-    fn ends(&self) -> Option<(u64, u64)> {
-        let firsts = self.each().filter_map(|log| log.entries.first());
-        let lasts = self.each().filter_map(|log| log.entries.last());
-        Some((firsts.map(|entry| entry.index).min()?, lasts.map(|entry| entry.index).max()?))
+    /// The last index of the longest log.
+    pub fn end(&self) -> u64 {
+        self.each().map(end).max().unwrap_or(0)
     }
 
-    /// The page that starts here. By default, the one where the logs diverge, or the newest.
-    pub fn page(&self, from: Option<usize>) -> Page {
-        let Some((first, last)) = self.ends() else { return Page { from: 0, listed: 0, follows: true } };
-        let (first, listed) = (first as usize - 1, last as usize);
-        let from = from.or_else(|| Some((self.part()? as usize).saturating_sub(1 + BEFORE)));
-        let newest = listed.saturating_sub(PAGE);
-        Page { from: from.unwrap_or(newest).clamp(first, listed - 1), listed, follows: from.is_none() }
-    }
-
-    pub fn rows(&self, page: Page) -> impl Iterator<Item = (u64, Vec<Cell<'_>>)> {
-        (page.from..page.listed).take(PAGE).map(|place| {
-            let index = place as u64 + 1;
-            (index, (0..self.logs.len()).map(|log| self.cell(log, index)).collect())
-        })
+    /// Each log's entry at an index.
+    pub(crate) fn row(&self, index: u64) -> impl Iterator<Item = Cell<'_>> {
+        (0..self.logs.len()).map(move |log| self.cell(log, index))
     }
 
     /// An entry of the log at this position in the list.
@@ -130,6 +105,10 @@ impl Logs {
         let log = &self.logs[log];
         Some((at(&log.1, index)?, state(log, index)))
     }
+}
+
+pub(crate) fn end(log: &LogView) -> u64 {
+    log.entries.last().map_or(log.compacted, |entry| entry.index)
 }
 
 fn state((_, _, conflicts, doomed): &Known, index: u64) -> State {
@@ -193,10 +172,7 @@ mod tests {
     }
 
     fn states(logs: &Logs) -> Vec<Vec<Option<State>>> {
-        let states = |(_, cells): (u64, Vec<Cell<'_>>)| {
-            cells.into_iter().map(|cell| cell.map(|(_, state)| state)).collect()
-        };
-        logs.rows(logs.page(Some(0))).map(states).collect()
+        (1..=logs.end()).map(|index| logs.row(index).map(|cell| Some(cell?.1)).collect()).collect()
     }
 
     #[test]
@@ -225,23 +201,10 @@ mod tests {
     }
 
     #[test]
-    fn the_whole_log_is_listed_and_opens_where_two_logs_diverge() {
+    fn logs_that_start_at_different_indexes_are_compared_where_they_overlap() {
         let (long, mut other) = (log(1, &[1; 400]), log(41, &[1; 300]));
-        let same = logs(&[long.clone(), other.clone()], Some(0));
-        assert_eq!(same.page(None), Page { from: 400 - PAGE, listed: 400, follows: true });
-        assert_eq!(
-            same.rows(same.page(Some(0))).next().map(|(index, cells)| (index, cells[1])),
-            Some((1, None))
-        );
-        assert_eq!((same.part(), same.disputed()), (None, (0, 0)));
+        assert_eq!(logs(&[long.clone(), other.clone()], Some(0)).part(), None);
         other.entries[159].term = Some(2);
-        let parted = logs(&[long, other], Some(0));
-        let page = parted.page(None);
-        assert_eq!(
-            (parted.part(), page),
-            (Some(200), Page { from: 199 - BEFORE, listed: 400, follows: false })
-        );
-        assert_eq!(parted.rows(page).nth(BEFORE).map(|(index, _)| index), Some(200));
-        assert_eq!(logs(&[LogView::default()], None).page(None).listed, 0);
+        assert_eq!(logs(&[long, other], Some(0)).part(), Some(200));
     }
 }

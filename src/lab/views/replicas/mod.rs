@@ -1,12 +1,11 @@
 //! The data of all replicas side by side. Keys are rows and nodes are columns, so a replica that lags is a cell that
-//! differs from its neighbours. For logs, each index is a row, so entries that ought to be equal are beside each other.
+//! differs from its neighbours. Logs are compared index by index.
 
 pub mod keys;
 pub mod log;
 
 #[derive(Clone, Debug, Default)]
 pub struct Replicas {
-    logs: bool,
     differing: bool,
     from: usize,
     /// The first log entry in view; `None` follows the run.
@@ -14,20 +13,12 @@ pub struct Replicas {
 }
 
 impl Replicas {
-    pub fn shows_logs(&self) -> bool {
-        self.logs
-    }
-
     pub fn log_from(&self) -> Option<usize> {
         self.log_from
     }
 
     pub fn only_differing(&self) -> bool {
         self.differing
-    }
-
-    pub fn show_logs(&mut self, logs: bool) {
-        self.logs = logs;
     }
 
     /// Switches between all keys and those on which the replicas differ.

@@ -106,9 +106,9 @@ fn ten_thousand_keys_are_shown_one_page_at_a_time() {
     lab.run_mut(Side::A).frame.nodes[1].replica.keys.remove(7_777);
     let first = table(&lab);
     assert_eq!((first.rows.len(), first.listed, first.differing), (PAGE, 10_000, 1));
-    lab.views[Side::A].replicas.from = 9_990;
+    lab.views[Side::A].replicas.from = 9_995;
     let last = table(&lab);
-    assert_eq!((last.from, last.rows.last().map(|row| row.key)), (9_950, Some(Key(9_999))));
+    assert_eq!((last.from, last.rows.last().map(|row| row.key)), (9_990, Some(Key(9_999))));
     // A list that got shorter shows its last page.
     lab.views[Side::A].replicas.differing = true;
     let only = table(&lab);

@@ -38,19 +38,19 @@ fn a_link_opens_the_tab_the_selection_and_the_meters_of_its_sender() {
     let mut sender = example("raft-on-a-ring");
     assert_eq!(suffix(&share(&mut sender)), "raft&sharding");
     sender.inspect_node(Side::A, Some(NodeId(1)));
-    sender.workspace.page.panel = Some(Panel::REPLICAS);
+    sender.workspace.page.panel = Some(Panel::METRICS);
     sender.workspace.watch(Key(2));
     sender.run_mut(Side::A).pointed.select_shard(Key(4));
     ring::show(&mut sender.workspace, Side::A, true);
     sender.meters.show_by_client(true);
     let hash = share(&mut sender);
     let view = "node=2&key=3&selected-shard=5&show=ring&meters=client";
-    assert_eq!(suffix(&hash), format!("raft&sharding&tab=data&{view}"));
+    assert_eq!(suffix(&hash), format!("raft&sharding&tab=metrics&{view}"));
     let snippet = sender.snippet(Side::A).expect("the card is open").replace("&amp;", "&");
     assert!(snippet.contains(&format!("?raft&sharding&{view}\"")), "{snippet}");
 
     let mut lab = open(&hash);
-    assert!(lab.page().is_open(Panel::REPLICAS) && lab.run(Side::A).shows_ring());
+    assert!(lab.page().is_open(Panel::METRICS) && lab.run(Side::A).shows_ring());
     assert_eq!((lab.run(Side::A).selected_node(), lab.workspace.watched()), (Some(NodeId(1)), Key(2)));
     assert_eq!(share(&mut lab), hash);
 }

@@ -9,14 +9,12 @@ use crate::charts::{choice, spread_choice};
 use crate::widgets::buttons::press;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<Charts>(Panel::CHARTS, texts::CHARTS_TAB);
-
-#[component]
-fn Charts(HandleProps { handle }: &HandleProps) -> Html {
+/// `lit` are the operations to highlight.
+pub(crate) fn view(handle: &Handle, lit: &[OpId]) -> Html {
     let lab = &mut *handle.write();
     let side = lab.shown_side();
     let figure =
-        Rc::new(lab.views[side].charts.draw(&mut lab.workspace.runs[side], lab.percentiles.quantity()));
+        Rc::new(lab.views[side].charts.draw(&mut lab.workspace.runs[side], lab.percentiles.quantity(), lit));
     let ((chart, kinds), charts) =
         (lab.shown_views().charts.shown(lab.shown_run()), &lab.shown_views().charts);
     let has_viewpoint = lab.shown_run().viewpoint.is_some();
@@ -32,9 +30,9 @@ fn Charts(HandleProps { handle }: &HandleProps) -> Html {
                 }
                 if chart == ChartKind::Distribution { { spread_choice("series-spread", lab.percentiles.quantity(), handle) } }
                 { choice("series-reach", texts::TIME_RANGE, &TIME_RANGES, charts.reach(), handle.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
-                if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
             </div>
             <ChartView {figure} {select} />
+            if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
         </div>
     }
 }

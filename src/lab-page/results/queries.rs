@@ -1,15 +1,12 @@
-//! Queries over many keys: the buttons that send one, and the latest results.
+//! The results of the latest queries over many keys.
 
 use netsplit_lab::queries;
 use netsplit_sim::history::Query;
 
 use super::texts;
-use crate::map::menu::item;
 use crate::widgets::prelude::*;
 
-pub(super) fn list(lab: &Lab, handle: &Handle) -> Html {
-    let side = lab.shown_side();
-    let client = lab.setup.client(side).unwrap_or(ClientId(0));
+pub(super) fn list(lab: &Lab) -> Html {
     let history = lab.shown_run().session.cluster().history();
     let (latest, about) = (queries::latest(history), lab.shown_run().session.about());
     let row = |query: &&Query| {
@@ -24,7 +21,6 @@ pub(super) fn list(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <div class="asks">
             <h3>{ texts::QUERY_KEYS }</h3>
-            <div class="items">{ for lab.map(side).queries(client).into_iter().map(|one| item(lab, one, handle)) }</div>
             if latest.is_empty() { <p class="nothing">{ texts::NO_QUERIES }</p> }
             <ol>{ for latest.iter().map(row) }</ol>
         </div>

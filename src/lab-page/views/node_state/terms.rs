@@ -1,19 +1,17 @@
-//! The glossary panel: the terms that apply to every run, followed by those from the profile of the run's protocol.
+//! The lab's notation, and the terms from the profile of the run's protocol.
 
-use super::texts;
+use crate::views::texts;
 use crate::widgets::prelude::*;
 use crate::widgets::terms::linked;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<Glossary>(Panel::TERMS, texts::TERMS_TAB);
-
-#[component]
-fn Glossary(HandleProps { handle }: &HandleProps) -> Html {
-    let of_protocol = handle.look(|lab, side| lab.run(side).session.profile().glossary);
-    let known = texts::WORDS.iter().chain(of_protocol);
+pub(super) fn list(lab: &Lab) -> Html {
+    let known = texts::WORDS.iter().chain(lab.shown_run().session.profile().glossary);
     html! {
-        <div class="contract">
+        <details class="state-terms">
+            <summary data-control="notation">{ texts::NOTATION }</summary>
             <dl>{ for known.map(|(word, meaning)| html! { <div><dt>{ linked(word) }</dt><dd>{ *meaning }</dd></div> }) }</dl>
-        </div>
+            <p>{ linked(texts::IN_THE_GLOSSARY) }</p>
+        </details>
     }
 }
 
@@ -39,6 +37,7 @@ mod tests {
         let words = (texts::WORDS.iter())
             .chain(netsplit_protocols::ALL.iter().flat_map(|entry| entry.profile().glossary))
             .flat_map(|(word, _)| terms::linked(word))
+            .chain(terms::linked(texts::IN_THE_GLOSSARY))
             .filter_map(|(_, address)| address);
         for address in verdicts.chain(protocols).chain(words) {
             let name = address.rsplit('/').next().unwrap_or_default();
