@@ -53,6 +53,6 @@ fn only_choosing_two_runs_starts_a_comparison_and_the_tab_then_returns_to_it() {
 fn early_challenges_offer_only_the_tabs_that_they_need() {
     let tabs = |hash| crate::shell::tabs::offered(&page(hash)).map(|tab| tab.title).collect::<Vec<_>>();
     assert_eq!(tabs("#/challenge/shop"), ["State", "Guarantees"]);
-    assert_eq!(tabs("#/challenge/news"), ["State", "Guarantees", "Compare"]);
+    assert_eq!(tabs("#/challenge/news"), ["State", "Guarantees", "Compare", "Settings"]);
     assert_eq!(tabs("#/challenge/payments"), ["State", "Timeline", "Guarantees", "Compare", "Settings"]);
 }

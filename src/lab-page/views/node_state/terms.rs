@@ -7,7 +7,7 @@ use crate::widgets::terms::linked;
 pub(super) fn list(lab: &Lab) -> Html {
     let known = texts::WORDS.iter().chain(lab.shown_run().session.profile().glossary);
     html! {
-        <details class="state-terms">
+        <details class="contract">
             <summary data-control="notation">{ texts::NOTATION }</summary>
             <dl>{ for known.map(|(word, meaning)| html! { <div><dt>{ linked(word) }</dt><dd>{ *meaning }</dd></div> }) }</dl>
             <p>{ linked(texts::IN_THE_GLOSSARY) }</p>
