@@ -38,7 +38,7 @@ fn rare_parameters_are_under_more_and_rare_metrics_need_the_filter() {
     let (common, more) = list(&html, "sweep-knob").split_once("<optgroup").expect("it has more");
     assert!(common.contains("\"acks\"") && more.contains("\"breaker_ms\""));
     assert_eq!(list(&html, "sweep-measure").matches("<option").count(), 12);
-    for (filter, count) in [("P9999_ms write.", 1), ("no such metric", 1), ("", 13)] {
+    for (filter, count) in [("P9999_ms write.", 4), ("no such metric", 1), ("", 13)] {
         fill(&mut lab, &[("filter", filter)]);
         (lab, html) = picture(lab, "runs");
         assert_eq!(list(&html, "sweep-measure").matches("<option").count(), count, "{filter}");

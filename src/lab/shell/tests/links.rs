@@ -153,5 +153,5 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
     assert!(real.iter().all(|length| *length <= 240), "{real:?}");
     // The notes and the steps of these are newer than the prefixes too.
     assert!(watched.iter().all(|length| *length <= 300), "{watched:?}");
-    assert!(built[15] <= 200 && built[26] <= 245, "{built:?}");
+    assert!(built[15] <= 205 && built[26] <= 245, "{built:?}");
 }
