@@ -7,12 +7,14 @@
 //! | module | content |
 //! |---|---|
 //! | [`sweep`] | varies one or two [parameters](sweep_parameter) over many seeds, with [`statistics`] and formulas from [`theory`] |
+//! | [`all_modes`] | replays a scenario under the main [`replication_modes`], with and without its faults |
 //! | [`fault_search`] | finds a minimal set of faults that violates a guarantee |
 //! | [`literature`] | reproduces published results; [`wars`] is the model of quorums that some of them use |
 //! | [`real_systems`] | compares the examples with a recording of etcd, Redis, PostgreSQL and MongoDB |
 //! | [`history_check`] | checks a history from another system, and exports a run's history |
 //! | [`run_file`] | writes a run as JSON |
 
+pub mod all_modes;
 pub mod fault_search;
 pub mod history_check;
 pub mod literature;

@@ -4,6 +4,7 @@
 //! the lab and runs the frame loop. [`browser`] wraps the browser's APIs. Every other folder draws the feature of the same
 //! name in `netsplit-lab`. The deployed site loads most protocols and tools on demand: see [`shell::modules`].
 
+mod all_modes;
 mod assignments;
 mod browser;
 mod charts;

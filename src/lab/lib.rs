@@ -11,6 +11,7 @@
 //!
 //! `docs/develop/architecture.md` says what belongs in which folder.
 
+pub mod all_modes;
 pub mod assignments;
 pub mod charts;
 pub mod compare;

@@ -139,6 +139,10 @@ impl Purpose {
     }
 }
 
+/// The ids of the presets in the table of all modes, from the strongest guarantees to the weakest.
+pub const COMPARED_PRESETS: &[&str] =
+    &["synchronous", "semisynchronous", "raft", "quorum", "failover", "read-replicas", "one", "multi-leader"];
+
 /// An entry of the lab's replication menu: parameter values that are known by a name, such as synchronous replication.
 #[derive(Debug)]
 pub struct Preset {

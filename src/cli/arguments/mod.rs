@@ -9,6 +9,7 @@ use netsplit_scenario::model::limits;
 use netsplit_sim::time::{Span, Time};
 
 use crate::commands::check::options::{self as check, CheckOptions};
+use crate::commands::compare::CompareOptions;
 use crate::commands::exercise::options::{self as exercise, ExerciseOptions};
 use crate::commands::export::options::ExportOptions;
 use crate::commands::faults::options::{self as faults, FaultOptions};
@@ -51,6 +52,9 @@ pub(crate) enum Command {
     /// Search for a minimal failing run.
     #[command(visible_alias = "hunt", after_help = find_failure::help())]
     FindFailure(FindFailureOptions),
+    /// Replay a scenario under each main replication mode.
+    #[command(after_help = "Example:\n  netsplit compare my.toml")]
+    Compare(CompareOptions),
     /// Run a scenario many times while varying a parameter.
     #[command(after_help = "\
 Examples:

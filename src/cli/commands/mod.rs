@@ -1,6 +1,7 @@
 //! One module for each command. A command with many options declares them, and its help, in its own `options.rs`.
 
 pub(crate) mod check;
+pub(crate) mod compare;
 mod convert;
 pub(crate) mod exercise;
 pub(crate) mod export;
@@ -36,6 +37,7 @@ pub(crate) fn execute(command: Command, read: ReadFile<'_>, watcher: Watcher<'_>
             validate::validate(group.as_deref(), from.as_deref(), full, json, read, watcher)
         }
         Command::Messages { nodes, json } => messages::messages(nodes, json),
+        Command::Compare(options) => compare::compare(&options, read),
         Command::Sweep(options) => sweep::sweep(&options, read, watcher),
         Command::FindFailure(options) => find_failure::find_failure(&options, read, watcher),
         Command::Exercise(options) => exercise::exercise(&options, read, watcher),

@@ -23,6 +23,7 @@ pub(crate) const PANELS: &[PanelView] = &[
     crate::results::models::PANEL,
     crate::results::metrics::PANEL,
     crate::fault_search::PANEL,
+    crate::all_modes::PANEL,
     crate::compare::PANEL,
     crate::jobs::sweep::PANEL,
     crate::setup::controls::PANEL,

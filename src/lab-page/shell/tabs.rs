@@ -29,7 +29,11 @@ pub(crate) const TABS: &[Tab] = &[
         name: Panel::RESULTS,
         panels: &[Panel::RESULTS, Panel::MODELS, Panel::METRICS, Panel::FAULT_SEARCH],
     },
-    Tab { title: texts::COMPARE, name: Panel::COMPARE, panels: &[Panel::COMPARE, Panel::SWEEP] },
+    Tab {
+        title: texts::COMPARE,
+        name: Panel::COMPARE,
+        panels: &[Panel::ALL_MODES, Panel::COMPARE, Panel::SWEEP],
+    },
     Tab { title: texts::SETTINGS, name: Panel::SETUP, panels: &[Panel::SETUP] },
     Tab { title: texts::ASSIGNMENT, name: Panel::ASSIGNMENT, panels: &[Panel::ASSIGNMENT, Panel::GRADING] },
 ];

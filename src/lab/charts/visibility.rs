@@ -39,6 +39,8 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Chart {
             let node = names.node(node);
             match at {
                 Some(at) => seen.push((since(at), node)),
+                // With sharding, most nodes never get a given key.
+                None if run.session.is_sharded() => {}
                 None => missing.push(node),
             }
         }

@@ -20,6 +20,7 @@ pub(crate) fn workers_for(scenario: &Scenario, cores: u8) -> u8 {
 pub enum JobQueue {
     Models,
     Sweep(u8),
+    AllModes,
     FaultSearch(u8),
     Evidence,
     RealSystems,

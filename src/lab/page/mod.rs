@@ -173,6 +173,11 @@ impl Page {
         self.panel == Some(panel)
     }
 
+    /// An assignment has no such table, because the table would open runs that its rules forbid.
+    pub fn shows_all_modes(&self) -> bool {
+        self.is_open(Panel::ALL_MODES) && self.route.is_lab() && self.assignment().is_none()
+    }
+
     /// Opens a panel and scrolls to it, because it may be off screen on a phone.
     pub fn open_panel(&mut self, panel: Panel, out: &mut Outbox) {
         self.panel = Some(panel);

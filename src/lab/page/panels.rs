@@ -29,7 +29,7 @@ impl Panel {
     pub const GRADING: Self = Self("grades");
 
     /// The panels that a link can open: all but the instructor's.
-    pub const LINKED: [Self; 13] = [
+    pub const LINKED: [Self; 14] = [
         Self::NODE_STATE,
         Self::SPACE_TIME,
         Self::OPERATIONS,
@@ -41,6 +41,7 @@ impl Panel {
         Self::METRICS,
         Self::FAULT_SEARCH,
         Self::SWEEP,
+        Self::ALL_MODES,
         Self::COMPARE,
         Self::SETUP,
     ];

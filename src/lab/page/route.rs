@@ -64,14 +64,22 @@ pub enum Tool {
     Exercise,
     Grading,
     FindFailure,
+    AllModes,
 }
 
 impl Tool {
-    const ALL: [Self; 6] =
-        [Self::Lessons, Self::Assignment, Self::Puzzle, Self::Exercise, Self::Grading, Self::FindFailure];
+    const ALL: [Self; 7] = [
+        Self::Lessons,
+        Self::Assignment,
+        Self::Puzzle,
+        Self::Exercise,
+        Self::Grading,
+        Self::FindFailure,
+        Self::AllModes,
+    ];
 
     fn name(self) -> &'static str {
-        ["lessons", "assignment", "puzzle", "exercise", "grading", "find-failure"][self as usize]
+        ["lessons", "assignment", "puzzle", "exercise", "grading", "find-failure", "all-modes"][self as usize]
     }
 }
 

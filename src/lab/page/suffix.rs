@@ -31,6 +31,7 @@ pub(crate) const SELECTED_SHARD: &str = "selected-shard";
 pub(crate) type Switch = (&'static str, &'static str, &'static str);
 
 pub(crate) const RING: Switch = ("show", "shards", "ring");
+pub(crate) const CUTS_OFF_LEADER: Switch = ("fault", "own", "leader");
 pub(crate) const BY_CLIENT: Switch = ("meters", "shard", "client");
 
 /// The parts, without the question mark before them.

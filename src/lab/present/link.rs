@@ -80,6 +80,7 @@ impl Present {
     /// Whether the map needs as much room as it has in the lab. It then isn't enlarged, and the controls make way for it.
     pub fn is_detailed(&self, workspace: &Workspace) -> bool {
         let needs_room = workspace.shows_shards()
+            || workspace.page.shows_all_modes()
             || workspace.shows_load()
             || workspace.is_watching()
             || workspace.runs.is_comparing()

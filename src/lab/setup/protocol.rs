@@ -45,9 +45,20 @@ fn fit_nodes(workspace: &Workspace, side: Side, protocol: &str) -> Scenario {
 
 /// Returns whether the mode was changed.
 pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &ReplicationMode) -> bool {
+    switch_mode(workspace, side, mode, ReplicationMode::over)
+}
+
+type Convert = fn(&ReplicationMode, &Scenario) -> (Scenario, Vec<Step>);
+
+pub(crate) fn switch_mode(
+    workspace: &mut Workspace,
+    side: Side,
+    mode: &ReplicationMode,
+    convert: Convert,
+) -> bool {
     let (old, session) = (fit_nodes(workspace, side, mode.protocol), &workspace.runs[side].session);
     let had = Had::of(session.scenario());
-    let (before, (mut scenario, dropped)) = (session.about().clone(), mode.over(&old));
+    let (before, (mut scenario, dropped)) = (session.about().clone(), convert(mode, &old));
     // An example's description doesn't fit another mode. A description that the user wrote is kept.
     if let Some(example) = examples::origin(&scenario) {
         scenario.note.clear();

@@ -48,6 +48,9 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         if !lab.is_holding() {
             lab.tick_goals();
             lab.keep_work();
+            if lab.page().shows_all_modes() {
+                lab.all_modes.update(&mut lab.workspace);
+            }
             lab.failover.tick(&lab.workspace);
         }
         lab.present.tick(&mut lab.workspace);

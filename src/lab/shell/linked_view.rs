@@ -14,7 +14,7 @@ use crate::run::side::Side;
 use crate::workspace::runs::Sides;
 
 /// The panels that a slide keeps. The others are controls, or need more width than the column beside the map has.
-const SLIDE_PANELS: [Panel; 3] = [Panel::NODE_STATE, Panel::RESULTS, Panel::COMPARE];
+const SLIDE_PANELS: [Panel; 4] = [Panel::ALL_MODES, Panel::NODE_STATE, Panel::RESULTS, Panel::COMPARE];
 
 impl Lab {
     pub(super) fn open_view(&self) -> Suffix {
@@ -55,6 +55,10 @@ impl Lab {
         }
         let selection = if run.pointed.chose_shard { suffix::SELECTED_SHARD } else { suffix::SELECTED_KEY };
         view.add_index(selection, run.pointed.chosen.map(|key| key.0 as usize));
+        view.add_switch(
+            suffix::CUTS_OFF_LEADER,
+            (workspace.page.shows_all_modes() && self.all_modes.cuts_off_leader).then_some(true),
+        );
         view.add_switch(suffix::RING, run.prefers_ring);
         view.add_switch(suffix::BY_CLIENT, self.meters.chosen_rows().filter(|_| run.shows_shards()));
         view
@@ -127,6 +131,7 @@ impl Lab {
                 workspace.runs.choose(sides);
             }
         }
+        self.all_modes.cuts_off_leader = view.switch(suffix::CUTS_OFF_LEADER) == Some(true);
         self.open_linked_explanation(view);
     }
 

@@ -29,6 +29,7 @@ pub use self::exits::Exit;
 use self::exits::LeftAssignment;
 use self::sharding_code::SHARDING;
 pub use self::sharding_code::provide_sharding;
+use crate::all_modes::AllModes;
 use crate::assignments::Assignments;
 use crate::charts::percentiles::Percentiles;
 use crate::compare::titles::Titles;
@@ -100,6 +101,7 @@ pub struct Lab {
     pub fault_search: FaultSearch,
     pub history: History,
     pub jobs: Jobs,
+    pub all_modes: AllModes,
     pub sweep: ParameterSweep,
     pub evidence: Evidence,
     pub real_systems: RealSystems,
@@ -220,6 +222,7 @@ impl Lab {
             fault_search: FaultSearch::default(),
             history: History::default(),
             jobs: Jobs::new(preferences.cores),
+            all_modes: AllModes::default(),
             sweep: ParameterSweep::default(),
             evidence: Evidence::default(),
             real_systems: RealSystems::default(),

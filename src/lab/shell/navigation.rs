@@ -83,6 +83,7 @@ impl Lab {
             Tool::Assignment => self.open_teacher_panel(open),
             Tool::Puzzle => self.open_new(&Assignment::of_puzzle(puzzles::FIRST), open),
             Tool::Exercise => self.open_new(&Assignment::of_exercise(exercises::FIRST), open),
+            Tool::AllModes => self.workspace.page.open_panel(Panel::ALL_MODES, &mut self.workspace.out),
             Tool::Grading => self.show_grading(),
             Tool::FindFailure => self.workspace.page.open_panel(Panel::FAULT_SEARCH, &mut self.workspace.out),
         }

@@ -21,6 +21,7 @@ impl Lab {
             JobQueue::Models => self.models.on_report(report),
             JobQueue::Sweep(_) => self.sweep.on_report(report, clock.clock_ms, out),
             JobQueue::FaultSearch(_) => self.fault_search.on_report(out, page, report),
+            JobQueue::AllModes => self.all_modes.on_report(report),
             JobQueue::Evidence => self.evidence.on_report(out, report),
             JobQueue::RealSystems => self.real_systems.on_report(out, report),
             JobQueue::History => self.history.on_report(out, report),
@@ -72,6 +73,7 @@ impl Lab {
                 Task::Measure { group, .. } => {
                     self.evidence.measure(out, HEADINGS.into_iter().filter(|heading| heading.id == group));
                 }
+                Task::CompareModes { .. } => self.all_modes.retry(),
                 Task::CompareRealSystems => self.real_systems.compare(out),
                 Task::Open { files, columns, .. } => self.history.check(out, files, columns),
                 Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),

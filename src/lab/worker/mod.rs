@@ -17,6 +17,7 @@ use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
+use netsplit_experiments::all_modes;
 use netsplit_experiments::fault_search::{self, FaultSearcher, SearchOptions, SearchResult, Tally};
 use netsplit_experiments::history_check::{
     self, AmbiguousTable, CheckedHistory, CheckerResult, ExportedFile, Unopened,
@@ -47,6 +48,12 @@ pub enum Task {
         effort: Effort,
     },
     CompareRealSystems,
+    /// Fills the table of all modes. Each report includes `round`.
+    CompareModes {
+        round: u32,
+        link: String,
+        cuts_off_leader: bool,
+    },
     /// Checks a run against every consistency model, up to an instant.
     Judge {
         link: String,
@@ -111,6 +118,11 @@ pub enum Report {
         message: String,
     },
     Figures(Vec<Figure>),
+    /// The rows so far.
+    Modes {
+        round: u32,
+        table: Box<all_modes::Table>,
+    },
     RealSystems(Box<Comparison>),
     Judged {
         until_ns: u64,
@@ -169,11 +181,14 @@ pub struct Worker {
     /// The run that was checked last, with its link. It is kept because the next task is usually the same run
     /// a little later.
     judged: Option<(String, Session)>,
+    /// The latest table of all modes. The next one reuses its runs.
+    modes: Option<all_modes::Comparison>,
 }
 
 enum ActiveTask {
     Sweep { sweep: Box<Sweep>, jobs: VecDeque<u32>, run: Option<(u32, Box<Run>)> },
     Measure(String, Effort),
+    CompareModes { round: u32 },
     CompareRealSystems,
     Judge { link: String, until: Time },
     Export { session: Box<Session>, until: Time, format: String },
@@ -227,6 +242,13 @@ impl Worker {
             Task::Measure { group, effort } => ActiveTask::Measure(group, effort),
             Task::FindLines { request, link, until_ns } => {
                 ActiveTask::FindLines { request, link, until: Time(until_ns) }
+            }
+            Task::CompareModes { round, link, cuts_off_leader } => {
+                open(&link).map_or_else(ActiveTask::Fail, |scenario| {
+                    self.modes =
+                        Some(all_modes::Comparison::new(&scenario, cuts_off_leader).after(self.modes.take()));
+                    ActiveTask::CompareModes { round }
+                })
             }
             Task::CompareRealSystems => ActiveTask::CompareRealSystems,
             Task::Judge { link, until_ns } => ActiveTask::Judge { link, until: Time(until_ns) },
@@ -283,6 +305,7 @@ impl Worker {
                 self.task = Some(ActiveTask::Mark { round, marker, answers, next: next + 1 });
                 vec![Report::Marked { round, mark }]
             }
+            ActiveTask::CompareModes { round } => self.compare_modes(round),
             ActiveTask::TestSolution(solution, testing) => self.test_solution(solution, testing),
             ActiveTask::Search { searcher, next, .. } if next >= searcher.runs() => vec![Report::Done],
             ActiveTask::Search { searcher, next: run, of } => {
@@ -332,6 +355,16 @@ impl Worker {
                 error.into_iter().chain(outcome.map(|outcome| Report::Job { job, outcome })).collect()
             }
         }
+    }
+
+    fn compare_modes(&mut self, round: u32) -> Vec<Report> {
+        let Some(modes) = self.modes.as_mut().filter(|modes| !modes.table().is_complete()) else {
+            return vec![Report::Done];
+        };
+        self.task = Some(ActiveTask::CompareModes { round });
+        Vec::from_iter(
+            modes.advance(SLICE).then(|| Report::Modes { round, table: modes.table().clone().into() }),
+        )
     }
 
     fn test_solution(&mut self, solution: Solution, mut testing: Box<Testing>) -> Vec<Report> {

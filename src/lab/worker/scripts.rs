@@ -80,6 +80,8 @@ impl Task {
             Self::ReadScenario { text, .. } => {
                 text::parse(text).is_ok_and(|scenario| scenario.protocol.script.is_some())
             }
+            // The modes replace the script.
+            Self::CompareModes { .. } => false,
             Self::Mark { .. } | Self::Measure { .. } | Self::CompareRealSystems | Self::Open { .. } => false,
         }
     }

@@ -56,6 +56,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/views/code",
     "lab/results/charts",
     "lab/compare",
+    "lab/all-modes",
     "lab/present/projector",
     "lab/present/editor",
     "lab/present/phone",

@@ -113,6 +113,12 @@ pub(super) fn term(content: &Content, term: &Term) -> Page {
                     <p class="intro">{ term.says.clone() }</p>
                     <div class="examples">
                         { scene.map(|scene| figure(&links, scene)) }
+                        if leads_to_all_modes(term) {
+                            <p class="example">
+                                <span>{ "One table shows what each replication mode costs, with and without a partition." }</span>
+                                <a class="action filled" href={links.to(ALL_MODES)}>{ "Compare all modes →" }</a>
+                            </p>
+                        }
                         { for to_try.into_iter().map(invitation) }
                         { for other_places.map(place) }
                     </div>
@@ -131,6 +137,13 @@ pub(super) fn term(content: &Content, term: &Term) -> Page {
         </>
     };
     Page { area: Some(Area::Glossary), cover: scene.map(|scene| scene.slug.clone()), body, ..page }
+}
+
+pub(super) const ALL_MODES: &str = "lab/#/open/all-modes";
+
+/// Whether the lab's table of all modes illustrates this term. The term's page and the scenes that name it link to the table.
+pub(super) fn leads_to_all_modes(term: &Term) -> bool {
+    term.slug == "pacelc"
 }
 
 /// The first scene in a term's `see`. Without one, a scene that names the term first. Any other scene would show something else.

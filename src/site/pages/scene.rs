@@ -17,6 +17,7 @@ use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::chapter::{cards_of, on_short_path};
+use super::glossary::{ALL_MODES, leads_to_all_modes};
 use crate::algorithms::Algorithm;
 use crate::challenges::{self, AFTER_CHAPTER, Challenge};
 use crate::content::Content;
@@ -227,6 +228,9 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
                     if !plain(&scene.terms).is_empty() { { "In the glossary: " }{ links.text(&scene.terms) }{ ". " } }
                     { external(&scene.section.1, "In the book") }
                     { for algorithms }
+                    if links.content.terms_of(scene).any(leads_to_all_modes) {
+                        <span class="to-example">{ " · " }<a href={links.to(ALL_MODES)}>{ "Compare all modes in the lab" }</a></span>
+                    }
                     { for examples }
                     { for levels.map(level_link) }
                 </p>

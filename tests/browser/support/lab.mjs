@@ -45,7 +45,7 @@ export const TABS = {
   inside: ['inside'],
   spacetime: ['spacetime', 'operations', 'events', 'code', 'story'],
   clients: ['clients', 'models', 'metrics', 'hunt'],
-  compare: ['compare', 'runs'],
+  compare: ['modes', 'compare', 'runs'],
   setup: ['setup'],
 };
 export const PANELS = Object.values(TABS).flat();

@@ -1,0 +1,119 @@
+//! Separates a scenario into its faults, and a fault-free scenario that has the final map and load from the start.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::fault_spans::CutTracker;
+use netsplit_scenario::model::names::Names;
+use netsplit_scenario::model::{Overrides, Step, StepAction};
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::ids::EndpointKind;
+use netsplit_sim::setup::{Mix, Pace};
+use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::Time;
+
+use super::plan::modes;
+use super::texts;
+use crate::fault_search::is_intervention;
+
+/// For each client of a scenario that has only scripted requests.
+const REQUESTS_PER_SECOND: f64 = 8.0;
+
+/// `notes` gets a sentence for each kind of change.
+pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, Vec<Step>) {
+    let mut base = Scenario { script: with_inherited_cuts(original), seat: None, ..original.clone() };
+    (base.title, base.note, base.bookmarks) = Default::default();
+    base.start_with_final_nodes();
+    let (mut faults, mut skips_steps) = (Vec::new(), false);
+    for step in std::mem::take(&mut base.script) {
+        let mut from_start = |action| base.script.push(Step { at: Time::ZERO, action });
+        match step.action {
+            StepAction::Do(Action::Site(site, SiteAction::Move(place))) => {
+                base.sites[site.index()].place = place;
+            }
+            StepAction::Do(Action::Relocate(endpoint, site)) => base.put_at(endpoint, site),
+            StepAction::Do(Action::Move(endpoint, to)) => match endpoint.kind() {
+                EndpointKind::Node(id) => {
+                    base.nodes.get_mut(id.index()).into_iter().for_each(|node| node.position = to);
+                }
+                EndpointKind::Client(id) => base.clients[id.index()].position = to,
+            },
+            StepAction::Do(Action::SetPace(client, pace)) => base.clients[client.index()].pace = pace,
+            StepAction::Do(Action::Reshape(Reshape::Remove(_))) => faults.push(step),
+            StepAction::Do(Action::Reshape(_)) if base.partitioning.is_some() => from_start(step.action),
+            StepAction::Configure { .. } => from_start(step.action),
+            StepAction::SetLink { between, quality } => {
+                from_start(StepAction::SetLink { between, quality: delays(quality) });
+                faults.extend(
+                    losses(quality).map(|quality| Step {
+                        at: step.at,
+                        action: StepAction::SetLink { between, quality },
+                    }),
+                );
+            }
+            StepAction::SetNetwork { quality } => {
+                from_start(StepAction::SetNetwork { quality: delays(quality) });
+                faults.extend(
+                    losses(quality)
+                        .map(|quality| Step { at: step.at, action: StepAction::SetNetwork { quality } }),
+                );
+            }
+            StepAction::EditMessage { .. } | StepAction::SetTimeout { .. } => skips_steps = true,
+            StepAction::Do(ref action) if action.is_about_a_message() || !is_intervention(&step.action) => {
+                skips_steps = true;
+            }
+            _ => faults.push(step),
+        }
+    }
+    base.script.retain(|step| match &step.action {
+        StepAction::SetLink { quality, .. } | StepAction::SetNetwork { quality } => {
+            *quality != Overrides::default()
+        }
+        _ => true,
+    });
+    notes.extend(skips_steps.then(|| texts::SKIPS_STEPS.to_owned()));
+    ensure_load(&mut base, notes);
+    let replicas = base.group_size();
+    modes().for_each(|mode| mode.ensure_replicas(&mut base));
+    notes.extend((base.group_size() != replicas).then(|| texts::more_replicas(base.group_size())));
+    (base, faults)
+}
+
+fn delays(quality: Overrides) -> Overrides {
+    Overrides { loss: None, duplicate: None, reorder: None, ..quality }
+}
+
+fn losses(Overrides { loss, duplicate, reorder, .. }: Overrides) -> Option<Overrides> {
+    Some(Overrides { loss, duplicate, reorder, ..Overrides::default() })
+        .filter(|only| *only != Overrides::default())
+}
+
+fn ensure_load(base: &mut Scenario, notes: &mut Vec<String>) {
+    if base.clients.iter().all(|client| client.pace == Pace::Silent || client.pace.is_absent()) {
+        for client in base.clients.iter_mut().filter(|client| !client.pace.is_absent()) {
+            client.pace = Pace::Open { per_second: REQUESTS_PER_SECOND };
+            client.mix = Mix { read: 1, write: 1, ..Mix::default() };
+        }
+        notes.push(texts::adds_load(REQUESTS_PER_SECOND));
+    }
+}
+
+/// The script, with the cuts that an endpoint gets by joining or by changing sites as steps of their own. Without them, an
+/// endpoint that is in its final place from the start would bridge a partition.
+fn with_inherited_cuts(scenario: &Scenario) -> Vec<Step> {
+    let has_newcomers = scenario.nodes.iter().any(|node| node.spare)
+        || scenario.clients.iter().any(|client| client.pace.is_absent());
+    if !has_newcomers && !scenario.has_relocation() {
+        return scenario.script.clone();
+    }
+    let endpoints = Names::of(scenario).endpoints();
+    let (mut tracker, mut script) = (CutTracker::new(scenario, &endpoints), Vec::new());
+    for step in &scenario.script {
+        let mut actions = tracker.apply(&step.action);
+        let is_kept =
+            !is_intervention(&step.action) || matches!(step.action, StepAction::Do(Action::Reshape(_)));
+        if is_kept && !actions.contains(&step.action) {
+            actions.insert(0, step.action.clone());
+        }
+        script.extend(actions.into_iter().map(|action| Step { at: step.at, action }));
+    }
+    script
+}

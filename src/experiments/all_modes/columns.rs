@@ -1,0 +1,95 @@
+//! The table's columns, and the text and shade of each cell.
+
+use netsplit_sim::time::Time;
+
+use super::{END, Measured, Table, WINDOW, texts};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Column {
+    Read,
+    Write,
+    Fresh,
+    Served,
+    Lost,
+    Overwritten,
+}
+
+/// One cell as it is shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Tile {
+    pub text: String,
+    /// The kind of cost: `latency`, `stale`, `failed` or `lost`.
+    pub cost: &'static str,
+    /// From 0 for no cost, to 3 for the highest.
+    pub shade: usize,
+}
+
+impl Column {
+    pub const ALL: [Self; 6] =
+        [Self::Read, Self::Write, Self::Fresh, Self::Served, Self::Lost, Self::Overwritten];
+
+    /// Its name in JSON, in CSV and on the page.
+    pub fn id(self) -> &'static str {
+        ["read_ms", "write_ms", "fresh_reads", "availability", "lost_writes", "overwritten_writes"]
+            [self as usize]
+    }
+
+    /// Its title and its unit.
+    pub fn heading(self) -> [&'static str; 2] {
+        texts::COLUMNS[self as usize]
+    }
+
+    /// `None` if no request was measured.
+    pub fn value(self, run: &Measured) -> Option<f64> {
+        run.values[self as usize]
+    }
+
+    /// The instant at which the column's number is complete.
+    pub fn measured_at(self) -> Time {
+        if matches!(self, Self::Lost | Self::Overwritten) { END } else { WINDOW.to }
+    }
+}
+
+/// In whole percent, but never rounded to all or none.
+pub(super) fn percent(fraction: f64) -> u32 {
+    let rounded = libm::round(fraction * 100.0) as u32;
+    if fraction > 0.0 && fraction < 1.0 { rounded.clamp(1, 99) } else { rounded }
+}
+
+fn shade(cost: f64, steps: [f64; 3]) -> usize {
+    steps.iter().filter(|step| cost > **step).count()
+}
+
+impl Table {
+    pub fn tile(&self, run: &Measured, column: Column) -> Tile {
+        let is_partial = run.has_failures.get(column as usize) == Some(&true);
+        let ms = |value: f64| format!("{value:.*}", usize::from(value < 9.95));
+        let (text, cost, shade) = match (column, column.value(run)) {
+            (_, None) if is_partial => (texts::STALLED.to_owned(), "failed", 3),
+            (_, None) => ("–".to_owned(), "failed", 0),
+            // Without the clients that aren't served, a fault would look like a speed-up.
+            (_, Some(value)) if is_partial => (format!("({})", ms(value)), "latency", 0),
+            (Column::Read | Column::Write, Some(value)) => {
+                (ms(value), "latency", shade(value / self.slowest_ms(), [0.1, 0.4, 0.7]))
+            }
+            (Column::Fresh | Column::Served, Some(value)) => {
+                let cost = if column == Column::Fresh { "stale" } else { "failed" };
+                (format!("{}%", percent(value)), cost, shade(1.0 - value, [0.0, 0.2, 0.5]))
+            }
+            (Column::Lost, Some(count)) => (count.to_string(), "lost", if count > 0.0 { 3 } else { 0 }),
+            (Column::Overwritten, Some(count)) => (count.to_string(), "lost", usize::from(count > 0.0)),
+        };
+        Tile { text, cost, shade }
+    }
+
+    /// The highest latency without faults.
+    fn slowest_ms(&self) -> f64 {
+        let healthy = self.rows.iter().flat_map(|row| &row.runs).map(|[healthy, _]| healthy);
+        healthy
+            .flat_map(|run| [Column::Read.value(run), Column::Write.value(run)])
+            .flatten()
+            .fold(0.0, f64::max)
+    }
+}

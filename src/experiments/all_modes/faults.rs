@@ -1,0 +1,91 @@
+//! Fits a scenario's faults into the comparison's schedule.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::fault_spans::{Fault, FaultSpan, fault_spans};
+use netsplit_scenario::model::{Role, Step, StepAction};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::{Span, Time};
+
+use super::{WINDOW, texts};
+
+/// The most time between the first fault and the last, which is at the start of the window.
+const LEAD_IN: Span = Span::from_s(2);
+/// The window includes its end, so the repairs come just after it.
+const REPAIRED: Time = Time(WINDOW.to.0 + 1_000_000);
+
+fn spans(base: &Scenario, steps: &[Step]) -> Vec<FaultSpan> {
+    let mut spans = fault_spans(&Scenario { script: steps.to_vec(), ..base.clone() });
+    spans.retain(|span| span.from < span.to);
+    spans
+}
+
+fn is_repair(step: &Step) -> bool {
+    matches!(
+        step.action,
+        StepAction::Do(
+            Action::Heal(..)
+                | Action::HealAll
+                | Action::Restart(_)
+                | Action::Resume(_)
+                | Action::Site(_, SiteAction::Rejoin | SiteAction::BringBack)
+        )
+    )
+}
+
+/// The steps of the last period in which something was broken, without the repairs that ended it.
+pub(super) fn latest(base: &Scenario, mut steps: Vec<Step>, notes: &mut Vec<String>) -> Vec<Step> {
+    let spans = spans(base, &steps);
+    let Some(end) = spans.iter().map(|span| span.to).max() else { return Vec::new() };
+    let mut start = spans.iter().map(|span| span.from).max().unwrap_or(end);
+    while let Some(span) = spans.iter().find(|span| span.from < start && start < span.to) {
+        start = span.from;
+    }
+    notes.extend(spans.iter().any(|span| span.from < start).then(|| texts::SKIPS_EARLIER_FAULTS.to_owned()));
+    steps.retain(|step| (start..end).contains(&step.at));
+    steps.drain(..steps.iter().take_while(|step| is_repair(step)).count());
+    while end < Time::MAX && steps.last().is_some_and(is_repair) {
+        steps.pop();
+    }
+    let last = steps.last().map_or(start, |step| step.at);
+    let speed_up = last.since(start).0.div_ceil(LEAD_IN.0).max(1);
+    for step in &mut steps {
+        step.at = Time(WINDOW.from.0 - last.since(step.at).0 / speed_up);
+    }
+    steps
+}
+
+/// A node's site, unless it has all the nodes.
+pub(super) fn separate_site(base: &Scenario, node: NodeId) -> Option<SiteId> {
+    base.site_of(node.into()).filter(|site| base.nodes_at(*site).count() < base.nodes.len())
+}
+
+pub(super) fn cut_off(base: &Scenario, node: NodeId) -> Step {
+    let action = match separate_site(base, node) {
+        Some(site) => Action::Site(site, SiteAction::CutOff),
+        // The clients keep their links, as those at a site that is cut off keep theirs to its nodes.
+        None => {
+            let others = (0..base.nodes.len() as u16).map(NodeId).filter(|other| *other != node);
+            Action::Partition(vec![vec![node.into()], others.map(Into::into).collect()])
+        }
+    };
+    Step { at: WINDOW.from, action: StepAction::Do(action) }
+}
+
+/// The steps that reconnect the replicas after the window.
+pub(super) fn repairs(base: &Scenario, faults: &[Step]) -> Vec<Step> {
+    let repair = |span: FaultSpan| {
+        let node = span
+            .endpoint
+            .and_then(|one| if Role::of(one).is_some() { Some(Role::OldLeader.id()) } else { one.node() });
+        let action = match span.fault {
+            Fault::Cut => Action::HealAll,
+            Fault::Down => Action::Restart(node?),
+            Fault::Paused => Action::Resume(node?),
+            _ => return None,
+        };
+        (span.to == Time::MAX).then_some(Step { at: REPAIRED, action: StepAction::Do(action) })
+    };
+    spans(base, faults).into_iter().filter_map(repair).collect()
+}

@@ -1,0 +1,133 @@
+//! The results of a comparison, and their export as CSV.
+
+use netsplit_scenario::Session;
+use netsplit_scenario::format::csv::line;
+use netsplit_scenario::metrics::meters::Reading;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Promise;
+use serde::{Deserialize, Serialize};
+
+use super::{Column, WINDOW, modes, texts};
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Table {
+    /// The headings of the runs without and with faults.
+    pub halves: [String; 2],
+    /// Whether the scenario has faults, even if this table doesn't use them.
+    pub has_own_faults: bool,
+    /// Sentences that say how the runs differ from the scenario.
+    pub notes: Vec<String>,
+    pub rows: Vec<Row>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Row {
+    /// The mode's id.
+    pub mode: String,
+    pub name: String,
+    /// Sentences that say how this mode's faults differ from the table's.
+    pub notes: Vec<String>,
+    /// The runs without and with faults, or why the mode can't run the scenario.
+    pub runs: Result<[Measured; 2], String>,
+}
+
+/// One run. [`Column::value`] reads its numbers.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Measured {
+    /// Opens the run at its end.
+    pub link: String,
+    /// The mode's contract, in a few words.
+    pub guarantee: String,
+    /// Whether the contract has linearizability and no lost writes.
+    pub(super) is_safe: bool,
+    /// In the order of [`Column::ALL`].
+    pub(super) values: [Option<f64>; 6],
+    /// Whether the latency of the reads, and of the writes, leaves out requests that weren't served.
+    pub(super) has_failures: [bool; 2],
+    pub(super) leader: Option<u16>,
+}
+
+impl Measured {
+    pub(super) fn of(session: &mut Session, leader: Option<NodeId>) -> Result<Self, String> {
+        let reading = Reading::of(&session.requests(WINDOW), session.scenario().clients.len(), WINDOW);
+        let latency = |of_writes| reading.latency_ms(of_writes, &|_| true);
+        let [read, write, fresh, served] =
+            [latency(false), latency(true), reading.fresh_reads(), reading.availability(None)]
+                .map(|estimate| Some(estimate?.value));
+        let losses = session.lost_writes();
+        let [lost, overwritten] =
+            [losses.discarded.len(), losses.overwritten.len()].map(|count| Some(count as f64));
+        let contract = session.contract();
+        let has = |promise| contract.promises.contains(&promise);
+        let reads = match (has(Promise::Linearizable), has(Promise::ReadYourWrites)) {
+            (true, _) => texts::LINEARIZABLE,
+            (false, true) => texts::READ_YOUR_WRITES,
+            (false, false) => texts::CAN_BE_STALE,
+        };
+        let writes = match (contract.overwrites, has(Promise::NoLostWrites)) {
+            (true, _) => texts::CAN_OVERWRITE,
+            (false, true) => texts::KEEPS_WRITES,
+            (false, false) => texts::CAN_LOSE,
+        };
+        Ok(Self {
+            link: session.link().map_err(texts::invalid)?,
+            guarantee: format!("{reads}, {writes}"),
+            is_safe: has(Promise::Linearizable) && has(Promise::NoLostWrites) && !contract.overwrites,
+            values: [read, write, fresh, served, lost, overwritten],
+            has_failures: [false, true].map(|of_writes| reading.has_failures(of_writes)),
+            leader: leader.map(|node| node.0),
+        })
+    }
+}
+
+impl Row {
+    /// Empty if the mode can't run the scenario.
+    pub fn guarantee(&self) -> &str {
+        self.runs.as_ref().map_or("", |[healthy, _]| &healthy.guarantee)
+    }
+
+    /// The mode's name, with an asterisk if the row has notes.
+    pub fn label(&self) -> String {
+        format!("{}{}", self.name, if self.notes.is_empty() { "" } else { "*" })
+    }
+}
+
+impl Table {
+    /// Explains the tiles and the guarantees.
+    pub const LEGEND: &str = texts::LEGEND;
+    /// Explains the schedule that all runs share.
+    pub const METHOD: &str = texts::METHOD;
+
+    pub fn is_complete(&self) -> bool {
+        self.rows.len() == modes().count()
+    }
+
+    /// The table's notes and those of its rows, as one paragraph.
+    pub fn footnotes(&self) -> String {
+        let of_rows = self.rows.iter().flat_map(|row| &row.notes).map(|note| format!("*{note}"));
+        self.notes.iter().cloned().chain(of_rows).collect::<Vec<_>>().join(" ")
+    }
+
+    /// One line for each run. A missing measurement is empty, not zero.
+    pub fn csv(&self) -> String {
+        let head = ["mode", "guarantee", "faults"].into_iter().chain(Column::ALL.map(Column::id));
+        let mut text = line(head.chain(["notes", "link"]).map(str::to_owned));
+        for row in &self.rows {
+            for (half, heading) in self.halves.iter().enumerate() {
+                let run = row.runs.as_ref().ok().map(|runs| &runs[half]);
+                let number = |column: Column| Some(column.value(run?)?.to_string());
+                let notes = row
+                    .runs
+                    .as_ref()
+                    .map_or_else(String::clone, |_| [&*self.notes, &row.notes].concat().join(" "));
+                let mut cells = vec![row.name.clone(), row.guarantee().to_owned(), heading.clone()];
+                cells.extend(Column::ALL.map(|column| number(column).unwrap_or_default()));
+                cells.extend([notes, run.map(|run| run.link.clone()).unwrap_or_default()]);
+                text += &line(cells);
+            }
+        }
+        text
+    }
+}

@@ -1,0 +1,64 @@
+//! The texts of the comparison of all modes.
+
+use netsplit_texts::texts;
+
+pub(super) const COLUMNS: [[&str; 2]; 6] = [
+    ["Read", "ms"],
+    ["Write", "ms"],
+    ["Fresh", "reads"],
+    ["Served", "in 1 s"],
+    ["Lost", "writes"],
+    ["Overwritten", "writes"],
+];
+
+texts! {
+    WITHOUT_FAULTS = "Without faults";
+    WITH_OWN_FAULTS = "With this run’s faults";
+    WITH_SITE_CUT_OFF = "With the leader’s site cut off";
+    WITH_LEADER_CUT_OFF = "With the leader cut off";
+    with_place_cut_off(place) = "With {place} cut off";
+    STALLED = "stalled";
+    LINEARIZABLE = "linearizable";
+    READ_YOUR_WRITES = "read-your-writes";
+    CAN_BE_STALE = "can be stale";
+    KEEPS_WRITES = "keeps every write";
+    CAN_OVERWRITE = "can overwrite writes";
+    CAN_LOSE = "can lose writes";
+    LEGEND = "Each tile is a cost, and a stronger colour is worse. Times in brackets leave out unserved requests. A linearizable mode behaves like a single copy, so it is never stale.";
+    METHOD = "Each mode runs with its standard settings, and with the final map and load from the start. The faults begin by 5 s, and requests are measured from then until 15 s. \
+        Then links heal and nodes restart. A write is lost if it was acknowledged and later discarded, and overwritten if a concurrent write replaced it unseen. Both are counted until 20 s.";
+}
+
+// How the runs differ from the scenario.
+texts! {
+    cut_off(place) = "The replays cut {place} off from the other nodes for 10 s.";
+    own_faults(steps) = "The replays make these faults last for 10 s: {steps}.";
+    more_steps(count) = "and {count} more";
+    SKIPS_EARLIER_FAULTS = "Earlier faults that had been repaired are left out.";
+    SKIPS_STEPS = "Scripted requests and changes to messages or timers are left out.";
+    adds_load(rate) = "This run has no load, so each client sends {rate} requests per second, half of them writes.";
+    more_replicas(count) = "Each shard gets {count} replicas, so that all modes have the same number.";
+    other_leader(mode, place) = "Under {mode}, {place} leads and is cut off instead.";
+    no_leader(mode, node) = "Under {mode}, {node} gets the leader’s faults.";
+    dropped(mode, steps) = "Under {mode}, these steps don’t apply: {steps}.";
+}
+
+// Why a mode can't run the scenario.
+texts! {
+    NOT_SHARDABLE = "This mode can’t be sharded here.";
+    needs_nodes(count) = "This mode needs at least {count} nodes.";
+    unsupported(kind) = "This mode doesn’t support the load’s “{kind}” requests.";
+    NO_TRANSACTIONS = "This mode doesn’t support the load’s transactions.";
+    TOO_MANY_EVENTS = "The run has too many events. Lower the load.";
+    invalid(problem) = "This mode can’t run the scenario: {problem}.";
+}
+
+// The summary.
+texts! {
+    NONE_IS_FRESH_AND_AVAILABLE = "No mode stays both fresh and available during this fault.";
+    NONE_IS_AVAILABLE = "No mode serves every request during this fault.";
+    fresh_and_available(mode) = "During this fault, {mode} stays both fresh and available.";
+    available(mode) = "During this fault, {mode} serves every request.";
+    best_safe_mode(served, mode) = "The linearizable modes serve at most {served}% of requests, with {mode}.";
+    serves_stale_reads(mode, served, stale) = "With {mode}, {served}% are served, but {stale}% of reads are stale.";
+}

@@ -1,0 +1,18 @@
+//! The texts around the table of all modes.
+
+use netsplit_texts::texts;
+
+use crate::widgets::panel::PanelTexts;
+
+pub(super) const TAB: PanelTexts = ["All modes", "Drag a node or cut a link, and every mode replays it."];
+
+texts! {
+    MODE = "Mode and guarantee";
+    CHOOSE = "Choose a mode to use it.";
+    OPEN_RUN = "Open this run";
+    CUT_OFF_LEADER = "Cut off the leader instead";
+    USE_OWN_FAULTS = "Use this run’s faults";
+    REPLAYING = "Replaying the run in each mode…";
+    METHOD = "How this is measured";
+    save(format) = "Save {format}";
+}
