@@ -3,7 +3,7 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::fault_spans::CutTracker;
 use netsplit_scenario::model::names::Names;
-use netsplit_scenario::model::{Overrides, Step, StepAction};
+use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::EndpointKind;
 use netsplit_sim::setup::{Mix, Pace};
@@ -11,7 +11,7 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::plan::modes;
-use super::texts;
+use super::{WINDOW, faults, network, texts};
 use crate::fault_search::is_intervention;
 
 /// For each client of a scenario that has only scripted requests.
@@ -40,21 +40,8 @@ pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, 
             StepAction::Do(Action::Reshape(Reshape::Remove(_))) => faults.push(step),
             StepAction::Do(Action::Reshape(_)) if base.partitioning.is_some() => from_start(step.action),
             StepAction::Configure { .. } => from_start(step.action),
-            StepAction::SetLink { between, quality } => {
-                from_start(StepAction::SetLink { between, quality: delays(quality) });
-                faults.extend(
-                    losses(quality).map(|quality| Step {
-                        at: step.at,
-                        action: StepAction::SetLink { between, quality },
-                    }),
-                );
-            }
-            StepAction::SetNetwork { quality } => {
-                from_start(StepAction::SetNetwork { quality: delays(quality) });
-                faults.extend(
-                    losses(quality)
-                        .map(|quality| Step { at: step.at, action: StepAction::SetNetwork { quality } }),
-                );
+            StepAction::SetLink { .. } | StepAction::SetNetwork { .. } => {
+                network::apply(&mut base, &step.action);
             }
             StepAction::EditMessage { .. } | StepAction::SetTimeout { .. } => skips_steps = true,
             StepAction::Do(ref action) if action.is_about_a_message() || !is_intervention(&step.action) => {
@@ -63,12 +50,16 @@ pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, 
             _ => faults.push(step),
         }
     }
-    base.script.retain(|step| match &step.action {
-        StepAction::SetLink { quality, .. } | StepAction::SetNetwork { quality } => {
-            *quality != Overrides::default()
-        }
-        _ => true,
-    });
+    let mut faults = faults::schedule(&base, faults, original.has_relocation(), notes);
+    faults.extend(
+        network::take_faults(&mut base, &original.network)
+            .into_iter()
+            .map(|action| Step { at: WINDOW.from, action }),
+    );
+    notes.extend(
+        (!base.links.is_empty() || base.network != original.network)
+            .then(|| texts::STANDARD_TIMEOUTS.to_owned()),
+    );
     notes.extend(skips_steps.then(|| texts::SKIPS_STEPS.to_owned()));
     ensure_load(&mut base, notes);
     let replicas = base.group_size();
@@ -77,16 +68,12 @@ pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, 
     (base, faults)
 }
 
-fn delays(quality: Overrides) -> Overrides {
-    Overrides { loss: None, duplicate: None, reorder: None, ..quality }
-}
-
-fn losses(Overrides { loss, duplicate, reorder, .. }: Overrides) -> Option<Overrides> {
-    Some(Overrides { loss, duplicate, reorder, ..Overrides::default() })
-        .filter(|only| *only != Overrides::default())
-}
-
 fn ensure_load(base: &mut Scenario, notes: &mut Vec<String>) {
+    let limited = base.clients.clone();
+    for client in &mut base.clients {
+        (client.starts, client.operations) = Default::default();
+    }
+    notes.extend((base.clients != limited).then(|| texts::LIFTS_LIMITS.to_owned()));
     if base.clients.iter().all(|client| client.pace == Pace::Silent || client.pace.is_absent()) {
         for client in base.clients.iter_mut().filter(|client| !client.pace.is_absent()) {
             client.pace = Pace::Open { per_second: REQUESTS_PER_SECOND };
@@ -107,7 +94,13 @@ fn with_inherited_cuts(scenario: &Scenario) -> Vec<Step> {
     let endpoints = Names::of(scenario).endpoints();
     let (mut tracker, mut script) = (CutTracker::new(scenario, &endpoints), Vec::new());
     for step in &scenario.script {
+        let before = tracker.cuts.clone();
         let mut actions = tracker.apply(&step.action);
+        // An inherited cut ends with the neighbour's, without an action of its own.
+        if matches!(step.action, StepAction::Do(Action::Heal(..) | Action::Partition(_))) {
+            actions
+                .extend(before.difference(&tracker.cuts).map(|&(a, b)| StepAction::Do(Action::Heal(a, b))));
+        }
         let is_kept =
             !is_intervention(&step.action) || matches!(step.action, StepAction::Do(Action::Reshape(_)));
         if is_kept && !actions.contains(&step.action) {

@@ -34,24 +34,51 @@ fn is_repair(step: &Step) -> bool {
     )
 }
 
-/// The steps of the last period in which something was broken, without the repairs that ended it.
-pub(super) fn latest(base: &Scenario, mut steps: Vec<Step>, notes: &mut Vec<String>) -> Vec<Step> {
+/// Whether a step changes how a running node behaves, rather than beginning or ending an outage.
+fn is_condition(step: &Step) -> bool {
+    matches!(
+        step.action,
+        StepAction::Do(Action::SetClock(..) | Action::Slow(..) | Action::SlowDisk(..) | Action::Lie(..))
+    )
+}
+
+/// The latest outage, and the nodes' final conditions. If endpoints have changed sites, all steps happen at the same instant,
+/// because the earlier cuts don't fit the final map.
+pub(super) fn schedule(
+    base: &Scenario,
+    steps: Vec<Step>,
+    has_relocation: bool,
+    notes: &mut Vec<String>,
+) -> Vec<Step> {
+    let count = |steps: &[Step]| steps.iter().filter(|step| !is_repair(step)).count();
+    let all = count(&steps);
+    let (conditions, others): (Vec<Step>, Vec<Step>) = steps.into_iter().partition(is_condition);
+    let mut steps = latest_outage(base, others);
+    let (first, last) =
+        steps.first().zip(steps.last()).map(|(first, last)| (first.at, last.at)).unwrap_or_default();
+    let speed_up = if has_relocation { u64::MAX } else { last.since(first).0.div_ceil(LEAD_IN.0).max(1) };
+    for step in &mut steps {
+        step.at = Time(WINDOW.from.0 - last.since(step.at).0 / speed_up);
+    }
+    if spans(base, &conditions).iter().any(|span| span.to == Time::MAX) {
+        steps.extend(conditions.into_iter().map(|step| Step { at: WINDOW.from, ..step }));
+    }
+    notes.extend((count(&steps) < all).then(|| texts::SKIPS_EARLIER_FAULTS.to_owned()));
+    steps
+}
+
+/// The steps of the last period with a cut, a crash or a pause, without the repairs that ended it.
+fn latest_outage(base: &Scenario, mut steps: Vec<Step>) -> Vec<Step> {
     let spans = spans(base, &steps);
     let Some(end) = spans.iter().map(|span| span.to).max() else { return Vec::new() };
     let mut start = spans.iter().map(|span| span.from).max().unwrap_or(end);
     while let Some(span) = spans.iter().find(|span| span.from < start && start < span.to) {
         start = span.from;
     }
-    notes.extend(spans.iter().any(|span| span.from < start).then(|| texts::SKIPS_EARLIER_FAULTS.to_owned()));
     steps.retain(|step| (start..end).contains(&step.at));
     steps.drain(..steps.iter().take_while(|step| is_repair(step)).count());
     while end < Time::MAX && steps.last().is_some_and(is_repair) {
         steps.pop();
-    }
-    let last = steps.last().map_or(start, |step| step.at);
-    let speed_up = last.since(start).0.div_ceil(LEAD_IN.0).max(1);
-    for step in &mut steps {
-        step.at = Time(WINDOW.from.0 - last.since(step.at).0 / speed_up);
     }
     steps
 }

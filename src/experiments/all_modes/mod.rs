@@ -6,6 +6,7 @@
 mod baseline;
 mod columns;
 mod faults;
+mod network;
 mod plan;
 mod summary;
 mod table;
@@ -24,7 +25,7 @@ use netsplit_sim::time::Time;
 
 pub use self::columns::{Column, Tile};
 use self::plan::Plan;
-pub use self::plan::{modes, with_standard_settings};
+pub use self::plan::{adopted, modes};
 pub use self::table::{Measured, Row, Table};
 use crate::replication_modes::ReplicationMode;
 
@@ -72,6 +73,11 @@ impl Comparison {
         let Some(mode) = modes().nth(self.table.rows.len()) else { return false };
         let mut notes = Vec::new();
         let Some(runs) = self.both_runs(mode, budget, &mut notes).transpose() else { return false };
+        if let Ok([healthy, faulty]) = &runs
+            && (healthy.is_violated || faulty.is_violated || healthy.guarantee != faulty.guarantee)
+        {
+            notes.push(texts::guarantee_ends(mode.says));
+        }
         self.table.rows.push(Row { mode: mode.id.to_owned(), name: mode.says.to_owned(), notes, runs });
         true
     }

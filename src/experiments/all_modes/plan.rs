@@ -5,7 +5,7 @@ use netsplit_protocols::{Entry, SINGLE_COPY};
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::names::Names;
-use netsplit_scenario::model::{ProtocolChoice, Step, StepAction};
+use netsplit_scenario::model::{ParameterValue, ProtocolChoice, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
@@ -26,7 +26,7 @@ pub fn modes() -> impl Iterator<Item = &'static ReplicationMode> {
 }
 
 /// Like [`ReplicationMode::over`], but the result doesn't depend on the scenario's own protocol settings.
-pub fn with_standard_settings(mode: &ReplicationMode, scenario: &Scenario) -> (Scenario, Vec<Step>) {
+fn with_standard_settings(mode: &ReplicationMode, scenario: &Scenario) -> (Scenario, Vec<Step>) {
     let mut reset = scenario.clone();
     if reset.protocol.name == mode.protocol {
         reset.protocol = ProtocolChoice::named(mode.protocol);
@@ -46,6 +46,21 @@ pub fn with_standard_settings(mode: &ReplicationMode, scenario: &Scenario) -> (S
     (scenario, dropped)
 }
 
+/// The scenario with the settings that the mode's row was measured with, and the steps that don't apply to the mode.
+pub fn adopted(mode: &ReplicationMode, scenario: &Scenario) -> (Scenario, Vec<Step>) {
+    let measured = with_standard_settings(mode, &baseline::split(scenario, &mut Vec::new()).0).0;
+    let (mut scenario, dropped) =
+        with_standard_settings(mode, &Scenario { partitioning: measured.partitioning, ..scenario.clone() });
+    // The timeouts suit the final map.
+    let timeouts = measured
+        .protocol
+        .parameters
+        .into_iter()
+        .filter(|(_, value)| matches!(value, ParameterValue::Time(_)));
+    scenario.protocol.parameters.extend(timeouts);
+    (scenario, dropped)
+}
+
 pub(super) struct Plan {
     base: Scenario,
     /// The scenario's own faults, on the comparison's schedule.
@@ -56,11 +71,9 @@ pub(super) struct Plan {
 
 impl Plan {
     pub(super) fn new(scenario: &Scenario, cuts_off_leader: bool) -> Self {
-        let (mut notes, mut fault_notes) = (Vec::new(), Vec::new());
+        let mut notes = Vec::new();
         let (base, faults) = baseline::split(scenario, &mut notes);
-        let faults = faults::latest(&base, faults, &mut fault_notes);
         let cuts_off_leader = cuts_off_leader || faults.is_empty();
-        notes.extend(fault_notes.into_iter().filter(|_| !cuts_off_leader));
         Self { base, faults, cuts_off_leader, notes }
     }
 

@@ -40,8 +40,10 @@ pub struct Measured {
     pub link: String,
     /// The mode's contract, in a few words.
     pub guarantee: String,
-    /// Whether the contract has linearizability and no lost writes.
+    /// Whether the contract has linearizability and no lost writes, and the numbers agree.
     pub(super) is_safe: bool,
+    /// Whether the numbers contradict the guarantee, as they can after a fault that the contract excludes.
+    pub(super) is_violated: bool,
     /// In the order of [`Column::ALL`].
     pub(super) values: [Option<f64>; 6],
     /// Whether the latency of the reads, and of the writes, leaves out requests that weren't served.
@@ -71,10 +73,13 @@ impl Measured {
             (false, true) => texts::KEEPS_WRITES,
             (false, false) => texts::CAN_LOSE,
         };
+        let is_violated = reads == texts::LINEARIZABLE && fresh.is_some_and(|fresh| fresh < 1.0)
+            || writes != texts::CAN_LOSE && lost > Some(0.0);
         Ok(Self {
+            is_violated,
             link: session.link().map_err(texts::invalid)?,
             guarantee: format!("{reads}, {writes}"),
-            is_safe: has(Promise::Linearizable) && has(Promise::NoLostWrites) && !contract.overwrites,
+            is_safe: reads == texts::LINEARIZABLE && writes == texts::KEEPS_WRITES && !is_violated,
             values: [read, write, fresh, served, lost, overwritten],
             has_failures: [false, true].map(|of_writes| reading.has_failures(of_writes)),
             leader: leader.map(|node| node.0),

@@ -73,10 +73,10 @@ fn cutting_off_the_leader_shows_each_trade_off_whichever_mode_the_scenario_has()
     assert!(value(&table, "failover", 1, Column::Lost) > 0.0 && value(&table, "raft", 1, Column::Lost) < 1.0);
     assert!(value(&table, "one", 1, Column::Fresh) < 0.8 && value(&table, "one", 1, Column::Served) > 0.99);
     let [headline, evidence] = table.summary().unwrap();
-    assert!(headline == texts::NONE_IS_FRESH_AND_AVAILABLE && evidence.contains("with Raft"), "{evidence}");
+    assert!(headline == texts::NONE_IS_FRESH_AND_AVAILABLE && evidence.contains("as Raft"), "{evidence}");
     for mode in modes() {
         assert_eq!(
-            Comparison::new(&with_standard_settings(mode, &three_cities("")).0, false).finish(),
+            Comparison::new(&adopted(mode, &three_cities("")).0, false).finish(),
             table,
             "{}",
             mode.id
@@ -101,6 +101,32 @@ fn a_node_that_joined_during_a_cut_doesnt_bridge_it() {
     let mut scenario = three_cities("{ at = '1s', action = 'cut', between = ['n1', 'n3'] }");
     scenario.join_node(scenario.new_node(), WINDOW.to);
     assert!(is_cut(&faulty(&scenario), [0, 3]));
+    let later = "{ at = '20s', action = 'heal', between = ['n1', 'n3'] }, { at = '30s', action = 'crash', node = 'n2' }";
+    scenario.script.extend(three_cities(later).script);
+    assert!(!is_cut(&faulty(&scenario), [0, 3]));
+}
+
+#[test]
+fn loss_is_a_fault_and_a_delay_is_part_of_the_map() {
+    let scenario = three_cities(
+        "{ at = '1s', action = 'set-network', loss = 0.1 }, { at = '2s', action = 'set-link', between = ['n1', 'n3'], base_ms = 300, loss = 0.9 }",
+    );
+    let healthy = Session::new(baseline::split(&scenario, &mut Vec::new()).0).unwrap();
+    let links = [healthy, faulty(&scenario)].map(|session| {
+        let quality = session.cluster().link(NodeId(0).into(), NodeId(2).into()).unwrap().quality;
+        (quality.base.as_ms(), quality.loss)
+    });
+    assert_eq!(links, [(300.0, 0.0), (300.0, 0.9)]);
+}
+
+#[test]
+fn a_fault_that_a_guarantee_excludes_is_noted() {
+    let scenario = three_cities(
+        "{ at = '1s', action = 'wipe', node = 'n1' }, { at = '1s', action = 'wipe', node = 'n2' }, { at = '1s', action = 'wipe', node = 'n3' }",
+    );
+    let mut comparison = Comparison::new(&scenario, false);
+    while !comparison.advance(u64::MAX) {}
+    assert_eq!(comparison.table().rows[0].notes, [texts::guarantee_ends("synchronous replication")]);
 }
 
 #[test]

@@ -24,17 +24,20 @@ texts! {
     KEEPS_WRITES = "keeps every write";
     CAN_OVERWRITE = "can overwrite writes";
     CAN_LOSE = "can lose writes";
-    LEGEND = "Each tile is a cost, and a stronger colour is worse. Times in brackets leave out unserved requests. A linearizable mode behaves like a single copy, so it is never stale.";
+    LEGEND = "Each tile is a cost, and a stronger colour is worse. Times in brackets leave out unserved requests. A linearizable mode behaves like a single copy, so it is never stale. A lost write was acknowledged and then discarded; an overwritten one was replaced by a concurrent write.";
     METHOD = "Each mode runs with its standard settings, and with the final map and load from the start. The faults begin by 5 s, and requests are measured from then until 15 s. \
-        Then links heal and nodes restart. A write is lost if it was acknowledged and later discarded, and overwritten if a concurrent write replaced it unseen. Both are counted until 20 s.";
+        Then links heal and nodes restart. Lost and overwritten writes are counted until 20 s.";
 }
 
 // How the runs differ from the scenario.
 texts! {
     cut_off(place) = "The replays cut {place} off from the other nodes for 10 s.";
-    own_faults(steps) = "The replays make these faults last for 10 s: {steps}.";
+    own_faults(steps) = "The replays measure the 10 s after these steps: {steps}.";
     more_steps(count) = "and {count} more";
-    SKIPS_EARLIER_FAULTS = "Earlier faults that had been repaired are left out.";
+    SKIPS_EARLIER_FAULTS = "Earlier faults, and commands outside the latest outage, are left out.";
+    LIFTS_LIMITS = "Clients send for the whole run.";
+    STANDARD_TIMEOUTS = "The modes’ timeouts don’t allow for added delays.";
+    guarantee_ends(mode) = "The guarantee of {mode} doesn’t cover this run’s faults, commands or clocks.";
     SKIPS_STEPS = "Scripted requests and changes to messages or timers are left out.";
     adds_load(rate) = "This run has no load, so each client sends {rate} requests per second, half of them writes.";
     more_replicas(count) = "Each shard gets {count} replicas, so that all modes have the same number.";
@@ -59,6 +62,7 @@ texts! {
     NONE_IS_AVAILABLE = "No mode serves every request during this fault.";
     fresh_and_available(mode) = "During this fault, {mode} stays both fresh and available.";
     available(mode) = "During this fault, {mode} serves every request.";
-    best_safe_mode(served, mode) = "The linearizable modes serve at most {served}% of requests, with {mode}.";
+    available_but_loses(mode) = "During this fault, {mode} stays fresh and available, but loses acknowledged writes.";
+    best_safe_mode(served, mode) = "The modes that stay linearizable serve at most {served}% of requests, as {mode} does.";
     serves_stale_reads(mode, served, stale) = "With {mode}, {served}% are served, but {stale}% of reads are stale.";
 }

@@ -46,7 +46,7 @@ fn AllModesPanel(HandleProps { handle }: &HandleProps) -> Html {
 fn half(lab: &Lab, half: usize, current: usize, handle: &Handle) -> Html {
     let (table, is_slide) = (lab.all_modes.table(), !lab.page().has_tools());
     let chosen = replication_modes::current(&lab.shown_run().session).map(|mode| mode.id);
-    let heading = |[title, unit]: [&'static str; 2]| html! { <th scope="col"><span>{ title }</span>{ " " }<small>{ unit }</small></th> };
+    let heading = |[title, unit]: [&'static str; 2]| html! { <th scope="col"><span>{ texts::hyphenated(title) }</span>{ " " }<small>{ unit }</small></th> };
     let cell = |run: &Measured, column: Column, is_outdated: bool| {
         let (tile, code) = (table.tile(run, column), run.link.clone());
         // The cells of a row open the same run, so one tab stop is enough.

@@ -16,3 +16,8 @@ texts! {
     METHOD = "How this is measured";
     save(format) = "Save {format}";
 }
+
+/// Lets the longest heading wrap, because browsers don't reliably hyphenate capitalised words.
+pub(super) fn hyphenated(heading: &str) -> String {
+    heading.replace("Overwritten", "Over\u{ad}written")
+}

@@ -4,7 +4,7 @@ mod picture;
 #[cfg(test)]
 mod tests;
 
-use netsplit_experiments::all_modes::{Table, modes, with_standard_settings};
+use netsplit_experiments::all_modes::{Table, adopted, modes};
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::time::Time;
@@ -97,7 +97,7 @@ impl AllModes {
 /// Replays the run under the mode of a row, with the settings that the row was measured with.
 pub fn adopt(workspace: &mut Workspace, side: Side, row: usize) {
     if let Some(mode) = modes().nth(row) {
-        switch_mode(workspace, side, mode, with_standard_settings);
+        switch_mode(workspace, side, mode, adopted);
     }
 }
 

@@ -4,7 +4,7 @@
 use netsplit_texts::texts;
 
 texts! {
-    INVITATION = "«Drag a node» or «click a link to cut it», and watch the three meters.";
+    INVITATION = "«Drag a node» or «click a link to cut it», and watch what changes.";
     PRIMARY = "primary";
     BACKUP = "backup";
     EVERY_BACKUP = "every backup";

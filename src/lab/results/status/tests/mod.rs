@@ -38,7 +38,7 @@ pub(crate) fn said(lab: &mut Lab) -> String {
 fn it_invites_a_gesture_and_then_names_the_backup_that_stops_writes() {
     let mut lab = lab();
     lab.open_example(examples::place_of(examples::WELCOME));
-    assert_eq!(said(&mut lab), "Drag a node or click a link to cut it, and watch the three meters.");
+    assert_eq!(said(&mut lab), "Drag a node or click a link to cut it, and watch what changes.");
     lab.act(Action::Cut(NodeId(0).into(), NodeId(1).into()));
     play_on(&mut lab, 2_000);
     assert_eq!(
