@@ -141,7 +141,7 @@ fn a_sharded_map_names_each_nodes_part_and_a_query_has_a_row_for_each_shard() {
         lab.apply(|lab| lab.maps[Side::A].open_menu(&mut lab.workspace, ada));
         let menu;
         (lab, menu) = picture(lab, "menu");
-        assert_eq!(values(&menu, "data-action")[2..6], ["follow", "scan", "query-all", "pair"], "{name}");
+        assert_eq!(values(&menu, "data-action")[..4], ["follow", "scan", "query-all", "pair"], "{name}");
         lab.apply(|lab| match action {
             Action::Operate(client, call) => lab.send_and_follow(*client, *call),
             query => lab.run_command(Side::A, &Command::One(query.clone())),

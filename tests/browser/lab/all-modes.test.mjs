@@ -41,6 +41,8 @@ for (const [device, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })
     await cutTokyo(page);
     await expect(cell(page, 'quorum', 'availability')).toHaveText('100%');
     await assertGood(page, '.modes');
+    const [map, table] = [await page.locator('#stage').boundingBox(), await page.locator('.modes').boundingBox()];
+    assert.ok(options.touch ? map.y + map.height <= table.y : map.x + map.width <= table.x);
     await page.click('[data-mode="raft"] th button');
     await expect(page.locator('#word-rule')).toContainText('Raft');
     await control(page, 'undo').click();

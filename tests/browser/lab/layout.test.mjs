@@ -43,7 +43,8 @@ test('every panel opens between the map and its tab, covers nothing, and scales 
     const page = await open({ viewport: { width, height } });
     await play(page, false);
     const meters = await box(page, '.meters');
-    for (const name of PANELS) {
+    // The table of all modes opens beside the map instead, which all-modes.test.mjs checks.
+    for (const name of PANELS.filter((one) => one !== 'modes')) {
       await openTool(page, name);
       const [map, panel, tabs] = [await box(page, '#stage'), await box(page, '#panel'), await box(page, '.tabs')];
       assert.ok(map.height > height / 5 && map.y + map.height <= panel.y, `${name}: ${JSON.stringify([map, panel])}`);

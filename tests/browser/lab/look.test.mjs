@@ -57,8 +57,8 @@ at_ms = 130
 caption = "n3 is gone, and n1 can't reach n2"
 `;
 
-// A comparison has its own tests.
-const VIEWS = PANELS.filter((name) => name !== 'compare');
+// The comparisons have their own tests.
+const VIEWS = PANELS.filter((name) => !['modes', 'compare'].includes(name));
 const SIZES = {
   desk: { viewport: { width: 1280, height: 720 } },
   phone: { viewport: { width: 360, height: 740 }, touch: true },

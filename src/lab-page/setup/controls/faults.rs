@@ -39,7 +39,7 @@ pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
             <p class="small" role="status">{ plan.fault_summary(now) }</p>
             <button type="button" data-control="add-faults" disabled={plan.chosen().is_empty()}
                 onclick={handle.press(|lab, _| lab.setup.add_faults(&mut lab.workspace))}>{ texts::ADD_FAULTS }</button>
-            <h4 class="kicker">{ texts::OR_WEAR }</h4>
+            <h3 class="kicker">{ texts::OR_WEAR }</h3>
             { for list(AppliesFrom::Now, |form| plan.wear(form)).into_iter().map(row) }
             <p class="small">{ plan.wear_summary(now) }</p>
             <button type="button" data-control="add-wear" onclick={handle.press(|lab, _| lab.setup.add_wear(&mut lab.workspace))}>{ texts::ADD_WEAR }</button>
