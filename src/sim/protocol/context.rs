@@ -295,7 +295,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.environment.has_service_time
     }
 
-    /// Mark this moment in the trace: an index into [`About::notes`].
+    /// Mark this moment in the trace: an index into [`super::About::notes`].
     pub fn note(&mut self, note: u8) {
         self.environment.effects.notes.push(note);
     }
