@@ -19,7 +19,7 @@ pub struct TimerId {
     pub(crate) generation: u32,
 }
 
-/// What a replica may see and do in a handler.
+/// A handler's access to its clock, timers, messages and replies.
 pub struct Context<'a, P: Protocol> {
     pub(crate) environment: Environment<'a>,
     pub(crate) outbox: &'a mut Outbox<P::Message, P::Timer>,
@@ -54,7 +54,7 @@ pub struct InnerEffects<Q: Protocol> {
     pub cancelled: Vec<TimerId>,
     /// Whether its stable state has to be durable before anything of this leaves the node.
     pub synced: bool,
-    /// What happened to earlier writes.
+    /// The outcomes of earlier writes.
     pub fates: Fates,
 }
 
@@ -86,7 +86,7 @@ pub(crate) struct Effects {
     pub(crate) milestones: Vec<(usize, Milestone)>,
 }
 
-/// What happened to earlier writes that may have been acknowledged. Not part of the run hash.
+/// The outcomes of earlier writes that may have been acknowledged. Not part of the run hash.
 #[derive(Clone, Debug, Default)]
 pub struct Fates {
     pub(crate) given_up: Vec<OpId>,
@@ -360,7 +360,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.environment.effects.fates.overwrites.push((op, by, stood));
     }
 
-    /// What replicas call a write among themselves, so that [`Protocol::keeps`] can be asked about it.
+    /// Records the replicas' own name for a write, so that [`Protocol::keeps`] can be asked about it.
     pub fn names(&mut self, op: OpId, name: Name) {
         self.environment.effects.fates.names.push((op, name));
     }
