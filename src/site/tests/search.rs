@@ -49,11 +49,28 @@ fn the_required_questions_are_answered() {
 #[test]
 #[ignore = "slow"]
 fn most_public_questions_are_answered() {
-    for (set, floors) in [("tuning", [20, 27]), ("held-out", [21, 25])] {
+    for (set, floors) in [
+        ("tuning", [20, 27]),
+        ("held-out", [21, 25]),
+        ("everyday-tuning", [13, 15]),
+        ("everyday-held-out", [5, 8]),
+    ] {
         let ranks = ranks(set);
         let [first, top_three] = [1, 3].map(|most| ranks.iter().filter(|(_, rank)| *rank <= most).count());
         println!("{set}: of {} questions, top-1 {first}, top-3 {top_three}", ranks.len());
         assert!(first >= floors[0] && top_three >= floors[1], "{set}: expected at least {floors:?}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn an_everyday_question_finds_its_term_first() {
+    for (query, path) in [
+        ("what happens if my database goes down", "glossary/failover/"),
+        ("cron job runs twice on two servers", "glossary/lease/"),
+        ("do I need a load balancer", "glossary/load-balancer/"),
+    ] {
+        assert_eq!(paths(query)[0], path, "{query}: {:?}", paths(query));
     }
 }
 

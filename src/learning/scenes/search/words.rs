@@ -2,34 +2,47 @@
 
 /// Words that say nothing about a question's subject. “All”, “no” and “one” are missing, because of `acks=all`, “no-op” and `ONE`.
 const STOP_WORDS: &str = " a about also an and any anyone are arent as at be because been being between but by can cannot cant \
-    could couldnt define describe did didnt differ difference distributed do does doesnt dont even ever explain for from had \
+    could couldnt define describe did didnt differ difference distributed do does doesnt dont even ever explain for from getting got had \
     has have how i if in instead into is isnt it its just me mean means my need needs of on or our please purpose rather \
     really should so some such system systems than that the their them then there theres these they this those to \
-    understand us use used using versus vs was we were what whats when where whether which who why will with wont would \
+    understand us use used using versus vs was we were what whats when whenever where whether which who why will with wont would \
     wouldnt you your ";
 
 /// Irregular forms, numbers and synonyms. The other words of a group are indexed as its first word.
-const SAME: [&str; 22] = [
+const SAME: [&str; 35] = [
     "2 two",
     "3 three",
     "4 four",
     "5 five",
     "ack acknowledge acknowledged acknowledges acknowledging acknowledgement acknowledgements acknowledgment",
+    "application app apps",
     "async asynchronous asynchronously",
     "backup slave slaves standby secondary secondaries",
     "choose chose chosen",
+    "come came",
     "crash die dies died dead",
+    "database db dbs",
+    "go goes went going",
+    "hang hung",
     "hold held",
     "keep kept",
     "know knew known",
     "lose lost loss",
     "mongodb mongo",
     "node server servers machine machines",
+    "overwrite overwrote overwritten",
+    "pause freeze freezes froze frozen",
     "postgresql postgres",
     "primary master masters",
+    "reload refresh refreshed refreshing",
+    "restart reboot reboots rebooted rebooting",
+    "run ran",
     "safe safer",
     "send sent",
     "sync synchronous synchronously",
+    "take took taken",
+    "think thought believe believes",
+    "wake woke",
     "win won",
     "write wrote written",
 ];
