@@ -56,7 +56,13 @@ impl Disguise {
 
     /// The text with each value's name, such as `v3`, in place of its number.
     pub(crate) fn readable(self, text: &str) -> String {
-        replace_values(text, |number| self.value(number).map(describe::value).unwrap_or_default())
+        let name = |number| self.value(number).map(describe::value).unwrap_or_default();
+        // The full stop after a sentence's last number would otherwise count as a decimal point.
+        let named = |word: &str| {
+            let bare = word.trim_end_matches([' ', '.']);
+            replace_values(bare, name) + &word[bare.len()..]
+        };
+        text.split_inclusive(' ').map(named).collect()
     }
 }
 
@@ -113,5 +119,7 @@ mod tests {
         let number = disguise.number(Value(3));
         let text = format!(r#"{{"é":{number},"id":{id},"share":0.{number},"time":3}}"#);
         assert_eq!(disguise.readable(&text), format!(r#"{{"é":v3,"id":{id},"share":0.{number},"time":3}}"#));
+        let sentences = format!("Got {number}. Not {number}.5, but {number}.");
+        assert_eq!(disguise.readable(&sentences), format!("Got v3. Not {number}.5, but v3."));
     }
 }

@@ -3,6 +3,7 @@
 
 mod files;
 mod grading;
+mod headlines;
 mod safety_checks;
 
 use std::fs;

@@ -4,6 +4,7 @@ mod app;
 mod assignment;
 mod browser;
 mod code;
+mod console;
 mod editor;
 mod passed;
 mod results;

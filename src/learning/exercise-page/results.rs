@@ -4,7 +4,7 @@ use netsplit_workbench::{Outcome, State};
 use yew::prelude::*;
 
 use crate::app::{App, Message};
-use crate::{browser, passed, run, texts};
+use crate::{browser, console, passed, run, texts};
 
 pub(crate) fn view(app: &App) -> Html {
     let (bench, results) = (&app.bench, &app.bench.results);
@@ -26,6 +26,7 @@ pub(crate) fn view(app: &App) -> Html {
                 </ul>
                 <p class="unseen" role="status">{ status(app) }</p>
                 { panel }
+                { console::view(app) }
                 { hint(app) }
                 <div class="bar">
                     { buttons }

@@ -26,7 +26,7 @@ pub(crate) fn view(app: &App, replay: &Replay) -> Html {
             data-finding={replay.finding().map(|finding| finding.cause.id().to_owned())} data-edited={replay.is_edited().to_string()}>
             <header>
                 { match replay.finding() {
-                    Some(finding) => html! { <h2 class="bad">{ finding.headline.clone() }</h2> },
+                    Some(finding) => headline(&finding.headline),
                     None => html! { <h2 class="good">{ if replay.is_edited() { texts::EDITED_RUN_PASSES } else { texts::TEST_PASSES } }</h2> },
                 } }
                 if let Some(flag) = flag {
@@ -50,6 +50,12 @@ pub(crate) fn view(app: &App, replay: &Replay) -> Html {
             if app.shows_state { { states(replay) } }
         </div>
     }
+}
+
+/// The technical name, in brackets, is less prominent than the plain words.
+fn headline(text: &str) -> Html {
+    let (words, name) = text.split_at(text.find('(').unwrap_or(text.len()));
+    html! { <h2 class="bad">{ words.to_owned() }<small>{ name.to_owned() }</small></h2> }
 }
 
 fn legend(replay: &Replay) -> Html {

@@ -84,6 +84,13 @@ netsplit_texts::texts! {
     VARIABLES = "Variables";
     NOT_SYNCED = "not synced";
 
+    // The console.
+    CONSOLE = "Console";
+    printed(test, lines) = "“{test}” printed {lines}.";
+    printed_elsewhere(test, lines) = "This run printed nothing, but “{test}” printed {lines}.";
+    last_lines(count) = "These are the last {count}.";
+    NO_OUTPUT = "No call of console.log was reached in the fixed tests.";
+
     // After a pass.
     ALL_PASSED = "All tests passed";
     no_violation(runs) = "Your code survived {runs} random runs, but that isn’t a proof.";

@@ -1,6 +1,7 @@
 //! Decides whether a run has failed, from the operations that its clients saw.
 
 use netsplit_checkers::{Checker, DEFAULT_BUDGET, Input, Observations, Verdict, recording};
+use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::{self, Names, units};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, History, Operation, Outcome};
@@ -11,13 +12,13 @@ use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
 use crate::driver::MAX_EVENTS;
-use crate::{Exercise, texts};
+use crate::{Exercise, headline, texts};
 
 /// Why a run failed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     pub cause: Cause,
-    /// A few words, without a full stop.
+    /// A few plain words, without a full stop. A technical name may follow them in brackets.
     pub headline: String,
     pub sentence: String,
     /// The operations that show it, as indices into the run's history.
@@ -68,6 +69,7 @@ pub(crate) struct Expectations {
 
 pub(crate) struct Checks<'a> {
     pub(crate) exercise: &'a Exercise,
+    pub(crate) scenario: &'a Scenario,
     pub(crate) cluster: &'a Cluster,
     pub(crate) names: Names,
     pub(crate) expectations: &'a Expectations,
@@ -131,10 +133,12 @@ impl Checks<'_> {
             Verdict::Holds => None,
             Verdict::Broken(witness) => {
                 let operations = witness.operations.iter().map(|op| op.0).collect();
+                let headline =
+                    headline::of(checker, &witness.operations, self.scenario, self.history(), &self.names);
                 let at = witness.at.unwrap_or(now);
                 Some(Finding {
                     operations,
-                    ..Finding::new(Cause::Violation(name), &headline(checker), witness.sentence, at)
+                    ..Finding::new(Cause::Violation(name), &headline, witness.sentence, at)
                 })
             }
             // More operations may settle it, so it counts only at the end.
@@ -264,17 +268,5 @@ impl Finding {
             line: None,
             at_ns: at.0,
         }
-    }
-}
-
-fn headline(checker: &Checker) -> String {
-    let promise = Promise::ALL.into_iter().find(|promise| promise.checker() == checker.name);
-    match promise {
-        Some(Promise::Linearizable) => texts::NOT_LINEARIZABLE.to_owned(),
-        Some(Promise::ReadYourWrites) => texts::MISSED_OWN_WRITE.to_owned(),
-        Some(Promise::MonotonicReads) => texts::WENT_BACK.to_owned(),
-        Some(Promise::NoLostWrites) => texts::WRONG_TOTAL.to_owned(),
-        _ if checker.name == netsplit_checkers::sequential::CHECKER.name => texts::NOT_SEQUENTIAL.to_owned(),
-        _ => texts::violated(checker.title),
     }
 }

@@ -177,7 +177,13 @@ impl<'a> Grader<'a> {
         let rejected =
             |why: &String| Finding::new(Cause::Error, texts::INCOMPLETE, why.clone(), driver.now());
         let (names, expectations) = (Names::of(driver.scenario()), &driver.expectations);
-        let checks = Checks { exercise: self.exercise, cluster: driver.cluster(), names, expectations };
+        let checks = Checks {
+            exercise: self.exercise,
+            scenario: driver.scenario(),
+            cluster: driver.cluster(),
+            names,
+            expectations,
+        };
         let mut finding = checks.finding().or_else(|| driver.rejection.as_ref().map(rejected))?;
         // If the simulator rejected an effect, only a replay with lines knows where the effect came from.
         if driver.cluster().error().is_some_and(|error| error.line.is_none())

@@ -8,7 +8,7 @@
 //! |---|---|
 //! | `model`, `read`, [`catalogue`] | an exercise as data, its file, and the built-in exercises |
 //! | `driver` | plays steps, repairs all faults, and then reads every key at every client |
-//! | `checks` | decides whether a run has failed |
+//! | `checks`, `headline` | decide whether a run has failed, and say how in plain words |
 //! | `search`, `shrinking` | inject random faults, and minimise a failing run |
 //! | `late_messages`, `schedule` | deliver old messages during a later attempt, and decide which runs do that |
 //! | `cost` | measures latency and messages |
@@ -22,6 +22,7 @@ mod checks;
 mod cost;
 mod driver;
 mod grader;
+mod headline;
 mod late_messages;
 mod model;
 mod read;

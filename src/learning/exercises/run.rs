@@ -21,7 +21,14 @@ impl Run {
     /// Checks a session that plays this run, possibly after edits to its messages and faults. The same operations must succeed.
     pub fn recheck(&self, exercise: &Exercise, session: &Session) -> Option<Finding> {
         let names = session.names().clone();
-        Checks { exercise, cluster: session.cluster(), names, expectations: &self.expectations }.finding()
+        Checks {
+            exercise,
+            scenario: session.scenario(),
+            cluster: session.cluster(),
+            names,
+            expectations: &self.expectations,
+        }
+        .finding()
     }
 }
 

@@ -2,6 +2,7 @@
 //!
 //! It understands only that file's layout: one declaration after each doc comment, and interfaces that aren't nested.
 
+use netsplit_exercises::Example;
 use serde::Serialize;
 
 const DECLARATIONS: &str = include_str!("../../../static/exercises/node.d.ts");
@@ -62,6 +63,23 @@ pub fn read() -> Api {
         }
     }
     api
+}
+
+/// The API's functions that some examples call, such as `node.sync`, in order. The examples use `node.log` only to show a result.
+pub fn calls(examples: &[Example]) -> Vec<&str> {
+    let (api, mut calls) = (read(), Vec::new());
+    let is_member =
+        |name: &str| api.interfaces.iter().flat_map(|one| &one.members).any(|one| one.name == name);
+    let ends_path = |letter: char| !letter.is_alphanumeric() && letter != '.';
+    let words = examples.iter().flat_map(|example| example.code.split_inclusive(ends_path));
+    for call in words.filter_map(|word| word.strip_suffix('(')) {
+        let mut path = call.split('.');
+        let is_in_api = matches!(path.next(), Some("node" | "request" | "message")) && path.all(is_member);
+        if is_in_api && call != "node.log" && !calls.contains(&call) {
+            calls.push(call);
+        }
+    }
+    calls
 }
 
 /// An index signature has an empty name.

@@ -5,6 +5,8 @@ use std::ops::Range;
 use netsplit_exercises::{Cost, Exercise, Failure, Grader};
 use serde::{Deserialize, Serialize};
 
+use crate::console::{self, Output};
+
 /// The fault search reports its progress after this many runs.
 const RUNS_PER_UPDATE: u32 = 5;
 
@@ -22,6 +24,8 @@ pub enum Update {
     Passed(usize),
     /// The fault search reports its failure twice: as it was found, and then shrunk.
     Failed(Box<Failure>),
+    /// The output of the first fixed test that printed anything.
+    Printed(Output),
     Runs(u32),
     Cost(Option<Cost>),
     Done,
@@ -38,10 +42,18 @@ impl Job {
 
     fn try_run(&self, exercise: &Exercise, report: &mut impl FnMut(Update)) -> Result<(), String> {
         let grader = Grader::new(exercise, &self.source)?;
-        let mut has_failed = false;
+        let (mut has_failed, mut seeks_output) = (false, console::may_print(&self.source));
         for test in (0..exercise.tests.len()).filter(|_| self.runs.start == 0) {
             let failure = grader.test(test)?;
             has_failed |= failure.is_some();
+            if seeks_output {
+                let run =
+                    failure.as_ref().map_or_else(|| grader.test_run(test), |failure| Ok(failure.run()))?;
+                if let Some(output) = Output::record(test, &run)? {
+                    report(Update::Printed(output));
+                    seeks_output = false;
+                }
+            }
             report(failure.map_or(Update::Passed(test), |failure| Update::Failed(failure.into())));
         }
         if has_failed {

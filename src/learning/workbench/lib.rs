@@ -6,10 +6,12 @@
 //! | [`draft`] | the code in the editor, and when it may replace the saved draft |
 //! | [`job`] | runs the tests on a worker, and reports each result as it comes |
 //! | [`replay`] | one run as an editable diagram, linked to the lines of the code |
+//! | [`console`] | the lines that the code printed in a run |
 //! | [`diff`] | compares two versions of the code |
 //! | [`api`] | reads `node.d.ts`, for the reference and the editor's completion |
 
 pub mod api;
+pub mod console;
 pub mod diff;
 pub mod draft;
 pub mod job;
@@ -22,6 +24,7 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 
+use crate::console::Output;
 use crate::draft::Draft;
 use crate::job::{Job, Update};
 use crate::replay::{Clock, Mark, Replay, Selection};
@@ -54,6 +57,7 @@ pub struct Results {
     pub runs: u32,
     pub wanted_runs: u32,
     pub cost: Option<Cost>,
+    first_output: Option<Output>,
     is_done: bool,
     /// Whether the source came from a link.
     is_shared: bool,
@@ -169,6 +173,7 @@ impl Workbench {
                     self.choose(test);
                 }
             }
+            Update::Printed(output) => self.results.first_output = Some(output),
             Update::Runs(runs) => self.results.runs = runs,
             Update::Cost(cost) => self.results.cost = cost,
             Update::Done => self.results.is_done = true,
@@ -194,6 +199,17 @@ impl Workbench {
         };
         self.chosen = Some(test);
         self.replay = replay.inspect_err(|problem| self.results.problem = Some(problem.clone())).ok();
+    }
+
+    /// The output of the shown run, or else of the first fixed test that printed anything.
+    pub fn output(&self) -> Option<Output> {
+        self.replay.as_ref().and_then(Replay::output).or_else(|| self.results.first_output.clone())
+    }
+
+    /// Whether the tests have finished with code that seems to print, so that a lack of output needs explaining.
+    pub fn expects_output(&self) -> bool {
+        matches!(self.results.state(), State::Failed | State::Passed)
+            && console::may_print(&self.results.source)
     }
 
     /// Whether the editor's code differs from the code whose result is shown.

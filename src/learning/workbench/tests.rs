@@ -333,6 +333,61 @@ fn a_slow_run_is_drawn_only_in_part_but_keeps_its_result() {
     assert!(slow.menu(&exercise).is_none() && slow.sheet().overlay.grips.is_empty());
 }
 
+fn printed(bench: &Workbench) -> Option<(usize, Vec<String>)> {
+    bench.output().map(|output| (output.test, output.lines.into_iter().map(|line| line.text).collect()))
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_console_has_output_after_a_pass_a_failure_and_an_error() {
+    let with = |rest: &str| {
+        let source = format!(
+            "node.serve('write', (r) => {{ console.log('got', r.value); {rest}; r.reply(); }});
+            node.serve('read', (r) => r.reply(node.store.get(r.key)?.value ?? null));"
+        );
+        tested("survive-a-crash", Some(&source))
+    };
+    for (rest, state, test) in [
+        ("node.store.set(r.key, { value: r.value }); node.sync()", State::Passed, 0),
+        ("node.store.set(r.key, { value: r.value })", State::Failed, 1),
+        ("throw new Error('no')", State::Failed, 0),
+    ] {
+        let bench = with(rest);
+        assert_eq!(
+            (bench.results.state(), printed(&bench)),
+            (state, Some((test, vec!["got v1".to_owned()])))
+        );
+    }
+    let mut bare = with("node.store.set(r.key, r.value)");
+    let sentence = &replay(&mut bare).finding().unwrap().sentence;
+    assert!(sentence.contains("but got v1."), "{sentence}");
+
+    let flood = with("for (let i = 1; i <= 300; i++) console.log(i)").output().unwrap();
+    assert_eq!((flood.total, flood.lines.len(), &*flood.lines[199].text), (301, 200, "300"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_console_shows_another_test_if_the_shown_run_printed_nothing() {
+    let starter = tested("survive-a-crash", None);
+    assert!(starter.output().is_none() && !starter.expects_output());
+    for (key, output) in [("k2", Some((4, vec!["here".to_owned()]))), ("k9", None)] {
+        let log = format!("if (request.key === '{key}') console.log('here'); values.set(");
+        let bench = tested("survive-a-crash", Some(&starter.exercise.starter.replace("values.set(", &log)));
+        assert_eq!((bench.chosen, printed(&bench), bench.expects_output()), (Some(1), output, true));
+    }
+}
+
+#[test]
+fn an_exercises_calls_are_the_api_functions_in_its_examples() {
+    let calls = |id| api::calls(&catalogue::find(id).unwrap().examples).join(" ");
+    assert_eq!(calls("survive-a-crash"), "node.store.set node.store.get node.sync");
+    assert_eq!(
+        calls("paxos"),
+        "node.on message.reply node.gather node.store.set node.sync node.sleep node.random node.label"
+    );
+}
+
 #[test]
 fn a_source_that_is_too_long_is_a_problem_and_no_failure() {
     let bench = tested(QUORUM, Some(&"//\n".repeat(6_000)));

@@ -22,8 +22,8 @@ use crate::instance::Instance;
 use crate::journal::{self, Cause};
 use crate::message::Message;
 use crate::program::{Program, node_id};
+use crate::texts;
 use crate::wire::{Output, ScriptError};
-use crate::{printable, texts};
 
 const ERROR_CHARACTERS: usize = 500;
 /// The zero of `node.now` is up to this many milliseconds before the node's start.
@@ -72,7 +72,7 @@ impl Scripted {
         }
         if let Err(ScriptError { message, line }) = result {
             self.has_failed = true;
-            let message = printable(&message, ERROR_CHARACTERS);
+            let message = self.readable(&message, ERROR_CHARACTERS);
             context.fail(HandlerError { node: self.me, event: context.event(), message, line });
         }
     }

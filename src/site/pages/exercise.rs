@@ -3,6 +3,7 @@
 use netsplit_exercises::{Example, Exercise, address};
 use netsplit_scenes::player::bundle::COURSE;
 use netsplit_site_frame::Area;
+use netsplit_workbench::api;
 use yew::prelude::*;
 
 use super::exercises::{ANCHOR, HEADING};
@@ -62,15 +63,19 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
 
 fn task(links: &Links<'_>, exercise: &Exercise) -> Html {
     let example = |example: &Example| html! { <><pre>{ example.code.clone() }</pre><p>{ links.text_with_code(&example.says) }</p></> };
+    let calls: Vec<String> = api::calls(&exercise.examples).iter().map(|call| format!("`{call}`")).collect();
     html! {
         <section class="task" aria-label="Your task">
             <p><b>{ "Your task: " }</b>{ links.text_with_code(&exercise.task) }</p>
+            if !calls.is_empty() {
+                <p data-calls=""><b>{ "Useful calls: " }</b>{ links.text_with_code(&calls.join(", ")) }</p>
+            }
             <details open=true>
-                <summary>{ "Details and examples" }</summary>
-                <div role="region" aria-label="Details and examples" tabindex="0">
-                    { for exercise.details.iter().map(|text| html! { <p>{ links.text_with_code(text) }</p> }) }
-                    if !exercise.examples.is_empty() { <h2>{ "Calls that you may need" }</h2> }
+                <summary>{ "Examples and rules" }</summary>
+                <div role="region" aria-label="Examples and rules" tabindex="0">
                     { for exercise.examples.iter().map(example) }
+                    if !exercise.details.is_empty() { <h2>{ "Rules" }</h2> }
+                    { for exercise.details.iter().map(|text| html! { <p>{ links.text_with_code(text) }</p> }) }
                 </div>
             </details>
         </section>

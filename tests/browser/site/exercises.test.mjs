@@ -59,6 +59,29 @@ journey('a mistake fails as on the command line, its arrow leads to its line, an
   await closePage(page);
 });
 
+test('the calls, a failure in plain words and the output of console.log are in view', async () => {
+  const source = (rest) => `node.serve('write', (r) => { console.log('saving', r.value); ${rest}; r.reply(); });
+node.serve('read', (r) => r.reply(node.store.get(r.key)?.value ?? null));`;
+  for (const device of [LAPTOP, PHONE]) {
+    const page = await openPage(site.browser, `${site.url}survive-a-crash/`, device);
+    await reaches(page, 'failed');
+    await expect(page.locator('[data-calls] code', { hasText: 'node.sync' })).toBeInViewport();
+    await expect(page.locator('[data-console]')).toHaveCount(0);
+    for (const [rest, state, words] of [
+      ['node.store.set(r.key, r.value)', 'failed', 'but got v1.'],
+      ['node.store.set(r.key, { value: r.value })', 'failed', 'write is missing after a crash (not linearizable)'],
+      ['node.store.set(r.key, { value: r.value }); node.sync()', 'passed', 'All tests passed'],
+    ]) {
+      await run(page, source(rest), state);
+      await expect(page.locator('.panel')).toContainText(words);
+      await expect(page.locator('[data-console] li', { hasText: 'saving v1' })).toBeInViewport();
+    }
+    await page.evaluate(() => scrollTo(0, 0));
+    await assertGood(page);
+    await closePage(page);
+  }
+});
+
 test('an endless loop ends at its line, and markup from a script stays text', async () => {
   const page = await openPage(site.browser, `${site.url}quorum-register/`, LAPTOP);
   await reaches(page, 'failed');

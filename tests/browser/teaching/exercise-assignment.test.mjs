@@ -63,7 +63,7 @@ test('an exercise is assigned, solved on its page, and graded as on the command 
   await page.getByText('1 of 3 solved it').waitFor();
   const row = (name) => control(page, 'students').locator('tr', { has: page.getByRole('link', { name, exact: true }) });
   assert.match(await row('Ana').innerText(), /It syncs before it replies\./);
-  assert.match(await row('Bo').innerText(), /0\.\d+[^]*Passed 1 of \d+ tests[^]*Not linearizable/);
+  assert.match(await row('Bo').innerText(), /0\.\d+[^]*Passed 1 of \d+ tests[^]*not linearizable/);
   assert.match(await row('Eze').innerText(), /failed on line 1/);
   await assertGood(page);
   const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'marks-csv').click()]);
@@ -71,7 +71,7 @@ test('an exercise is assigned, solved on its page, and graded as on the command 
 
   const follow = async (name) => (await Promise.all([page.context().waitForEvent('page'), row('Bo').getByRole('link', { name, exact: true }).click()]))[0];
   await (await follow('Bo')).locator('[data-editor] .cm-content').getByText('It never flushes').waitFor();
-  const [, sentence] = /Not linearizable: (.*?\.) Also failed/.exec(await row('Bo').innerText());
+  const [, sentence] = /\(not linearizable\): (.*?\.) Also failed/.exec(await row('Bo').innerText());
   await (await follow('Open the failing run')).getByText(sentence).first().waitFor();
   await closePage(page);
 });

@@ -33,15 +33,15 @@ pub(super) fn describe(exercise: &Exercise, as_json: bool) -> String {
         return json::print(summary(exercise));
     }
     let mut out = format!("{}\n\n{}", exercise.title, wrapped(&plain(&exercise.task), 0));
-    for paragraph in &exercise.details {
-        out += &format!("\n{}", wrapped(&plain(paragraph), 0));
-    }
     if !exercise.examples.is_empty() {
         out += &heading("Calls that you may need");
     }
     for example in &exercise.examples {
         out.extend(example.code.lines().map(|line| format!("  {line}\n")));
         out += &wrapped(&plain(&example.says), 6);
+    }
+    for paragraph in &exercise.details {
+        out += &format!("\n{}", wrapped(&plain(paragraph), 0));
     }
     out += &heading("Tests");
     for test in &exercise.tests {

@@ -41,7 +41,7 @@ fn a_correct_solution_exits_with_0() {
 fn a_failure_exits_with_1_and_its_link_replays() {
     assert_eq!(netsplit("exercise survive-a-crash --starter").out, STARTER);
     let reply = netsplit("exercise survive-a-crash starter.js");
-    assert!(reply.code == 1 && reply.out.contains("Not linearizable"), "{reply:?}");
+    assert!(reply.code == 1 && reply.out.contains("(not linearizable)"), "{reply:?}");
     let run = json(&netsplit(&format!("run {} --json", reply.out.lines().last().unwrap())));
     assert_eq!(
         (run["replay"].as_str(), run["verdicts"][0]["state"].as_str()),

@@ -82,12 +82,15 @@ fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise()
         assert_eq!(row.status == Status::Solved, passed == all);
     }
     assert!(
-        rows[1].details.contains("“Crash and restart” failed. Not linearizable: "),
+        rows[1].details.contains(
+            "“Crash and restart” failed. Ada's write is missing after a crash (not linearizable): "
+        ),
         "{}",
         rows[1].details
     );
     assert!(
-        rows[2].details.contains("The fault search found a failure. Not linearizable"),
+        rows[2].details.contains("The fault search found a failure. ")
+            && rows[2].details.contains("(not linearizable)"),
         "{}",
         rows[2].details
     );
@@ -123,7 +126,7 @@ fn a_failure_in_newer_tests_gets_a_remark_and_keeps_its_grade() {
     let (rows, marks, _) = grade_class(&first_edition(id), &tokens);
     let row = &rows[0];
     assert_eq!((row.status, row.grade), (Status::Solved, Some(10.0)));
-    assert!(row.remarks.contains("added after") && row.details.contains("Not linearizable"), "{row:?}");
+    assert!(row.remarks.contains("added after") && row.details.contains("(not linearizable)"), "{row:?}");
     assert!(marks[0].tested.as_ref().is_some_and(|tested| !tested.failing_run.is_empty()));
 
     let row = &grade_class(&Assignment::of_exercise(id), &tokens).0[0];

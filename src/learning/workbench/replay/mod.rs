@@ -28,10 +28,11 @@ use self::events::Event;
 pub use self::marks::{Mark, Tone};
 use self::relevance::Relevance;
 pub use self::state::NodeState;
+use crate::console::Output;
 use crate::texts;
 
 /// More than a test may have, so that only an edited run can reach it.
-const MAX_EVENTS: u64 = 8_000;
+pub(crate) const MAX_EVENTS: u64 = 8_000;
 /// A script that floods the network ends with an error, and the start of the flood is enough to see why.
 const MAX_EVENTS_BEFORE_ERROR: u64 = 1_500;
 /// The run is played this much further, so that the messages in flight can arrive.
@@ -233,6 +234,11 @@ impl Replay {
     /// `None` if the run passes.
     pub fn finding(&self) -> Option<&Finding> {
         self.played.finding.as_ref()
+    }
+
+    pub(crate) fn output(&self) -> Option<Output> {
+        let Played { journal, session, end, .. } = &self.played;
+        Output::of(self.test, journal, session.names(), self.view.to.max(*end))
     }
 
     pub fn end(&self) -> Time {
