@@ -116,8 +116,7 @@ impl<P: Staged> Component for App<P> {
             browser::take_link().map(|link| Playthrough::<P>::open_link(Rc::clone(scene), bundle, &link));
         let is_bad_link = matches!(linked, Some(None));
         let mut playthrough = linked.flatten().unwrap_or_else(|| {
-            let mut own =
-                Playthrough::<P>::resume(Rc::clone(scene), bundle, &browser::saved_presses(&scene.slug));
+            let mut own = Playthrough::<P>::resume(Rc::clone(scene), bundle, &browser::saved_presses(scene));
             // A reader who opens a finished scene again wants to replay it.
             if own.player().dialogue().is_over() && !is_revisit {
                 own.restart();
@@ -222,7 +221,7 @@ impl<P: Staged> App<P> {
         browser::show_end_card(is_done, is_done.then(|| self.lab()).flatten().as_deref());
         browser::report_fragment(&self.playthrough.fragment());
         browser::show_bad_link(false);
-        browser::save_presses(&ctx.props().scene.slug, &self.playthrough.save());
+        browser::save_presses(&ctx.props().scene, &self.playthrough.save());
         self.go_on(ctx);
     }
 

@@ -2,8 +2,8 @@
 
 use js_sys::futures::JsFuture;
 use netsplit_browser::Storage;
-use netsplit_scenes::Press;
 use netsplit_scenes::player::playthrough::{LINK_PREFIX, Prediction};
+use netsplit_scenes::{Press, Scene};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, KeyboardEvent, Response, Window};
 
@@ -139,15 +139,21 @@ fn storage() -> Option<Storage> {
     (!is_embed() && !is_slide()).then_some(Storage::Session)
 }
 
-/// The reader's presses in a scene, as this tab remembers them.
-pub(crate) fn saved_presses(scene: &str) -> String {
-    storage().and_then(|storage| storage.get(&format!("netsplit.scene.{scene}"))).unwrap_or_default()
+/// Another edition's presses would lead to another step, and could answer a question that the reader never saw.
+fn presses_key(scene: &Scene) -> String {
+    let key = format!("netsplit.scene.{}", scene.slug);
+    if scene.edition == 1 { key } else { format!("{key}.{}", scene.edition) }
 }
 
-pub(crate) fn save_presses(scene: &str, presses: &str) {
+/// The reader's presses in a scene, as this tab remembers them.
+pub(crate) fn saved_presses(scene: &Scene) -> String {
+    storage().and_then(|storage| storage.get(&presses_key(scene))).unwrap_or_default()
+}
+
+pub(crate) fn save_presses(scene: &Scene, presses: &str) {
     if let Some(storage) = storage() {
         // Storage may be full. The scene then starts over.
-        let _ = storage.set(&format!("netsplit.scene.{scene}"), presses);
+        let _ = storage.set(&presses_key(scene), presses);
     }
 }
 

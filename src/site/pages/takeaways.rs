@@ -60,8 +60,11 @@ fn takeaway(links: &Links<'_>, one: Placed<'_>) -> Html {
         <li>
             <p><a href={links.to(&one.path())}><b>{ format!("{}. {}.", one.number, one.card.term) }</b></a>{ " " }{ scene.card.clone() }</p>
             <p class="note">{ links.text(&scene.example) }</p>
-            if let Some(question) = scene.prediction() {
-                <p class="note your-answer" data-answer={one.id().to_owned()} hidden=true>{ question.to_owned() }{ " " }<b></b></p>
+            if let Some((question, answers)) = scene.prediction_with_answers() {
+                <p class="note your-answer" data-answer={one.id().to_owned()} hidden=true
+                    data-choices={answers.iter().map(|answer| answer.say.as_str()).collect::<Vec<_>>().join("|")}>
+                    <span>{ question.to_owned() }</span>{ " " }<b></b>
+                </p>
             }
         </li>
     }

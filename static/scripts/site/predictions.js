@@ -27,10 +27,14 @@
       item.classList.add(result);
       item.hidden = false;
       if (item.dataset.answer) {
-        // Older entries have no right answer, and many scenes asked another question then.
-        const caveat = prediction.rightAnswer === undefined ? ' The question may have changed since.' : '';
+        // A question is recognised by its answers. The oldest entries have no right answer, and many scenes asked another question then.
+        const isCurrent = [prediction.answer, prediction.rightAnswer]
+          .every((answer) => answer === '' || `|${item.dataset.choices}|`.includes(`|${answer}|`));
         const correction = !prediction.isRight && prediction.rightAnswer ? ` The answer is “${prediction.rightAnswer}”.` : '';
-        item.querySelector('b').textContent = `You said “${prediction.answer}”, which was ${result}.${correction}${caveat}`;
+        item.querySelector('span').hidden = !isCurrent;
+        item.querySelector('b').textContent = isCurrent
+          ? `You said “${prediction.answer}”, which was ${result}.${correction}`
+          : `Your prediction in an earlier version of this scene was ${result}.`;
       } else {
         const link = item.querySelector('a');
         link.setAttribute('aria-label', `${link.textContent}, ${link.title}: ${result}`);

@@ -61,6 +61,14 @@ test('a link opens at its sender’s step and edits, and counts as neither a pre
   }
 });
 
+test('a link to a step of an earlier edition opens the scene with a notice', async () => {
+  const page = await visit(`${site.url}1/service-level-agreements/#presses=g.g.8211`);
+  await expect(page.locator('#bad-link')).toBeVisible();
+  await expect(page.locator('#steps [data-step]')).toHaveText(/^Step 1 /);
+  assertClean(page);
+  await closePage(page);
+});
+
 test('“Open in the lab” shows the scene’s diagram at full size, and so does the lab’s link', async () => {
   const page = await visit(`${site.url}4/paxos/`);
   await finish(page);

@@ -48,15 +48,16 @@ journey('a drag changes the picture, the readings and the caption together, and 
 });
 
 test('on a small phone, a finger moves the slider, a reading selects its plot, and the slider still moves beside the takeaway', async () => {
-  const page = await predict('service-level-agreements', 'Three', { viewport: { width: 360, height: 640 }, touch: true });
-  await expect(page.getByRole('img', { name: 'target met' })).toHaveCount(4);
-  await touchDrag(page, await stopAt(page, 2), await stopAt(page, 4));
-  await isAt(page, 'w5');
-  await expect(page.locator('[aria-pressed="true"]')).toContainText('Success rate');
+  const page = await predict('service-level-agreements', 'Misses one', { viewport: { width: 360, height: 640 }, touch: true });
+  await expect(page.getByRole('img', { name: 'target met' })).toHaveCount(1);
+  await touchDrag(page, await stopAt(page, 2), await stopAt(page, 0));
+  await isAt(page, 'w1');
+  await expect(page.locator('[aria-pressed="true"]')).toContainText('Lost writes');
   await page.getByRole('button', { name: 'Reply time' }).tap();
   await expect(page.locator('.sl-plot:visible')).toContainText('0 ms');
   assert.equal(await page.evaluate(() => scrollY), 0);
   await finish(page);
+  await expect(page.getByRole('img', { name: 'target met' })).toHaveCount(2);
   await page.getByRole('slider').press('Home');
   await isAt(page, 'w1');
   await expect(page.locator('#end-card')).toBeVisible();

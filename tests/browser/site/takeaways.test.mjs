@@ -72,12 +72,19 @@ test('a section’s last scene lists the takeaways that the reader has earned', 
   await closePage(page);
 });
 
-test('a prediction from an earlier version still counts, and says that its question may have changed', async () => {
+test('a prediction from an earlier version still counts, but isn’t shown against another question', async () => {
   const page = await openPage(site.browser, `${site.url}1/takeaways/`, { prepare() {} });
-  await page.evaluate(() => localStorage.setItem('netsplit.predictions', '{"town":{"answer":"Small ones","isRight":true}}'));
+  await page.evaluate(() => localStorage.setItem('netsplit.predictions', JSON.stringify({
+    town: { answer: 'Small ones', isRight: true },
+    promises: { answer: 'Two', isRight: false, rightAnswer: 'Three' },
+    'byzantine-failure': { answer: 'Five', isRight: true, rightAnswer: 'Five' },
+    evening: { answer: 'No', isRight: true, rightAnswer: 'No' },
+  })));
   await page.reload();
-  await page.getByText('You made 1 prediction, and got 1 right.').waitFor();
-  await page.getByText('You said “Small ones”, which was right. The question may have changed since.').waitFor();
+  await page.getByText('You made 4 predictions, and got 3 right.').waitFor();
+  const shown = await page.locator('.your-answer:visible').allInnerTexts();
+  assert.match(shown.pop(), /^Mumbai and Tokyo .* You said “No”, which was right\.$/);
+  assert.deepEqual(shown, ['right', 'wrong', 'right'].map((result) => `Your prediction in an earlier version of this scene was ${result}.`));
   await closePage(page);
 });
 

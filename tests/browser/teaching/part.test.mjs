@@ -52,6 +52,7 @@ for (const [device, options] of [['a laptop', LAPTOP], ['a phone', PHONE]]) {
     await control(part, 'takeaway').click();
     await steps(page, 'Done');
     await part.locator('.talk').waitFor({ state: 'hidden' });
+    assert.ok((await part.locator('.stage').boundingBox()).height > 200, 'the map keeps its room above the takeaway');
     assert.ok(device === 'a phone' || (await isInView(page, '#end-card')));
     assert.deepEqual(await accessibilityProblems(page, '#end-card, #part-steps'), []);
     assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'elsewhere news');

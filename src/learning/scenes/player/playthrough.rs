@@ -8,8 +8,8 @@ use crate::player::bundle::Bundle;
 use crate::scene::Scene;
 use crate::theatre::player::Player;
 
-/// Whether it is the scene's game, the beat, whether that waits for its cue, and whether the end card is shown.
-type Position = (bool, usize, bool, bool);
+/// Whether it is the scene's game, the beat, whether that waits for its cue, whether the end card is shown, and the step.
+type Position = (bool, usize, bool, bool, usize);
 
 /// More presses than any scene needs to reach its end.
 const MOST_PRESSES: usize = 200;
@@ -32,6 +32,16 @@ pub trait Performer: 'static {
 
     /// Returns false, and does nothing, if the press isn't possible now.
     fn press(&mut self, press: Press) -> bool;
+
+    /// The current step, from 1, and the number of steps, if the stage's steps aren't its beats.
+    fn step(&self) -> Option<(usize, usize)> {
+        None
+    }
+
+    /// The press that shows the picture which the takeaway is about, if another one is shown.
+    fn closing_press(&self) -> Option<Press> {
+        None
+    }
 
     /// Lets time pass. Returns in how many seconds something changes by itself: 0 while something moves.
     fn tick(&mut self, seconds: f64) -> Option<f64>;
@@ -117,15 +127,15 @@ impl<P: Performer> Playthrough<P> {
     }
 
     /// The end of a link to this step with the reader's edits, such as `#presses=g.g.m0:38000000.50417`. It is empty before
-    /// the first press. The last number is a checksum, which also covers the step and whether its goal is met.
+    /// the first press. The last number is a checksum, which also covers the scene's edition, the beat, and whether its goal is met.
     pub fn fragment(&self) -> String {
-        let (words, (is_play, beat, waits, _)) = &self.shared;
+        let (words, (is_play, beat, waits, ..)) = &self.shared;
         if words.is_empty() {
             return String::new();
         }
         let position = [u8::from(*is_play), *beat as u8, u8::from(*waits)];
         let add = |sum: u32, byte: u8| (sum * 257 + u32::from(byte)) % 99_991;
-        format!("{LINK_PREFIX}{words}{}", words.bytes().chain(position).fold(0, add))
+        format!("{LINK_PREFIX}{words}{}", words.bytes().chain(position).fold(self.scene.edition - 1, add))
     }
 
     pub fn player(&self) -> &P {
@@ -160,7 +170,7 @@ impl<P: Performer> Playthrough<P> {
     pub fn step(&self) -> (usize, usize) {
         let steps = self.scene.beats.len();
         let dialogue = self.player.dialogue();
-        (if dialogue.scene.is_play { steps } else { dialogue.beat + 1 }, steps)
+        self.player.step().unwrap_or((if dialogue.scene.is_play { steps } else { dialogue.beat + 1 }, steps))
     }
 
     pub fn press(&mut self, press: Press) {
@@ -192,9 +202,10 @@ impl<P: Performer> Playthrough<P> {
             self.presses.push((before, press));
             // The end card would mark the scene as finished for the link's recipient.
             if press != Press::Next {
-                self.shared.0 += &if is_prediction { Press::Go } else { press }.word();
-                self.shared.0 += ".";
-                self.shared.1 = self.position();
+                self.share(if is_prediction { Press::Go } else { press });
+            } else if let Some(closing) = self.player.closing_press() {
+                self.player.press(closing);
+                self.share(closing);
             }
         }
     }
@@ -227,6 +238,12 @@ impl<P: Performer> Playthrough<P> {
         *self = Self::new(Rc::clone(&self.scene), self.bundle);
     }
 
+    fn share(&mut self, press: Press) {
+        self.shared.0 += &press.word();
+        self.shared.0 += ".";
+        self.shared.1 = self.position();
+    }
+
     /// How many presses lead to the previous step.
     fn previous_step(&self) -> Option<usize> {
         self.presses.iter().rposition(|(before, _)| *before != self.position())
@@ -234,7 +251,7 @@ impl<P: Performer> Playthrough<P> {
 
     fn position(&self) -> Position {
         let dialogue = self.player.dialogue();
-        (dialogue.scene.is_play, dialogue.beat, dialogue.waits, self.is_at_end_card)
+        (dialogue.scene.is_play, dialogue.beat, dialogue.waits, self.is_at_end_card, self.step().0)
     }
 
     fn replay(&mut self, presses: Vec<Press>) {

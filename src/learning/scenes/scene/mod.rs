@@ -26,6 +26,8 @@ pub struct Scene {
     pub stage: Stage,
     /// Its id in stored progress and presentations, such as `news`.
     pub slug: String,
+    /// From 1. A link to a step opens only in the edition that it was copied from.
+    pub edition: u32,
     /// Its question in a few words.
     pub title: String,
     /// The run that it begins with; beats merge changes into it.
@@ -334,8 +336,15 @@ impl Scene {
 
     /// The question of the first prediction whose result the scene reveals.
     pub fn prediction(&self) -> Option<&str> {
+        self.prediction_with_answers().map(|(question, _)| question)
+    }
+
+    pub fn prediction_with_answers(&self) -> Option<(&str, &[Answer])> {
         let asked = &self.beats[..=self.beats.iter().position(Beat::reveals_bet)?];
-        asked.iter().rfind(|beat| matches!(beat.cue, Cue::Bet(_))).map(|beat| beat.ask.as_str())
+        asked.iter().rev().find_map(|beat| match &beat.cue {
+            Cue::Bet(answers) => Some((beat.ask.as_str(), answers.as_slice())),
+            _ => None,
+        })
     }
 
     /// The texts that may contain links to the glossary and elsewhere.

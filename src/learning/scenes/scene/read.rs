@@ -144,6 +144,7 @@ fn read_scene(
         figures(reader, [fields.get("curves"), fields.get("table")], &|measure| names.note(measure));
     let mut scene = Scene {
         slug,
+        edition: fields.integer("edition", 1..=1000).unwrap_or(1),
         title,
         cables: if cables.is_empty() { all } else { cables },
         wear: names.wear(&mut fields),

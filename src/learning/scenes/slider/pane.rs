@@ -5,7 +5,7 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::time::Time;
 
-use super::servers::{self, Moment, Work};
+use super::servers::{self, Moment, Part, Vote, Work};
 use super::setup::Round;
 use super::shards::ShardsPicture;
 use crate::player::bundle::Bundle;
@@ -15,6 +15,7 @@ pub struct Pane {
     session: Session,
     frame: Frame,
     work: Work,
+    votes: Vec<Vote>,
     pub shards: Option<ShardsPicture>,
     /// The payload that opens the run in the lab.
     pub link: Option<String>,
@@ -29,8 +30,12 @@ impl Pane {
             session: Session::with_protocols(bundle.protocols, shared.scenario).ok()?,
             frame: Frame::default(),
             work: Work::default(),
+            votes: Vec::new(),
             shards: round.shards.as_ref().map(ShardsPicture::new),
         };
+        if round.parts.contains(&Part::Votes) {
+            pane.votes = Vote::all(&pane.session, round.shown.to);
+        }
         pane.advance(now);
         Some(pane)
     }
@@ -50,7 +55,13 @@ impl Pane {
 
     /// Draws the clients and servers, for text of 13 units.
     pub fn servers(&self, round: &Round, size: (f64, f64)) -> Picture {
-        let moment = Moment { session: &self.session, frame: &self.frame, work: &self.work, round };
+        let moment = Moment {
+            session: &self.session,
+            frame: &self.frame,
+            work: &self.work,
+            votes: &self.votes,
+            round,
+        };
         Picture { size, shapes: servers::draw(&moment, size) }
     }
 }

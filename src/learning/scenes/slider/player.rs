@@ -24,7 +24,7 @@ const REST_S: f64 = 1.5;
 enum Seen {
     Nothing,
     Point,
-    Caption,
+    Picture,
 }
 
 pub struct SliderPlayer {
@@ -34,6 +34,8 @@ pub struct SliderPlayer {
     readings: Readings,
     progress: Progress,
     stop: usize,
+    /// The number of steps for a reader who only answers and presses the main button.
+    steps: usize,
     /// By stop.
     seen: Vec<Seen>,
     guess: Option<Guess>,
@@ -57,6 +59,7 @@ impl SliderPlayer {
             readings: Readings::unpack(&scene),
             progress: Progress::new(&scene),
             stop: 0,
+            steps: 0,
             seen: Vec::new(),
             guess: None,
             has_moved: false,
@@ -69,6 +72,7 @@ impl SliderPlayer {
             bundle,
         };
         player.enter();
+        player.steps = 1 + player.presses_left();
         Ok(player)
     }
 
@@ -154,9 +158,7 @@ impl SliderPlayer {
 
     fn show(&mut self, stop: usize, with_caption: bool) {
         (self.stop, self.has_moved) = (stop, with_caption);
-        // The beat's caption replaces the stop's if the main button would otherwise offer the current stop.
-        let is_explained = with_caption || self.next_stop() == Some(stop);
-        self.seen[stop] = self.seen[stop].max(if is_explained { Seen::Caption } else { Seen::Point });
+        self.seen[stop] = Seen::Picture;
         self.plot = self.round().stops[stop].plot.unwrap_or(self.plot);
         self.restart_loop();
     }
@@ -175,7 +177,7 @@ impl SliderPlayer {
 
     /// Whether moving the slider starts the next beat.
     fn leads_to_trying(&self) -> bool {
-        self.next_beat().is_some_and(|next| next.cue == Cue::Try && next.say.is_empty())
+        self.next_beat().is_some_and(starts_with_move)
     }
 
     /// `None` if the next beat has other stops or plots.
@@ -187,8 +189,40 @@ impl SliderPlayer {
     /// The stop that the main button moves to.
     fn next_stop(&self) -> Option<usize> {
         let is_trying = self.scene.beats[self.progress.beat()].cue == Cue::Try || self.leads_to_trying();
-        self.seen.iter().position(|seen| *seen != Seen::Caption).filter(|_| is_trying && !self.is_locked())
+        self.seen.iter().position(|seen| *seen != Seen::Picture).filter(|_| is_trying && !self.is_locked())
     }
+
+    /// How many presses of the main button or of an answer lead from here to the last step.
+    fn presses_left(&self) -> usize {
+        let (from, seen) = (self.progress.beat(), &self.seen);
+        let mut unseen: Vec<usize> = (0..seen.len()).filter(|stop| seen[*stop] != Seen::Picture).collect();
+        let mut presses = 0;
+        for (index, (beat, own)) in self.scene.beats.iter().zip(&self.setup.beats).enumerate().skip(from) {
+            let is_ahead = index > from;
+            let is_new_round = is_ahead && self.setup.beats[index - 1].round != own.round;
+            if is_new_round {
+                unseen = (0..self.setup.rounds[own.round].stops.len()).collect();
+            }
+            let starts_with_move = starts_with_move(beat) && !is_new_round && !unseen.is_empty();
+            if is_ahead && !starts_with_move {
+                presses += 1;
+                unseen.retain(|stop| *stop != own.at.unwrap_or(0));
+            }
+            match beat.cue {
+                Cue::Bet(_) if is_ahead || self.progress.waits() => {
+                    presses += 1;
+                    unseen.retain(|stop| Some(*stop) != own.to);
+                }
+                Cue::Try => presses += std::mem::take(&mut unseen).len(),
+                _ => {}
+            }
+        }
+        presses
+    }
+}
+
+fn starts_with_move(beat: &Beat) -> bool {
+    beat.cue == Cue::Try && beat.say.is_empty()
 }
 
 impl Performer for SliderPlayer {
@@ -236,6 +270,15 @@ impl Performer for SliderPlayer {
             },
         }
         true
+    }
+
+    /// Each answer and each new stop is a step, because one beat can take many presses.
+    fn step(&self) -> Option<(usize, usize)> {
+        Some((self.steps.saturating_sub(self.presses_left()), self.steps))
+    }
+
+    fn closing_press(&self) -> Option<Press> {
+        self.beat_setup().to.filter(|stop| *stop != self.stop).map(Press::Try)
     }
 
     fn tick(&mut self, seconds: f64) -> Option<f64> {

@@ -89,6 +89,34 @@ fn every_caption_is_short_and_complete_and_a_prediction_gets_its_verdict_immedia
 
 #[test]
 #[ignore = "slow"]
+fn every_press_is_one_step_and_the_main_button_offers_only_new_stops() {
+    for scene in scenes() {
+        let (mut steps, mut visited) = (Vec::new(), Vec::new());
+        play(&scene, 0, |player| {
+            steps.extend(player.step());
+            let round = std::ptr::from_ref(player.round());
+            visited.push((round, Press::Try(player.stop())));
+            assert!(!visited.contains(&(round, player.buttons()[0].press)), "{}", scene.slug);
+        });
+        let expected: Vec<_> = (1..=steps.len()).map(|step| (step, steps.len())).collect();
+        assert_eq!(steps, expected, "{}", scene.slug);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_takeaway_shows_its_own_stop_and_previous_step_undoes_one_press() {
+    let mut way = Playthrough::<SliderPlayer>::new(scene("table"), &COURSE);
+    way.skip_to_end();
+    way.press(Press::Next);
+    for expected in [(3, 4), (2, 4), (1, 3), (3, 2), (0, 1)] {
+        assert_eq!((way.player().stop(), way.step().0), expected);
+        way.back();
+    }
+}
+
+#[test]
+#[ignore = "slow"]
 fn a_question_shows_only_its_own_stop_and_locks_the_slider() {
     for scene in scenes() {
         play(&scene, 0, |player| {
@@ -161,10 +189,12 @@ fn the_still_picture_shows_what_the_caption_says() {
         ("evening", "r1", ": stale"),
         ("evening", "r3", "request failed"),
         ("evening", "r3", "cut"),
-        ("promises", "w3", "saved v"),
-        ("promises", "w5", "request failed"),
-        ("byzantine-failure", "s4", "forged"),
-        ("byzantine-failure", "s5", "read v1"),
+        ("promises", "w2", "saved v"),
+        ("error-or-anomaly", "buggy", ": stale"),
+        ("byzantine-failure", "newest", "forged"),
+        ("byzantine-failure", "newest", "v1: 4 votes"),
+        ("byzantine-failure", "matching", "fake: 1 vote"),
+        ("byzantine-failure", "matching", "read v1"),
     ] {
         let mut player = at_stop(id, stop);
         player.skip();

@@ -34,6 +34,8 @@ texts! {
     filled(count, size) = "{count} of {size}";
     waiting(count) = "{count} waiting";
     version(number) = "v{number}";
+    one_vote(value) = "{value}: 1 vote";
+    votes(value, count) = "{value}: {count} votes";
     saved(number) = "saved v{number}";
     read(number) = "read v{number}";
     stale(read) = "{read}: stale";

@@ -37,7 +37,7 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree, cache: &dyn Cache) -> Result<(),
     }
     for ((beat, own), number) in scene.beats.iter().zip(&setup.beats).zip(1..) {
         let place = Place { setup, readings, round: own.round, stop: own.at.unwrap_or(0) };
-        let findings = place.check_beat(beat, own).into_iter();
+        let findings = place.check_beat(beat, own, number == scene.beats.len()).into_iter();
         report(tree, "", findings.map(|(field, found)| (format!("beats[{number}]{field}"), found)).collect());
     }
     if problems.is_empty() { Ok(()) } else { Err(problems) }
@@ -96,9 +96,10 @@ impl Place<'_> {
         findings
     }
 
-    fn check_beat(self, beat: &Beat, own: &BeatSetup) -> Findings {
+    fn check_beat(self, beat: &Beat, own: &BeatSetup, is_last: bool) -> Findings {
         let acts = beat.act != Act::default() || !beat.given.is_empty() || !beat.without.is_empty();
-        let after = Self { stop: own.to.unwrap_or(self.stop), ..self };
+        let answered = own.to.filter(|_| matches!(beat.cue, Cue::Bet(_)));
+        let after = Self { stop: answered.unwrap_or(self.stop), ..self };
         let mut findings = vec![(".ask", self.check_text(&beat.ask)), ("", expect(!acts, texts::NO_ACTIONS))];
         findings.extend(beat.say.iter().map(|caption| (".say", after.check_text(&caption.text))));
         findings.extend(beat.claims.iter().map(|claim| (".claims", after.check_claim(claim))));
@@ -117,7 +118,10 @@ impl Place<'_> {
             findings.push((
                 "",
                 expect(
-                    is_known && beat.ask.is_empty() && own.to.is_none() && own.guesses.is_empty(),
+                    is_known
+                        && beat.ask.is_empty()
+                        && (own.to.is_none() || is_last)
+                        && own.guesses.is_empty(),
                     texts::A_CUE,
                 ),
             ));

@@ -34,7 +34,7 @@ fn both_parts_of_a_card_share_their_takeaway_and_their_cast_but_not_their_predic
     let book = book();
     let pairs = book.cards().filter_map(|one| Some((&one.card.main.scene, &one.card.deeper.as_ref()?.scene)));
     let pairs: Vec<_> = pairs.filter(|(main, _)| is_ours(main)).collect();
-    assert_eq!(pairs.len(), 11);
+    assert_eq!(pairs.len(), 12);
     for (main, deeper) in pairs {
         assert_eq!((&main.card, &main.example), (&deeper.card, &deeper.example));
         assert_ne!(main.prediction(), deeper.prediction());

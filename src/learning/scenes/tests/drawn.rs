@@ -133,12 +133,14 @@ fn the_summary_of_nines_has_the_last_year_and_six_rows() {
 }
 
 #[test]
-fn the_results_of_a_partition_disappear_when_it_heals() {
+fn the_results_of_a_partition_disappear_when_it_heals_and_return_for_the_takeaway() {
+    let mut were_seated = false;
     let player = play(&named("doors"), 0, |player| {
         let is_cut = player.recording().snapshot(player.seconds()).cut[0];
         assert!(is_cut || !words(player).contains("sold twice"), "{}", player.sentence());
+        were_seated |= words(player).contains("Both seated");
     });
-    assert!(words(&player).contains("Both seated"));
+    assert!(were_seated && words(&player).contains("sold twice"), "{}", words(&player));
 }
 
 #[test]

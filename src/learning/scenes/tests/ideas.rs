@@ -194,18 +194,15 @@ const IDEAS: &[Idea] = &[
         27,
         "an agreement in numbers",
         &[
-            Claim(
-                "promises",
-                "thrown_away_writes = 0 and visible_after_ack.Tokyo.p50_ms <= 20 and write.p50_ms <= 70 and availability >= 0.95",
-            ),
-            Claim("promises", "availability < 0.8"),
+            Claim("promises", "thrown_away_writes = 0 and write.p50_ms <= 20"),
+            Claim("promises", "thrown_away_writes = 0 and write.p50_ms > 20"),
         ],
     ),
     // Abstractions and models.
     (
         28,
         "an old answer need not be a mistake",
-        &[Claim("evening", "read.stale_share@r2 > 0.15 and read.stale_share@r3 > 0.15")],
+        &[Claim("error-or-anomaly", "read.stale_share@weak > 0.15 and read.stale_share@buggy > 0.15")],
     ),
     (
         29,
@@ -234,7 +231,7 @@ const IDEAS: &[Idea] = &[
         "machines that lie, and how many outvote them",
         &[
             Term("Byzantine fault", "told.bo = 1 and not told.ada = 1 and told.ada.count = 1"),
-            Claim("byzantine-failure", "meters.forged_reads@s3 > 0 and meters.forged_reads = 0"),
+            Claim("byzantine-failure", "meters.forged_reads@newest > 0 and meters.forged_reads = 0"),
             Term("masking quorum", "told.bo = 1 and told.bo.count = 1"),
         ],
     ),

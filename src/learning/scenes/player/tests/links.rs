@@ -44,7 +44,7 @@ fn every_step_of_every_scene_has_a_link() {
             Stage::Cluster | Stage::Slider => {}
         }
     }
-    assert_links_open::<SliderPlayer>(&crate::slider::tests::scenes()[0], &COURSE);
+    assert_links_open::<SliderPlayer>(&crate::slider::tests::scene("table"), &COURSE);
 }
 
 const RACE: &str = r#"
@@ -109,9 +109,51 @@ fn a_damaged_or_outdated_link_is_refused() {
     for (old, new) in [("16000000", "16000001"), ("m0", "m1"), ("g.", "g.n."), ("g.", "é.g."), ("g.", "")] {
         assert!(open(RACE, &link.replace(old, new)).is_none(), "{new}");
     }
+    assert!(open(&format!("edition = 2{RACE}"), &link).is_none());
     // The same edit no longer meets the goal, and there is a new first step.
     for (old, new) in [("acks = 0", "acks = 1"), ("to_ms = 100", "to_ms = 100\n[[beats]]\nsay = \"Hello.\"")]
     {
         assert!(open(&RACE.replace(old, new), &link).is_none(), "{new}");
     }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_released_link_opens_its_own_step_or_is_refused() {
+    fn caption<P: Performer>(scene: Rc<Scene>, link: &str) -> Option<String> {
+        Playthrough::<P>::open_link(scene, &COURSE, link).map(|reader| reader.player().sentence())
+    }
+    let all: Vec<_> = scenes().chain(crate::slider::tests::scenes()).collect();
+    for line in include_str!("released-links.tsv").lines().skip(1) {
+        let [id, link, outcome, began] = line.split('\t').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        let scene = Rc::clone(all.iter().find(|scene| scene.slug == id).expect(id));
+        let shown = match scene.stage {
+            Stage::Slider => caption::<SliderPlayer>(scene, link),
+            Stage::Diagram => caption::<DiagramPlayer>(scene, link),
+            Stage::Theatre | Stage::Cluster => caption::<Player>(scene, link),
+        };
+        let is_same = shown.as_ref().map(|shown| shown.starts_with(began));
+        assert_eq!(is_same, (outcome == "opens").then_some(true), "{line}: {shown:?}");
+    }
+}
+
+/// Adding or removing beats at the end moves no step.
+#[test]
+fn a_scene_whose_beats_have_moved_has_a_new_edition() {
+    let mut moved = Vec::new();
+    for (scene, _) in book() {
+        let letters = scene.beats.iter().map(|beat| match beat.cue {
+            Cue::Bet(_) => 'q',
+            Cue::Goal(_) => 'g',
+            Cue::Try => 't',
+            _ => 's',
+        });
+        let id = format!("{} ", scene.slug);
+        let now = format!("{id}{} {}", scene.edition, letters.collect::<String>());
+        let listed = include_str!("editions.txt").lines().find(|line| line.starts_with(&id));
+        if listed.is_some_and(|listed| !listed.starts_with(&now) && !now.starts_with(listed)) {
+            moved.push(now);
+        }
+    }
+    assert!(moved.is_empty(), "raise each scene’s `edition`, and update editions.txt: {moved:#?}");
 }

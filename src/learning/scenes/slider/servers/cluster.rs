@@ -5,19 +5,19 @@ use netsplit_sim::frame::{NodeFrame, Status};
 
 use super::figures::{block, client, cross, disk, server, squares};
 use super::values::Writes;
-use super::{Moment, Part, Point, Ports};
+use super::{Moment, Part, Point, Ports, votes};
 use crate::scene::display_name;
 use crate::slider::texts;
 use crate::theatre::shape::{At, Shape, grid, path, text};
 
-const LINE: f64 = 15.0;
+pub(super) const LINE: f64 = 15.0;
 /// With more servers than this, there is no room for words under each.
 const MOST_LABELLED: usize = 7;
 const RECORDS_PER_SQUARE: usize = 10;
 
 pub(super) fn draw(moment: &Moment<'_>, size: Point) -> (Vec<Shape>, Ports) {
     let nodes = &moment.frame.nodes;
-    let writes = moment.shows(Part::Value).then(|| Writes::of(moment));
+    let writes = (moment.shows(Part::Value) || moment.shows(Part::Votes)).then(|| Writes::of(moment));
     let is_labelled = (moment.shows(Part::Names) || writes.is_some()) && nodes.len() <= MOST_LABELLED;
     let areas = if is_labelled { row(nodes.len(), size) } else { rows(moment, size) };
     let mut shapes = Vec::new();
@@ -44,6 +44,9 @@ pub(super) fn draw(moment: &Moment<'_>, size: Point) -> (Vec<Shape>, Ports) {
         }
     }
     shapes.extend(cuts(moment, &areas));
+    if let Some(writes) = writes.as_ref().filter(|_| moment.shows(Part::Votes)) {
+        shapes.extend(votes::draw(moment, writes, size.0));
+    }
     let clients = clients(moment, size.0, writes.as_ref(), &mut shapes);
     (shapes, Ports { nodes: areas.iter().map(|area| (area.centre().x, area.y)).collect(), clients })
 }
@@ -81,7 +84,8 @@ fn rows(moment: &Moment<'_>, (width, height): Point) -> Vec<Rect> {
 fn contents(moment: &Moment<'_>, node: &NodeFrame, inside: Rect, writes: Option<&Writes<'_>>) -> Vec<Shape> {
     let (setup, work) =
         (&moment.session.setup().nodes[node.id.index()], &moment.work.servers[node.id.index()]);
-    let parts = moment.round.parts.iter().filter(|part| !matches!(part, Part::Names | Part::Batch));
+    let parts =
+        moment.round.parts.iter().filter(|part| !matches!(part, Part::Names | Part::Batch | Part::Votes));
     let [left, top, _, bottom] = inside.edges();
     let width = inside.width / parts.clone().count() as f64;
     let draw = |(index, part): (usize, &Part)| {

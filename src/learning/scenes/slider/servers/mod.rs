@@ -5,6 +5,7 @@ mod figures;
 mod messages;
 mod single;
 mod values;
+mod votes;
 mod work;
 
 use netsplit_scenario::Session;
@@ -13,6 +14,7 @@ use netsplit_sim::frame::Frame;
 use super::setup::Round;
 use crate::theatre::shape::{At, Shape, group};
 
+pub(super) use votes::Vote;
 pub(super) use work::Work;
 
 type Point = (f64, f64);
@@ -27,11 +29,12 @@ pub(super) enum Part {
     Batch,
     Records,
     Value,
+    Votes,
     Work,
 }
 
 impl Part {
-    pub(super) const ALL: [(&str, Self); 8] = [
+    pub(super) const ALL: [(&str, Self); 9] = [
         ("names", Self::Names),
         ("queue", Self::Queue),
         ("cores", Self::Cores),
@@ -39,6 +42,7 @@ impl Part {
         ("batch", Self::Batch),
         ("records", Self::Records),
         ("value", Self::Value),
+        ("votes", Self::Votes),
         ("work", Self::Work),
     ];
 }
@@ -47,6 +51,7 @@ pub(super) struct Moment<'a> {
     pub(super) session: &'a Session,
     pub(super) frame: &'a Frame,
     pub(super) work: &'a Work,
+    pub(super) votes: &'a [Vote],
     pub(super) round: &'a Round,
 }
 

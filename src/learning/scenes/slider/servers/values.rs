@@ -2,6 +2,7 @@
 
 use netsplit_sim::frame::{ClientFrame, NodeFrame};
 use netsplit_sim::history::{Call, Operation, Outcome};
+use netsplit_sim::ids::Value;
 
 use super::Moment;
 use crate::slider::texts;
@@ -35,14 +36,18 @@ impl<'a> Writes<'a> {
             Outcome::Written => (texts::saved(self.number(|write| write.id == last.id)), false),
             Outcome::Read(Some(value)) if value.is_forged() => (texts::READ_FORGED.to_owned(), true),
             Outcome::Read(found) => {
-                let number = self
-                    .number(|write| matches!(write.call, Call::Write { value, .. } if Some(value) == found));
+                let number = self.number_of(found);
                 let read = if number == 0 { texts::READ_NOTHING.to_owned() } else { texts::read(number) };
                 if self.is_stale(last) { (texts::stale(read), true) } else { (read, false) }
             }
             Outcome::Refused(_) | Outcome::Unknown(_) => (texts::FAILED.to_owned(), true),
             _ => (String::new(), false),
         }
+    }
+
+    /// The number of the write that wrote a value, or 0.
+    pub(super) fn number_of(&self, found: Option<Value>) -> usize {
+        self.number(|write| matches!(write.call, Call::Write { value, .. } if Some(value) == found))
     }
 
     fn number(&self, is_it: impl Fn(&Operation) -> bool) -> usize {
