@@ -143,15 +143,28 @@ test('a puzzle opens by its link, is solved by a drag, and the correct protocol 
 });
 
 test('the logs follow “now”, and a hint comes before the solution', async () => {
-  const page = await openAt('../5/raft-figure-8', 'drag S1’s crash earlier');
+  const page = await openAt('../5/raft-figure-8', 'Drag S1’s crash later');
   const entries = (name) => page.locator('.sd text.sd-cell').getByText(name, { exact: true });
-  await expect(entries('D')).toHaveCount(3);
+  await expect(entries('C')).toHaveCount(4);
   await page.getByRole('slider', { name: 'Current time' }).press('Home');
-  await expect(entries('D')).toHaveCount(0);
+  await expect(entries('C')).toHaveCount(1);
   await page.getByRole('button', { name: 'Hint' }).click();
   await result(page, 'Hint');
   await page.getByRole('button', { name: 'Show me' }).click();
-  await expect(entries('C')).toHaveCount(4);
+  await expect(entries('D')).toHaveCount(3);
+  await close(page);
+});
+
+test('a verdict appears under the run that shows the answer, and the reader then makes that run', async () => {
+  const page = await openAt('monotonic-reads', 'Can Bo read', PHONE);
+  await page.getByRole('button', { name: 'Yes' }).tap();
+  await says(page, 'Right!');
+  await result(page, 'Goes backwards');
+  await expect(page.locator(EDIT)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Try it yourself' }).tap();
+  await result(page, 'Monotonic');
+  await expect(page.locator('.say')).not.toContainText('Right!');
+  await expect(page.locator(EDIT)).toHaveCount(1);
   await close(page);
 });
 

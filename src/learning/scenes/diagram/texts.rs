@@ -4,6 +4,8 @@ use netsplit_texts::texts;
 
 texts! {
     SHOW_ME = "Show me";
+    with_proof(verdict) = "{verdict} Here is a run that shows it.";
+    TRY_IT = "Try it yourself";
     HINT = "Hint";
     move_later(handle) = "{handle}: try it later.";
     move_earlier(handle) = "{handle}: try it earlier.";

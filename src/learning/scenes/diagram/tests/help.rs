@@ -131,6 +131,53 @@ fn a_scene_that_shows_a_flaw_ends_without_it_and_with_something_to_drag() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn a_verdict_before_a_goal_is_given_under_the_solved_run_and_the_reader_then_solves_it() {
+    let mut checked = 0;
+    for mut player in every_step() {
+        let mut skipped = player.clone();
+        if !player.press(Press::Answer(0)) || !player.dialogue().waits {
+            continue;
+        }
+        player.settle();
+        skipped.press(Press::Go);
+        skipped.settle();
+        let mut solved = skipped.clone();
+        solved.press(Press::Go);
+        assert_eq!(player.sheet().run.hash, solved.hash(), "{}", place(&player));
+        assert!(player.press(player.buttons()[0].press));
+        let shown = |one: &DiagramPlayer| (one.sheet().run.hash, one.sentence(), one.buttons());
+        assert_eq!(shown(&player), shown(&skipped));
+        checked += 1;
+    }
+    assert!(checked > 15, "{checked}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn scenes_that_show_both_outcomes_end_on_the_one_in_their_takeaway() {
+    let steps = every_step();
+    for (slug, label) in [
+        ("consensus", "Chie wins"),
+        ("flp", "No leader"),
+        ("clock-skew", "Sunday lost"),
+        ("total-order", "B waits for A"),
+        ("synchronous-replication", "Stalled"),
+        ("asynchronous-replication", "Lost"),
+        ("two-phase-commit", "Blocked"),
+        ("raft-log", "Committed"),
+        ("figure-8", "Committed"),
+        ("paxos-phases", "Chosen"),
+        ("quorum-reads", "Not linearizable"),
+        ("causal-broadcast", "Held back"),
+        ("commit-wait", "Sunday kept"),
+    ] {
+        let last = steps.iter().rfind(|step| step.dialogue().scene.slug == slug).expect(slug);
+        assert_eq!(last.result().expect(slug).label, label, "{slug}");
+    }
+}
+
+#[test]
 fn a_hint_points_from_where_the_handle_is_now() {
     let start =
         at_beat(scenes().into_iter().find(|scene| scene.slug == "raft-election").expect("it exists"), 5);

@@ -88,8 +88,8 @@ const BEYOND_THE_BOOK: &[Outcome] = &[
     ("tombstones", 6, &[], "told.Ada = 1"),
     ("chain-replication", 5, &[], "not broken.linearizable"),
     ("chain-replication", 6, &[to(1, 80)], "broken.linearizable"),
-    ("figure-8", 8, &[], "leads.S5 and told.Chie.1 < 2"),
-    ("figure-8", 8, &[TWIST], "leads.S5 and told.Chie.1 = 2"),
+    ("figure-8", 7, &[], "leads.S5 and told.Chie.1 < 2"),
+    ("figure-8", 7, &[TWIST], "leads.S5 and told.Chie.1 = 2"),
     ("fencing-tokens", 8, &[], "broken.fencing and holds.Storage.k1 = 1"),
     ("fencing-tokens", 8, &[TWIST], "not broken.fencing and holds.Storage.k1 = 2"),
 ];

@@ -21,9 +21,9 @@ fn picture(slug: &str, beat: usize, is_solved: bool) -> String {
 #[ignore = "slow"]
 fn the_pictures_show_the_state_that_the_captions_describe() {
     for (slug, beat, is_solved, expected) in [
-        ("figure-8", 4, false, "index 2: S1 B, term 2; S2 B, term 2; S3 B, term 2; S5 C, term 3."),
-        ("figure-8", 5, false, "index 3: S1 D, term 4, at its commit point; S2 D, term 4; S3 D, term 4."),
-        ("figure-8", 7, true, "S2 C, term 3; S3 C, term 3; S4 C, term 3; S5 C, term 3"),
+        ("figure-8", 5, false, "index 2: S1 B, term 2; S2 B, term 2; S3 B, term 2; S5 C, term 3."),
+        ("figure-8", 8, true, "index 3: S1 D, term 4, at its commit point; S2 D, term 4; S3 D, term 4."),
+        ("figure-8", 6, true, "S2 C, term 3; S3 C, term 3; S4 C, term 3; S5 C, term 3"),
         ("raft-election", 7, true, "index 2: London sale, term 1, at its commit point; Cairo sale, term 1."),
         (
             "partial-quorums",

@@ -224,7 +224,13 @@ fn a_prediction_is_reported_with_the_right_answer_and_skipping_is_not_saved() {
         ("Both", false, "Only Ada")
     );
     assert_eq!(reader.save(), "g a0");
-    assert!(reader.player().result().is_none(), "“Both served” would contradict the verdict");
+    assert_eq!(reader.player().result().expect("a result").label, "Not available");
+    reader.press(Press::Again);
+    assert_eq!(reader.player().result().expect("a result").label, "Both served");
+    reader.press(Press::Hint);
+    assert_eq!(reader.save(), "g a0 h");
+    let resumed = Playthrough::<DiagramPlayer>::resume(scene, &COURSE, "g a0 h");
+    assert_eq!(resumed.player().buttons(), reader.player().buttons());
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Plays a diagram scene beat by beat. Every edit of the reader replays the run.
 
+mod verdict;
+
 use std::rc::Rc;
 
 use netsplit_diagram::draw::Target;
@@ -42,6 +44,8 @@ pub struct DiagramPlayer {
     first_script: Rc<[Step]>,
     /// The right answer, in a beat that gives the verdict before its goal is met.
     right: Option<usize>,
+    /// This beat with its goal met. It is shown with the verdict, until the next press.
+    proof: Option<Rc<Self>>,
     version: Version,
     /// The earlier versions in this beat, for Undo.
     earlier: Vec<Version>,
@@ -92,6 +96,7 @@ impl DiagramPlayer {
             first_beat: 0,
             first_script: Rc::default(),
             right: None,
+            proof: None,
             version: Version { run, option: 0, points: 0 },
             earlier: Vec::new(),
             shown: Time::ZERO,
@@ -179,18 +184,21 @@ impl DiagramPlayer {
     }
 
     fn can_edit(&self) -> bool {
-        !self.is_moving() && (!self.progress.waits() || matches!(self.beat().cue, Cue::Goal(_)))
+        self.proof.is_none()
+            && !self.is_moving()
+            && (!self.progress.waits() || matches!(self.beat().cue, Cue::Goal(_)))
     }
 
     pub fn sheet(&self) -> Sheet {
-        let run = Rc::clone(&self.version.run);
+        let drawn = self.proof.as_deref().unwrap_or(self);
+        let run = Rc::clone(&drawn.version.run);
         let mut overlay = Overlay {
             flaw: run.flaw,
             witness: run.witness.clone(),
             strip: self.strip.clone(),
             compared: self.setup().compared.clone(),
             moment: self.setup().moment.clone(),
-            highlighted: self.highlighted(),
+            highlighted: drawn.highlighted(),
             selected: self.selected,
             has_legend: true,
             ..Overlay::default()
@@ -281,10 +289,10 @@ impl DiagramPlayer {
 
     /// The result, with its text filled in. There is none during a prediction, or until the whole window is shown.
     pub fn result(&self) -> Option<Outcome> {
-        let is_asking = self.progress.waits() && matches!(self.beat().cue, Cue::Bet(_));
-        // Until the reader edits the run, its result would seem to contradict the verdict.
-        let is_unedited = self.earlier.is_empty() && self.drag.is_none();
-        if is_asking || is_unedited && self.right.and(self.progress.bet()).is_some() {
+        if let Some(proof) = &self.proof {
+            return proof.result().filter(|_| !self.is_moving());
+        }
+        if self.progress.waits() && matches!(self.beat().cue, Cue::Bet(_)) {
             return None;
         }
         let has_stopped = self.setup().stops_at_highlight && !self.is_moving();
@@ -471,17 +479,6 @@ impl DiagramPlayer {
         self.prepare();
     }
 
-    /// The answer that is right once the beat's goal is met.
-    fn right_when_solved(&self) -> Option<usize> {
-        let mut solved = self.clone();
-        for press in &self.setup().solution {
-            solved.edit(*press);
-        }
-        solved.check_goal();
-        solved.extend_chart();
-        solved.dialogue().right_index()
-    }
-
     fn prepare(&mut self) {
         let (scene, index) = (Rc::clone(&self.scene), self.progress.beat());
         let (beat, from) = (&scene.beats[index], self.setups[index].scope.from);
@@ -511,7 +508,7 @@ impl DiagramPlayer {
             self.shown = self.target();
         }
         if beat.ask.contains(BET) {
-            self.right = self.right_when_solved();
+            self.prepare_verdict();
         }
     }
 
@@ -573,7 +570,7 @@ impl Performer for DiagramPlayer {
     }
 
     fn sentence(&self) -> String {
-        self.problems.first().map_or_else(|| self.dialogue().sentence(), ToString::to_string)
+        self.problems.first().map_or_else(|| self.caption(), ToString::to_string)
     }
 
     fn buttons(&self) -> Vec<Button> {
@@ -612,6 +609,8 @@ impl Performer for DiagramPlayer {
                 };
                 own.push(Button::new(label, press, false));
             }
+        } else if self.proof.is_some() && !self.is_moving() {
+            own.push(Button::new(texts::TRY_IT, Press::Again, true));
         } else if matches!(self.beat().cue, Cue::Goal(_)) {
             own.push(Button::skip());
         }
@@ -620,6 +619,10 @@ impl Performer for DiagramPlayer {
 
     fn press(&mut self, press: Press) -> bool {
         (self.looked, self.selected) = (None, None);
+        // Leaving the proof isn't saved, so in a replay the reader's first edit has to end it.
+        if press != Press::Skip && self.proof.take().is_some() && press == Press::Again {
+            return true;
+        }
         let (has_ended, cue) = (self.dialogue().ended, &self.scene.beats[self.progress.beat()].cue);
         match press {
             _ if self.drag.is_some() => return false,
