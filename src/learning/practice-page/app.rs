@@ -2,22 +2,34 @@
 
 use gloo::events::EventListener;
 use netsplit_practice::address::{Address, MIXED, SECTIONS};
-use netsplit_practice::quiz::{LENGTH, Quiz};
+use netsplit_practice::quiz::Quiz;
 use netsplit_practice::scores::Scores;
 use netsplit_practice::{Kind, Question};
-use netsplit_sim::revision::Revision;
 use yew::prelude::*;
 
 use crate::card::Card;
 use crate::sheet::Sheet;
-use crate::{Shared, browser, texts};
+use crate::{Shared, browser, score, texts};
 
 /// A quiz's seed is short enough to read out to a class.
 const QUIZ_SEEDS: u32 = 1_000_000;
 
-pub(crate) type Asked = (&'static Kind, Shared<Question>);
+#[derive(Clone, PartialEq)]
+pub(crate) struct Asked {
+    pub(crate) kind: &'static Kind,
+    pub(crate) scene: &'static str,
+    pub(crate) question: Shared<Question>,
+}
+
+impl From<netsplit_practice::Asked> for Asked {
+    fn from(asked: netsplit_practice::Asked) -> Self {
+        Self { kind: asked.kind, scene: asked.scene, question: Shared::new(asked.question) }
+    }
+}
 
 pub(crate) struct App {
+    /// The page of a chapter's quiz offers nothing but quizzes on this chapter.
+    own_chapter: Option<u32>,
     mode: Mode,
     scores: Scores,
     /// The quiz that the link to a new quiz opens.
@@ -34,6 +46,7 @@ enum Mode {
     Endless {
         title: String,
         kinds: Vec<&'static Kind>,
+        chapter: Option<u32>,
         asked: Asked,
     },
     /// `current` is past the last question once the quiz is finished.
@@ -53,25 +66,60 @@ pub(crate) enum Message {
     Retake,
 }
 
-fn draw_question(scores: &Scores, kinds: &[&'static Kind], previous: Option<&Kind>) -> Asked {
+fn draw_question(
+    scores: &Scores,
+    kinds: &[&'static Kind],
+    chapter: Option<u32>,
+    previous: Option<&Kind>,
+) -> Asked {
     let seed = browser::random(u32::MAX).into();
-    let kind = scores.next_kind(kinds, previous, seed);
-    (kind, Shared::new(kind.question(seed, Revision::CURRENT)))
+    scores.next_kind(kinds, previous, seed).ask(chapter, seed).into()
+}
+
+fn draw_quiz(chapter: Option<u32>) -> Quiz {
+    let seed = browser::random(QUIZ_SEEDS);
+    chapter.and_then(|chapter| Quiz::of_chapter(chapter, seed)).unwrap_or(Quiz::new(seed))
+}
+
+/// `None` if the address names only a place on the page.
+fn read_address(own_chapter: Option<u32>) -> Option<Result<Address, String>> {
+    let fragment = browser::fragment();
+    match (Address::read(&fragment)?, own_chapter) {
+        (_, Some(_)) if !Address::names_quiz(&fragment) => None,
+        (Ok(Address::Quiz(quiz)), Some(chapter)) if quiz.chapter() != own_chapter => {
+            Some(Err(texts::other_quiz(chapter)))
+        }
+        (address, _) => Some(address),
+    }
 }
 
 impl Mode {
     fn new(address: Result<Address, String>, scores: &Scores) -> Self {
         match address {
-            Ok(Address::Endless { title, kinds }) => {
-                Self::Endless { title, asked: draw_question(scores, &kinds, None), kinds }
+            Ok(Address::Endless { title, kinds, chapter }) => {
+                Self::Endless { title, asked: draw_question(scores, &kinds, chapter, None), kinds, chapter }
             }
             Ok(Address::Quiz(quiz)) => {
-                let questions = quiz.questions().into_iter().map(|(kind, one)| (kind, Shared::new(one)));
-                let mut results = browser::stored_results(quiz);
-                results.truncate(LENGTH);
-                Self::Quiz { quiz, questions: questions.collect(), current: results.len(), results }
+                let questions: Vec<_> = quiz.questions().into_iter().map(Asked::from).collect();
+                let (results, current) = browser::stored_results(quiz, questions.len());
+                Self::Quiz { quiz, questions, results, current }
             }
             Err(problem) => Self::Failed(problem),
+        }
+    }
+
+    fn chapter(&self) -> Option<u32> {
+        match self {
+            Self::Endless { chapter, .. } => *chapter,
+            Self::Quiz { quiz, .. } => quiz.chapter(),
+            Self::Failed(_) => None,
+        }
+    }
+
+    fn final_results(&self) -> Option<&[bool]> {
+        match self {
+            Self::Quiz { results, .. } if self.asked().is_none() => Some(results),
+            _ => None,
         }
     }
 
@@ -90,11 +138,14 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let (scores, link) = (browser::stored_scores().unwrap_or_default(), ctx.link().clone());
-        let address = Address::read(&browser::fragment()).unwrap_or_else(|| Ok(Address::mixed()));
+        let own_chapter = browser::own_chapter();
+        let start = || own_chapter.map_or_else(Address::mixed, |_| Address::Quiz(draw_quiz(own_chapter)));
+        let mode = Mode::new(read_address(own_chapter).unwrap_or_else(|| Ok(start())), &scores);
         Self {
-            mode: Mode::new(address, &scores),
+            own_chapter,
+            offered: draw_quiz(own_chapter.or(mode.chapter())),
+            mode,
             scores,
-            offered: Quiz::new(browser::random(QUIZ_SEEDS)),
             screen: 0,
             moves_focus: false,
             heading: NodeRef::default(),
@@ -107,21 +158,27 @@ impl Component for App {
     fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
         match (message, &mut self.mode) {
             (Message::AddressChanged, _) => {
-                let Some(address) = Address::read(&browser::fragment()) else { return false };
+                let Some(address) = read_address(self.own_chapter) else {
+                    self.keep_quiz_in_address();
+                    return false;
+                };
                 self.mode = Mode::new(address, &self.scores);
-                self.offered = Quiz::new(browser::random(QUIZ_SEEDS));
+                self.offered = draw_quiz(self.own_chapter.or(self.mode.chapter()));
             }
             (Message::Marked(is_right), _) => {
                 self.record(is_right);
                 return true;
             }
-            (Message::Next, Mode::Endless { kinds, asked, .. }) => {
-                *asked = draw_question(&self.scores, kinds, Some(asked.0));
+            (Message::Next, Mode::Endless { kinds, chapter, asked, .. }) => {
+                *asked = draw_question(&self.scores, kinds, *chapter, Some(asked.kind));
             }
-            (Message::Next, Mode::Quiz { results, current, .. }) => *current = results.len(),
+            (Message::Next, Mode::Quiz { quiz, results, current, .. }) => {
+                *current = results.len();
+                browser::store_results(*quiz, results, *current);
+            }
             (Message::Retake, Mode::Quiz { quiz, results, current, .. }) => {
                 (*results, *current) = (Vec::new(), 0);
-                browser::store_results(*quiz, results);
+                browser::store_results(*quiz, results, *current);
             }
             (Message::Next | Message::Retake, _) => {}
         }
@@ -131,18 +188,35 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let heading = match (&self.mode, self.mode.asked()) {
-            (Mode::Endless { title, kinds, .. }, Some((kind, _))) if kinds.len() > 1 => {
+            (Mode::Endless { title, kinds, .. }, Some(Asked { kind, .. })) if kinds.len() > 1 => {
                 texts::within(title, kind.title)
             }
-            (Mode::Quiz { current, .. }, Some((kind, _))) => texts::position(current + 1, LENGTH, kind.title),
-            (Mode::Quiz { quiz, .. }, None) => texts::quiz(quiz.seed),
+            (Mode::Quiz { questions, current, .. }, Some(Asked { kind, .. })) => {
+                texts::position(current + 1, questions.len(), kind.title)
+            }
+            (Mode::Quiz { results, .. }, None) if self.own_chapter.is_some() => score::sentence(results),
+            (Mode::Quiz { quiz, .. }, None) => match quiz.chapter() {
+                Some(chapter) => texts::chapter_quiz(quiz.seed, chapter),
+                None => texts::quiz(quiz.seed),
+            },
             (Mode::Endless { title, .. }, _) => title.clone(),
             (Mode::Failed(_), _) => texts::BAD_LINK.to_owned(),
         };
-        let is_last = matches!(self.mode, Mode::Quiz { current, .. } if current + 1 == LENGTH);
-        let card = self.mode.asked().map(|(kind, question)| {
+        let (is_last, is_missed) = match &self.mode {
+            Mode::Quiz { questions, results, current, .. } => {
+                (current + 1 == questions.len(), results.get(*current) == Some(&false))
+            }
+            _ => (false, false),
+        };
+        let sheet = match &self.mode {
+            Mode::Quiz { quiz, questions, .. } if self.own_chapter.is_none() => {
+                Some(html! { <Sheet quiz={*quiz} questions={questions.clone()} /> })
+            }
+            _ => None,
+        };
+        let card = self.mode.asked().map(|Asked { kind, scene, question }| {
             html! {
-                <Card key={self.screen} kind={*kind} question={question.clone()} next={if is_last { texts::FINISH } else { texts::NEXT }}
+                <Card key={self.screen} kind={*kind} scene={*scene} {is_missed} question={question.clone()} next={if is_last { texts::FINISH } else { texts::NEXT }}
                     on_marked={ctx.link().callback(Message::Marked)} on_next={ctx.link().callback(|()| Message::Next)} />
             }
         });
@@ -150,15 +224,21 @@ impl Component for App {
             <>
                 <div class="practice-bar">
                     <h2 ref={self.heading.clone()} tabindex="-1">{ heading }</h2>
-                    { self.tools() }
+                    if self.own_chapter.is_none() { { self.tools() } }
                 </div>
-                <div class={matches!(self.mode, Mode::Quiz { .. }).then_some("in-quiz")}>{ card.unwrap_or_else(|| self.ending(ctx)) }</div>
-                if let Mode::Quiz { quiz, questions, .. } = &self.mode { <Sheet quiz={*quiz} questions={questions.clone()} /> }
+                <div class={sheet.is_some().then_some("in-quiz")}>{ card.unwrap_or_else(|| self.ending(ctx)) }</div>
+                { sheet.unwrap_or_default() }
             </>
         }
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+        if is_first {
+            self.keep_quiz_in_address();
+        }
+        if self.own_chapter.is_some() {
+            browser::announce_end(self.mode.final_results());
+        }
         browser::show_scores(&self.scores);
         if std::mem::take(&mut self.moves_focus) {
             browser::focus(&self.heading);
@@ -168,20 +248,28 @@ impl Component for App {
 }
 
 impl App {
+    fn keep_quiz_in_address(&self) {
+        if let (Mode::Quiz { quiz, .. }, Some(_)) = (&self.mode, self.own_chapter) {
+            browser::replace_address(*quiz);
+        }
+    }
+
     fn record(&mut self, is_right: bool) {
-        let Some((kind, _)) = self.mode.asked() else { return };
+        let Some(Asked { kind, .. }) = self.mode.asked() else { return };
         // Another tab may have added results.
         self.scores = browser::stored_scores().unwrap_or_else(|| self.scores.clone());
         self.scores.add(kind, is_right);
         browser::store_scores(&self.scores);
-        if let Mode::Quiz { quiz, results, .. } = &mut self.mode {
+        if let Mode::Quiz { quiz, results, current, .. } = &mut self.mode {
             results.push(is_right);
-            browser::store_results(*quiz, results);
+            browser::store_results(*quiz, results, *current);
         }
     }
 
     /// `static/scripts/site/sharing.js` runs the two buttons.
     fn tools(&self) -> Html {
+        let start =
+            self.offered.chapter().map_or_else(|| texts::START_QUIZ.to_owned(), texts::start_chapter_quiz);
         let [topics, exercises] = SECTIONS.map(|id| format!("#{id}"));
         html! {
             <div class="page-tools">
@@ -191,7 +279,7 @@ impl App {
                         <button data-copy="quiz">{ texts::COPY_LINK }</button>
                     </span>
                 } else {
-                    <a href={self.offered.fragment()} data-control="start-quiz">{ texts::START_QUIZ }</a>
+                    <a href={self.offered.fragment()} data-control="start-quiz">{ start }</a>
                 }
                 if matches!(self.mode, Mode::Quiz { .. }) {
                     <button data-control="print">{ texts::PRINT }</button>
@@ -206,26 +294,31 @@ impl App {
     /// A finished quiz's score, or the problem with the address.
     fn ending(&self, ctx: &Context<Self>) -> Html {
         let practise = html! { <a class="action" href={format!("#{MIXED}")}>{ texts::PRACTISE_ALL }</a> };
-        let result = |((kind, _), is_right): (&Asked, &bool)| {
-            let (class, word) =
-                if *is_right { ("right", texts::WAS_RIGHT) } else { ("wrong", texts::WAS_MISSED) };
-            html! { <li><a href={format!("#{}", kind.id)}>{ kind.title }<small {class}>{ word }</small></a></li> }
-        };
+        let is_practice_page = self.own_chapter.is_none();
+        let class = classes!("action", is_practice_page.then_some("filled"));
+        let another = html! { <a {class} href={self.offered.fragment()} data-control="new-quiz">{ texts::NEW_QUIZ }</a> };
         match &self.mode {
             Mode::Quiz { questions, results, .. } => html! {
-                <div class="practice-ending" data-quiz-score={results.iter().filter(|is| **is).count().to_string()}>
-                    <p class="intro">{ texts::quiz_score(results.iter().filter(|is| **is).count(), LENGTH) }</p>
-                    <p class="note">{ texts::PRACTISE_MISSED }</p>
-                    <ol class="link-list">{ for questions.iter().zip(results).map(result) }</ol>
+                <div class="practice-ending" data-quiz-score={score::right_answers(results).to_string()}>
+                    if is_practice_page {
+                        <p class="intro">{ score::sentence(results) }</p>
+                        <p class="note">{ texts::PRACTISE_MISSED }</p>
+                    }
+                    { score::list(questions, results, is_practice_page) }
                     <p class="actions">
-                        <a class="action filled" href={self.offered.fragment()}>{ texts::NEW_QUIZ }</a>
-                        <button class="action" data-control="retake" onclick={ctx.link().callback(|_| Message::Retake)}>{ texts::RETAKE }</button>
-                        { practise }
+                        { another }
+                        if is_practice_page {
+                            <button class="action" data-control="retake" onclick={ctx.link().callback(|_| Message::Retake)}>{ texts::RETAKE }</button>
+                            { practise }
+                        }
                     </p>
                 </div>
             },
             Mode::Failed(problem) => html! {
-                <div class="practice-ending"><p role="alert">{ problem.clone() }</p><p class="actions">{ practise }</p></div>
+                <div class="practice-ending">
+                    <p role="alert">{ problem.clone() }</p>
+                    <p class="actions">{ if is_practice_page { practise } else { another } }</p>
+                </div>
             },
             Mode::Endless { .. } => Html::default(),
         }

@@ -7,10 +7,13 @@ use netsplit_practice::scores::Scores;
 use web_sys::{Element, HtmlElement, Window};
 use yew::NodeRef;
 
+use crate::score::right_answers;
 use crate::texts;
 
 pub(crate) const ROOT: &str = "#practice";
 const SCORES: &str = "netsplit.practice";
+/// Ends a quiz's stored results while the reader is still on a missed question.
+const REVIEWING: char = '?';
 
 pub(crate) fn window() -> Window {
     web_sys::window().expect("a page has a window")
@@ -33,6 +36,37 @@ pub(crate) fn fragment() -> String {
 pub(crate) fn link_to(quiz: Quiz) -> String {
     let address = window().location().href().unwrap_or_default();
     [address.split('#').next().unwrap_or_default(), &quiz.fragment()].concat()
+}
+
+/// Puts a quiz into the address, so that a reload and the Back button return to it.
+pub(crate) fn replace_address(quiz: Quiz) {
+    // If the browser refuses, a reload only starts a new quiz.
+    let _ = window()
+        .history()
+        .and_then(|all| all.replace_state_with_url(&all.state()?, "", Some(&link_to(quiz))));
+}
+
+/// The chapter whose quiz this page is for. The practice page has none.
+pub(crate) fn own_chapter() -> Option<u32> {
+    element(ROOT)?.get_attribute("data-quiz-chapter")?.parse().ok()
+}
+
+/// The address and the name of a scene. An author's own site may lack it.
+pub(crate) fn scene(id: &str) -> Option<(String, String)> {
+    let entry = element(&format!("[data-review-scene=\"{id}\"]"))?;
+    Some((entry.get_attribute("data-path")?, entry.text_content()?))
+}
+
+/// Tells the page's scripts the results of a finished quiz, or that none is finished.
+pub(crate) fn announce_end(results: Option<&[bool]>) {
+    let Some(root) = element(":root") else { return };
+    // These calls fail only for an invalid name. The scripts read the score when `data-end` appears, so the score comes first.
+    let _ = match results {
+        Some(results) => root
+            .set_attribute("data-score", &format!("{}/{}", right_answers(results), results.len()))
+            .and_then(|()| root.set_attribute("data-end", "")),
+        None => root.remove_attribute("data-end").and_then(|()| root.remove_attribute("data-score")),
+    };
 }
 
 /// Below a bound.
@@ -79,13 +113,18 @@ fn quiz_key(quiz: Quiz) -> String {
     format!("netsplit.quiz.{}", quiz.fragment().trim_start_matches("#/quiz/"))
 }
 
-/// Whether each answer so far was right, as this tab remembers it.
-pub(crate) fn stored_results(quiz: Quiz) -> Vec<bool> {
-    let stored = Storage::Session.get(&quiz_key(quiz));
-    stored.unwrap_or_default().bytes().map(|digit| digit == b'1').collect()
+/// Whether each answer so far was right, and the index of the open question, as this tab remembers them.
+pub(crate) fn stored_results(quiz: Quiz, length: usize) -> (Vec<bool>, usize) {
+    let stored = Storage::Session.get(&quiz_key(quiz)).unwrap_or_default();
+    let results: Vec<_> =
+        stored.trim_end_matches(REVIEWING).bytes().take(length).map(|digit| digit == b'1').collect();
+    let current = results.len().saturating_sub(stored.ends_with(REVIEWING).into());
+    (results, current)
 }
 
-pub(crate) fn store_results(quiz: Quiz, results: &[bool]) {
-    let digits: String = results.iter().map(|is_right| if *is_right { '1' } else { '0' }).collect();
-    warn_unless_saved(Storage::Session.set(&quiz_key(quiz), &digits));
+/// A missed question stays open, so that the reader can come back to it from its scene.
+pub(crate) fn store_results(quiz: Quiz, results: &[bool], current: usize) {
+    let digits = results.iter().map(|is_right| if *is_right { '1' } else { '0' });
+    let text: String = digits.chain((results.get(current) == Some(&false)).then_some(REVIEWING)).collect();
+    warn_unless_saved(Storage::Session.set(&quiz_key(quiz), &text));
 }

@@ -17,6 +17,10 @@ const MOST_REASONS: usize = 5;
 pub(crate) struct Props {
     pub(crate) kind: &'static Kind,
     pub(crate) question: Shared<Question>,
+    /// The id of the scene that teaches it.
+    pub(crate) scene: &'static str,
+    /// Whether the reader has already missed it. A new card then starts with the answer.
+    pub(crate) is_missed: bool,
     /// The label of the button that leaves the question.
     pub(crate) next: &'static str,
     /// Reports once whether the answer was right.
@@ -49,8 +53,16 @@ impl Component for Card {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (entry, button) = (ctx.props().question.empty_entry(), NodeRef::default());
-        Self { entry, marking: None, status: String::new(), run: None, moves_focus: false, button }
+        let Props { question, is_missed, .. } = ctx.props();
+        let marking = is_missed.then(|| question.unanswered());
+        Self {
+            entry: question.empty_entry(),
+            status: if *is_missed { texts::revealed(question.answer()) } else { String::new() },
+            run: marking.as_ref().and_then(|marking| question.run_for(marking)),
+            marking,
+            moves_focus: false,
+            button: NodeRef::default(),
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
@@ -78,7 +90,7 @@ impl Component for Card {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (Props { kind, question, next, .. }, link) = (ctx.props(), ctx.link());
+        let (Props { kind, question, scene, next, .. }, link) = (ctx.props(), ctx.link());
         let inputs = Inputs {
             question,
             entry: &self.entry,
@@ -102,7 +114,7 @@ impl Component for Card {
             Figure::Table(_) | Figure::Map(_) => Html::default(),
         };
         html! {
-            <form class={classes!("question", has_diagram.then_some("with-diagram"))} data-kind={kind.id} data-result={result} {onsubmit}>
+            <form class={classes!("question", has_diagram.then_some("with-diagram"))} data-kind={kind.id} data-taught-by={*scene} data-result={result} {onsubmit}>
                 <div class="prompt">
                     <p>{ question.given.clone() }</p>
                     <p id="ask"><b>{ question.ask.clone() }</b>{ hint(question) }</p>
@@ -116,12 +128,13 @@ impl Component for Card {
                 <div class="marking">
                     <p role="status" class={result}>{ self.status.clone() }</p>
                     <div class="actions">
-                        <button class="action filled" ref={self.button.clone()} data-control="submit">
+                        <button class="action filled" ref={self.button.clone()} data-control="submit" data-main="">
                             { if result.is_some() { next } else { texts::CHECK } }
                         </button>
                         if result.is_none() {
                             <button class="action" type="button" data-control="give-up" onclick={link.callback(|_| Message::GiveUp)}>{ texts::GIVE_UP }</button>
                         }
+                        if result == Some("wrong") { { review_link(scene) } }
                     </div>
                 </div>
                 if let Some(marking) = &self.marking { { explanation(question, marking) } }
@@ -160,6 +173,10 @@ impl Card {
     fn playback(&self, ctx: &Context<Self>) -> Html {
         html! { if let Some(run) = self.run { <Playback key={run} question={ctx.props().question.clone()} {run} /> } }
     }
+}
+
+pub(crate) fn review_link(scene: &str) -> Html {
+    html! { if let Some((href, name)) = browser::scene(scene) { <a class="review" data-control="review" {href}>{ texts::review(name) }</a> } }
 }
 
 pub(crate) fn hint(question: &Question) -> Html {

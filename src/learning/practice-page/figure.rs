@@ -1,7 +1,7 @@
 //! Draws a question's table or map, with the inputs on it. The choices that have no place on it follow as a row.
 
 use netsplit_practice::Question;
-use netsplit_practice::figure::{Cell, Figure, Map, Mark, Row, Shape, Table};
+use netsplit_practice::figure::{Cell, Event, Figure, Map, Mark, Row, Shape, Table};
 use netsplit_practice::question::{Entry, Field, Form, Marking};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -137,12 +137,23 @@ impl Inputs<'_> {
     }
 
     fn map(&self, map: &Map) -> Html {
+        let view_box = format!("0 0 {} {}", Map::SIZE, map.height.unwrap_or(Map::SIZE));
+        let event = |event: &Event| html! { <tr><th scope="row">{ event.time.clone() }</th><td>{ event.text.clone() }</td></tr> };
         html! {
-            <svg class="question-map" viewBox={format!("0 0 {0} {0}", Map::SIZE)} role="group" aria-label={map.description.clone()}>
-                <path d={map.lines.clone()} />
-                if self.marking.is_some() { <path class="decisive" d={map.decisive_lines.clone()} /> }
-                { for map.marks.iter().map(|mark| self.mark(mark)) }
-            </svg>
+            <>
+                <svg class={classes!("question-map", map.height.is_none().then_some("square"))} viewBox={view_box} role="group" aria-label={map.description.clone()}>
+                    <path d={map.lines.clone()} />
+                    <path class="cut" d={map.cut_lines.clone()} />
+                    if self.marking.is_some() { <path class="decisive" d={map.decisive_lines.clone()} /> }
+                    { for map.marks.iter().map(|mark| self.mark(mark)) }
+                </svg>
+                if !map.events.is_empty() {
+                    <table class="question-events">
+                        <thead><tr><th scope="col">{ texts::TIME }</th><th scope="col">{ texts::EVENT }</th></tr></thead>
+                        <tbody>{ for map.events.iter().map(event) }</tbody>
+                    </table>
+                }
+            </>
         }
     }
 
@@ -150,10 +161,14 @@ impl Inputs<'_> {
         let transform = format!("translate({:.1} {:.1})", mark.at.x, mark.at.y);
         let text = html! { <text y="5.5">{ mark.text.clone() }</text> };
         let square = html! { <rect x="-18" y="-16" width="36" height="32" rx="5" /> };
+        let wide = html! { <rect x="-44" y="-16" width="88" height="32" rx="5" /> };
         let (class, outline) = match mark.shape {
             Shape::Key(choice) => return self.key(choice, transform, text),
             Shape::Node => ("node", square),
             Shape::MainNode => ("node main", square),
+            Shape::WideNode => ("node", wide),
+            Shape::WideMainNode => ("node main", wide),
+            Shape::Cut => ("label cut", Html::default()),
             Shape::CrashedNode => (
                 "node crashed",
                 html! { <>{ square }<text class="caption" y="31">{ texts::CRASHED }</text></> },

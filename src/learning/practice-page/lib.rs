@@ -1,10 +1,11 @@
-//! The practice page. `netsplit_practice` makes and marks the questions; these components only show them.
+//! The practice page, and the quiz on a chapter's main path. `netsplit_practice` makes and marks the questions; these components only show them.
 
 mod app;
 mod browser;
 mod card;
 mod figure;
 mod playback;
+mod score;
 mod sheet;
 mod texts;
 

@@ -36,7 +36,7 @@ pub(crate) fn Sheet(Props { quiz, questions }: &Props) -> Html {
     }
 }
 
-fn question((_, question): &Asked) -> Html {
+fn question(Asked { question, .. }: &Asked) -> Html {
     let (entry, on_select, on_type) = (&question.empty_entry(), Callback::noop(), Callback::noop());
     let inputs = Inputs { question, entry, marking: None, on_select, on_type, on_submit: Callback::noop() };
     html! {
@@ -50,7 +50,7 @@ fn question((_, question): &Asked) -> Html {
     }
 }
 
-fn answer((_, question): &Asked) -> Html {
+fn answer(Asked { question, .. }: &Asked) -> Html {
     // Where only one choice is right, the reasons against the others are part of the solution.
     let is_single = matches!(question.form, Form::One(_));
     let explained = question

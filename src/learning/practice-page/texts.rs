@@ -19,7 +19,8 @@ texts! {
     PLAY = "Play";
     TIME = "Time";
     BAD_LINK = "This link doesn’t open";
-    START_QUIZ = "Start a quiz of ten";
+    START_QUIZ = "Quiz on all chapters";
+    start_chapter_quiz(chapter) = "Quiz on chapter {chapter}";
     NEW_QUIZ = "Start another quiz";
     RETAKE = "Retake this quiz";
     PRACTISE_ALL = "Practise all topics";
@@ -28,6 +29,10 @@ texts! {
     COPY_LINK = "Copy the quiz’s link";
     PRINT = "Print with answers";
     quiz(seed) = "Quiz {seed}";
+    chapter_quiz(seed, chapter) = "Quiz {seed} on chapter {chapter}";
+    other_quiz(chapter) = "This page has the quiz on chapter {chapter}, but the link names a different quiz.";
+    review(scene) = "Review the scene “{scene}”";
+    EVENT = "Event";
     position(number, count, title) = "Question {number} of {count}: {title}";
     within(scope, title) = "{scope}: {title}";
     quiz_score(right, count) = "You got {right} of {count} right.";

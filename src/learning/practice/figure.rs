@@ -45,7 +45,7 @@ impl Cell {
     }
 }
 
-/// Nodes and keys at positions in a square of [`Map::SIZE`].
+/// Nodes and keys at positions in a picture whose width is [`Map::SIZE`].
 #[derive(Default)]
 pub struct Map {
     /// The same facts in words, for screen readers.
@@ -54,11 +54,38 @@ pub struct Map {
     pub lines: String,
     /// SVG path data for the parts of the lines that decide the answer. They are highlighted afterwards.
     pub decisive_lines: String,
+    /// SVG path data for the links that are cut.
+    pub cut_lines: String,
     pub marks: Vec<Mark>,
+    /// `None` for a square.
+    pub height: Option<f64>,
+    /// The rows of a table that goes with the map. Most maps have none.
+    pub events: Vec<Event>,
+}
+
+pub struct Event {
+    pub time: String,
+    pub text: String,
 }
 
 impl Map {
     pub const SIZE: f64 = 340.0;
+
+    pub(crate) fn with_height(height: f64) -> Self {
+        Self { height: Some(height), ..Self::default() }
+    }
+
+    /// Adds a mark, and returns its position.
+    pub(crate) fn add(&mut self, x: f64, y: f64, text: impl Into<String>, shape: Shape) -> Point {
+        let at = Point { x, y };
+        self.marks.push(Mark { at, text: text.into(), shape });
+        at
+    }
+
+    /// SVG path data for a straight line.
+    pub(crate) fn line(from: Point, to: Point) -> String {
+        format!("M{:.0} {:.0}L{:.0} {:.0}", from.x, from.y, to.x, to.y)
+    }
 
     /// The point at a distance from the centre, a fraction of a turn clockwise from the top.
     pub(crate) fn point(turn: f64, distance: f64) -> Point {
@@ -79,6 +106,11 @@ pub enum Shape {
     /// The node that the question is about.
     MainNode,
     CrashedNode,
+    /// A node with room for a word, such as a shop's city.
+    WideNode,
+    WideMainNode,
+    /// The label on a link that is cut.
+    Cut,
     Client,
     /// A key, with the index of the choice that selecting it makes.
     Key(usize),

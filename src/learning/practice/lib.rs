@@ -8,7 +8,7 @@
 //! | `draws` | the random choices of a generator |
 //! | `script` | builds and plays a scenario |
 //! | [`kinds`] | the generators, one file each |
-//! | [`quiz`] | ten questions as a link |
+//! | [`quiz`] | the questions on a chapter or on the whole book, as a link |
 //! | [`scores`] | the reader's recent results, and the choice of the next kind |
 //! | [`address`] | reads the page's address |
 
@@ -22,8 +22,9 @@ pub mod scores;
 mod script;
 mod texts;
 
-pub use kinds::{KINDS, Kind};
+pub use kinds::{Asked, KINDS, Kind};
 pub use question::Question;
+pub use quiz::scenes_of_quiz;
 
 #[cfg(test)]
 mod tests;

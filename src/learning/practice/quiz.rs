@@ -1,58 +1,140 @@
-//! A quiz has one question of each kind. Its link names everything that decides them, so it gives the same questions forever.
+//! A quiz covers one chapter or the whole book. Its link names everything that decides them, so it gives the same questions forever.
 
 use netsplit_sim::revision::Revision;
 
 use crate::draws::Draws;
-use crate::kinds::{KINDS, Kind};
-use crate::question::Question;
+use crate::kinds::{Asked, Variant};
 use crate::texts;
 
-/// The version of the generators. `docs/develop/practice.md` says how to change a generator without changing old quizzes.
-const VERSION: u32 = 1;
+/// The versions in the links. `docs/develop/practice.md` says how to change a generator without changing old quizzes.
+const BOOK_VERSION: u32 = 1;
+const CHAPTER_VERSION: u32 = 2;
 /// The revision of the simulator when the first quiz was shared.
 const FIRST_REVISION: Revision = Revision(8);
-pub const LENGTH: usize = 10;
+
+/// The whole book's quiz draws one variant from each list, and shuffles them.
+const OF_BOOK: [&[&str]; 10] = [
+    &["sites"],
+    &["round-trips"],
+    &["remainders", "hash-ring", "hash-ring", "hash-ring"],
+    &["all-models"],
+    &["lamport", "vector"],
+    &["fifo-order", "causal-order", "causal-order", "causal-order"],
+    &["diverged-logs"],
+    &["adopted-value"],
+    &["partial-writes"],
+    &["counters", "sets"],
+];
+
+/// A chapter's quiz asks these variants in order. A scene on its main path, or on an earlier one, teaches each of them.
+fn variants_of(chapter: u32) -> &'static [&'static str] {
+    match chapter {
+        1 => &["seats-left", "any-machine", "every-machine", "cut-cables"],
+        2 => &["majority-side", "strong-models", "strong-models"],
+        3 => &["lamport", "lamport", "vector", "vector"],
+        4 => &["round-trips", "lagging-logs", "adopted-value"],
+        5 => &["remainders", "hash-ring", "partial-writes", "counters"],
+        _ => &[],
+    }
+}
+
+/// The ids of the scenes that teach a chapter's quiz. It is empty if the chapter has no quiz.
+pub fn scenes_of_quiz(chapter: u32) -> Vec<&'static str> {
+    let mut scenes: Vec<_> = variants_of(chapter).iter().map(|id| Variant::called(id).scene).collect();
+    scenes.dedup();
+    scenes
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quiz {
     revision: Revision,
+    chapter: Option<u32>,
     pub seed: u32,
 }
 
 impl Quiz {
+    /// A quiz on the whole book.
     pub fn new(seed: u32) -> Self {
-        Self { revision: Revision::CURRENT, seed }
+        Self { revision: Revision::CURRENT, chapter: None, seed }
     }
 
-    /// Such as `#/quiz/v1/r8/12345`.
+    /// `None` if the chapter has no quiz.
+    pub fn of_chapter(chapter: u32, seed: u32) -> Option<Self> {
+        (!variants_of(chapter).is_empty()).then(|| Self { chapter: Some(chapter), ..Self::new(seed) })
+    }
+
+    pub fn chapter(self) -> Option<u32> {
+        self.chapter
+    }
+
+    /// Such as `#/quiz/v1/r8/12345`, or `#/quiz/v2/r12/c3/12345` for chapter 3.
     pub fn fragment(self) -> String {
-        format!("#/quiz/v{VERSION}/r{}/{}", self.revision.0, self.seed)
+        let (revision, seed) = (self.revision.0, self.seed);
+        match self.chapter {
+            Some(chapter) => format!("#/quiz/v{CHAPTER_VERSION}/r{revision}/c{chapter}/{seed}"),
+            None => format!("#/quiz/v{BOOK_VERSION}/r{revision}/{seed}"),
+        }
     }
 
     /// Reads the part of a fragment that follows `#/quiz`.
     pub(crate) fn read(text: &str) -> Result<Self, String> {
         let mut parts = text.trim_matches('/').split('/');
+        let has_chapter = parts.clone().next() == Some(&format!("v{CHAPTER_VERSION}"));
+        let example = Self { chapter: has_chapter.then_some(1), ..Self::new(12345) };
         let mut number = |prefix: &str, name: &str| {
             let part = parts.next().unwrap_or_default();
             let number = part.strip_prefix(prefix).and_then(|digits| digits.parse::<u32>().ok());
-            number.ok_or_else(|| texts::damaged_link(name, part, Self::new(12345).fragment()))
+            number.ok_or_else(|| texts::damaged_link(name, part, example.fragment()))
         };
         // A later version may have other parts.
         let version = number("v", texts::VERSION_PART)?;
-        if version != VERSION {
-            return Err(texts::unknown_version(version, VERSION));
+        if version != BOOK_VERSION && !has_chapter {
+            return Err(texts::unknown_version(version, CHAPTER_VERSION));
         }
         let revision = number("r", texts::REVISION_PART)?;
         let is_known = |revision: &Revision| (FIRST_REVISION..=Revision::CURRENT).contains(revision);
         let known = u8::try_from(revision).ok().map(Revision).filter(is_known);
         let revision = known.ok_or_else(|| texts::unknown_revision(revision, Revision::CURRENT.0))?;
+        let chapter = has_chapter.then(|| number("c", texts::CHAPTER_PART)).transpose()?;
+        if let Some(chapter) = chapter.filter(|chapter| variants_of(*chapter).is_empty()) {
+            return Err(texts::unknown_chapter(chapter));
+        }
         let seed = number("", texts::SEED_PART)?;
-        parts.next().map_or(Ok(Self { revision, seed }), |rest| Err(texts::link_too_long(rest)))
+        parts.next().map_or(Ok(Self { revision, chapter, seed }), |rest| Err(texts::link_too_long(rest)))
     }
 
-    pub fn questions(self) -> Vec<(&'static Kind, Question)> {
-        let order = Draws::new(self.seed.into(), "quiz").distinct(LENGTH, LENGTH);
-        let kinds = order.into_iter().map(|index| &KINDS[index]);
-        kinds.map(|kind| (kind, kind.question(self.seed.into(), self.revision))).collect()
+    pub fn questions(self) -> Vec<Asked> {
+        self.chapter.map_or_else(|| self.on_book(), |chapter| self.on_chapter(chapter))
+    }
+
+    fn on_book(self) -> Vec<Asked> {
+        let ask = |index: usize| {
+            let ids = OF_BOOK[index];
+            let mut draws = Draws::new(self.seed.into(), Variant::called(ids[0]).kind().id);
+            // A draw from a single variant would shift all later draws, and so change the shared quizzes.
+            let id = if let [only] = ids { *only } else { draws.pick(ids) };
+            Variant::called(id).ask(&mut draws, self.revision)
+        };
+        Draws::new(self.seed.into(), "quiz")
+            .distinct(OF_BOOK.len(), OF_BOOK.len())
+            .into_iter()
+            .map(ask)
+            .collect()
+    }
+
+    fn on_chapter(self, chapter: u32) -> Vec<Asked> {
+        let mut questions = Vec::<Asked>::new();
+        for repeats in variants_of(chapter).chunk_by(|one, next| one == next) {
+            let (variant, first) = (Variant::called(repeats[0]), questions.len());
+            let mut draws = Draws::new(self.seed.into(), variant.id);
+            // A repeated variant gets cases with different answers.
+            while questions.len() < first + repeats.len() {
+                let asked = variant.ask(&mut draws, self.revision);
+                if questions[first..].iter().all(|other| other.question.answer() != asked.question.answer()) {
+                    questions.push(asked);
+                }
+            }
+        }
+        questions
     }
 }

@@ -7,10 +7,17 @@ pub(crate) const VALUES: [&str; 6] = ["fig", "kiwi", "lime", "mango", "pear", "p
 pub(crate) const ELEMENTS: [&str; 4] = ["eggs", "jam", "milk", "tea"];
 pub(crate) const ACCEPTOR_HEADINGS: [&str; 3] = ["acceptor", "number", "value"];
 pub(crate) const REPLICA_HEADINGS: [&str; 3] = ["replica", "value", "timestamp"];
+/// By the number of sales that have arrived.
+pub(crate) const SALES_SEEN: [&str; 4] =
+    ["none of them has", "only the first has", "only the first two have", "all three have"];
+/// The diagram's words for a key that was never written.
+pub(crate) const NO_VALUE: [&str; 2] = ["empty", "nothing"];
 
 // The titles of the kinds.
 texts! {
     AVAILABILITY = "Availability of a design";
+    STALE_READ = "Stale reads";
+    PARTITION = "Network partitions";
     WRITE_LATENCY = "Write latency";
     MOVING_KEYS = "Keys that move";
     CONSISTENCY_MODELS = "Consistency models";
@@ -32,11 +39,13 @@ texts! {
     not_a_number(field, typed) = "“{field}” needs a number such as 42 or 97.2, but you entered “{typed}”.";
     VERSION_PART = "version";
     REVISION_PART = "revision";
+    CHAPTER_PART = "chapter";
     SEED_PART = "seed";
     damaged_link(part, found, example) = "This quiz link is cut off or damaged: it has “{found}” where its {part} should be. A whole link ends like this: {example}";
     link_too_long(rest) = "This quiz link is damaged: it should end with its seed, but continues with “{rest}”.";
-    unknown_version(found, known) = "This quiz needs version {found} of the question generator, but this copy of Netsplit has only version {known}. Reload the page, or update your offline copy.";
+    unknown_version(found, known) = "This quiz needs version {found} of the question generator, but this copy of Netsplit has only versions 1 to {known}. Reload the page, or update your offline copy.";
     unknown_revision(found, known) = "This quiz needs revision {found} of the simulator, for which this copy of Netsplit has no quizzes. Its latest revision is {known}. Reload the page, or update your offline copy.";
+    unknown_chapter(found) = "This quiz link names chapter {found}, but only chapters 1 to 5 have a quiz.";
     unknown_topic(found, ids) = "There’s no practice topic called “{found}”. The address can name a chapter, from chapter-1 to chapter-5, or one of these: {ids}.";
 }
 
@@ -52,6 +61,60 @@ texts! {
     write_fails(case) = "{case}: fails";
     case_probability(case, formula, percent) = "{case}: {formula} = {percent}%";
     availability_explained(cases) = "Add up the probabilities of the cases that leave enough replicas:\n{cases}";
+}
+
+// Downtime.
+texts! {
+    needs_any(machines) = "A shop has {machines} machines, and is open while at least one of them is up. Each machine fails at random times, independently of the rest.";
+    needs_all(machines) = "A shop has {machines} machines, and needs every one of them, so it closes whenever any machine is down. Each machine fails at random times, independently of the rest.";
+    DOWNTIME_ASK = "How much of the time is the shop closed?";
+    THE_SHOP = "Shop";
+    machine(number) = "Machine {number}";
+    percent(number) = "{number}%";
+    down(percent) = "down {percent}";
+    OF_THE_TIME = "of the time";
+    machines_described(machines, percent) = "Each of the {machines} machines is down {percent} of the time.";
+    needs_any_explained(formula, closed) = "The shop closes only while its machines are all down together, which is rare: {formula} = {closed} of the time.";
+    needs_all_explained(formula, open, closed) = "Any failure closes the shop, so it’s down more often than a single machine. Its machines are all up {formula} = {open} of the time, and it’s closed for the other {closed}.";
+}
+
+// Stale reads.
+texts! {
+    stale_read_given(seats) = "Each shop shows its own copy of the number of free seats, which starts at {seats}. London sends news of each sale immediately. The map shows how many milliseconds (ms) the news takes.";
+    stale_read_ask(shop) = "How many free seats does Chie see in {shop}?";
+    news_described(ms, shop) = "News takes {ms} ms from London to {shop}. ";
+    sells_seat(left) = "London sells a seat, leaving {left}.";
+    looks_in(shop) = "Chie reads the number in {shop}.";
+    seats(count) = "{count} seats";
+    sales_arrive(ms, shop, times) = "News takes {ms} ms to reach {shop}, so the sales arrive there at {times} ms.";
+    sales_seen(ms, sales, seats) = "At {ms} ms, {sales} arrived, so Chie sees {seats} seats.";
+    READ_IS_FRESH = "Her read is up to date.";
+    READ_IS_STALE = "Her read is stale.";
+    DIAGRAM_LEGEND = "Each band shows a shop’s copy over time, and each arrow is a message.";
+    THE_READ = "Chie’s read";
+}
+
+// Network partitions.
+texts! {
+    HUB_GIVEN = "Before a shop offers its customer a seat, it tries to check with London. Now some cables are cut. The map shows what each shop chooses when it can’t reach London.";
+    MAJORITY_GIVEN = "Before a shop serves a read, it tries to check with a majority of the five shops, counting itself. Messages can pass along several cables. The map shows what each shop chooses when the check fails.";
+    PARTITION_ASK = "Who is still served during this partition?";
+    CHOOSES_AVAILABILITY = "chooses availability";
+    CHOOSES_CONSISTENCY = "chooses consistency";
+    CUT = "cut";
+    FREE = "free";
+    shop_described(customer, shop, choice) = "{customer} is at the {shop} shop, which {choice}. ";
+    cable_is_cut(one, other) = "The cable between {one} and {other} is cut. ";
+    cable_works(one, other) = "The cable between {one} and {other} works. ";
+    reaches_hub(shop) = "{shop} can still reach London";
+    misses_hub(shop) = "{shop} can’t reach London";
+    reaches_majority(shop, count) = "{shop}’s side is a majority, with {count} of the 5 shops";
+    misses_majority(shop, count) = "{shop}’s side has only {count} of the 5 shops";
+    serves_as_usual(reach) = "{reach}, so it serves its customer as usual.";
+    serves_anyway(reach) = "{reach}, but it stays available by using its own copy.";
+    refuses(reach) = "{reach}, so it refuses in order to stay consistent.";
+    request_of(customer) = "{customer}’s request";
+    PARTITION_EXPLAINED = "Only a shop that is cut off has to choose. If it chooses availability, it keeps serving, and may offer a seat that is already sold. If it chooses consistency, it turns its customers away.";
 }
 
 // Write latency.
@@ -70,7 +133,7 @@ texts! {
 // Keys that move.
 texts! {
     ring_given(positions) = "On this hash ring, the circles are keys, labelled with their hashes. A key belongs to the next node clockwise. Node D is new, and joins at {positions}.";
-    modulo_given(before, after) = "The nodes are numbered from 0, and a key belongs to the node whose number is its hash modulo the number of nodes. The cluster grows from {before} to {after} nodes.";
+    modulo_given(before, after) = "The nodes are numbered from 0. Divide a key’s hash by the number of nodes, and the remainder (“mod”) picks its node. The cluster grows from {before} to {after} nodes.";
     MOVING_ASK = "Which keys move to a different node?";
     CLOCKWISE = "hashes 0 to 99, clockwise";
     KEY_HEADING = "key";
@@ -88,6 +151,8 @@ texts! {
 texts! {
     HISTORY_GIVEN = "Each bar is an operation on a register, from its request to its response. A read that finds no value returns “nothing”, and every register starts without one.";
     HISTORY_ASK = "Which is the strongest of these models that the history satisfies?";
+    SHORT_HISTORY_GIVEN = "The clients write and read one key, x. Each bar is an operation, from its request to its response. At the start x has no value, so a read would return “nothing”.";
+    SHORT_HISTORY_ASK = "Which is the strongest model that this run satisfies?";
     LINEARIZABLE = "Linearizability";
     SEQUENTIAL = "Sequential consistency";
     CAUSAL = "Causal consistency";
@@ -101,7 +166,8 @@ texts! {
     holds_in_order(order) = "It holds, because this order explains every read and keeps each client’s own order: {order}.";
     reads(client, key, value) = "{client} reads {key} = {value}";
     writes(client, key, value) = "{client} writes {key} = {value}";
-    HISTORY_EXPLAINED = "Linearizability needs one order of all operations in which each read returns the latest write to its register, and which respects real time. Sequential consistency needs such an order too, but it only has to respect each client’s own order. Causal consistency needs only that no client sees an effect without its cause.";
+    HISTORY_EXPLAINED = "Linearizability needs one order of all operations in which each read returns the latest write to its key, and which respects real time. Sequential consistency needs such an order too, but it only has to respect each client’s own order.";
+    CAUSAL_MODEL_EXPLAINED = "Causal consistency needs only that no client sees an effect without its cause.";
 }
 
 // Timestamps.
@@ -143,6 +209,7 @@ texts! {
     wins_with(voters) = "It wins with the votes of {voters}.";
     loses_with(voters) = "Only {voters} would vote for it.";
     times_out_first(node) = "{node} campaigns";
+    LAGGING_EXPLAINED = "A node refuses a candidate whose log is older than its own. These logs differ only in length, so the shorter log is the older one. A candidate needs three of the five votes, counting its own.";
     RAFT_EXPLAINED = "A node votes only for a candidate whose log is at least as up to date as its own. The log whose last entry has the higher term is more up to date, and if those terms are equal, the longer log is. A candidate needs three of the five votes, counting its own.";
 }
 

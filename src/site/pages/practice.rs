@@ -1,7 +1,9 @@
 //! The practice page: the place where `src/learning/practice-page` asks its questions, the list of topics, and the written exercises.
 
-use netsplit_practice::Kind;
+use std::collections::BTreeSet;
+
 use netsplit_practice::address::{MIXED, SECTIONS};
+use netsplit_practice::{KINDS, Kind, scenes_of_quiz};
 use netsplit_scenes::chapters::Chapter;
 use netsplit_scenes::course::Lesson;
 use netsplit_scenes::player::bundle::COURSE;
@@ -13,9 +15,8 @@ use crate::widgets::footer::footer;
 use crate::widgets::{Links, count};
 
 pub(super) fn page(content: &Content) -> Page {
-    let description = "Practise for a distributed systems exam with endless fresh questions, or share and print a quiz of ten. A simulator checks every answer.";
-    let mut page = Page::new("practice/", "Practice questions and quizzes", description);
-    page.styles.extend(["diagram.css", "practice.css"].map(str::to_owned));
+    let description = "Practise for a distributed systems exam with endless fresh questions, or share and print a quiz. A simulator checks every answer.";
+    let page = with_app(Page::new("practice/", "Practice questions and quizzes", description));
     let links = Links::new(content, &page);
     let [topics, exercises] = SECTIONS;
     let chapters =
@@ -26,7 +27,7 @@ pub(super) fn page(content: &Content) -> Page {
             <main class="column practice">
                 <h1>{ "Practice" }</h1>
                 <noscript><p>{ "The questions are generated in your browser, so they need JavaScript. The written exercises don’t." }</p></noscript>
-                <div id="practice"><p id="boot-status" class="note">{ "Loading the first question…" }</p></div>
+                { app(&links, None, KINDS.iter().flat_map(Kind::scenes)) }
                 <section id={topics} class="part">
                     <h2>{ "Topics" }</h2>
                     <p class="note">{ "Each question is generated at random, and the simulator or a checker supplies its answer. Topics that you miss come back more often. This browser keeps your last ten results for each topic." }</p>
@@ -42,7 +43,41 @@ pub(super) fn page(content: &Content) -> Page {
             { footer(&links.root) }
         </>
     };
-    Page { module: Some(COURSE.module), body, ..page }
+    Page { body, ..page }
+}
+
+/// Adds the styles and the program that the questions need.
+pub(super) fn with_app(mut page: Page) -> Page {
+    page.styles.extend(["diagram.css", "practice.css"].map(str::to_owned));
+    Page { module: Some(COURSE.module), ..page }
+}
+
+/// A fresh quiz on one chapter, for a page that was made [`with_app`].
+pub(super) fn quiz_app(links: &Links<'_>, chapter: &Chapter) -> Html {
+    html! {
+        <div class="practice">
+            <noscript><p>{ "The questions are generated in your browser, so they need JavaScript." }</p></noscript>
+            { app(links, Some(chapter), scenes_of_quiz(chapter.number)) }
+        </div>
+    }
+}
+
+/// The program doesn't contain the book, so the page lists the name and the address of each scene that a question links to.
+fn app(links: &Links<'_>, chapter: Option<&Chapter>, scenes: impl IntoIterator<Item = &'static str>) -> Html {
+    let entry = |id: &'static str| {
+        let one = links.content.book.card(id)?;
+        Some(
+            html! { <span data-review-scene={id} data-path={links.to(&one.path())}>{ one.card.term.clone() }</span> },
+        )
+    };
+    html! {
+        <>
+            <div hidden=true>{ for BTreeSet::from_iter(scenes).into_iter().filter_map(entry) }</div>
+            <div id="practice" data-quiz-chapter={chapter.map(|chapter| chapter.number.to_string())}>
+                <p id="boot-status" class="note">{ "Loading the first question…" }</p>
+            </div>
+        </>
+    }
 }
 
 /// With JavaScript, the style sheet moves it to the top, so that a link to a topic shows the question and not the list.
@@ -54,7 +89,7 @@ fn target(id: &str) -> Html {
 fn group(links: &Links<'_>, chapter: &Chapter) -> Html {
     let id = format!("chapter-{}", chapter.number);
     let item = |kind: &Kind| {
-        let is_first = kind.chapters[0] == chapter.number;
+        let is_first = kind.chapters().min() == Some(chapter.number);
         html! {
             <li>
                 if is_first { { target(kind.id) } }

@@ -230,6 +230,14 @@ fn a_chapters_dead_links_are_reported() {
 
 #[test]
 #[ignore = "slow"]
+fn the_practice_page_can_link_every_question_to_its_scene() {
+    for id in netsplit_practice::KINDS.iter().flat_map(netsplit_practice::Kind::scenes) {
+        assert!(SITE["practice/index.html"].contains(&format!("data-review-scene=\"{id}\"")), "{id}");
+    }
+}
+
+#[test]
+#[ignore = "slow"]
 fn chapters_and_fitting_scenes_lead_to_their_practice_questions() {
     for (page, fragments) in [
         ("book/3/", &["chapter-3", "exercises", "chapter-3"][..]),

@@ -11,9 +11,16 @@ import { expect } from '../support/timing.mjs';
 const site = useSite({ page: 'practice/' });
 const PHONE = { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' };
 
-/** A quiz as native code generates it. An answer is a digit for each choice, or else the numbers to type. */
-const [QUIZ, ...lines] = readFileSync(new URL('../../../src/learning/practice/tests/quizzes.txt', import.meta.url), 'utf8').split(/\r?\n/).slice(0, 11);
-const QUESTIONS = lines.map((line) => ({ kind: line.split(' ')[0], answer: line.split(' => ')[1] }));
+const FROZEN = readFileSync(new URL('../../../src/learning/practice/tests/quizzes.txt', import.meta.url), 'utf8').split(/^(?=#)/m).map((quiz) => quiz.trim().split(/\r?\n/));
+
+/**
+ * A quiz as native code generates it. An answer is a digit for each choice, or else the numbers to type.
+ * @param {string} link
+ */
+const questionsOf = (link) => FROZEN.find(([first]) => first === link).slice(1).map((line) => ({ kind: line.split(' ')[0], answer: line.split(' => ')[1] }));
+const QUIZ = '#/quiz/v1/r8/0';
+const CHAPTER_QUIZ = '#/quiz/v2/r12/c1/0';
+const QUESTIONS = questionsOf(QUIZ);
 
 journey('a shared quiz has the native answers, and can be finished by keyboard, reloaded and printed', async () => {
   const page = await openPage(site.browser, site.url + QUIZ);
@@ -59,10 +66,55 @@ test('on a phone, a topic’s link shows its question, and a miss plays the run'
   await control(page, 'give-up').tap();
   await expect(page.locator('.playback input')).toHaveValue('100');
   await expect(page.locator('.playback .sd-events')).toContainText('leader');
-  await page.locator('#topics a[href="#chapter-2"]').tap();
-  await expect(page.locator('.question')).toHaveAttribute('data-kind', 'consistency-models');
+  await page.locator('#topics a[href="#chapter-1"]').tap();
+  await expect(page.locator('.question')).toHaveAttribute('data-kind', /availability|stale-read|partition/);
   await expect(page.locator('#ask')).toBeInViewport();
   assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.practice')), 'raft-election=0');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a chapter’s practice starts its quiz, and Back returns from the scene to the missed question', async () => {
+  const page = await openPage(site.browser, `${site.url}#chapter-1`, PHONE);
+  await control(page, 'start-quiz').tap();
+  await expect(page).toHaveURL(/#\/quiz\/v2\/r\d+\/c1\/\d+$/);
+  await expect(page.locator('.practice-bar h2')).toContainText('Question 1 of 4');
+  await control(page, 'give-up').tap();
+  await control(page, 'review').tap();
+  await expect(page).toHaveURL(/book\/1\/latency\/$/);
+  await page.goBack();
+  await expect(page.locator('[data-taught-by="news"]')).toHaveAttribute('data-result', 'wrong');
+  await control(page, 'submit').tap();
+  await page.reload();
+  await expect(page.locator('.practice-bar h2')).toContainText('Question 2 of 4');
+  assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.practice')), 'stale-read=0');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a chapter’s quiz page keeps its quiz, and reports a score only for that chapter', async () => {
+  const address = new URL('../book/1/quiz/', site.url).href;
+  const page = await openPage(site.browser, address, PHONE);
+  await expect(page).toHaveURL(/\/c1\/\d+$/);
+  const first = page.url();
+  await page.reload();
+  await expect(page.locator('.question')).toBeVisible();
+  assert.equal(page.url(), first);
+
+  await page.goto(address + QUIZ);
+  await expect(page.getByRole('alert')).toContainText('a different quiz');
+  await page.goto(address + CHAPTER_QUIZ);
+  for (const [index, { answer }] of questionsOf(CHAPTER_QUIZ).entries()) {
+    for (const { index: place } of answer.matchAll(/1/g)) await page.locator(`[data-choice="${place}"]`).tap();
+    await control(page, index ? 'submit' : 'give-up').tap();
+    await page.locator('.question[data-result] [data-main]').tap();
+  }
+  await expect(page.locator('html[data-end]')).toHaveAttribute('data-score', '3/4');
+  await expect(page.locator('.quiz-results .review')).toHaveCount(4);
+  await expect(page.locator('#practice .filled')).toHaveCount(0);
+  await assertGood(page, '#practice');
+  await control(page, 'new-quiz').tap();
+  await expect(page.locator('html:not([data-end], [data-score]) .question')).toBeVisible();
   assertClean(page);
   await closePage(page);
 });
@@ -70,13 +122,16 @@ test('on a phone, a topic’s link shows its question, and a miss plays the run'
 for (const [screen, options] of [['a laptop', {}], ['a dark phone', PHONE]]) {
   test(`every kind of question is accessible on ${screen}, before and after its answer`, async () => {
     const page = await openPage(site.browser, site.url + QUIZ, options);
-    for (const { kind } of QUESTIONS) {
-      await expect(page.locator('.question')).toHaveAttribute('data-kind', kind);
-      await assertGood(page, '#practice');
-      await control(page, 'give-up').click();
-      await expect(page.locator('.explanation')).toBeVisible();
-      await assertGood(page, '#practice');
-      await control(page, 'submit').click();
+    for (const link of [QUIZ, CHAPTER_QUIZ]) {
+      await page.goto(site.url + link);
+      for (const { kind } of questionsOf(link)) {
+        await expect(page.locator('.question')).toHaveAttribute('data-kind', kind);
+        await assertGood(page, '#practice');
+        await control(page, 'give-up').click();
+        await expect(page.locator('.explanation')).toBeVisible();
+        await assertGood(page, '#practice');
+        await control(page, 'submit').click();
+      }
     }
     await expect(page.locator('[data-quiz-score]')).toBeVisible();
     await assertGood(page);

@@ -6,6 +6,7 @@ use netsplit_sim::history;
 use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::revision::Revision;
 
+use super::first_accepted;
 use crate::draws::Draws;
 use crate::figure::{Diagram, Figure};
 use crate::question::{Choice, Form, Question, Run, joined};
@@ -20,24 +21,53 @@ static CHECKERS: [Checker; 3] = [ALL[0], ALL[6], ALL[9]];
 /// Textbooks define causal consistency in three ways, so a history is asked only if these two agree with the third.
 static OTHER_CAUSAL_CHECKERS: [Checker; 2] = [ALL[7], ALL[8]];
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision) -> Question {
+/// Asks only about linearizability and sequential consistency, with four operations on one key.
+pub(super) fn strong(draws: &mut Draws, revision: Revision) -> Question {
+    let checkers = &CHECKERS[..2];
+    let violated = draws.below(checkers.len() + 1);
+    let history = first_accepted(|| {
+        let clients = draws.between(2, 3);
+        Some(draw_history(draws, clients, 1, 4))
+            .filter(|history| is_worth_asking(history) && violates_first(checkers, violated, history))
+    });
+    Question {
+        given: texts::SHORT_HISTORY_GIVEN.to_owned(),
+        ask: texts::SHORT_HISTORY_ASK.to_owned(),
+        ..question(&history, checkers, violated, revision)
+    }
+}
+
+pub(super) fn with_causal(draws: &mut Draws, revision: Revision) -> Question {
     // The number of models that it violates, from the strongest down.
     let violated = draws.below(MODELS.len() + 1);
     let history = loop {
-        let history = draw_history(draws);
+        let (clients, keys, count) = (draws.between(2, 3), draws.between(1, 2), draws.between(4, 6));
+        let history = draw_history(draws, clients, keys, count);
         let holds = |checker: &Checker| check(checker, &history) == Verdict::Holds;
         if is_worth_asking(&history)
-            && CHECKERS.iter().enumerate().all(|(model, checker)| holds(checker) == (model >= violated))
+            && violates_first(&CHECKERS, violated, &history)
             && OTHER_CAUSAL_CHECKERS.iter().all(|checker| holds(checker) == (violated < MODELS.len()))
         {
             break history;
         }
     };
+    let explanation = [texts::HISTORY_EXPLAINED, texts::CAUSAL_MODEL_EXPLAINED].join(" ");
+    Question { explanation, ..question(&history, &CHECKERS, violated, revision) }
+}
 
-    let diagram = diagram(&history, revision);
+/// Whether the history violates this many of the models, from the strongest down, and satisfies the rest.
+fn violates_first(checkers: &[Checker], violated: usize, history: &Observations) -> bool {
+    checkers
+        .iter()
+        .enumerate()
+        .all(|(model, checker)| (check(checker, history) == Verdict::Holds) == (model >= violated))
+}
+
+fn question(history: &Observations, checkers: &[Checker], violated: usize, revision: Revision) -> Question {
+    let diagram = diagram(history, revision);
     let (mut choices, mut runs) = (Vec::new(), Vec::new());
-    for (model, checker) in CHECKERS.iter().enumerate() {
-        let (reason, run) = match check(checker, &history) {
+    for (model, checker) in checkers.iter().enumerate() {
+        let (reason, run) = match check(checker, history) {
             Verdict::Broken(witness) => {
                 let mut diagram = diagram.clone();
                 diagram.overlay.witness = witness.operations;
@@ -46,11 +76,11 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision) -> Question {
             }
             _ if model > violated => (texts::IMPLIED.to_owned(), None),
             _ if MODELS[model] == texts::CAUSAL => (texts::CAUSAL_HOLDS.to_owned(), None),
-            _ => (legal_order(&history, model == 0), None),
+            _ => (legal_order(history, model == 0), None),
         };
         choices.push(Choice { label: MODELS[model].to_owned(), is_right: model == violated, reason, run });
     }
-    let is_right = violated == MODELS.len();
+    let is_right = violated == checkers.len();
     choices.push(Choice { label: texts::NO_MODEL.to_owned(), is_right, ..Choice::default() });
     Question {
         given: texts::HISTORY_GIVEN.to_owned(),
@@ -67,8 +97,7 @@ fn check(checker: &Checker, history: &Observations) -> Verdict {
 }
 
 /// No two calls or returns share an instant, so it is always clear whether two operations overlap.
-fn draw_history(draws: &mut Draws) -> Observations {
-    let (clients, keys, count) = (draws.between(2, 3), draws.between(1, 2), draws.between(4, 6));
+fn draw_history(draws: &mut Draws, clients: usize, keys: usize, count: usize) -> Observations {
     let mut operations = Vec::<Observation>::new();
     let mut running = vec![None::<usize>; clients];
     let (mut now, mut writes) = (0, 0);

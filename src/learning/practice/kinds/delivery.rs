@@ -6,6 +6,7 @@ use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::revision::Revision;
 use netsplit_sim::time::Span;
 
+use super::first_accepted;
 use crate::draws::Draws;
 use crate::figure::{Cell, Figure, Row, Table};
 use crate::question::{Choice, Form, Question, Run, listed};
@@ -28,13 +29,12 @@ struct Broadcast {
     vector: [usize; SENDERS],
 }
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision) -> Question {
-    let is_causal = !draws.one_in(4);
-    loop {
-        if let Some(question) = draw_question(draws, revision, is_causal) {
-            return question;
-        }
-    }
+pub(super) fn fifo(draws: &mut Draws, revision: Revision) -> Question {
+    first_accepted(|| draw_question(draws, revision, false))
+}
+
+pub(super) fn causal(draws: &mut Draws, revision: Revision) -> Question {
+    first_accepted(|| draw_question(draws, revision, true))
 }
 
 /// When the client calls the write. Its node broadcasts it one delay later.

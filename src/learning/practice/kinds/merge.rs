@@ -7,6 +7,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::Value;
 use netsplit_sim::revision::Revision;
 
+use super::first_accepted;
 use crate::draws::Draws;
 use crate::figure::{Cell, Figure, Row, Table};
 use crate::question::{Choice, Field, Form, Question, Run, joined};
@@ -18,13 +19,12 @@ const NODES: [&str; 3] = ["Ada", "Bo", "Chie"];
 /// Long enough for a round of gossip and its responses.
 const PHASE_MS: u64 = 100;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision) -> Question {
-    let draw_question = if draws.one_in(2) { counter } else { set };
-    loop {
-        if let Some(question) = draw_question(draws, revision) {
-            return question;
-        }
-    }
+pub(super) fn counters(draws: &mut Draws, revision: Revision) -> Question {
+    first_accepted(|| counter(draws, revision))
+}
+
+pub(super) fn sets(draws: &mut Draws, revision: Revision) -> Question {
+    first_accepted(|| set(draws, revision))
 }
 
 fn script(data: &str, nodes: &[&str], revision: Revision) -> Script {

@@ -5,6 +5,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::revision::Revision;
 
+use super::first_accepted;
 use crate::draws::Draws;
 use crate::figure::{Cell, Figure, Map, Mark, Row, Shape, Table};
 use crate::question::{Choice, Form, Question, joined, listed};
@@ -21,15 +22,17 @@ const SLOTS: usize = 18;
 const KEYS_ON_RING: usize = 9;
 const RADIUS: f64 = 146.0;
 
-pub(super) fn generate(draws: &mut Draws, _: Revision) -> Question {
-    let generate = if draws.one_in(4) { by_modulo } else { on_ring };
-    loop {
-        let question = generate(draws);
-        let moving = question.choices().iter().filter(|choice| choice.is_right).count();
-        if (1..question.choices().len()).contains(&moving) {
-            return question;
-        }
-    }
+pub(super) fn with_modulo(draws: &mut Draws, _: Revision) -> Question {
+    first_accepted(|| Some(by_modulo(draws)).filter(moves_only_some))
+}
+
+pub(super) fn with_ring(draws: &mut Draws, _: Revision) -> Question {
+    first_accepted(|| Some(on_ring(draws)).filter(moves_only_some))
+}
+
+fn moves_only_some(question: &Question) -> bool {
+    let moving = question.choices().iter().filter(|choice| choice.is_right).count();
+    (1..question.choices().len()).contains(&moving)
 }
 
 fn on_ring(draws: &mut Draws) -> Question {

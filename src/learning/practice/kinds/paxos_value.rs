@@ -6,6 +6,7 @@ use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::frame::Shape;
 use netsplit_sim::revision::Revision;
 
+use super::first_accepted;
 use crate::draws::Draws;
 use crate::figure::{Cell, Figure, Row, Table};
 use crate::question::{Choice, Form, Question, Run};
@@ -26,11 +27,7 @@ const START_MS: u64 = PROPOSALS as u64 * ROUND_MS;
 pub(super) fn generate(draws: &mut Draws, revision: Revision) -> Question {
     // The number of different values that the promises report.
     let reported = draws.pick(&[0, 1, 1, 2, 2, 2]);
-    loop {
-        if let Some(question) = draw_question(draws, revision, reported) {
-            return question;
-        }
-    }
+    first_accepted(|| draw_question(draws, revision, reported))
 }
 
 fn draw_question(draws: &mut Draws, revision: Revision, reported: usize) -> Option<Question> {

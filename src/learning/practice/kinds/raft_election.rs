@@ -22,14 +22,27 @@ const ELECTED_MS: u64 = 5 + 2 * DELAY_MS + 4;
 /// The longest log that fits on a phone.
 const MOST_ENTRIES: usize = 6;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision) -> Question {
+pub(super) fn lagging(draws: &mut Draws, revision: Revision) -> Question {
+    Question { explanation: texts::LAGGING_EXPLAINED.to_owned(), ..generate(draws, revision, 2, only_lag) }
+}
+
+pub(super) fn diverged(draws: &mut Draws, revision: Revision) -> Question {
+    generate(draws, revision, 4, lengths_mislead)
+}
+
+fn generate(
+    draws: &mut Draws,
+    revision: Revision,
+    most_rounds: usize,
+    is_worth_asking: fn(&[Vec<u64>]) -> bool,
+) -> Question {
     loop {
-        let rounds = draws.between(2, 4) as u64;
+        let rounds = draws.between(2, most_rounds) as u64;
         let (mut script, start) = (draw_past(draws, revision, rounds), (rounds + 1) * ROUND_MS);
         let crashed = draws.one_in(3).then(|| draws.below(NODES));
         let session = script.play(start - 2);
         let logs: Vec<_> = (0..NODES).map(|node| terms(&session, node)).collect();
-        if !is_worth_asking(&logs) {
+        if !logs.iter().all(|log| (1..=MOST_ENTRIES).contains(&log.len())) || !is_worth_asking(&logs) {
             continue;
         }
         script.act(start - 1, Action::HealAll);
@@ -87,11 +100,15 @@ fn terms(session: &Session, node: usize) -> Vec<u64> {
 }
 
 /// Some log is longer than another but ends in an older term, so comparing only lengths goes wrong.
-fn is_worth_asking(logs: &[Vec<u64>]) -> bool {
-    logs.iter().all(|log| (1..=MOST_ENTRIES).contains(&log.len()))
-        && logs
-            .iter()
-            .any(|one| logs.iter().any(|other| one.len() > other.len() && one.last() < other.last()))
+fn lengths_mislead(logs: &[Vec<u64>]) -> bool {
+    logs.iter().any(|one| logs.iter().any(|other| one.len() > other.len() && one.last() < other.last()))
+}
+
+/// The logs differ only in length, and the shortest ones are too few to elect one of their own.
+fn only_lag(logs: &[Vec<u64>]) -> bool {
+    let shortest = logs.iter().map(Vec::len).min();
+    logs.iter().any(|longest| logs.iter().all(|log| longest.starts_with(log)))
+        && logs.iter().filter(|log| Some(log.len()) == shortest).count() <= NODES / 2
 }
 
 fn question(script: &Script, start: u64, logs: &[Vec<u64>], crashed: Option<usize>) -> Question {

@@ -22,8 +22,15 @@ struct Message {
     received: Option<u64>,
 }
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision) -> Question {
-    let kind = if draws.one_in(2) { Timestamps::Lamport } else { Timestamps::Vector };
+pub(super) fn of_lamport_clock(draws: &mut Draws, revision: Revision) -> Question {
+    generate(draws, revision, Timestamps::Lamport)
+}
+
+pub(super) fn of_vector_clock(draws: &mut Draws, revision: Revision) -> Question {
+    generate(draws, revision, Timestamps::Vector)
+}
+
+fn generate(draws: &mut Draws, revision: Revision, kind: Timestamps) -> Question {
     loop {
         let Some(diagram) = draw_run(draws, revision) else { continue };
         let events = stamp(&diagram.recording, &diagram.view);

@@ -65,7 +65,7 @@ fn map(delays: &[u64], crashed: Option<usize>, awaited: Option<usize>) -> Map {
     for (link, delay) in delays.iter().enumerate() {
         let (turn, length) = (0.75 + link as f64 / delays.len() as f64, 100.0 + *delay as f64 * 0.7);
         let end = Map::point(turn, length);
-        let line = format!("M{:.0} {:.0}L{:.0} {:.0}", centre.x, centre.y, end.x, end.y);
+        let line = Map::line(centre, end);
         map.lines += &line;
         if link == 0 || awaited == Some(link) {
             map.decisive_lines += &line;

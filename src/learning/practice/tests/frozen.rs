@@ -24,6 +24,13 @@ pub(super) fn facts(question: &Question) -> String {
             });
             joined(rows, "; ").replace(" []", "")
         }
+        Figure::Map(map) if map.height.is_some() => {
+            // The description says which links are cut, and what each node chooses.
+            let is_fact = |word: &&str| ["availability", "consistency", "cut", "works"].contains(word);
+            let words = joined(map.description.split([' ', '.']).filter(is_fact), " ");
+            let times = joined(map.events.iter().map(|event| &event.time), " ");
+            format!("{:?} {words}{times} ({})", numbers(&map.description), question.answer())
+        }
         Figure::Map(map) => {
             joined(map.marks.iter().filter(|mark| mark.text.len() < 9).map(|mark| &mark.text), " ")
         }
@@ -57,7 +64,7 @@ fn shared_quizzes_keep_their_questions() {
         let Some(Ok(Address::Quiz(quiz))) = Address::read(link) else { panic!("{link} no longer opens") };
         lines.push(quiz.fragment());
         lines.extend(
-            quiz.questions().iter().map(|(kind, question)| format!("{} {}", kind.id, facts(question))),
+            quiz.questions().iter().map(|asked| format!("{} {}", asked.kind.id, facts(&asked.question))),
         );
     }
     assert!(QUIZZES.lines().eq(&lines), "the quizzes have changed, and are now:\n{}", lines.join("\n"));

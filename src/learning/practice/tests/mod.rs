@@ -1,5 +1,6 @@
 //! Checks the generators over many seeds, and the quiz links, marking and scores.
 
+mod chapters;
 mod frozen;
 mod solutions;
 
@@ -10,14 +11,20 @@ use netsplit_sim::revision::Revision;
 use netsplit_test_seeds::scaled;
 
 use crate::address::Address;
+use crate::draws::Draws;
 use crate::figure::Figure;
-use crate::kinds::{KINDS, Kind};
+use crate::kinds::{KINDS, Kind, Variant};
 use crate::question::{Entry, Form, Question};
 use crate::quiz::Quiz;
 use crate::scores::Scores;
 
 fn kind(id: &str) -> &'static Kind {
     Kind::find(id).expect("there is such a kind")
+}
+
+fn generate(id: &str, seed: u64) -> Question {
+    let variant = Variant::called(id);
+    variant.ask(&mut Draws::new(seed, variant.kind().id), Revision::CURRENT).question
 }
 
 /// The answer as a reader would enter it.
@@ -43,11 +50,12 @@ fn right_guesses(question: &Question) -> Vec<String> {
 }
 
 /// `solve` sees only what the reader sees, and uses neither the simulator nor the checkers.
-fn check_kind(id: &str, solve: fn(&Question) -> solutions::Solution) {
+/// A thousand seeds must give at least `cases` different questions.
+fn check_variant(id: &str, solve: fn(&Question) -> solutions::Solution, cases: u64) {
     let seeds = scaled(1000_u64);
     let (mut guesses, mut different) = (BTreeMap::<String, u64>::new(), BTreeSet::new());
     for seed in 0..seeds {
-        let question = kind(id).question(seed, Revision::CURRENT);
+        let question = generate(id, seed);
         let facts = frozen::facts(&question);
         assert_eq!(solve(&question), solutions::Solution::of(&question), "{id}, seed {seed}: {facts}");
 
@@ -73,53 +81,77 @@ fn check_kind(id: &str, solve: fn(&Question) -> solutions::Solution) {
         different.len()
     );
     assert!(wins * 100 <= seeds * 60, "{id}: guessing {guess} wins {wins} of {seeds}");
-    assert!(different.len() as u64 * 4 >= seeds, "{id}: only {} different questions", different.len());
+    assert!(
+        different.len() as u64 * 1000 >= cases * seeds.min(1000),
+        "{id}: only {} different questions",
+        different.len()
+    );
 }
 
-macro_rules! every_kind {
-    ($($(#[$mark:meta])* $solve:ident),*) => {
-        const _: () = assert!([$(stringify!($solve)),*].len() == crate::quiz::LENGTH);
+macro_rules! every_variant {
+    ($($(#[$mark:meta])* $id:ident: $solve:ident, $cases:literal;)*) => {
+        #[test]
+        fn every_variant_has_a_solver() {
+            let solved = [$(stringify!($id).replace('_', "-")),*];
+            assert_eq!(Variant::all().map(|variant| variant.id).collect::<Vec<_>>(), solved);
+        }
 
         mod agrees_with_an_independent_solution_and_resists_guessing {
             $(
                 #[test]
                 $(#[$mark])*
-                fn $solve() {
-                    super::check_kind(&stringify!($solve).replace('_', "-"), super::solutions::$solve);
+                fn $id() {
+                    super::check_variant(&stringify!($id).replace('_', "-"), super::solutions::$solve, $cases);
                 }
             )*
         }
     };
 }
 
-every_kind!(
-    availability,
-    write_latency,
-    moving_keys,
+every_variant! {
     #[ignore = "slow"]
-    consistency_models,
-    timestamps,
+    any_machine: downtime, 16;
     #[ignore = "slow"]
-    delivery,
+    every_machine: downtime, 16;
+    sites: availability, 250;
+    seats_left: stale_read, 250;
+    cut_cables: partition, 50;
+    majority_side: partition, 100;
     #[ignore = "slow"]
-    raft_election,
+    strong_models: consistency_models, 250;
     #[ignore = "slow"]
-    paxos_value,
+    all_models: consistency_models, 250;
+    lamport: timestamps, 250;
+    vector: timestamps, 250;
     #[ignore = "slow"]
-    quorum_read,
-    merge
-);
+    fifo_order: delivery, 250;
+    #[ignore = "slow"]
+    causal_order: delivery, 250;
+    round_trips: write_latency, 250;
+    #[ignore = "slow"]
+    lagging_logs: election_by_length, 250;
+    #[ignore = "slow"]
+    diverged_logs: raft_election, 250;
+    #[ignore = "slow"]
+    adopted_value: paxos_value, 250;
+    remainders: moving_keys, 250;
+    hash_ring: moving_keys, 250;
+    #[ignore = "slow"]
+    partial_writes: quorum_read, 250;
+    counters: merge, 250;
+    sets: merge, 250;
+}
 
 #[test]
 #[ignore = "slow"]
 fn every_run_shows_something_and_a_history_has_room_for_all_its_labels() {
     let canvases =
         [(340.0, 383.0), (720.0, 255.0), (1120.0, 215.0)].map(|(width, height)| Canvas { width, height });
-    for (kind, seed) in KINDS.iter().flat_map(|kind| (0..scaled(50)).map(move |seed| (kind, seed))) {
-        let question = kind.question(seed, Revision::CURRENT);
+    for (id, seed) in Variant::all().flat_map(|variant| (0..scaled(50)).map(|seed| (variant.id, seed))) {
+        let question = generate(id, seed);
         for run in &question.runs {
             let picture = run.diagram().draw(1.0, canvases[1]);
-            assert!(!picture.targets.is_empty(), "{}, seed {seed}: {}", kind.id, run.label);
+            assert!(!picture.targets.is_empty(), "{id}, seed {seed}: {}", run.label);
         }
         let Figure::Diagram(diagram) = &question.figure else { continue };
         for canvas in canvases {
@@ -139,7 +171,7 @@ fn every_run_shows_something_and_a_history_has_room_for_all_its_labels() {
 
 #[test]
 fn a_number_may_be_written_in_several_ways_but_other_text_is_no_answer() {
-    let questions = (0..).map(|seed| kind("availability").question(seed, Revision::CURRENT));
+    let questions = (0..).map(|seed| generate("sites", seed));
     let question =
         questions.take(1000).find(|one| one.answer() == "97.2%").expect("two of three sites at 90%");
     let mark = |text: &str| {
@@ -159,7 +191,7 @@ fn a_number_may_be_written_in_several_ways_but_other_text_is_no_answer() {
 
 #[test]
 fn a_mistake_plays_the_run_of_the_mistaken_choice() {
-    let question = kind("raft-election").question(1, Revision::CURRENT);
+    let question = generate("diverged-logs", 1);
     assert!(question.mark(&question.empty_entry()).is_err());
     let loser = question.choices().iter().position(|choice| !choice.is_right).expect("one log is the oldest");
     let mut entry = right_entry(&question);
@@ -177,16 +209,22 @@ fn an_address_names_a_topic_or_a_quiz_or_else_says_what_is_wrong() {
         Some(Ok(Address::Endless { kinds, .. })) => kinds.iter().map(|kind| kind.id).collect(),
         _ => Vec::new(),
     };
-    assert_eq!((ids("").len(), ids("#mixed").len()), (10, 10));
+    assert_eq!((ids("").len(), ids("#mixed").len()), (12, 12));
     assert_eq!(ids("#merge"), ["merge"]);
-    assert_eq!(ids("#chapter-5"), ["moving-keys", "delivery", "quorum-read", "merge"]);
+    assert_eq!(ids("#chapter-5"), ["delivery", "moving-keys", "quorum-read", "merge"]);
+    assert_eq!(ids("#chapter-1"), ["availability", "stale-read", "partition"]);
     assert!(Address::read("#exercises").is_none());
-    let quiz = Quiz::new(7);
-    for fragment in [quiz.fragment(), quiz.fragment().replace('/', "%2F"), quiz.fragment() + "/"] {
-        assert!(Address::read(&fragment) == Some(Ok(Address::Quiz(quiz))), "{fragment}");
+    for quiz in [Quiz::new(7), Quiz::of_chapter(3, 7).expect("it has a quiz")] {
+        for fragment in [quiz.fragment(), quiz.fragment().replace('/', "%2F"), quiz.fragment() + "/"] {
+            assert!(Address::read(&fragment) == Some(Ok(Address::Quiz(quiz))), "{fragment}");
+        }
     }
     for (fragment, expected) in [
-        ("#/quiz/v2/anything", "version 2"),
+        ("#/quiz/v3/anything", "version 3"),
+        ("#/quiz/v2/r12/7", "its chapter"),
+        ("#/quiz/v2/r12/c6/7", "chapter 6"),
+        ("#/quiz/v2/r12/c1", "/c1/12345"),
+        ("#/quiz/v1/r12/c1/7", "its seed"),
         ("#/quiz/v1/r200/7", "revision 200"),
         ("#/quiz/v1/r264/7", "revision 264"),
         ("#/quiz/v1/r7/7", "revision 7"),

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_diagram::draw::geometry::Point;
 use netsplit_diagram::timestamps::stamp;
 
 use crate::figure::{Diagram, Figure, Map, Row, Shape};
@@ -79,6 +80,75 @@ pub(super) fn availability(question: &Question) -> Solution {
     let tenths = chances[quorum as usize..].iter().sum::<f64>() * 1000.0;
     assert!((tenths - tenths.round()).abs() < 1e-6, "{tenths} would have to be rounded");
     Solution::Tenths(vec![tenths.round() as u64])
+}
+
+pub(super) fn downtime(question: &Question) -> Solution {
+    let notes = map(question).marks.iter().filter(|mark| mark.text.starts_with("down"));
+    let down: Vec<_> = notes.map(|mark| numbers(&mark.text)[0] as f64 / 100.0).collect();
+    assert_eq!(numbers(&question.given), [down.len() as u64]);
+    let closed: f64 = if question.given.contains("at least one") {
+        down.iter().product()
+    } else {
+        1.0 - down.iter().map(|down| 1.0 - down).product::<f64>()
+    };
+    labels([format!("{}%", (closed * 1000.0).round() / 10.0)])
+}
+
+pub(super) fn stale_read(question: &Question) -> Solution {
+    let Map { marks, events, .. } = map(question);
+    let (read, sales) = events.split_last().expect("the read is the last event");
+    let shop = marks.iter().position(|mark| read.text.contains(&mark.text)).expect("the shop is on the map");
+    assert!(question.ask.contains(&marks[shop].text));
+    let (delay, now) = (numbers(&marks[shop + 1].text)[0], numbers(&read.time)[0]);
+    let mut seats = numbers(&question.given)[0];
+    for sale in sales {
+        let arrival = numbers(&sale.time)[0] + delay;
+        assert_ne!(arrival, now);
+        if arrival < now {
+            seats = numbers(&sale.text)[0];
+        }
+    }
+    labels([format!("{seats} seats")])
+}
+
+/// It follows the lines as they are drawn, from each customer to the shops.
+pub(super) fn partition(question: &Question) -> Solution {
+    let Map { marks, lines, .. } = map(question);
+    let nearest = |at: Point, test: fn(Shape) -> bool| {
+        let distance = |index: &usize| marks[*index].at.distance_squared(at) as u64;
+        (0..marks.len())
+            .filter(|index| test(marks[*index].shape))
+            .min_by_key(distance)
+            .expect("there are marks")
+    };
+    let ends: Vec<_> = numbers(&lines.replace(['M', 'L'], " "))
+        .chunks(2)
+        .map(|end| {
+            nearest(Point::new(end[0] as f64, end[1] as f64), |shape| {
+                !matches!(shape, Shape::Label | Shape::Cut)
+            })
+        })
+        .collect();
+    let is_served = |customer: &usize| {
+        let mut reached = BTreeSet::from([*customer]);
+        for line in marks.iter().flat_map(|_| ends.chunks(2)) {
+            if line.iter().any(|end| reached.contains(end)) {
+                reached.extend(line);
+            }
+        }
+        let mut shops = reached.iter().map(|index| &marks[*index]).filter(|mark| mark.shape != Shape::Client);
+        let can_check = if question.given.contains("majority") {
+            shops.count() >= 3
+        } else {
+            shops.any(|shop| shop.text == "London")
+        };
+        can_check
+            || marks[nearest(marks[*customer].at, |shape| shape == Shape::Label)]
+                .text
+                .ends_with("availability")
+    };
+    let customers = (0..marks.len()).filter(|index| marks[*index].shape == Shape::Client);
+    labels(customers.filter(is_served).map(|index| &marks[index].text))
 }
 
 pub(super) fn write_latency(question: &Question) -> Solution {
@@ -173,7 +243,9 @@ pub(super) fn consistency_models(question: &Question) -> Solution {
         "Linearizability"
     } else if can_order(&all, &indices, &in_program) {
         "Sequential consistency"
-    } else if (0..3).all(is_causal_for) {
+    } else if question.choices().iter().any(|choice| choice.label.starts_with("Causal"))
+        && (0..3).all(is_causal_for)
+    {
         "Causal consistency"
     } else {
         "None of these"
@@ -241,6 +313,16 @@ pub(super) fn raft_election(question: &Question) -> Solution {
     let wins =
         |candidate: &&Row| 2 * running().filter(|voter| age(voter) <= age(candidate)).count() > all.len();
     labels(running().filter(wins).map(|row| &row.name))
+}
+
+/// The scene on elections compares only the lengths of logs, so that rule has to be enough.
+pub(super) fn election_by_length(question: &Question) -> Solution {
+    let running = || rows(question).iter().filter(|row| !row.is_absent);
+    let wins =
+        |candidate: &&Row| running().filter(|voter| voter.cells.len() <= candidate.cells.len()).count() >= 3;
+    let solution = labels(running().filter(wins).map(|row| &row.name));
+    assert_eq!(solution, raft_election(question));
+    solution
 }
 
 /// Lamport (2001), section 2.2.
