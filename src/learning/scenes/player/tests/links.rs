@@ -26,6 +26,10 @@ fn assert_links_open<P: Performer>(scene: &Rc<Scene>, bundle: &'static Bundle) {
         let place = format!("{} {link}", scene.slug);
         let mut recipient = Playthrough::<P>::open_link(Rc::clone(scene), bundle, &link).expect(&place);
         sender.player_mut().settle();
+        // The recipient made no prediction, and so doesn't get the solved run that comes with a verdict.
+        if is_asking && scene.stage == Stage::Diagram {
+            sender.press(Press::Again);
+        }
         assert_eq!(seen(&recipient), seen(&sender), "{place}");
         assert!(!recipient.is_at_end_card(), "{place}");
         // A prediction is reported at the press after its verdict.
