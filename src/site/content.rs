@@ -17,7 +17,7 @@ use netsplit_scenes::terms::{self, See, Term};
 use crate::algorithms::{self, Algorithm};
 use crate::cache::BuildCache;
 use crate::challenges::{self, Challenge};
-use crate::{exercises, practice_links};
+use crate::{exercises, main_path, practice_links};
 
 pub(crate) struct Content {
     pub(crate) folder: PathBuf,
@@ -65,6 +65,7 @@ impl Content {
         };
         content.book.chapters.iter().try_for_each(|chapter| content.check_links(chapter))?;
         exercises::check_links(&content)?;
+        main_path::check(&content)?;
         Ok(content)
     }
 

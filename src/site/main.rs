@@ -14,6 +14,7 @@ mod covers;
 mod document;
 mod exercises;
 mod generate;
+mod main_path;
 mod pages;
 mod parallel;
 mod practice_links;

@@ -7,7 +7,7 @@ use netsplit_lab::Route;
 use netsplit_lab::assignments::challenge::Challenge;
 use netsplit_lab::page::site_address;
 
-use super::{goals, texts};
+use super::{goals, main_path, texts};
 use crate::widgets::buttons::press;
 use crate::widgets::prelude::*;
 
@@ -17,13 +17,17 @@ pub(super) fn view(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
         Some(id) => (Route::Assignment(format!("{PREFIX}{id}"), None).print(), texts::NEXT_LEVEL),
         None => (site_address("challenges/"), texts::SEE_PROGRESS),
     };
+    let on_path = main_path::after(&challenge.level);
     html! {
         <div class="debrief" data-control="debrief">
             <h3><span>{ texts::SOLVED }</span>{ " " }{ debrief.idea.clone() }</h3>
             { comparison(lab, challenge) }
             <p>{ debrief.says.clone() }</p>
             <p class="exports">
-                <a class="primary" data-control="next-level" href={next}>{ label }</a>
+                if let Some((href, name)) = on_path.clone() {
+                    <a class="primary" data-control="next-activity" {href}>{ format!("{name} →") }</a>
+                }
+                <a class={on_path.is_none().then_some("primary")} data-control="next-level" href={next}>{ label }</a>
                 { press("copy-solution", texts::COPY_SOLUTION, handle.press(|lab, _| lab.assignments.copy_solution(&mut lab.workspace))) }
             </p>
             <p class="exports">

@@ -7,7 +7,7 @@ use netsplit_lab::page::site_address;
 use netsplit_lab::setup::headline::Phrase;
 use netsplit_scenario::model::limits;
 
-use super::{debrief, goals, rules, student, texts};
+use super::{debrief, goals, main_path, rules, student, texts};
 use crate::unfinished;
 use crate::widgets::buttons::{link, press};
 use crate::widgets::prelude::*;
@@ -50,6 +50,9 @@ pub(super) fn card(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
                     { link("hint", texts::show_hint(challenge.hints_shown + 1, level.hints.len()), handle.press(|lab, _| lab.assignments.show_hint(&mut lab.workspace.out))) }
                 }
                 { student::start_over(lab, handle) }
+                if let Some((href, _)) = main_path::after(level).filter(|_| !is_solved) {
+                    <a data-control="skip-level" {href}>{ texts::SKIP_LEVEL }</a>
+                }
             </p>
             { unfinished::alternatives(lab, handle) }
         </section>

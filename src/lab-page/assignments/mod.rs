@@ -6,6 +6,7 @@ mod files;
 mod goals;
 pub(crate) mod grading;
 mod level;
+mod main_path;
 pub(crate) mod on_demand;
 mod puzzle;
 mod results;

@@ -59,6 +59,7 @@ texts! {
     YOUR_DESIGN = "This design";
     OUR_DESIGN = "Our design";
     NODES_USED = "Nodes used";
+    SKIP_LEVEL = "Skip the challenge →";
     NEXT_LEVEL = "Next level →";
     SEE_PROGRESS = "See your progress →";
     COPY_SOLUTION = "Copy this solution’s link";

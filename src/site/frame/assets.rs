@@ -15,6 +15,7 @@ const STYLE_SHEETS: [(&str, &[&str]); 7] = [
             "site/download",
             "site/base",
             "site/chapters",
+            "site/main-path",
             "site/takeaways",
             "site/glossary",
             "site/teach",

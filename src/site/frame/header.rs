@@ -8,10 +8,12 @@ pub enum Area {
     Lab,
     Glossary,
     Teach,
+    Practice,
 }
 
-const AREAS: [(Area, &str, &str); 4] = [
+const AREAS: [(Area, &str, &str); 5] = [
     (Area::Chapters, "book/", "Chapters"),
+    (Area::Practice, "practice/", "Practice"),
     (Area::Lab, "lab/", "Lab"),
     (Area::Glossary, "glossary/", "Glossary"),
     (Area::Teach, "teach/", "Teach"),

@@ -1,5 +1,6 @@
 //! The list of the design challenges, with the reader's progress.
 
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::level::gauge;
@@ -7,6 +8,7 @@ use crate::challenges::{Challenge, PATH, SUMMARY, TITLE};
 use crate::content::Content;
 use crate::document::Page;
 use crate::widgets::footer::footer;
+use crate::widgets::practice_nav::practice_nav;
 use crate::widgets::{Links, tally_of};
 
 pub(super) const STYLES: &str = "challenges.css";
@@ -34,6 +36,7 @@ pub(super) fn page(content: &Content) -> Page {
     let body = html! {
         <>
             <main class="column challenges">
+                { practice_nav(&links, PATH) }
                 <div class="lead">
                     <div>
                         <h1>{ TITLE }</h1>
@@ -52,7 +55,7 @@ pub(super) fn page(content: &Content) -> Page {
             { footer(&links.root) }
         </>
     };
-    Page { cover: content.challenges.first().map(Challenge::cover), body, ..page }
+    Page { area: Some(Area::Practice), cover: content.challenges.first().map(Challenge::cover), body, ..page }
 }
 
 /// A large link to the list, for other pages.

@@ -1,14 +1,14 @@
-//! A chapter's page: its short path, its algorithms, and its sections with a card for each scene.
+//! A chapter's page: its main path, its algorithms, and its sections with a card for each scene.
 
 use netsplit_scenes::chapters::{Chapter, Placed, Section};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 
-use super::contents::start_link;
 use crate::algorithms::Algorithm;
 use crate::challenges::AFTER_CHAPTER;
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
+use crate::main_path::{has_scene, view};
 use crate::practice_links::{self, TEST_YOURSELF};
 use crate::widgets::footer::footer;
 use crate::widgets::{Links, chapter_cover, count, external, ids, tally};
@@ -18,7 +18,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
     let description = [&chapter.summary, &chapter.topics].map(String::as_str).join(" ");
     let page = Page::new(chapter.path(), format!("{name}: {}", chapter.title), description.trim());
     let links = Links::new(content, &page);
-    let start = chapter.cards().next().map(|first| start_link(&links, first));
+    let start = chapter.cards().next().map(|_| view::resume(&links, Some(chapter)));
     let entry = |section: &Section| {
         html! { <li><a href={format!("#{}", section.anchor())}>{ section.name.clone() }{ tally(cards_of(chapter, section)) }</a></li> }
     };
@@ -54,10 +54,9 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
                         <p class="resume">
                             { start }
                             if let Some(path) = practice_links::of_chapter(chapter) { <a class="action" href={links.to(&path)}>{ TEST_YOURSELF }</a> }
-                            { tally(chapter.cards()) }
                         </p>
                     }
-                    { short_path(&links, chapter) }
+                    { view::overview(&links, chapter) }
                     { algorithms(&links, chapter) }
                     { for chapter.sections.iter().map(|one| section(&links, chapter, one)) }
                     { super::exercises::of_chapter(&links, chapter) }
@@ -65,6 +64,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
                     <p class="page-tools" data-if-script="" hidden=true>
                         <button data-copy="link">{ "Copy link" }</button>
                     </p>
+                    { more_practice(&links, chapter) }
                     { next_chapter(&links, chapter) }
                 </main>
             </div>
@@ -74,8 +74,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
     Page { area: Some(Area::Chapters), cover: Some(chapter_cover(content, chapter).to_owned()), body, ..page }
 }
 
-pub(super) fn next_chapter(links: &Links<'_>, chapter: &Chapter) -> Html {
-    let next = links.content.book.chapters.iter().find(|other| other.number > chapter.number);
+pub(super) fn more_practice(links: &Links<'_>, chapter: &Chapter) -> Html {
     html! {
         <>
             if let Some(path) = practice_links::of_chapter(chapter) {
@@ -84,6 +83,14 @@ pub(super) fn next_chapter(links: &Links<'_>, chapter: &Chapter) -> Html {
                 </a>
             }
             if chapter.number == AFTER_CHAPTER { { super::challenges::invitation(links) } }
+        </>
+    }
+}
+
+pub(super) fn next_chapter(links: &Links<'_>, chapter: &Chapter) -> Html {
+    let next = links.content.book.chapters.iter().find(|other| other.number > chapter.number);
+    html! {
+        <>
             if let Some(path) = chapter.ending_path() {
                 <a class="onward" href={links.to(&path)}>
                     <span><small>{ "The end of the book" }</small><b>{ super::ending::TITLE }</b>{ super::ending::SUMMARY }</span>
@@ -101,26 +108,6 @@ pub(super) fn next_chapter(links: &Links<'_>, chapter: &Chapter) -> Html {
 
 pub(super) fn cards_of<'a>(chapter: &'a Chapter, section: &'a Section) -> impl Iterator<Item = Placed<'a>> {
     chapter.cards().filter(move |one| std::ptr::eq(one.section, section))
-}
-
-pub(super) fn on_short_path(chapter: &Chapter) -> impl Iterator<Item = Placed<'_>> {
-    chapter.short_path.iter().filter_map(|id| chapter.cards().find(|one| one.id() == id))
-}
-
-fn short_path(links: &Links<'_>, chapter: &Chapter) -> Html {
-    let Some(first) = on_short_path(chapter).next() else { return Html::default() };
-    let stop = |one: Placed<'_>| {
-        html! { <li><a href={links.to(&one.path())} data-done={ids(&one)}><i>{ one.number }</i>{ one.card.term.clone() }</a></li> }
-    };
-    html! {
-        <section class="short-path" data-short-path="">
-            <div>
-                <h2>{ "The short path" }</h2>
-                <a href={links.to(&first.path())} data-first-unfinished="">{ format!("Play {} →", count(chapter.short_path.len(), "key scene")) }</a>
-            </div>
-            <ol>{ for on_short_path(chapter).map(stop) }</ol>
-        </section>
-    }
 }
 
 fn algorithms(links: &Links<'_>, chapter: &Chapter) -> Html {
@@ -159,7 +146,7 @@ fn card(links: &Links<'_>, one: Placed<'_>) -> Html {
                 <p class="learned">{ scene.card.clone() }</p>
                 <p class="note">
                     { count(scene.beats.len(), "step") }
-                    if one.chapter.short_path.contains(&scene.slug) { { " · " }<em>{ "Short path" }</em> }
+                    if has_scene(one.chapter, one.id()) { { " · " }<em>{ "Main path" }</em> }
                     if one.card.deeper.is_some() { { " · Has a “Go deeper” part" } }
                 </p>
             </div>

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::challenges;
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
+use crate::main_path::view::resume;
 use crate::widgets::footer::{BOOK_TITLE, BOOK_URL, footer};
 use crate::widgets::{Links, chapter_cover, external, ids, tally};
 
@@ -30,7 +31,7 @@ pub(super) fn page(content: &Content) -> Page {
                         </p>
                     </div>
                     <div>
-                        { content.book.cards().next().map(|first| start_link(&links, first)) }
+                        { resume(&links, None) }
                         <p class="note" data-if-progress="" hidden=true>
                             { "Your progress is saved in this browser. " }<a href={links.to("progress/")}>{ "Move it" }</a>
                             { " · " }<button data-control="reset-progress">{ "Reset" }</button>
@@ -44,11 +45,6 @@ pub(super) fn page(content: &Content) -> Page {
         </>
     };
     Page { area: Some(Area::Chapters), cover: Some(content.book.start.scene.slug.clone()), body, ..page }
-}
-
-/// For a returning reader, a script points it at the next unfinished card on the page.
-pub(super) fn start_link(links: &Links<'_>, first: Placed<'_>) -> Html {
-    html! { <a class="action filled" href={links.to(&first.path())} data-continue="">{ format!("Start: {} →", first.card.term) }</a> }
 }
 
 fn row(links: &Links<'_>, chapter: &Chapter) -> Html {

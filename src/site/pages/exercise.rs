@@ -10,7 +10,8 @@ use super::exercises::{ANCHOR, HEADING};
 use super::node_api;
 use crate::content::Content;
 use crate::document::Page;
-use crate::exercises::{API_PATH, PATH, plain};
+use crate::exercises::{API_PATH, PATH, plain, progress_id};
+use crate::main_path::{Activity, Position};
 use crate::widgets::Links;
 
 pub(super) const STYLES: &str = "exercise.css";
@@ -31,16 +32,21 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
     };
     let chapter =
         content.book.chapters.iter().find(|chapter| exercise.chapters.first() == Some(&chapter.number));
+    let position = Position::of(content, &Activity::exercise(exercise));
     let head = html! { for script in ["static/engine.js", "static/editor.js"] { <script src={links.to(script)} defer=true></script> } };
     let body = html! {
-        <main class="exercise">
+        <main class="exercise" data-this-activity={progress_id(exercise)}>
             <div class="title">
-                <p class="eyebrow">
-                    if let Some(chapter) = chapter {
-                        <a href={links.to(&format!("{}#{ANCHOR}", chapter.path()))}>{ format!("Chapter {} › {HEADING}", chapter.number) }</a>{ " · " }
-                    }
-                    <a href={links.to(PATH)}>{ format!("Exercise {} of {}", exercise.number, all.last().map_or(0, |last| last.number)) }</a>
-                </p>
+                if let Some(position) = &position {
+                    { position.bar(&links, "Skip programming →") }
+                } else {
+                    <p class="eyebrow">
+                        if let Some(chapter) = chapter {
+                            <a href={links.to(&format!("{}#{ANCHOR}", chapter.path()))}>{ format!("Chapter {} › {HEADING}", chapter.number) }</a>{ " · " }
+                        }
+                        <a href={links.to(PATH)}>{ format!("Exercise {} of {}", exercise.number, all.last().map_or(0, |last| last.number)) }</a>
+                    </p>
+                }
                 <h1>{ exercise.title.clone() }</h1>{ " " }<p class="question">{ exercise.question.clone() }</p>
             </div>
             { task(&links, exercise) }
@@ -55,10 +61,10 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
                 { previous.map(|other| arrow(other, "prev", "Previous", "←")) }
                 { next.map(|other| arrow(other, "next", "Next", "→")) }
             </nav>
-            { templates(&links, exercise, next) }
+            { templates(&links, exercise, next, position.as_ref()) }
         </main>
     };
-    Page { area: Some(Area::Chapters), module: Some(COURSE.module), head, body, ..page }
+    Page { area: Some(Area::Practice), module: Some(COURSE.module), head, body, ..page }
 }
 
 fn task(links: &Links<'_>, exercise: &Exercise) -> Html {
@@ -83,7 +89,12 @@ fn task(links: &Links<'_>, exercise: &Exercise) -> Html {
 }
 
 /// Only the generator knows the glossary's addresses, so it writes these texts for the program.
-fn templates(links: &Links<'_>, exercise: &Exercise, next: Option<&Exercise>) -> Html {
+fn templates(
+    links: &Links<'_>,
+    exercise: &Exercise,
+    next: Option<&Exercise>,
+    position: Option<&Position<'_>>,
+) -> Html {
     let (path, words) = next.map_or_else(
         || (PATH.to_owned(), "All exercises →".to_owned()),
         |next| (address::page(&next.id), format!("Next exercise: {} →", next.title)),
@@ -92,7 +103,14 @@ fn templates(links: &Links<'_>, exercise: &Exercise, next: Option<&Exercise>) ->
         ("lesson".to_owned(), links.text_with_code(&exercise.lesson)),
         (
             "next".to_owned(),
-            html! { <a class="action filled" href={links.to(&path)} data-control="next-exercise">{ words }</a> },
+            html! {
+                <>
+                    if let Some(Position { next, .. }) = position {
+                        <a class="action filled" href={links.to(&next.path)} data-control="next-activity">{ format!("{} →", next.name) }</a>{ " " }
+                    }
+                    <a class={classes!("action", position.is_none().then_some("filled"))} href={links.to(&path)} data-control="next-exercise">{ words }</a>
+                </>
+            },
         ),
         ("api".to_owned(), node_api::reference(links, "h3")),
     ];

@@ -2,12 +2,14 @@
 
 use netsplit_exercises::{Exercise, address};
 use netsplit_scenes::chapters::Chapter;
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::content::Content;
 use crate::document::Page;
 use crate::exercises::{API_PATH, PATH, SUMMARY, TITLE, progress_id};
 use crate::widgets::footer::footer;
+use crate::widgets::practice_nav::practice_nav;
 use crate::widgets::{Links, tally_of};
 
 pub(super) const HEADING: &str = "Write it yourself";
@@ -19,6 +21,7 @@ pub(super) fn page(content: &Content) -> Page {
     let body = html! {
         <>
             <main class="column">
+                { practice_nav(&links, PATH) }
                 <div class="lead">
                     <div>
                         <h1>{ TITLE }</h1>
@@ -41,7 +44,7 @@ pub(super) fn page(content: &Content) -> Page {
             { footer(&links.root) }
         </>
     };
-    Page { body, ..page }
+    Page { area: Some(Area::Practice), body, ..page }
 }
 
 fn listed_in<'a>(content: &'a Content, chapter: &'a Chapter) -> impl Iterator<Item = &'a Exercise> {

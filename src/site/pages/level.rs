@@ -3,12 +3,14 @@
 use netsplit_gradebook::assignment::Goal;
 use netsplit_gradebook::assignment::judge::Reached;
 use netsplit_gradebook::level::Incident;
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use super::challenges::STYLES;
 use crate::challenges::{Challenge, PATH, TITLE};
 use crate::content::Content;
 use crate::document::Page;
+use crate::main_path::{Activity, Position};
 use crate::widgets::footer::footer;
 use crate::widgets::{Links, external};
 use crate::{cluster_picture, covers};
@@ -35,7 +37,8 @@ pub(super) fn page(content: &Content, one: &Challenge) -> Page {
     let rules = level.assignment.terms.rules_in_words(&level.start);
     let body = html! {
         <>
-            <main class="column level" data-done={level.code()}>
+            <main class="column level" data-done={level.code()} data-this-activity={level.code()}>
+                { Position::of(content, &Activity::level(one)).map(|position| position.bar(&links, "Skip the challenge →")) }
                 <p class="eyebrow"><a href={links.to(PATH)}>{ TITLE }</a>{ format!(" › Level {} of {}", one.number, content.challenges.len()) }</p>
                 <h1>{ level.title.clone() }</h1>
                 <div class="pair">
@@ -61,7 +64,7 @@ pub(super) fn page(content: &Content, one: &Challenge) -> Page {
             { footer(&links.root) }
         </>
     };
-    Page { cover: Some(one.cover()), body, ..page }
+    Page { area: Some(Area::Practice), cover: Some(one.cover()), body, ..page }
 }
 
 /// The measured value as a bar, with a line at the goal's limit.

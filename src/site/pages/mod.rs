@@ -16,6 +16,7 @@ mod node_api;
 mod offline;
 mod practice;
 mod progress;
+mod quiz;
 pub(crate) mod scene;
 mod start;
 mod takeaways;
@@ -37,6 +38,7 @@ pub(crate) fn list(content: &Content, jobs: &mut Jobs<'_, Output>) {
     let finished = chapters.iter().filter(|chapter| chapter.takeaways_path().is_some());
     jobs.each(finished, |chapter| [render(takeaways::page(content, chapter))]);
     jobs.each(chapters, |chapter| ending::page(content, chapter).map(render));
+    jobs.each(chapters, |chapter| quiz::page(content, chapter).map(render));
     jobs.each(content.book.cards(), |one| scene::pages(content, one).map(render));
     jobs.each([content], |content| [render(practice::page(content))]);
     jobs.each(&content.algorithms, |one| [render(algorithm::page(content, one))]);

@@ -7,11 +7,13 @@ use netsplit_practice::{KINDS, Kind, scenes_of_quiz};
 use netsplit_scenes::chapters::Chapter;
 use netsplit_scenes::course::Lesson;
 use netsplit_scenes::player::bundle::COURSE;
+use netsplit_site_frame::Area;
 use yew::prelude::*;
 
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
 use crate::widgets::footer::footer;
+use crate::widgets::practice_nav::practice_nav;
 use crate::widgets::{Links, count};
 
 pub(super) fn page(content: &Content) -> Page {
@@ -25,7 +27,7 @@ pub(super) fn page(content: &Content) -> Page {
     let body = html! {
         <>
             <main class="column practice">
-                <h1>{ "Practice" }</h1>
+                <div class="practice-title"><h1>{ "Practice" }</h1>{ practice_nav(&links, &page.path) }</div>
                 <noscript><p>{ "The questions are generated in your browser, so they need JavaScript. The written exercises don’t." }</p></noscript>
                 { app(&links, None, KINDS.iter().flat_map(Kind::scenes)) }
                 <section id={topics} class="part">
@@ -43,7 +45,7 @@ pub(super) fn page(content: &Content) -> Page {
             { footer(&links.root) }
         </>
     };
-    Page { body, ..page }
+    Page { area: Some(Area::Practice), body, ..page }
 }
 
 /// Adds the styles and the program that the questions need.

@@ -52,6 +52,7 @@ fn summary(links: &Links<'_>) -> Html {
                 <li><b data-count="scene">{ "0" }</b><a href={links.to("book/")}>{ "Finished scenes" }</a></li>
                 <li><b data-count="level">{ "0" }</b><a href={links.to("challenges/")}>{ "Solved levels" }</a></li>
                 <li><b data-count="exercise">{ "0" }</b><a href={links.to(crate::exercises::PATH)}>{ "Solved exercises" }</a></li>
+                <li><b data-count="quiz score">{ "0" }</b>{ "Chapter quizzes" }</li>
                 <li><b data-count="prediction">{ "0" }</b>{ "Predictions" }</li>
                 <li><b data-count="practice topic">{ "0" }</b><a href={links.to("practice/")}>{ "Practised topics" }</a></li>
                 <li><b data-count="draft">{ "0" }</b>{ "Exercise drafts" }</li>

@@ -16,12 +16,14 @@ use netsplit_scenes_page::{FirstDiagram, FirstPicture, FirstSlider};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 
-use super::chapter::{cards_of, on_short_path};
+use super::chapter::cards_of;
 use super::glossary::{ALL_MODES, leads_to_all_modes};
 use crate::algorithms::Algorithm;
 use crate::challenges::{self, AFTER_CHAPTER, Challenge};
 use crate::content::Content;
 use crate::document::{Page, to_text};
+use crate::main_path::view::onward;
+use crate::main_path::{Activity, Position, has_scene};
 use crate::practice_links::{self, TEST_YOURSELF};
 use crate::widgets::footer::footer;
 use crate::widgets::{Links, external, ids, tally};
@@ -91,11 +93,18 @@ fn page(content: &Content, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> P
     let links = Links::new(content, &page);
     let in_lab = |scene: &Scene| links.to(&format!("lab/#/chapter/{}/{}", chapter.number, scene.slug));
     let has_two_maps = [&card.main].into_iter().chain(&card.deeper).any(|part| part.scene.beside.is_some());
-    let neighbour = |number: usize| chapter.cards().find(|other| other.number == number);
-    let hop = |other: Placed<'_>, rel: &'static str, label: &'static str, arrow: &'static str| {
+    let position = Position::of(content, &Activity::scene(one));
+    let neighbour = |number: usize| chapter.cards().find(|other| other.number == number).map(Activity::scene);
+    let (previous, next) = match &position {
+        Some(position) => (position.previous.clone(), Some(position.next.clone())),
+        None => (neighbour(number - 1), neighbour(number + 1)),
+    };
+    let previous = if is_deeper { neighbour(number) } else { previous };
+    let hop = |other: Activity, rel: &'static str, word: &str, arrow: &'static str| {
+        let is_scene = chapter.cards().any(|one| one.path() == other.path);
         html! {
-            <a href={links.to(&other.path())} {rel}>
-                <small>{ label }</small>{ " " }<span>{ other.card.term.clone() }</span><i aria-hidden="true">{ arrow }</i>
+            <a href={links.to(&other.path)} {rel}>
+                <small>{ format!("{word}{}", if is_scene { " scene" } else { "" }) }</small>{ " " }<span>{ other.name }</span><i aria-hidden="true">{ arrow }</i>
             </a>
         }
     };
@@ -107,8 +116,12 @@ fn page(content: &Content, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> P
                     <div class="where">
                         <div class="scene-name">
                             <p>
-                                <a href={links.to(&format!("{}#{}", chapter.path(), section.anchor()))}>{ format!("Chapter {} › {}", chapter.number, section.name) }</a>
-                                if is_deeper { { " · Go deeper" } } else { { format!(" · scene {number} of {}", chapter.cards().count()) } }
+                                if let Some(position) = position.as_ref().filter(|_| !is_deeper) {
+                                    { position.counter(&links) }
+                                } else {
+                                    <a href={links.to(&format!("{}#{}", chapter.path(), section.anchor()))}>{ format!("Chapter {} › {}", chapter.number, section.name) }</a>
+                                    if is_deeper { { " · Go deeper" } } else { { format!(" · scene {number} of {}", chapter.cards().count()) } }
+                                }
                             </p>
                             <h1><b>{ card.term.clone() }</b>{ " " }if scene.title != card.term { <span>{ scene.title.clone() }</span> }</h1>
                         </div>
@@ -116,8 +129,8 @@ fn page(content: &Content, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> P
                         <div id="part-steps" class="steps"></div>
                         <button class="copy-link" data-copy="link" data-if-script="" hidden=true>{ "Copy link" }</button>
                         <nav class="hop" aria-label="Scenes">
-                            { neighbour(if is_deeper { number } else { number - 1 }).map(|other| hop(other, "prev", "Previous scene", "←")) }
-                            { neighbour(number + 1).map(|other| hop(other, "next", "Next scene", "→")) }
+                            { previous.map(|other| hop(other, "prev", "Previous", "←")) }
+                            { next.map(|other| hop(other, "next", "Next", "→")) }
                         </nav>
                         <a class="whole" href={links.to(&path)}>{ "Open in Netsplit" }</a>
                     </div>
@@ -168,47 +181,45 @@ fn algorithm_link(links: &Links<'_>, algorithm: &Algorithm) -> Html {
     html! { <a href={links.to(&algorithm.path())}>{ format!("{} on one page", algorithm.name) }</a> }
 }
 
-fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> Html {
-    let Placed { chapter, section, card, .. } = one;
-    let onward = |other: Placed<'_>, label: &'static str, is_short: bool| {
-        html! {
-            <a class="onward" href={links.to(&other.path())} data-onward={if is_short { "short-path" } else { "" }} data-done={ids(&other)} hidden={is_short}>
-                { links.cover(other.id()) }
-                <span><small>{ label }</small><b>{ other.card.term.clone() }</b><span>{ other.card.main.scene.title.clone() }</span></span>
-            </a>
-        }
-    };
+fn main_button(links: &Links<'_>, one: Placed<'_>, scene: &Scene) -> Html {
     let elsewhere = |path: &str, label: &'static str, name: String, id: Option<&'static str>| {
         html! { <a class="onward" href={links.to(path)} {id} data-onward=""><span><small>{ label }</small><b>{ name }</b></span></a> }
     };
-    let (book, leads_to_lab) = (&links.content.book, scene.next_scene == LAB);
-    let named = book.scenes.iter().map(|other| &other.scene).find(|other| other.slug == scene.next_scene);
-    let next = match (book.card(&scene.next_scene), named, chapter.cards().nth(one.number)) {
-        _ if leads_to_lab => {
-            elsewhere("lab/", "Change this run yourself", "Open in the lab".to_owned(), Some("open-in-lab"))
-        }
-        (Some(next), ..) | (None, None, Some(next)) => onward(next, "Next scene", false),
-        (None, Some(part), _) => {
-            elsewhere(&book.path_of_scene(&part.slug).unwrap_or_default(), "Next", part.title.clone(), None)
-        }
-        (None, None, None) => match chapter.takeaways_path() {
-            Some(path) => elsewhere(&path, "This was the last scene", "See your results".to_owned(), None),
-            None => elsewhere(
-                &chapter.path(),
-                "This was the last scene",
-                format!("Back to chapter {}", chapter.number),
-                None,
-            ),
-        },
-    };
-    let is_short = chapter.short_path.contains(&card.main.scene.slug);
-    let short = on_short_path(chapter).filter(|other| is_short && other.id() != one.id());
+    let (book, chapter) = (&links.content.book, one.chapter);
+    if scene.next_scene == LAB {
+        elsewhere("lab/", "Change this run yourself", "Open in the lab".to_owned(), Some("open-in-lab"))
+    } else if let Some(named) = book.card(&scene.next_scene) {
+        onward(links, [Activity::scene(named)])
+    } else if let Some(part) = book.scenes.iter().find(|other| other.scene.slug == scene.next_scene) {
+        elsewhere(
+            &book.path_of_scene(&scene.next_scene).unwrap_or_default(),
+            "Next",
+            part.scene.title.clone(),
+            None,
+        )
+    } else if let Some(position) = Position::of(links.content, &Activity::scene(one)) {
+        onward(links, [position.next])
+    } else {
+        // A reader who has finished the main path skips its scenes, and any other reader rejoins it.
+        let later = || chapter.cards().skip(one.number);
+        let key_scenes = later().take_while(|other| has_scene(chapter, other.id())).count();
+        onward(links, later().map(Activity::scene).chain([Activity::end(chapter)]).take(key_scenes + 1))
+    }
+}
+
+fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> Html {
+    let Placed { chapter, section, card, .. } = one;
+    let is_key_scene = has_scene(chapter, one.id());
+    let detour =
+        chapter.cards().nth(one.number).filter(|next| is_key_scene && !has_scene(chapter, next.id()));
     let ends_section = cards_of(chapter, section).last().is_some_and(|last| last.number == one.number);
     let leads_to_challenges = chapter.number == AFTER_CHAPTER && one.number == chapter.cards().count();
     let path = if is_deeper { one.deeper_path() } else { one.path() };
     let levels = links.content.challenges.iter().filter(|other| other.level.debrief.scene == path);
     let level_link = |other: &Challenge| {
-        html! { <span class="to-challenges">{ " · " }<a href={links.to(&other.path())}>{ format!("Try the challenge “{}”", other.level.title) }</a></span> }
+        // On the main path, a harder level is offered only once the first one is solved.
+        let after = (is_key_scene && other.number > 1).then(|| links.content.challenges[0].level.code());
+        html! { <span class="to-challenges" data-done={after}>{ " · " }<a href={links.to(&other.path())}>{ format!("Try the challenge “{}”", other.level.title) }</a></span> }
     };
     let algorithms = links.content.algorithms_of([one]).into_iter().map(|algorithm| {
         html! { <span class="to-algorithm">{ " · " }{ algorithm_link(links, algorithm) }</span> }
@@ -233,12 +244,14 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
                     }
                     { for examples }
                     { for levels.map(level_link) }
+                    if let Some(next) = detour {
+                        <span class="to-example">{ " · " }<a href={links.to(&next.path())}>{ format!("Optional scene: {}", next.card.term) }</a></span>
+                    }
                 </p>
                 if !scene.after.is_empty() { <p>{ links.text(&scene.after) }</p> }
             </div>
             <div class="next-steps">
-                { next }
-                { for short.map(|other| onward(other, "Next on the short path", true)) }
+                { main_button(links, one, scene) }
                 <p>
                     if let Some(path) = practice_links::of_card(card) {
                         <a class="to-practice" href={links.to(&path)}><b>{ TEST_YOURSELF }</b>{ "Solve a new case" }</a>
@@ -251,7 +264,7 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
                     if leads_to_challenges {
                         <a class="to-challenges" href={links.to(challenges::PATH)}><b>{ "Try a challenge" }</b>{ "Design a system yourself" }</a>
                     }
-                    if !leads_to_lab { <a id="open-in-lab" href={links.to("lab/")}><b>{ "Open in the lab" }</b>{ "Change this run yourself" }</a> }
+                    if scene.next_scene != LAB { <a id="open-in-lab" href={links.to("lab/")}><b>{ "Open in the lab" }</b>{ "Change this run yourself" }</a> }
                 </p>
             </div>
             if !why.is_empty() {

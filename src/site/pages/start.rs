@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::scene::{player, with_player};
 use crate::content::Content;
 use crate::document::Page;
+use crate::main_path;
 use crate::widgets::footer::{BOOK_TITLE, book_link, footer};
 use crate::widgets::{Links, chapter_cover, count};
 
@@ -27,7 +28,8 @@ pub(super) fn page(content: &Content) -> Page {
         scene,
     );
     let links = Links::new(content, &page);
-    let first = content.book.chapters.first().map(Chapter::path).unwrap_or_default();
+    let first = content.book.chapters.iter().find_map(|chapter| main_path::first(content, chapter));
+    let first = first.map(|one| one.path).unwrap_or_default();
     let next = content.book.path_of_scene(&scene.next_scene).unwrap_or(first.clone());
     let examples = EXAMPLES.iter().filter_map(|(id, question)| {
         Some((content.examples.iter().find(|example| example.id == *id)?.path(), *question))
@@ -51,7 +53,7 @@ pub(super) fn page(content: &Content) -> Page {
                 </section>
                 <section class="column" id="chapters">
                     <h2>{ "Play through the book" }</h2>
-                    <p>{ "Each idea is a short scene: you make a prediction, and a simulation tests it. You can start anywhere." }</p>
+                    <p>{ "Each idea is a short scene: you make a prediction, and a simulation tests it. Each chapter leads you through about six key scenes, a quiz and a problem to solve. You can start anywhere." }</p>
                     <ol class="chapter-tiles">{ for content.book.chapters.iter().map(|chapter| tile(&links, chapter)) }</ol>
                     { super::challenges::invitation(&links) }
                 </section>

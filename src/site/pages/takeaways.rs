@@ -1,15 +1,16 @@
-//! A chapter's last page: the reader's predictions, and a printable sheet of all takeaways.
+//! A chapter's last page: the reader's results, the next step, and a printable sheet of all takeaways.
 //! `static/scripts/site/predictions.js` fills in the predictions.
 
 use netsplit_scenes::chapters::{Chapter, Placed, Section};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 
-use super::chapter::{cards_of, next_chapter};
+use super::chapter::{cards_of, more_practice, next_chapter};
 use crate::content::Content;
 use crate::document::Page;
+use crate::main_path::view::{overview, remaining};
 use crate::widgets::footer::footer;
-use crate::widgets::{Links, chapter_cover, tally};
+use crate::widgets::{Links, chapter_cover};
 
 pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
     let name = format!("Chapter {}", chapter.number);
@@ -33,20 +34,21 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
         <>
             <main class="column sheet">
                 <p class="eyebrow"><a href={links.to(&chapter.path())}>{ format!("{name}: {}", chapter.title) }</a></p>
-                <h1>{ format!("{name} takeaways") }</h1>
+                <h1>{ format!("{name} results and takeaways") }</h1>
+                { overview(&links, chapter) }
+                <div class="chapter-choice">{ next_chapter(&links, chapter) }{ remaining(&links, chapter) }</div>
                 <section class="panel-box score" data-if-script="" hidden=true>
                     <h2>{ "Your predictions" }</h2>
                     <ol class="prediction-dots">{ for chapter.cards().filter(|one| one.card.main.scene.prediction().is_some()).map(dot) }</ol>
                     <p data-score={chapter.number.to_string()}></p>
-                    { tally(chapter.cards()) }
                     <a class="note" href={links.to("progress/")}>{ "Move your progress to another browser" }</a>
                 </section>
                 <p class="page-tools" data-if-script="" hidden=true>
                     <button data-share={links.to(&chapter.path())}>{ "Share your result" }</button>
                     <button data-control="print">{ "Print the takeaways" }</button>
                 </p>
-                { next_chapter(&links, chapter) }
                 <div class="sheet-sections">{ for chapter.sections.iter().map(section) }</div>
+                { more_practice(&links, chapter) }
             </main>
             { footer(&links.root) }
         </>

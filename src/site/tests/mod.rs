@@ -6,6 +6,7 @@ mod cache;
 mod challenges;
 mod examples;
 mod exercises;
+mod main_path;
 mod retired;
 mod search;
 

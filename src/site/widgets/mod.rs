@@ -1,6 +1,7 @@
 //! The parts that several pages use. `static/scripts/site/progress.js` fills in those that show the reader's progress.
 
 pub(crate) mod footer;
+pub(crate) mod practice_nav;
 
 use netsplit_scenes::chapters::{Chapter, Placed};
 pub(crate) use netsplit_scenes::scene::display_name as capitalised;

@@ -156,5 +156,5 @@ const progressCode = (() => {
   /** @param {unknown} row */
   const isDraft = (row) => Array.isArray(row) && isId(row[0]) && typeof row[1] === 'string';
 
-  return { toFragment, toFile, fromText, fromFile, isPrediction, isScore };
+  return { toFragment, toFile, fromText, fromFile, isPrediction };
 })();

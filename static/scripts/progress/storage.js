@@ -16,13 +16,11 @@ const progressStorage = (() => {
     // One malformed entry must not make the other browser reject the rest.
     const predictions = Object.entries(browserStorage.predictions())
       .filter(([id, one]) => one && progressCode.isPrediction([id, one.answer, one.isRight, one.rightAnswer]));
-    const rows = (local.get(KEYS.practice) ?? '').split(' ').map((entry) => entry.split('='));
-    const scores = /** @type {[string, string][]} */ (rows.filter(progressCode.isScore));
     const draftKeys = local.keys().filter((key) => key.startsWith(DRAFT)).sort();
     return {
       played: browserStorage.played(),
       predictions: new Map(predictions),
-      practice: new Map(scores),
+      practice: browserStorage.scores(),
       drafts: new Map(draftKeys.map((key) => [key.slice(DRAFT.length), local.get(key)])),
     };
   }

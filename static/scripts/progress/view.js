@@ -22,7 +22,8 @@
     level: [...played].filter((id) => id.startsWith('level.')).length,
     exercise: [...played].filter((id) => id.startsWith('exercise.')).length,
     prediction: predictions.size,
-    'practice topic': practice.size,
+    'quiz score': [...practice.keys()].filter((id) => id.startsWith('quiz-')).length,
+    'practice topic': [...practice.keys()].filter((id) => !id.startsWith('quiz-')).length,
     draft: drafts.size,
   });
 

@@ -48,8 +48,14 @@ const browserStorage = (() => {
   const addPredictions = (added) =>
     local.set(KEYS.predictions, JSON.stringify({ ...predictions(), ...added }));
 
+  /** The results for each practice topic and quiz. */
+  function scores() {
+    const rows = (local.get(KEYS.practice) ?? '').split(' ').filter((entry) => /^[\w-]+=[01]+$/.test(entry));
+    return new Map(rows.map((entry) => /** @type {[string, string]} */ (entry.split('='))));
+  }
+
   /** unsaved.js shows the warning. */
   const reportUnsaved = () => dispatchEvent(new Event('netsplit-unsaved'));
 
-  return { KEYS, local, session, played, addPlayed, predictions, addPredictions, reportUnsaved };
+  return { KEYS, local, session, played, addPlayed, predictions, addPredictions, scores, reportUnsaved };
 })();

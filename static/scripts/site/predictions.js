@@ -13,7 +13,7 @@
     if (!browserStorage.addPredictions({ [id]: prediction })) browserStorage.reportUnsaved();
   }).observe(page, { attributeFilter: ['data-prediction'] });
 
-  const score = /** @type {HTMLElement | null} */ (document.querySelector('[data-score]'));
+  const score = /** @type {HTMLElement | null} */ (document.querySelector('p[data-score]'));
   if (!score) return;
   let [made, right] = [0, 0];
 

@@ -8,8 +8,8 @@
   /** @param {HTMLAnchorElement} link */
   const keyOf = (link) => `netsplit.place.${link.dataset.area}`;
 
-  // The lab remembers its run itself.
-  const remembers = (/** @type {HTMLAnchorElement} */ link) => link.dataset.area !== 'lab/' && parent === window;
+  // The lab remembers its run itself, and Practice always opens on its choice of activities.
+  const remembers = (/** @type {HTMLAnchorElement} */ link) => !['lab/', 'practice/'].includes(link.dataset.area) && parent === window;
 
   function restore() {
     // On the start page, a reader expects each area's first page.

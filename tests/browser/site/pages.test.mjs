@@ -46,7 +46,7 @@ journey('a crawl without JavaScript finds every topic, with no broken link and n
       links: [...document.links].map(({ href }) => href),
       files: [...document.querySelectorAll('link[href]:not([rel="canonical"]), [src]')].map((part) => part.src ?? part.href),
     }));
-    assert.deepEqual([found.headings, found.header], [1, 'ChaptersLabGlossaryTeach'], url);
+    assert.deepEqual([found.headings, found.header], [1, 'ChaptersPracticeLabGlossaryTeach'], url);
     assert.ok(found.words >= 20, `${url} has only ${found.words} words`);
     pages.set(url, found);
     found.files.forEach((file) => files.add(file));

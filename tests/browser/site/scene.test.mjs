@@ -64,12 +64,11 @@ test('only the end card earns a tick, which survives a reload and can be reset',
   await page.goto(`${site.url}book/1/`);
   await page.reload();
   assert.deepEqual(await done(page), ['Latency']);
-  const cards = await page.locator('[data-card]').count();
-  assert.equal(await page.innerText('.resume .tally span'), `1 of ${cards} done`);
+  assert.equal(await page.innerText('.main-path .tally span'), '1 of 9 done');
   assert.equal(await page.locator('.learned:visible').count(), 1);
   await page.goto(site.url);
   await page.getByRole('link', { name: 'Continue where you left off' }).click();
-  await page.waitForURL(`${site.url}book/1/minimum-latency/`);
+  await page.waitForURL(`${site.url}book/1/nines/`);
   // A finished scene starts over when it is opened again.
   await page.getByRole('link', { name: 'Previous scene Latency' }).click();
   await step(page, 'Step 1');
@@ -82,7 +81,7 @@ test('only the end card earns a tick, which survives a reload and can be reset',
   await closePage(page);
 });
 
-test('ticks from both earlier storage formats carry over, and the short path skips them', async () => {
+test('ticks from both earlier storage formats carry over, and “Continue” skips them', async () => {
   const page = await visit('book/1/');
   await page.evaluate(() => {
     localStorage.setItem('netsplit.played', 'start town year shoes leader');
@@ -91,10 +90,11 @@ test('ticks from both earlier storage formats carry over, and the short path ski
   await page.reload();
   assert.deepEqual(await done(page), ['Horizontal scaling', 'Minimum latency', 'Nines', 'Trade-offs']);
   assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'start town year shoes leader light-floor');
-  await page.getByRole('link', { name: 'Play 6 key scenes' }).click();
+  await page.getByRole('link', { name: 'Continue: Latency' }).click();
   await page.waitForURL(`${site.url}book/1/latency/`);
   await finish(page);
-  assert.match(await page.innerText('[data-onward]:visible'), /^Next on the short path\s+Partial failure/);
+  await page.goto(`${site.url}book/1/`);
+  await page.getByRole('link', { name: 'Continue: Partial failure' }).waitFor();
   await page.goto(`${site.url}book/4/`);
   assert.deepEqual(await done(page), ['Leader election']);
   assertClean(page);

@@ -1,6 +1,7 @@
 //! The book's chapters. A chapter is a numbered folder in `static/chapters`, with a `chapter.toml` and its scenes.
 //! `docs/author/add-a-chapter.md` describes it.
 
+mod main_path;
 mod read;
 mod replaced;
 mod texts;
@@ -14,6 +15,7 @@ use crate::scene::pack::SceneFile;
 use crate::scene::{Scene, Stage};
 use crate::terms::slug;
 
+pub use main_path::{PathEntry, Target};
 pub use read::{section_names, unknown_section};
 pub(crate) use replaced::Replacements;
 
@@ -43,8 +45,8 @@ pub struct Chapter {
     /// The scene whose cover stands for the chapter; may be empty.
     pub cover: String,
     pub is_in_preparation: bool,
-    /// The scenes for a reader with little time.
-    pub short_path: Vec<String>,
+    /// The field `short_path`: the key scenes, and the activities that follow them.
+    pub main_path: Vec<PathEntry>,
     /// The ids of the lesson plans that cover it.
     pub lessons: Vec<String>,
     pub sections: Vec<Section>,
@@ -145,6 +147,15 @@ impl Chapter {
     pub fn takeaways_path(&self) -> Option<String> {
         (!self.is_in_preparation && self.cards().next().is_some())
             .then(|| format!("{}{TAKEAWAYS}/", self.path()))
+    }
+
+    pub fn quiz_path(&self) -> String {
+        // An author's scene keeps the address if it has it.
+        let mut address = main_path::QUIZ.to_owned();
+        while self.cards().any(|one| one.card.address == address) {
+            address.push_str("-2");
+        }
+        format!("{}{address}/", self.path())
     }
 
     pub fn ending_path(&self) -> Option<String> {

@@ -134,7 +134,7 @@ fn chapter(number: u32, file: &Path, known: &Known, addresses: &Addresses) -> Re
     let text = std::fs::read_to_string(file).map_err(|error| vec![Problem::general(error.to_string())])?;
     let (tree, reader) = (toml_tree::read(&text)?, Reader::default());
     let mut fields = reader.table("", &tree);
-    let chapter = Chapter {
+    let mut chapter = Chapter {
         number,
         title: fields.require_text("title", texts::TITLE),
         topics: fields.text("topics"),
@@ -142,7 +142,7 @@ fn chapter(number: u32, file: &Path, known: &Known, addresses: &Addresses) -> Re
         book: fields.text("book"),
         cover: scene(&mut fields, "cover", known).map(|one| one.scene.slug.clone()).unwrap_or_default(),
         is_in_preparation: fields.boolean("in_preparation").unwrap_or_default(),
-        short_path: list_of_texts(&mut fields, "short_path"),
+        main_path: Vec::new(),
         lessons: list_of_texts(&mut fields, "lessons"),
         sections: items(&mut fields, "sections", |fields| Section {
             name: fields.require_text("name", texts::SECTION_NAME),
@@ -160,10 +160,8 @@ fn chapter(number: u32, file: &Path, known: &Known, addresses: &Addresses) -> Re
             scenes: list_of_texts(fields, "scenes"),
         }),
     };
+    chapter.main_path = super::main_path::read(&mut fields, &chapter);
     fields.finish();
-    for id in chapter.short_path.iter().filter(|id| chapter.cards().all(|one| one.id() != **id)) {
-        reader.add(tree.line_of("short_path"), "short_path", texts::not_a_card(id));
-    }
     for one in chapter
         .cards()
         .filter(|one| chapter.cards().take(one.number - 1).any(|earlier| earlier.id() == one.id()))

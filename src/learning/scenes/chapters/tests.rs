@@ -130,7 +130,10 @@ fn mistakes_are_reported_with_their_file_and_field() {
             card("scene = \"one\" }, { term = \"Again\", scene = \"one\" }"),
             "“one” is the main part of two cards",
         ),
-        (format!("short_path = [\"two\"]\n{SECTION}"), "line 2: short_path: “two” isn’t the main part"),
+        (
+            format!("short_path = [\n'quiz',\n'two',\n]\n{SECTION}"),
+            "line 4: short_path: expected the scene of a card",
+        ),
     ] {
         let problems = book("wrong", &chapter, &[]).unwrap_err();
         assert!(problems.contains(expected), "{problems}");

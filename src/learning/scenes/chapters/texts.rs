@@ -19,6 +19,6 @@ texts! {
     id_is_taken(id) = "another scene is already called “{id}”; rename this file, or change its id field if it has one";
     address_is_taken(chapter, address) = "another card already has the address “{address}” in book/{chapter}/";
     listed_twice(id) = "“{id}” is the main part of two cards";
-    not_a_card(id) = "“{id}” isn’t the main part of a card in this chapter";
+    unknown_entry(id, near) = "expected the scene of a card in this chapter, quiz, level.ID or exercise.ID, but found “{id}”{near}";
     listed_under_other(known, found, near) = "the scene is listed under “Other”: expected {known}, but found {found}{near}";
 }
