@@ -1,6 +1,6 @@
 //! The card of a level of the design challenges: its brief, its goals, the changes that it permits, and its hints.
 
-use netsplit_gradebook::assignment::{Permission, Trial};
+use netsplit_gradebook::assignment::Permission;
 use netsplit_lab::Effect;
 use netsplit_lab::assignments::challenge::{self, Challenge};
 use netsplit_lab::page::site_address;
@@ -38,9 +38,6 @@ pub(super) fn card(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
             <button type="button" class="level-score" data-control="level-score" onclick={show_card}>{ score }</button>
             if is_solved { { debrief::view(lab, challenge, handle) } }
             <p class="instructions">{ level.assignment.terms.words.clone() }</p>
-            if level.assignment.terms.goals.iter().any(|goal| goal.trial != Trial::Calm) && !is_solved {
-                <p class="small">{ texts::FAILURES_ARE_SEPARATE }</p>
-            }
             { goals::with_tests(lab, handle) }
             { changes(lab, challenge, handle) }
             { rules::for_students(lab, handle) }

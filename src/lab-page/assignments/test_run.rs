@@ -1,10 +1,11 @@
-//! The card while the map plays the run that decided a goal. It is short, because the followed request needs the room.
+//! The card while the map plays the run that decided a goal. It is short, because the meters or the followed request need the room.
 
 use netsplit_gradebook::assignment::Trial;
 use netsplit_gradebook::assignment::trials::{CUT_OFF, DESTROYED, MEASURED};
 use netsplit_lab::assignments::test_run::ShownTest;
 
 use super::{goals, rules, texts};
+use crate::widgets::buttons::link;
 use crate::widgets::prelude::*;
 
 pub(super) fn card(lab: &Lab, test: &ShownTest, handle: &Handle) -> Html {
@@ -25,7 +26,12 @@ pub(super) fn card(lab: &Lab, test: &ShownTest, handle: &Handle) -> Html {
                 Some(victim) => &victim.says,
                 None => texts::TEST_HAS_ENDED,
             } }</b>{ " " }{ test.cause.clone() }</p>
-            <p class="exports"><button type="button" class="primary" data-control="back-to-design" onclick={handle.press(|lab, _| lab.return_to_design())}>{ texts::BACK_TO_DESIGN }</button></p>
+            <p class="exports">
+                <button type="button" class="primary" data-control="back-to-design" onclick={handle.press(|lab, _| lab.return_to_design())}>{ texts::BACK_TO_DESIGN }</button>
+                if test.has_ended && test.victim.is_some() && !lab.follow.is_open() {
+                    { link("follow-victim", texts::FOLLOW_VICTIM, handle.press(|lab, _| lab.follow_victim())) }
+                }
+            </p>
         </section>
     }
 }

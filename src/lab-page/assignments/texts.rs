@@ -37,6 +37,7 @@ texts! {
     time_to_recover(from) = "The cluster has until {from} s to recover. Only later requests count.";
     PLAYING_THE_TEST = "The map is playing this goal’s worst run…";
     TEST_HAS_ENDED = "The test has ended.";
+    FOLLOW_VICTIM = "Follow this request";
     BACK_TO_DESIGN = "Back to your design";
 }
 
@@ -46,7 +47,6 @@ texts! {
     level(number, title) = "Level {number}: {title}";
     ALL_LEVELS = "All levels";
     goals_met(met, needed) = "Goals met: {met} of {needed}";
-    FAILURES_ARE_SEPARATE = "Failures are tested in the background, not on the map.";
     ADD_NODE = "Add a node";
     REMOVE_NODE = "Remove a node";
     REPLICATION = "Replication…";

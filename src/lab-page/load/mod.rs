@@ -4,9 +4,12 @@
 mod tests;
 mod texts;
 
+use crate::widgets::texts::FIXED_BY_ASSIGNMENT;
+use netsplit_gradebook::assignment::Permission;
 use netsplit_lab::load::{self, Slider, keys};
 use netsplit_lab::membership::is_offered;
 use netsplit_lab::sharding::actions::can_change_membership;
+use netsplit_lab::workspace::locks::{Lock, REASON};
 
 use crate::membership;
 use crate::widgets::lazy::{self, SHARDING};
@@ -18,7 +21,9 @@ use crate::widgets::select::options;
 pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
     let (is_open, can_toggle, has_shards, can_add) = handle.look(|Lab { workspace, .. }, _| {
         let has_shards = workspace.runs.sides().iter().any(|side| can_change_membership(workspace, *side));
-        let can_add = is_offered(workspace) && (has_shards || workspace.page.has_tools());
+        let is_fixed =
+            workspace.page.forbids(Permission::NodeCount) && workspace.page.forbids(Permission::Clients);
+        let can_add = !is_fixed && is_offered(workspace) && (has_shards || workspace.page.has_tools());
         (workspace.shows_load(), load::can_toggle(workspace), has_shards, can_add)
     });
     let class =
@@ -49,22 +54,30 @@ pub(crate) fn buttons(handle: &Handle) -> Html {
     }
 }
 
-/// The slider and the choice of keys.
+/// The slider and the choice of keys, or the rate and the reason why it is locked.
 pub(crate) fn controls(handle: &Handle) -> Html {
     let lab = handle.read();
     let Slider { position, last_position, rate } = lab.load_controls.slider(lab.shown_run());
-    let ((choices, chosen), disabled) =
-        (keys::choices(lab.shown_run()), !load::can_change_workload(&lab.workspace));
+    if !load::can_change_workload(&lab.workspace) {
+        let why = if lab.run(Side::A).is_locked(Lock::Workload) { REASON } else { FIXED_BY_ASSIGNMENT };
+        return html! {
+            <>
+                <span class="load-rate"><b>{ rate }</b><span>{ texts::REQUESTS }</span>{ texts::PER_SECOND }</span>
+                <span class="small" data-control="load-locked">{ why }</span>
+            </>
+        };
+    }
+    let (choices, chosen) = keys::choices(lab.shown_run());
     let both = handle.to(To::Each);
     html! {
         <>
-            <input type="range" data-control="load-rate" min="0" max={last_position.to_string()} value={position.to_string()} {disabled}
+            <input type="range" data-control="load-rate" min="0" max={last_position.to_string()} value={position.to_string()}
                 aria-label={texts::LOAD} aria-valuetext={texts::per_second(&rate)}
                 oninput={handle.enter(|lab, _, position| lab.load_controls.drag(&position))}
                 onchange={both.enter(|lab, side, position| lab.load_controls.release(&mut lab.workspace, side, &position))}
                 onblur={handle.enter(|lab, _, _| lab.load_controls.cancel_drag())} />
             <span class="load-rate" aria-hidden="true"><b>{ rate }</b><span>{ texts::REQUESTS }</span>{ texts::PER_SECOND }</span>
-            <select data-control="load-keys" aria-label={texts::KEYS} title={texts::KEYS_HELP} {disabled}
+            <select data-control="load-keys" aria-label={texts::KEYS} title={texts::KEYS_HELP}
                 onchange={both.enter(|lab, side, name| keys::choose(&mut lab.workspace, side, &name))}>
                 { options(choices, chosen) }
             </select>

@@ -10,6 +10,8 @@ const CLOCK: &str = "M0-6.5a6.5 6.5 0 1 0 .01 0zM0-3.5v3.5l2.5 2";
 const DISK: &str = "M-6-4a6 2.2 0 1 0 12 0a6 2.2 0 1 0-12 0v8a6 2.2 0 0 0 12 0v-8";
 const HOURGLASS: &str = "M-4.5-6h9l-9 12h9z";
 const WARNING: &str = "M0-6.5l7 12.5h-14zM0-1.5v2.5M0 3.5v.01";
+const CROSS: &str = "M-4-4l8 8m0-8l-8 8";
+const PADLOCK: &str = "M-5-1h10v7h-10zM-3-1v-2.5a3 3 0 0 1 6 0v2.5";
 const BOLT: &str = "M2-7l-6.5 8h4.5l-2 6 6.5-8h-4.5z";
 
 pub(super) fn tag(tag: &FaultTag) -> Html {
@@ -19,6 +21,8 @@ pub(super) fn tag(tag: &FaultTag) -> Html {
         FaultKind::Slow => ("slow", HOURGLASS),
         FaultKind::Byzantine => ("byzantine", WARNING),
         FaultKind::Network => ("network", BOLT),
+        FaultKind::Goal => ("goal", CROSS),
+        FaultKind::Fixed => ("fixed", PADLOCK),
     };
     let (area, half) = (tag.area, TAG_HEIGHT / 2.0);
     // A node's own label already names its faults.

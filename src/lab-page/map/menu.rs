@@ -3,6 +3,7 @@
 use std::mem::take;
 
 use gloo::utils::document;
+use netsplit_lab::assignments::refusals;
 use netsplit_lab::follow::Choice;
 use netsplit_lab::geometry::{Rect, Size};
 use netsplit_lab::map::menu::model::{Command, Item, Menu};
@@ -27,7 +28,7 @@ use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::tables::facts;
-use crate::widgets::texts::MORE_CHOICES;
+use crate::widgets::texts::{FIXED_BY_ASSIGNMENT, MORE_CHOICES};
 
 /// Takes the focus when it opens. Escape closes it.
 #[component]
@@ -101,7 +102,9 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
             </header>
             if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
             <div class="items">{ for follow_first }{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }{ for follow_last }{ for crate::membership::menu_item(lab, target, handle) }</div>
-            if !places.is_empty() {
+            if let Some(why) = refusals::of_move(&lab.workspace, side, target) {
+                <div class="items">{ single("move", texts::MOVE_TO.to_owned(), why, true, Press::noop()) }</div>
+            } else if !places.is_empty() {
                 <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={handle.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
                 </select>
@@ -135,6 +138,7 @@ fn rest(lab: &Lab, target: Target, menu: &mut Menu, handle: &Handle) -> Html {
     }
     let is_fixed = run.is_locked(Lock::Move)
         || run.has_sites()
+        || refusals::of_move(&lab.workspace, handle.side(lab), target).is_some()
         || !lab.page().shows_all_controls() && run.is_from_scene();
     html! {
         <details class="own more" key={element_id(target)}>
@@ -171,6 +175,9 @@ pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {
     let side = handle.side(lab);
     let Item { name, text, hint, command, .. } = item;
     let locked = command.lock().is_some_and(|lock| lab.run(side).is_locked(lock));
+    let refusal =
+        locked.then(|| REASON.to_owned()).or_else(|| refusals::of_command(&lab.workspace, side, &command));
+    let locked = refusal.is_some();
     let press = |command: Command| handle.press(move |lab, side| lab.run_command(side, &command));
     match command {
         Command::OneOf(of) if !locked => choices(
@@ -179,7 +186,7 @@ pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {
             hint,
             of.into_iter().map(|(words, action)| (words, press(Command::One(action)))),
         ),
-        command => single(name, text, if locked { REASON.to_owned() } else { hint }, locked, press(command)),
+        command => single(name, text, refusal.unwrap_or(hint), locked, press(command)),
     }
 }
 
@@ -208,16 +215,23 @@ pub(crate) fn choices(
 /// A group of items, collapsed because it is rarely needed.
 pub(crate) fn group(lab: &Lab, group: Menu, of: Target, handle: &Handle) -> Html {
     let side = handle.side(lab);
-    let Menu { name, title, now, items, fields, .. } = group;
+    let Menu { name, title, now, items, fields, needs, .. } = group;
     let locked = !fields.is_empty() && lab.run(side).is_locked(Lock::Protocol);
-    let now = if locked { REASON.to_owned() } else { now };
+    let is_forbidden = needs.is_some_and(|permission| lab.page().forbids(permission));
+    let now = if locked {
+        REASON.to_owned()
+    } else if is_forbidden {
+        FIXED_BY_ASSIGNMENT.to_owned()
+    } else {
+        now
+    };
     html! {
         <details class="own" key={name} data-group={name}>
             <summary>{ title }
                 if !now.is_empty() { <span class="now">{ now }</span> }
             </summary>
             if !items.is_empty() { <div class="items">{ for items.into_iter().map(|one| item(lab, one, handle)) }</div> }
-            { for fields.into_iter().filter(|_| !locked).map(|control| control_row(control, Some(of), false, handle)) }
+            { for fields.into_iter().filter(|_| !locked && !is_forbidden).map(|control| control_row(control, Some(of), false, handle)) }
         </details>
     }
 }

@@ -3,6 +3,7 @@
 use netsplit_texts::texts;
 
 texts! {
+    FIXED_BY_ASSIGNMENT = "Fixed by the assignment";
     MORE_CHOICES = "More";
     BROWSING_HINT = "Press Enter to choose, or Escape to cancel";
     PAGES = "Pages";

@@ -5,6 +5,7 @@ use netsplit_gradebook::assignment::{Permission, link_of};
 use netsplit_gradebook::level::{self, Level};
 use netsplit_sim::time::Time;
 
+use super::missed::Miss;
 use super::{Assignments, texts};
 use crate::page::Page;
 use crate::page::effect::Effect;
@@ -38,6 +39,8 @@ pub struct Challenge {
     pub own: Option<Mark>,
     /// The result of the level's solution.
     pub ours: Option<Mark>,
+    /// A round of grading, and the goals that were missed in it.
+    pub(super) misses: (u32, Vec<Miss>),
     /// False as long as every design has won, as when the reader opens a link to someone else's solution.
     is_own_work: bool,
 }
@@ -47,7 +50,15 @@ impl Challenge {
         let found = (1..).zip(FILES).find(|(_, (file, _))| level::id_of(file) == Some(id));
         let (number, (file, text)) = found.ok_or_else(|| texts::no_such_level(ids().join(", ")))?;
         let level = level::read(file, text).map_err(|problems| format!("{file}: {}", problems[0]))?;
-        Ok(Self { level, number, hints_shown: 0, own: None, ours: None, is_own_work: is_at_start })
+        Ok(Self {
+            level,
+            number,
+            hints_shown: 0,
+            own: None,
+            ours: None,
+            misses: (0, Vec::new()),
+            is_own_work: is_at_start,
+        })
     }
 
     /// `marks` has the reader's result, and then possibly ours.

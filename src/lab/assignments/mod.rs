@@ -1,9 +1,13 @@
 //! The open assignment: `editing` sets it, `solving` is the student's side, and `grading` has the class's submissions.
 //! `testing` grades them if they solve an exercise, `challenge` adds what a level needs, and `test_run` shows why a goal is missed.
+//! `missed` describes such a goal, `overlay` shows it all over the lab, and `refusals` explains the locked controls.
 
 pub mod challenge;
 pub(crate) mod editing;
 pub mod grading;
+pub mod missed;
+mod overlay;
+pub mod refusals;
 pub mod solving;
 pub mod test_run;
 mod testing;

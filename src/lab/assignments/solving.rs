@@ -90,6 +90,7 @@ impl Assignments {
             let link = workspace.runs[Side::A].session.link().unwrap_or_default();
             self.grade_own(&mut workspace.out, &link);
         }
+        self.update_misses(workspace);
     }
 
     /// Whether the run on the map has faults that don't count.

@@ -10,8 +10,10 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 
 use super::Assignments;
+use super::missed::Miss;
 use super::solving::{Version, version};
 use crate::page::job_queue::Batch;
+use crate::results::meters::numbers::Kind;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
@@ -28,14 +30,27 @@ pub struct ShownTest {
     /// Why that request suffered. Empty until the test has ended.
     pub cause: String,
     pub has_ended: bool,
+    /// `None` if the goal is met.
+    pub(super) miss: Option<Miss>,
     until: Time,
     design: Scenario,
     version: Version,
 }
 
+impl ShownTest {
+    pub(super) fn is_at_end(&self, workspace: &Workspace) -> bool {
+        workspace.runs[Side::A].session.now() == self.until
+    }
+
+    /// A request's trace shows where its time went, so it proves a missed latency. The other meters' goals need the meters.
+    pub(crate) fn ends_on_request(&self) -> bool {
+        self.miss.as_ref().is_some_and(|miss| matches!(miss.meter, None | Some(Kind::Latency { .. })))
+    }
+}
+
 /// What the shell has to do about a shown test.
 pub(crate) enum Next {
-    Follow(OpId),
+    Explain(OpId),
     ReturnToDesign,
 }
 
@@ -69,6 +84,7 @@ impl Assignments {
         let until = result.victim.as_ref().map_or(MEASURED[1], |victim| Time(victim.until_ns));
         let first = run.scenario.script.iter().map(|step| step.at).find(|at| *at > Time::ZERO);
         let from = Time(first.unwrap_or(until).min(until).0.saturating_sub(LEAD_IN_NS));
+        let miss = (!result.holds).then(|| Miss::of(&terms.goals[goal], &result, &run));
         self.replace_run(workspace, run.scenario).then_some(())?;
         let (failure, victim, version) = (run.failure, result.victim, version(workspace));
         self.shown_test = Some(
@@ -78,6 +94,7 @@ impl Assignments {
                 victim,
                 cause: String::new(),
                 has_ended: false,
+                miss,
                 until,
                 design,
                 version,
@@ -124,7 +141,7 @@ impl Assignments {
             return None;
         }
         test.has_ended = true;
-        test.victim.as_ref().map(|victim| Next::Follow(OpId(victim.op)))
+        test.victim.as_ref().map(|victim| Next::Explain(OpId(victim.op)))
     }
 }
 

@@ -1,5 +1,6 @@
 //! The content of the band above the map: where the selected key lives, the key-space bar, and the suggested split.
 
+use netsplit_gradebook::assignment::Permission;
 use netsplit_shards::Shards;
 use netsplit_shards::bar::{Bar, Source};
 use netsplit_shards::demand::{Demand, Split};
@@ -91,7 +92,9 @@ pub(super) fn demand(run: &Run, shards: &Shards<'_>) -> Demand {
 
 /// Whether the band offers changes to the shards.
 pub fn is_editable(workspace: &Workspace, side: Side) -> bool {
-    !workspace.runs[side].is_locked(Lock::Protocol) && !workspace.page.route.is_chapter()
+    !workspace.runs[side].is_locked(Lock::Protocol)
+        && !workspace.page.forbids(Permission::Sharding)
+        && !workspace.page.route.is_chapter()
 }
 
 pub fn has_ranges(run: &Run) -> bool {

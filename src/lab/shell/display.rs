@@ -3,6 +3,7 @@
 use netsplit_checkers::Verdict;
 use netsplit_gradebook::assignment::Assignment;
 
+use super::downloads::TeachingTools;
 use super::{Lab, Preferences, To};
 use crate::geometry::Point;
 use crate::map::Map;
@@ -64,6 +65,11 @@ impl Lab {
         self.assignments.current(self.page())
     }
 
+    /// The code that shows the missed goals. A drag is about to change them, and has estimates of its own to show.
+    fn goal_marks(&self) -> Option<&'static TeachingTools> {
+        self.teaching_tools.filter(|_| !self.maps[Side::A].is_dragging())
+    }
+
     /// The map as the page draws it.
     pub fn picture(&self, side: Side) -> MapPicture {
         let mut picture = self.map(side).picture(self.meters.latencies(side));
@@ -71,6 +77,9 @@ impl Lab {
             picture.dimmed = self.follow.bystanders().to_vec();
         } else {
             self.watch.draw(side, self.map(side), !self.page().reduced_motion, &mut picture);
+            if let Some(tools) = self.goal_marks() {
+                (tools.mark_map)(self, side, &mut picture);
+            }
         }
         picture
     }
@@ -109,8 +118,12 @@ impl Lab {
     }
 
     pub fn status(&mut self, side: Side) -> Option<Status> {
-        watch::caption(self.run(side))
-            .or_else(|| status::status(&mut self.workspace, side, &self.maps[side], &self.replay))
+        let mut status = watch::caption(self.run(side))
+            .or_else(|| status::status(&mut self.workspace, side, &self.maps[side], &self.replay))?;
+        if let Some(tools) = self.goal_marks() {
+            (tools.mark_status)(self, &mut status);
+        }
+        Some(status)
     }
 
     /// False while a class predicts the result, in guided scenes, and from the viewpoint of one node.
@@ -140,6 +153,9 @@ impl Lab {
     /// The meters on the page.
     pub fn meters_view(&mut self) -> MetersView {
         let mut view = self.still_meters();
+        if let Some(tools) = self.goal_marks() {
+            (tools.mark_meters)(self, &mut view);
+        }
         if !self.clock().playing && self.page().has_free_playback() {
             view.show_pause();
         }

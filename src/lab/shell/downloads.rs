@@ -1,6 +1,7 @@
 //! The lab's side of loading on demand: it works without the teaching tools, and reports a download that an action waits for.
 
 use super::{Lab, texts};
+use crate::map::picture::MapPicture;
 use crate::on_demand::{has_script, has_scripting};
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
@@ -8,6 +9,9 @@ use crate::page::route::{Audience, Tool};
 use crate::page::suffix::Suffix;
 use crate::page::work::{Edit, Work};
 use crate::present::list;
+use crate::results::meters::MetersView;
+use crate::results::status::Status;
+use crate::run::side::Side;
 
 /// The shell reaches presentations, assignments, a request's trace and the diagram's settings only through these pointers, so
 /// that the first download doesn't contain them.
@@ -17,6 +21,9 @@ pub(super) struct TeachingTools {
     /// Gets the assignment's code, the student's run, and whether that run is open already.
     pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
     pub(super) return_to_assignment: fn(&mut Lab),
+    pub(super) mark_map: fn(&Lab, Side, &mut MapPicture),
+    pub(super) mark_status: fn(&Lab, &mut Status),
+    pub(super) mark_meters: fn(&Lab, &mut MetersView),
     pub(super) continue_run: fn(&mut Lab),
     pub(super) revert: fn(&mut Lab, &Edit),
     pub(super) tick: fn(&mut Lab),
@@ -34,6 +41,9 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         lab.assignments.open(&mut lab.workspace, code, run, is_restored);
     },
     return_to_assignment: Lab::return_to_assignment,
+    mark_map: |lab, side, picture| lab.assignments.mark_map(&lab.workspace, lab.map(side), picture),
+    mark_status: |lab, status| lab.assignments.mark_status(&lab.workspace, status),
+    mark_meters: |lab, view| lab.assignments.mark_meters(&lab.workspace, view),
     continue_run: Lab::continue_latest_run,
     revert: |lab, edit| match (&edit.from, &edit.to) {
         (Work::Slides { own: from, .. }, Work::Slides { own, linked }) => {

@@ -5,7 +5,7 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 
 use super::Lab;
-use crate::assignments::test_run::Next;
+use crate::assignments::test_run::{Next, ShownTest};
 use crate::follow::Choice;
 use crate::page::effect::Effect;
 use crate::page::emphasis::plain;
@@ -13,13 +13,21 @@ use crate::run::causes::Subject;
 use crate::run::side::Side;
 
 impl Lab {
-    /// Plays the worst run of the goal with this index, and then follows a request that suffered.
+    /// Plays the worst run of the goal with this index, and stops where the harm shows.
     pub fn show_test(&mut self, goal: usize) {
         let Some(part) = self.assignments.open_test(&mut self.workspace, goal) else { return };
         self.why.dismiss();
         self.follow.dismiss();
         self.workspace.page.close_panel(&mut self.workspace.out);
         self.replay.play_part(&mut self.workspace, part);
+        self.workspace.out.push(Effect::Show("stage"));
+    }
+
+    /// Follows the request that the shown test blames.
+    pub fn follow_victim(&mut self) {
+        if let Some(op) = self.assignments.shown_test().and_then(|test| Some(test.victim.as_ref()?.op)) {
+            self.follow_request(Choice::Operation(OpId(op)));
+        }
     }
 
     /// Removes the faults of a test, and any that the user has caused.
@@ -35,11 +43,12 @@ impl Lab {
         self.assignments.close_test(&mut self.workspace);
     }
 
-    /// The sentence of “Why?” for a request that failed, was lost or was stale. A slow request's trace explains itself.
+    /// The sentences of “Why?” for a request that failed, was lost or was stale. A slow request's trace explains itself.
     fn cause_of(&mut self, op: OpId) -> Option<String> {
         let run = &mut self.workspace.runs[Side::A];
+        let is_doomed = run.writes_to_discard().is_some_and(|(_, writes)| writes.contains(&op));
         let losses = run.session.lost_writes();
-        let subject = if losses.discarded.iter().any(|write| write.op == op) {
+        let subject = if is_doomed || losses.discarded.iter().any(|write| write.op == op) {
             Subject::LostWrite(op)
         } else if losses.overwritten.iter().any(|write| write.op == op) {
             Subject::OverwrittenWrite(op)
@@ -51,16 +60,25 @@ impl Lab {
                 _ => return None,
             }
         };
-        Some(self.why.explain(run, Side::A, subject)?.says)
+        let says = plain(&self.why.explain(run, Side::A, subject)?.says);
+        if !matches!(subject, Subject::Unserved(_)) || self.assignments.shown_test()?.ends_on_request() {
+            return Some(says);
+        }
+        // The rest is about the request's messages, and would push the meters off the screen.
+        says.split_inclusive(". ").next().map(|first| first.trim_end().to_owned())
     }
 
     /// Call it once per frame, except during a drag.
     pub(super) fn tick_goals(&mut self) {
         match self.assignments.tick_test(&self.workspace) {
-            Some(Next::Follow(op)) => {
+            Some(Next::Explain(op)) => {
                 let cause = self.cause_of(op).unwrap_or_default();
-                self.assignments.explain_test(plain(&cause));
-                self.follow_request(Choice::Operation(op));
+                self.assignments.explain_test(cause);
+                if self.assignments.shown_test().is_some_and(ShownTest::ends_on_request) {
+                    self.follow_victim();
+                } else {
+                    self.workspace.out.push(Effect::Show("status"));
+                }
             }
             Some(Next::ReturnToDesign) => self.end_test(),
             None => {}

@@ -35,8 +35,11 @@ test('on a phone, a missed goal plays its failure and follows a request, and the
   const page = await openPage(site.browser, `${site.url}#/challenge/login`, { newcomer: true, viewport: { width: 390, height: 844 } });
   await control(page, 'level-add').click();
   await page.waitForSelector('[data-node="n2"]');
+  await page.locator('[data-fault="goal"]', { hasText: '0% of writes succeed if n1 fails' }).waitFor();
   await control(page, 'show-failure').click();
   await page.locator('[data-test-ended="true"]', { hasText: /Ada’s write at .* failed/ }).waitFor();
+  await page.waitForSelector('[data-meter="availability"] .meter-now.failed');
+  await control(page, 'follow-victim').click();
   await page.waitForSelector('[data-request]');
   assert.equal((await run(page)).playing, false);
 
@@ -44,6 +47,14 @@ test('on a phone, a missed goal plays its failure and follows a request, and the
   await control(page, 'level-add').click();
   await control(page, 'debrief').filter({ hasText: 'Redundancy' }).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a level with a fixed load says so, and has no slider', async () => {
+  const page = await openPage(site.browser, `${site.url}#/challenge/leaderboard`, { newcomer: true });
+  assert.equal(await control(page, 'load-locked').textContent(), 'Fixed by the assignment');
+  assert.equal(await control(page, 'load-rate').count(), 0);
   assertClean(page);
   await closePage(page);
 });

@@ -25,20 +25,20 @@ fn open(address: &str) -> Lab {
     lab
 }
 
-fn level(id: &str) -> Lab {
+pub(super) fn level(id: &str) -> Lab {
     open(&format!("#/challenge/{id}"))
 }
 
-fn act(lab: &mut Lab, action: impl FnOnce(&mut Lab)) {
+pub(super) fn act(lab: &mut Lab, action: impl FnOnce(&mut Lab)) {
     lab.apply(action);
     update(lab);
 }
 
-fn state(lab: &Lab) -> &Challenge {
+pub(super) fn state(lab: &Lab) -> &Challenge {
     lab.assignments.challenge(lab.page()).expect("a level is open")
 }
 
-fn card(lab: &mut Lab) -> String {
+pub(super) fn card(lab: &mut Lab) -> String {
     let html;
     (*lab, html) = picture(std::mem::replace(lab, fresh()), "assignment-card");
     html
@@ -109,29 +109,6 @@ fn following_the_last_hint_in_the_lab_wins() {
         let post_mortem = level.incident.iter().map(|incident| &incident.post_mortem);
         for text in post_mortem.chain([&level.debrief.idea, &level.debrief.scene, &level.debrief.book]) {
             assert!(html.contains(text), "{id}: {text}");
-        }
-    }
-}
-
-#[test]
-#[ignore = "slow"]
-fn every_missed_goal_shows_the_request_that_its_test_blames() {
-    for id in challenge::ids() {
-        let mut lab = level(id);
-        let own = state(&lab).own.clone().expect("it is graded");
-        for goal in own.missed().map(|number| number - 1) {
-            if !lab.assignments.can_show_test(&lab.workspace, goal, false) {
-                continue;
-            }
-            act(&mut lab, |lab| lab.show_test(goal));
-            let victim = lab.assignments.shown_test().and_then(|test| test.victim.clone()).expect(id);
-            let request = &lab.follow.trace().expect(id).operation;
-            assert!(victim.says.contains(&units::playhead(request.invoked)), "{id}: {victim:?}");
-            let cause = &lab.assignments.shown_test().expect(id).cause;
-            assert!(!cause.is_empty() || victim.says.contains(" took "), "{id}");
-            assert!(card(&mut lab).contains(&victim.says), "{id}");
-            act(&mut lab, Lab::return_to_design);
-            assert!(lab.assignments.is_at_start(&lab.workspace) && !lab.follow.is_open(), "{id}");
         }
     }
 }

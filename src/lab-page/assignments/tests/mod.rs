@@ -2,6 +2,7 @@
 
 mod exercises;
 mod levels;
+mod missed_goals;
 
 use std::cell::RefCell;
 

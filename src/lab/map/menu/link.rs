@@ -1,5 +1,6 @@
 //! The menus of a link, and of a message in flight.
 
+use netsplit_gradebook::assignment::Permission;
 use netsplit_sim::action::Action;
 use netsplit_sim::faults::edit::{MessageEdit, Messages};
 use netsplit_sim::frame::LinkFrame;
@@ -62,6 +63,7 @@ impl Map<'_> {
                 fields.into_iter().partition(|field| DELAY_AND_LOSS.contains(&field.name.as_str()));
             let (quality, network) =
                 (menu.group("quality", texts::QUALITY, fields), self.run.scenario_now().network);
+            quality.needs = Some(Permission::Network);
             if link.quality != network {
                 quality.now = texts::CUSTOM.to_owned();
             }
@@ -70,7 +72,7 @@ impl Map<'_> {
                 let reset = each(&|a, b| Action::SetLink(a, b, network));
                 quality.item("as-network", texts::AS_NETWORK, texts::AS_NETWORK_HINT, reset);
             }
-            menu.group("rare-quality", texts::MORE_SETTINGS, rare);
+            menu.group("rare-quality", texts::MORE_SETTINGS, rare).needs = Some(Permission::Network);
         }
         menu
     }

@@ -1,5 +1,6 @@
 //! A menu as plain data: facts, actions and settings.
 
+use netsplit_gradebook::assignment::Permission;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{EventId, NodeId, SiteId};
@@ -71,6 +72,8 @@ pub struct Menu {
     pub leading_facts: usize,
     pub items: Vec<Item>,
     pub fields: Vec<Control>,
+    /// The permission that an assignment has to give for the fields.
+    pub needs: Option<Permission>,
     /// Collapsed groups of rarely used actions.
     pub groups: Vec<Self>,
 }

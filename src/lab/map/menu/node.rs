@@ -1,5 +1,6 @@
 //! The menu of a node.
 
+use netsplit_gradebook::assignment::Permission;
 use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
@@ -133,12 +134,13 @@ impl Map<'_> {
         let own = now(&|form| controls::parameters(about, &mut values.clone(), nodes, form));
         // A script's parameters only say which guarantees to check.
         if !self.run.is_scripted() {
-            menu.group("settings", texts::SETTINGS, own);
+            menu.group("settings", texts::SETTINGS, own).needs = Some(Permission::Settings);
         }
         if let Some(node) = scenario.nodes.get(id.index()) {
             let may_wait = controls::may_wait(scenario, id);
             let own = |form: &mut Form<'_>| controls::node(&mut node.clone(), may_wait, form);
             let hardware = menu.group("machine", texts::HARDWARE, list(AppliesFrom::Start, own));
+            hardware.needs = Some(Permission::Hardware);
             self.region(node.region, hardware);
         }
         menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());

@@ -1,5 +1,6 @@
 //! The menu of a site, and the controls that move or rename something.
 
+use netsplit_gradebook::assignment::Permission;
 use netsplit_scenario::model::cities::{CITIES, TYPICAL_STRETCH};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
@@ -91,6 +92,16 @@ impl Map<'_> {
     pub fn name_of(&self, target: Target) -> Option<&str> {
         match target {
             _ if !self.workspace.page.route.is_lab() => None,
+            Target::Endpoint(one)
+                if one.node().is_some() && self.workspace.page.forbids(Permission::NodeCount) =>
+            {
+                None
+            }
+            Target::Endpoint(one)
+                if one.client().is_some() && self.workspace.page.forbids(Permission::Clients) =>
+            {
+                None
+            }
             Target::Endpoint(endpoint) => Some(self.run.names.endpoint(endpoint)),
             Target::Site(site) => Some(self.run.names.site(site)),
             Target::Link(..) | Target::Message(_) => None,

@@ -4,12 +4,12 @@
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{NodeFrame, Status};
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::time::{Span, Time};
 
 use super::links::{covered, obstacles};
-use super::texts;
+use super::{MapPicture, texts};
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::layout::detail::text_width;
@@ -39,6 +39,10 @@ pub enum FaultKind {
     Byzantine,
     /// Messages are lost, duplicated, reordered or delayed.
     Network,
+    /// A level's goal is missed in a test that isn't on the map.
+    Goal,
+    /// An assignment doesn't allow moving the node.
+    Fixed,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -56,9 +60,52 @@ pub struct FaultTag {
 }
 
 impl FaultTag {
+    /// Uses the first wording that fits on the map.
+    pub(crate) fn missed_goal(
+        map: Map<'_>,
+        picture: &MapPicture,
+        node: Option<NodeId>,
+        wordings: [String; 2],
+    ) -> Option<Self> {
+        let text = wordings.into_iter().find(|text| width_with(text) < picture.size.width)?;
+        let mut taken = obstacles(map);
+        taken.extend(picture.faults.iter().map(|tag| tag.area));
+        for link in &picture.links {
+            let label = link
+                .label
+                .as_ref()
+                .map(|(at, text)| Rect::around(*at, text_width(text, TAG_FONT_SIZE) / 2.0, TAG_HEIGHT / 2.0));
+            taken.extend(link.limit.as_ref().and_then(|limit| limit.area).or(label));
+        }
+        let place: Place = node.map(|node| [node.into(); 2]);
+        let (area, anchor) = position(map, place, width_with(&text) / 2.0, &taken);
+        let on = node.map_or("", |node| map.run.names.endpoint(node.into())).to_owned();
+        Some(Self { kind: FaultKind::Goal, text, on, area, anchor, has_words: true, place })
+    }
+
+    /// An icon on the rim of the node's disc.
+    pub(crate) fn padlock(map: Map<'_>, node: NodeId) -> Self {
+        let (at, radius, half) = (map.point_of(node.into()), map.radius_of(node.into()), TAG_HEIGHT / 2.0);
+        let area = Rect::around(Point::new(at.x + radius + 2.0, at.y + 0.4 * radius), half, half);
+        let on = map.run.names.endpoint(node.into()).to_owned();
+        Self {
+            kind: FaultKind::Fixed,
+            text: String::new(),
+            on,
+            area,
+            anchor: None,
+            has_words: false,
+            place: None,
+        }
+    }
+
     pub(crate) fn is_at(&self, place: Place) -> bool {
         self.place == place || self.place == place.map(|[a, b]| [b, a])
     }
+}
+
+fn width_with(text: &str) -> f64 {
+    TAG_HEIGHT + text_width(text, TAG_FONT_SIZE) + 10.0
 }
 
 /// A node twice, the ends of a link, or `None` for the whole network.
@@ -178,7 +225,7 @@ pub(super) fn tags(map: Map<'_>) -> Vec<FaultTag> {
     let (is_few, mut taken) = (faults.len() <= WITH_WORDS, obstacles(map));
     let tag = |(place, kind, text): (Place, FaultKind, String)| {
         let has_words = is_few || place.is_none();
-        let width = TAG_HEIGHT + if has_words { text_width(&text, TAG_FONT_SIZE) + 10.0 } else { 0.0 };
+        let width = if has_words { width_with(&text) } else { TAG_HEIGHT };
         let (area, anchor) = position(map, place, width / 2.0, &taken);
         taken.push(area);
         let on = match place {

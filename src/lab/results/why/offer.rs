@@ -2,6 +2,7 @@
 //! replay has to show that it serves an unserved request.
 
 use netsplit_experiments::replication_modes::{self, ReplicationMode};
+use netsplit_gradebook::assignment::Permission;
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
 use netsplit_scenario::model::Lock;
@@ -28,7 +29,10 @@ impl Why {
     /// `None` if no protocol on the menu would help.
     pub fn offer(&mut self, workspace: &mut Workspace, side: Side) -> Option<Offer> {
         let explanation = self.explanation(workspace, side)?;
-        if workspace.runs[side].is_locked(Lock::Protocol) || workspace.runs.is_comparing() {
+        if workspace.runs[side].is_locked(Lock::Protocol)
+            || workspace.page.forbids(Permission::Replication)
+            || workspace.runs.is_comparing()
+        {
             return None;
         }
         let run = &mut workspace.runs[side];

@@ -3,7 +3,9 @@
 use netsplit_checkers::Verdict;
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::units;
+use netsplit_scenario::metrics::lost_writes::LossCause;
 use netsplit_scenario::metrics::meters::{Request, Window};
+use netsplit_sim::observe::lost_writes::LossKind;
 use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
@@ -45,7 +47,9 @@ pub(super) fn find(measure: &str, session: &mut Session) -> Option<Victim> {
             None => (lost.overwritten.last()?.op, texts::WAS_OVERWRITTEN),
         };
         until = lost.discarded.iter().map(|write| write.certain + AFTERMATH).max().unwrap_or(MEASURED[1]);
-        (all.iter().find(|one| one.op == op)?, harm.to_owned())
+        let request = all.iter().find(|one| one.op == op)?;
+        until = before_repair(request, session).unwrap_or(until);
+        (request, harm.to_owned())
     } else if let Some(checker) = measure.strip_prefix("broken.") {
         let (_, Verdict::Broken(witness)) =
             session.check_results().iter().find(|(name, _)| *name == checker)?
@@ -76,4 +80,16 @@ pub(super) fn find(measure: &str, session: &mut Session) -> Option<Victim> {
     let says =
         texts::request(session.names().client(request.client), call, units::playhead(request.called), harm);
     Some(Victim { op: request.op.0, until_ns: until.max(end(request)).0, says })
+}
+
+/// A replaced leader discards its writes once the fault is repaired, and the cluster then looks healthy. So the moment just
+/// before that repair shows the harm best. `None` if the write was lost in another way.
+fn before_repair(write: &Request, session: &mut Session) -> Option<Time> {
+    let discarded = session.lost_writes().discarded.clone();
+    let lost = discarded.iter().find(|lost| lost.op == write.op)?;
+    if lost.cause != LossCause::Gone(LossKind::Replaced) || lost.wiped_holder(session.cluster()).is_some() {
+        return None;
+    }
+    let repair = session.scenario().script.iter().rfind(|step| step.at <= lost.certain)?.at;
+    (repair > write.ended?).then(|| Time(repair.0.saturating_sub(Span::from_ms(1).0)))
 }
