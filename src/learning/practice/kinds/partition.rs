@@ -139,13 +139,13 @@ impl Case {
 
     /// Each shop has a row, with its choice and its customer.
     fn map(&self) -> Map {
-        let (height, x, spacing) = if self.has_hub { (272.0, 226.0, 72.0) } else { (292.0, 190.0, 64.0) };
+        let (height, x, spacing) = if self.has_hub { (272.0, 226.0, 72.0) } else { (292.0, 216.0, 64.0) };
         let (mut map, mut places) = (Map::with_height(height), Vec::new());
         for (shop, stays_available) in self.stays_available.iter().enumerate() {
             let y = 18.0 + spacing * shop as f64;
             let choice =
                 if *stays_available { texts::CHOOSES_AVAILABILITY } else { texts::CHOOSES_CONSISTENCY };
-            let (label_x, label_y) = if self.has_hub { (x + 26.0, y + 26.0) } else { (72.0, y) };
+            let (label_x, label_y) = if self.has_hub { (x + 26.0, y + 26.0) } else { (88.0, y) };
             map.add(label_x, label_y, choice, Shape::Label);
             places.push(map.add(x, y, SHOPS[shop], Shape::WideNode));
             let customer = map.add(x + 86.0, y, CUSTOMERS[shop], Shape::Client);
