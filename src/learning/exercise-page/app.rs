@@ -156,11 +156,11 @@ impl Component for App {
             Message::Replace(change) => self.replace(change),
             Message::RunTests => {
                 self.shows_api = false;
-                self.focus = browser::is_stacked().then_some(".results");
+                self.focus = browser::is_stacked().then_some(browser::RESULTS);
                 self.start(Workbench::test);
             }
             Message::SearchMore => {
-                self.focus = Some(".results");
+                self.focus = Some(browser::RESULTS);
                 self.start(Workbench::search_more);
             }
             Message::Choose(test) => {

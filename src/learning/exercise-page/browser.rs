@@ -101,8 +101,14 @@ pub(crate) fn open(path: &str) {
     }
 }
 
+pub(crate) const RESULTS: &str = ".results";
+
 pub(crate) fn focus(selector: &str) {
     if let Some(element) = element(selector) {
+        // Focusing alone centres the tall results, which hides their console and headline on a phone.
+        if selector == RESULTS && is_stacked() {
+            element.scroll_into_view();
+        }
         // Focusing fails only in a document that can't have the focus.
         let _ = element.unchecked_into::<HtmlElement>().focus();
     }
