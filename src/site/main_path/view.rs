@@ -17,12 +17,12 @@ impl Position<'_> {
     }
 
     /// The counter with a Skip link, for an activity that the reader may be unable to finish.
-    pub(crate) fn bar(&self, links: &Links<'_>, skip: &'static str) -> Html {
+    pub(crate) fn bar(&self, links: &Links<'_>) -> Html {
         let Activity { ids, path, name, .. } = self.next.clone();
         html! {
             <p class="eyebrow path-bar">
                 { self.counter(links) }
-                <a href={links.to(&path)} data-skip={ids} data-path={path} data-name={name}>{ skip }</a>
+                <a href={links.to(&path)} data-skip={ids} data-path={path} data-name={name}>{ "Skip →" }</a>
             </p>
         }
     }

@@ -38,7 +38,7 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
         <main class="exercise" data-this-activity={progress_id(exercise)}>
             <div class="title">
                 if let Some(position) = &position {
-                    { position.bar(&links, "Skip programming →") }
+                    { position.bar(&links) }
                 } else {
                     <p class="eyebrow">
                         if let Some(chapter) = chapter {

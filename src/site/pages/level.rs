@@ -38,7 +38,7 @@ pub(super) fn page(content: &Content, one: &Challenge) -> Page {
     let body = html! {
         <>
             <main class="column level" data-done={level.code()} data-this-activity={level.code()}>
-                { Position::of(content, &Activity::level(one)).map(|position| position.bar(&links, "Skip the challenge →")) }
+                { Position::of(content, &Activity::level(one)).map(|position| position.bar(&links)) }
                 <p class="eyebrow"><a href={links.to(PATH)}>{ TITLE }</a>{ format!(" › Level {} of {}", one.number, content.challenges.len()) }</p>
                 <h1>{ level.title.clone() }</h1>
                 <div class="pair">

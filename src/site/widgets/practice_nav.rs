@@ -19,7 +19,7 @@ pub(crate) fn practice_nav(links: &Links<'_>, current: &str) -> Html {
     html! {
         <nav class="practice-nav" aria-label="Practice">
             <div>{ for pages.map(page) }</div>
-            if current == questions { <p>{ "Quiz on chapter" }{ for quizzes }</p> }
+            if current == questions { <p>{ "Chapter quiz" }{ for quizzes }</p> }
         </nav>
     }
 }
