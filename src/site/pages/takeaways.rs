@@ -65,7 +65,8 @@ fn takeaway(links: &Links<'_>, one: Placed<'_>) -> Html {
             if let Some((question, answers)) = scene.prediction_with_answers() {
                 <p class="note your-answer" data-answer={one.id().to_owned()} hidden=true
                     data-choices={answers.iter().map(|answer| answer.say.as_str()).collect::<Vec<_>>().join("|")}>
-                    <span>{ question.to_owned() }</span>{ " " }<b></b>
+                    // A question with measured values needs the run, so it is left out.
+                    <span>if !question.contains('{') { { question.to_owned() } }</span>{ " " }<b></b>
                 </p>
             }
         </li>

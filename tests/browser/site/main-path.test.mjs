@@ -31,7 +31,7 @@ async function takeQuiz(page) {
   const card = page.locator('[data-taught-by]');
   do {
     scenes.push(await card.getAttribute('data-taught-by'));
-    for (const field of await card.locator('input[type="text"]').all()) await field.fill('1');
+    for (const field of await card.locator('[data-field]').all()) await field.fill('1');
     await card.locator('label:has(input)').first().click();
     await card.locator('[data-main]', { hasText: 'Check' }).click();
     await card.locator('[data-main]', { hasNotText: 'Check' }).click();
