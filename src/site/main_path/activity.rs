@@ -66,11 +66,9 @@ impl Activity {
 
     /// The page that follows a chapter's last activity.
     pub(crate) fn end(chapter: &Chapter) -> Self {
-        let (path, name) = match chapter.takeaways_path() {
-            Some(path) => (path, "See your results".to_owned()),
-            None => (chapter.path(), format!("Back to chapter {}", chapter.number)),
-        };
-        let ids = format!("end.{}", chapter.number);
-        Self { ids, path, label: "End of the chapter", name, summary: String::new(), cover: None }
+        let (path, label) =
+            chapter.takeaways_path().map_or((chapter.path(), "Next"), |path| (path, "See your results"));
+        let (ids, name) = (format!("end.{}", chapter.number), format!("Finish chapter {}", chapter.number));
+        Self { ids, path, label, name, summary: String::new(), cover: None }
     }
 }

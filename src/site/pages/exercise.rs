@@ -95,22 +95,16 @@ fn templates(
     next: Option<&Exercise>,
     position: Option<&Position<'_>>,
 ) -> Html {
-    let (path, words) = next.map_or_else(
-        || (PATH.to_owned(), "All exercises →".to_owned()),
-        |next| (address::page(&next.id), format!("Next exercise: {} →", next.title)),
-    );
+    let (path, words) = match (position, next) {
+        (Some(Position { next, .. }), _) => (next.path.clone(), format!("{} →", next.name)),
+        (None, Some(next)) => (address::page(&next.id), format!("Next exercise: {} →", next.title)),
+        (None, None) => (PATH.to_owned(), "All exercises →".to_owned()),
+    };
     let mut texts = vec![
         ("lesson".to_owned(), links.text_with_code(&exercise.lesson)),
         (
             "next".to_owned(),
-            html! {
-                <>
-                    if let Some(Position { next, .. }) = position {
-                        <a class="action filled" href={links.to(&next.path)} data-control="next-activity">{ format!("{} →", next.name) }</a>{ " " }
-                    }
-                    <a class={classes!("action", position.is_none().then_some("filled"))} href={links.to(&path)} data-control="next-exercise">{ words }</a>
-                </>
-            },
+            html! { <a class="action filled" href={links.to(&path)} data-control="next-exercise">{ words }</a> },
         ),
         ("api".to_owned(), node_api::reference(links, "h3")),
     ];

@@ -38,12 +38,18 @@ pub(super) fn page(content: &Content, one: &Challenge) -> Page {
     let body = html! {
         <>
             <main class="column level" data-done={level.code()} data-this-activity={level.code()}>
-                { Position::of(content, &Activity::level(one)).map(|position| position.bar(&links)) }
-                <p class="eyebrow"><a href={links.to(PATH)}>{ TITLE }</a>{ format!(" › Level {} of {}", one.number, content.challenges.len()) }</p>
+                if let Some(position) = Position::of(content, &Activity::level(one)) {
+                    { position.bar(&links) }
+                } else {
+                    <p class="eyebrow"><a href={links.to(PATH)}>{ TITLE }</a>{ format!(" › Level {} of {}", one.number, content.challenges.len()) }</p>
+                }
                 <h1>{ level.title.clone() }</h1>
                 <div class="pair">
-                    <img class="cover" src={links.to(&covers::path(&one.cover()))} width="256" height="100"
-                        alt={format!("The starting cluster: {}.", cluster_picture::describe(&level.start))} />
+                    // The brief may say “Drag the node”, so readers try that on this picture.
+                    <a href={links.to(&one.lab_path())}>
+                        <img class="cover" src={links.to(&covers::path(&one.cover()))} width="256" height="100"
+                            alt={format!("The starting cluster: {}.", cluster_picture::describe(&level.start))} />
+                    </a>
                     <div>
                         <p>{ one.brief().to_owned() }</p>
                         <p class="learned">{ "✓ You’ve solved this level. The idea: " }<a href={links.to(&level.debrief.scene)}>{ level.debrief.idea.clone() }</a></p>

@@ -270,7 +270,7 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
             if !why.is_empty() {
                 <details class="why"><summary>{ "Why?" }</summary>{ for why.iter().map(|text| html! { <p>{ links.text(text) }</p> }) }</details>
             }
-            if ends_section && section.cards.len() > 1 { { recap(links, one) } }
+            if ends_section && !is_key_scene && section.cards.len() > 1 { { recap(links, one) } }
         </section>
     }
 }

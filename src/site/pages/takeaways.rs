@@ -20,7 +20,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
         Page::new(chapter.takeaways_path().unwrap_or_default(), format!("{name} takeaways"), description);
     let links = Links::new(content, &page);
     let dot = |one: Placed<'_>| {
-        html! { <li data-predicted={one.id().to_owned()}><a href={links.to(&one.path())} title={one.card.term.clone()}>{ one.number }</a></li> }
+        html! { <li data-predicted={one.id().to_owned()}><a href={links.to(&one.path())}>{ one.card.term.clone() }</a></li> }
     };
     let section = |section: &Section| {
         html! {

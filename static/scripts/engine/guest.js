@@ -289,7 +289,7 @@
 
   const store = makeTable('store', (call, entry) => {
     if (typeof entry !== 'object' || entry === null || !(entry.value === null || isSafeInteger(entry.value))) {
-      throw expected(call, 'an entry such as { value: 7 }, whose value is a whole number or null', entry);
+      throw expected(call, `an entry such as { value: 7 }, ${isSafeInteger(entry) ? 'with braces around the value' : 'whose value is a whole number or null'}`, entry);
     }
   });
   const disk = makeTable('disk', (call, value) => {

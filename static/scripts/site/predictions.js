@@ -37,12 +37,12 @@
           : `Your prediction in an earlier version of this scene was ${result}.`;
       } else {
         const link = item.querySelector('a');
-        link.setAttribute('aria-label', `${link.textContent}, ${link.title}: ${result}`);
+        link.setAttribute('aria-label', `${link.textContent}: ${result}`);
         made += 1;
         right += Number(result === 'right');
       }
     }
-    const review = right < made ? ' Select a red number to replay that scene. Only first tries count.' : '';
+    const review = right < made ? ' Select a scene to replay it. Only first tries count.' : '';
     score.textContent = made ? `You made ${made} prediction${made > 1 ? 's' : ''}, and got ${right} right.${review}` : 'Play a scene, and your prediction will appear here.';
   }
 

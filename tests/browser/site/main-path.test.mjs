@@ -32,7 +32,7 @@ async function takeQuiz(page) {
   do {
     scenes.push(await card.getAttribute('data-taught-by'));
     for (const field of await card.locator('[data-field]').all()) await field.fill('1');
-    await card.locator('label:has(input)').first().click();
+    await card.locator('[data-choice], [data-field]').first().click();
     await card.locator('[data-main]', { hasText: 'Check' }).click();
     await card.locator('[data-main]', { hasNotText: 'Check' }).click();
     await page.locator('html[data-end], [data-main]:has-text("Check")').waitFor();
