@@ -42,3 +42,7 @@ interface Progress {
   drafts: Map<string, string>;
 }
 interface ImportedProgress extends Progress { hasUnknownFields: boolean }
+
+// From static/scripts/site/crash.js, which reads the code from the editor's element.
+interface Window { netsplitCrash(message: string, link: string): void }
+interface EditorHost extends Element { readCode?(): string }

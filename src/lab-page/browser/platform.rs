@@ -8,7 +8,6 @@ use js_sys::{Function, Promise, Reflect};
 use netsplit_browser::Storage;
 use netsplit_lab::geometry::Size;
 use netsplit_lab::guided::player::ADD_PLAYED;
-use netsplit_lab::markup::escaped;
 use netsplit_lab::page::announcer::Verbosity;
 use netsplit_lab::page::lab_base;
 use netsplit_lab::page::panels::PanelHeight;
@@ -388,25 +387,10 @@ pub(crate) fn keep_run() {
 /// A panic shows a card with the link that reproduces it.
 pub(crate) fn show_panics() {
     yew::set_custom_panic_hook(Box::new(|info| {
-        web_sys::console::error_1(&info.to_string().into());
         let address =
             ADDRESS.with(|shown| shown.try_borrow().map(|shown| shown.run.clone()).unwrap_or_default());
-        show_card(&info.to_string(), &address);
+        netsplit_browser::show_crash(&info.to_string(), &address);
     }));
-}
-
-fn show_card(message: &str, address: &str) {
-    let document = document();
-    let (Some(body), Ok(card)) = (document.body(), document.create_element("div")) else { return };
-    card.set_class_name("panic");
-    let _ = card.set_attribute("role", "alert");
-    let (message, address) = (escaped(message), escaped(address));
-    card.set_inner_html(&format!(
-        "<h2>{}</h2><p>{}</p><a href=\"{address}\">{address}</a><pre>{message}</pre>",
-        texts::STOPPED,
-        texts::STOPPED_SAYS
-    ));
-    let _ = body.append_child(&card);
 }
 
 pub(crate) fn save(name: &str, text: &str) {

@@ -47,12 +47,6 @@ pub(crate) fn file(path: &str) -> String {
     attribute("html", "data-files") + path
 }
 
-pub(crate) fn replace_app(text: &str) {
-    if let Some(root) = element(ROOT) {
-        root.set_text_content(Some(text));
-    }
-}
-
 /// A text that the generator has written with its links to the glossary.
 pub(crate) fn template(name: &str) -> Html {
     let template = element(&format!("template[data-text=\"{name}\"]"));

@@ -18,7 +18,7 @@ pub use worker::serve;
 /// Does nothing on any other page.
 pub fn start() {
     if let Some(root) = browser::element(browser::ROOT) {
-        std::panic::set_hook(Box::new(|panic| browser::replace_app(&texts::crashed(panic))));
+        yew::set_custom_panic_hook(Box::new(netsplit_browser::show_panic));
         yew::Renderer::<app::App>::with_root(root).render();
     }
 }

@@ -1,7 +1,6 @@
 //! The words of an exercise's page.
 
 netsplit_texts::texts! {
-    crashed(panic) = "Netsplit has crashed, which is a bug. Your draft is saved, so reload the page to continue. Details: {panic}";
     OPEN_IN_LAB = "Open in the lab";
     SHARE = "Share";
     CLOSE = "Close";

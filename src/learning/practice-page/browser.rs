@@ -23,12 +23,6 @@ pub(crate) fn element(selector: &str) -> Option<Element> {
     window().document()?.query_selector(selector).ok()?
 }
 
-pub(crate) fn replace_app(text: &str) {
-    if let Some(root) = element(ROOT) {
-        root.set_text_content(Some(text));
-    }
-}
-
 pub(crate) fn fragment() -> String {
     window().location().hash().unwrap_or_default()
 }

@@ -43,5 +43,4 @@ texts! {
     sheet_title(seed) = "Netsplit quiz {seed}";
     answers_title(seed) = "Answers to Netsplit quiz {seed}";
     NAME_LINE = "Name:";
-    crashed(panic) = "Netsplit has a bug, and can’t show this question. Reload the page to continue. ({panic})";
 }

@@ -55,6 +55,7 @@ fn play<P: Staged>(root: Element, props: Props) {
 
 fn with_scene(drawings: Vec<&'static Drawing>, play: impl FnOnce(Element, Rc<Scene>) + 'static) {
     let Some(root) = browser::element(browser::ROOT) else { return };
+    yew::set_custom_panic_hook(Box::new(netsplit_browser::show_panic));
     yew::platform::spawn_local(async move {
         let text = browser::fetch(&root.get_attribute("data-scene").unwrap_or_default()).await;
         match text.and_then(|text| unpack_for_page(&text, &drawings).ok()?.into_iter().next()) {

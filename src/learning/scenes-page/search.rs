@@ -27,4 +27,6 @@ impl Search {
     }
 }
 
-fn main() {}
+fn main() {
+    std::panic::set_hook(Box::new(netsplit_browser::show_panic));
+}

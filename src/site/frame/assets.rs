@@ -13,6 +13,7 @@ const STYLE_SHEETS: [(&str, &[&str]); 7] = [
             "site/tokens",
             "site/header",
             "site/download",
+            "site/crash",
             "site/base",
             "site/chapters",
             "site/main-path",
@@ -87,6 +88,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/print",
     "site/header",
     "site/download",
+    "site/crash",
 ];
 
 /// The files with these extensions go from a folder of the content to a folder of the site. Subfolders aren't included.

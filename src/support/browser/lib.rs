@@ -1,4 +1,4 @@
-//! The browser's storage and downloads. Storage may be turned off or full, so every write reports whether it worked.
+//! The browser's storage, downloads and error card. Storage may be turned off or full, so every write reports whether it worked.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -7,6 +7,15 @@ extern "C" {
     /// Fetches a file that the user waits for. The page shows the progress, and stops prefetching meanwhile (`static/scripts/downloads.js`).
     #[wasm_bindgen(js_namespace = netsplitDownloads, js_name = fetch)]
     pub fn download(address: &str) -> js_sys::Promise;
+
+    /// Shows the error card (`static/scripts/site/crash.js`). An empty `link` means the page's own address.
+    #[wasm_bindgen(js_name = netsplitCrash)]
+    pub fn show_crash(message: &str, link: &str);
+}
+
+/// A panic hook. In a program with components, install it through Yew, which otherwise replaces it with its own.
+pub fn show_panic(panic: &std::panic::PanicHookInfo<'_>) {
+    show_crash(&panic.to_string(), "");
 }
 
 #[derive(Clone, Copy)]

@@ -27,7 +27,7 @@ const replaceSelection = EditorView.domEventHandlers({
 });
 
 /**
- * @param {Element} host
+ * @param {EditorHost} host
  * @param {string} text
  * @param {string} label for screen readers
  * @param {string} api the interfaces of node.d.ts, as JSON
@@ -57,6 +57,8 @@ export function create(host, text, label, api, onEdit, onLine) {
       ],
     }),
   });
+  // The error card shows the code after the page's program has stopped.
+  host.readCode = () => view.state.doc.toString();
   return {
     /** @param {string} insert */
     setText(insert) {

@@ -29,7 +29,7 @@ journey('progress moves to another browser as a link, and back as a file', async
   const phone = await openWith(onPhone, { viewport: { width: 390, height: 844 } });
   await phone.goto(link.slice(0, -20));
   await reports(phone, 'cut off');
-  assert.deepEqual(await counts(phone), ['1', '0', '0', '0', '0', '1']);
+  assert.deepEqual(await counts(phone), ['1', '0', '0', '0', '0', '0', '1']);
   await phone.goto(link);
   await reports(phone, 'Added 2 scenes, 1 level, 1 exercise, 1 prediction and 1 practice topic.');
   assert.deepEqual(await counts(phone), ['3', '1', '1', '1', '1', '1']);
@@ -59,6 +59,6 @@ test('a solved level or exercise doesn’t count as a finished scene, but it can
   page.once('dialog', (dialog) => (dialog.message().includes('solved levels') ? dialog.accept() : dialog.dismiss()));
   await control(page, 'reset-progress').click();
   await page.getByText('nothing to export').waitFor();
-  assert.deepEqual(await counts(page), ['0', '0', '0', '0', '0', '0']);
+  assert.deepEqual(await counts(page), ['0', '0', '0', '0', '0', '0', '0']);
   await closePage(page);
 });
