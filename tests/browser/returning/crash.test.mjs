@@ -76,7 +76,7 @@ test('the lab keeps a cut, and links to its run', async () => {
   await waitForApp(page);
   await page.locator('[data-link="n1-n2"]').press('Enter');
   await page.waitForURL(/#\/lab\//);
-  await crash(page, page.getByRole('tab', { name: 'Settings' }));
+  await crash(page, page.locator('button[data-phrase], [data-control="share"]').first());
   assert.match(await page.getAttribute('.panic a', 'href'), /\/lab\/#\/lab\/./);
   await leaveCard(page);
   await page.waitForSelector('[data-link="n1-n2"][aria-pressed="true"]', { state: 'attached' });

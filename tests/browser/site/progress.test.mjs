@@ -32,7 +32,7 @@ journey('progress moves to another browser as a link, and back as a file', async
   assert.deepEqual(await counts(phone), ['1', '0', '0', '0', '0', '0', '1']);
   await phone.goto(link);
   await reports(phone, 'Added 2 scenes, 1 level, 1 exercise, 1 prediction and 1 practice topic.');
-  assert.deepEqual(await counts(phone), ['3', '1', '1', '1', '1', '1']);
+  assert.deepEqual(await counts(phone), ['3', '1', '1', '0', '1', '1', '1']);
   assert.match(await phone.locator('.tally').first().innerText(), /^3 of/);
   await phone.waitForURL(`${site.url}progress/`);
   await assertGood(phone);
