@@ -25,8 +25,9 @@ pub(super) fn tag(tag: &FaultTag) -> Html {
         FaultKind::Fixed => ("fixed", PADLOCK),
     };
     let (area, half) = (tag.area, TAG_HEIGHT / 2.0);
-    // A node's own label already names its faults.
-    let label = (tag.kind == FaultKind::Network).then(|| format!("{} {}", tag.on, tag.text));
+    // A node's own label already names its faults, and the status line names a missed goal.
+    let label =
+        matches!(tag.kind, FaultKind::Network | FaultKind::Fixed).then(|| format!("{} {}", tag.on, tag.text));
     html! {
         <g class="fault-tag" data-fault={kind} data-fault-on={tag.on.clone()}
             role={label.as_ref().map(|_| "img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>

@@ -10,6 +10,8 @@ use crate::widgets::value_tile::tile;
 
 /// The percentage of the strip's width that one letter of a value needs.
 const LETTER: f64 = 3.4;
+/// Screen readers get only the last few values of each copy.
+const MOST_SPOKEN: usize = 4;
 
 fn percent(value: f64) -> String {
     format!("{value:.1}%")
@@ -57,8 +59,19 @@ pub(crate) fn view(ValueStrip { key, rows, flags, cuts, ends: [from, to] }: &Val
         (Look::Uncommitted, texts::UNCOMMITTED),
         (Look::Conflicting, texts::CONCURRENT),
     ];
+    let mut spoken = texts::strip(key);
+    for Row { name, spans } in rows {
+        spoken += &format!(". {name}: ");
+        for (index, (.., tile)) in spans[spans.len().saturating_sub(MOST_SPOKEN)..].iter().enumerate() {
+            spoken += if index > 0 { texts::THEN } else { "" };
+            spoken += &tile.text;
+            if let Some((_, look)) = looks.iter().find(|(look, _)| *look == tile.look) {
+                spoken += &format!(" ({look})");
+            }
+        }
+    }
     let picture = html! {
-        <svg class="value-strip" role="img" aria-label={texts::strip(key)}>
+        <svg class="value-strip" role="img" aria-label={spoken}>
             <pattern id="old-value" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="2.5" height="7" /></pattern>
             { for rows.iter().enumerate().map(row) }
             { for flags.iter().enumerate().map(flag) }

@@ -14,6 +14,7 @@ texts! {
     CLIENTS = "Clients";
     send(action, client) = "{action}, as {client}";
     strip(key) = "Copies of {key} over time";
+    THEN = ", then ";
     OLD = "old";
     UNCOMMITTED = "uncommitted";
     CONCURRENT = "concurrent";

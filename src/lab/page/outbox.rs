@@ -92,6 +92,19 @@ impl Outbox {
         self.push(Effect::Announce(text.into()));
     }
 
+    pub(crate) fn pending(&self) -> usize {
+        self.effects.len()
+    }
+
+    /// Drops the announcements that were made since [`Self::pending`] returned `count`.
+    pub(crate) fn silence_after(&mut self, count: usize) {
+        let mut index = 0;
+        self.effects.retain(|effect| {
+            index += 1;
+            index <= count || !matches!(effect, Effect::Announce(_))
+        });
+    }
+
     /// Shows a notice, and announces it.
     pub fn notify(&mut self, tone: Tone, text: impl Into<String>) {
         self.show(tone, text.into(), None);

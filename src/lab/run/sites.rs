@@ -117,7 +117,7 @@ impl Run {
 
     /// A site that is named after a city takes the name of the nearest free city when it is moved. The scenario keeps the
     /// old name. Also returns whether the site is far from that city.
-    pub(super) fn site_name(&self, site: SiteId, at: Coordinates) -> (String, bool) {
+    pub(crate) fn site_name(&self, site: SiteId, at: Coordinates) -> (String, bool) {
         let sites = &self.session.scenario().sites;
         let own = &sites[site.index()];
         // “Move to…” puts a site exactly at a city, which may be a close neighbour.

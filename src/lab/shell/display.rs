@@ -126,6 +126,15 @@ impl Lab {
         Some(status)
     }
 
+    /// False during a gesture, and for the captions of scenes, replays and a watched key, which announce themselves.
+    pub fn announces_status(&self) -> bool {
+        let run = self.run(Side::A);
+        let has_caption = self.page().route.is_chapter()
+            || self.replay.status(run).is_some()
+            || watch::caption(run).is_some();
+        !has_caption && !self.is_holding() && !self.clock().rebuilding
+    }
+
     /// False while a class predicts the result, in guided scenes, and from the viewpoint of one node.
     pub fn shows_meters(&self) -> bool {
         let is_other_view = self.present.has_other_view()

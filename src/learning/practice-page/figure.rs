@@ -24,14 +24,12 @@ impl Inputs<'_> {
     pub(crate) fn view(&self) -> Html {
         let (picture, has_choices) = match &self.question.figure {
             Figure::Table(table) => (self.table(table), table.rows.iter().any(|row| row.choice.is_some())),
-            Figure::Map(map) => {
-                (self.map(map), map.marks.iter().any(|mark| matches!(mark.shape, Shape::Key(_))))
-            }
+            Figure::Map(map) => (self.map(map), has_keys(map)),
             Figure::Diagram(_) => (Html::default(), false),
         };
         let (choices, fields) = (self.question.choices(), self.question.fields());
         let choice = |index: usize| {
-            html! { <label class={classes!("choice", self.state(index))}>{ self.checkbox(index) }{ choices[index].label.clone() }{ self.sign(index) }</label> }
+            html! { <label class={classes!("choice", self.state(index))}>{ self.checkbox(index, None) }{ choices[index].label.clone() }{ self.sign(index) }</label> }
         };
         html! {
             <>
@@ -63,10 +61,10 @@ impl Inputs<'_> {
         html! { if let Some((_, sign, meaning)) = self.verdict(choice) { <b class="sign" role="img" aria-label={meaning}>{ sign }</b> } }
     }
 
-    fn checkbox(&self, choice: usize) -> Html {
+    fn checkbox(&self, choice: usize, name: Option<String>) -> Html {
         let kind = if matches!(self.question.form, Form::One(_)) { "radio" } else { "checkbox" };
         html! {
-            <input type={kind} name="choice" data-choice={choice.to_string()} checked={self.entry.selected[choice]}
+            <input type={kind} name="choice" aria-label={name} data-choice={choice.to_string()} checked={self.entry.selected[choice]}
                 disabled={self.marking.is_some()} onchange={self.on_select.reform(move |_| choice)} />
         }
     }
@@ -90,6 +88,7 @@ impl Inputs<'_> {
         }
     }
 
+    /// Rows that can be selected are labels, which a table can't contain. Screen readers get each of those as one phrase.
     fn table(&self, table: &Table) -> Html {
         let cells = || {
             table
@@ -105,43 +104,54 @@ impl Inputs<'_> {
             _ => "wide-cells",
         };
         let has_choices = table.rows.iter().any(|row| row.choice.is_some());
-        let heading = |(index, text): (usize, &String)| html! { <span class={if index == 0 { "name" } else { "cell" }}>{ text.clone() }</span> };
+        let heading = |(index, text): (usize, &String)| {
+            let role = (!has_choices).then_some(if text.is_empty() { "cell" } else { "columnheader" });
+            html! { <span class={if index == 0 { "name" } else { "cell" }} {role}>{ text.clone() }</span> }
+        };
         html! {
-            <div class={classes!("state-table", width, has_choices.then_some("selectable"))}>
-                if !table.headings.is_empty() { <div class="state-row headings">{ for table.headings.iter().enumerate().map(heading) }</div> }
-                { for table.rows.iter().map(|row| self.row(row)) }
+            <div class={classes!("state-table", width, has_choices.then_some("selectable"))} role={(!has_choices).then_some("table")}>
+                if !table.headings.is_empty() {
+                    <div class="state-row headings" role={(!has_choices).then_some("row")} aria-hidden={has_choices.then_some("true")}>
+                        { for table.headings.iter().enumerate().map(heading) }
+                    </div>
+                }
+                { for table.rows.iter().map(|row| self.row(row, has_choices.then(|| table.spoken(row)))) }
             </div>
         }
     }
 
-    fn row(&self, row: &Row) -> Html {
+    fn row(&self, row: &Row, phrase: Option<String>) -> Html {
+        let hidden = phrase.is_some().then_some("true");
+        let role = |role: &'static str| hidden.is_none().then_some(role);
         let cell = |cell: &Cell| {
             let colour = cell.colour.map(|colour| format!("coloured sd-c{}", colour % PALETTE));
-            html! { <span class={classes!("cell", colour)}>{ cell.text.clone() }</span> }
+            html! { <span class={classes!("cell", colour)} role={role("cell")} aria-hidden={hidden}>{ cell.text.clone() }</span> }
         };
         let content = html! {
             <>
-                <b class="name">{ row.name.clone() }</b>
+                <b class="name" role={role("rowheader")} aria-hidden={hidden}>{ row.name.clone() }</b>
                 { for row.cells.iter().map(cell) }
-                if !row.note.is_empty() { <small>{ row.note.clone() }</small> }
+                if !row.note.is_empty() { <small role={role("cell")} aria-hidden={hidden}>{ row.note.clone() }</small> }
             </>
         };
         match row.choice {
             Some(choice) => {
-                html! { <label class={classes!("state-row", "choice", self.state(choice))}>{ self.checkbox(choice) }{ content }{ self.sign(choice) }</label> }
+                html! { <label class={classes!("state-row", "choice", self.state(choice))}>{ self.checkbox(choice, phrase) }{ content }{ self.sign(choice) }</label> }
             }
             None => {
-                html! { <div class={classes!("state-row", row.is_absent.then_some("absent"))}>{ content }</div> }
+                html! { <div class={classes!("state-row", row.is_absent.then_some("absent"))} role={role("row").unwrap_or("img")} aria-label={phrase}>{ content }</div> }
             }
         }
     }
 
     fn map(&self, map: &Map) -> Html {
+        // Screen readers skip a group that has nothing in it.
+        let role = if has_keys(map) { "group" } else { "img" };
         let view_box = format!("0 0 {} {}", Map::SIZE, map.height.unwrap_or(Map::SIZE));
         let event = |event: &Event| html! { <tr><th scope="row">{ event.time.clone() }</th><td>{ event.text.clone() }</td></tr> };
         html! {
             <>
-                <svg class={classes!("question-map", map.height.is_none().then_some("square"))} viewBox={view_box} role="group" aria-label={map.description.clone()}>
+                <svg class={classes!("question-map", map.height.is_none().then_some("square"))} viewBox={view_box} {role} aria-label={map.description.clone()}>
                     <path d={map.lines.clone()} />
                     <path class="cut" d={map.cut_lines.clone()} />
                     if self.marking.is_some() { <path class="decisive" d={map.decisive_lines.clone()} /> }
@@ -180,6 +190,9 @@ impl Inputs<'_> {
     }
 
     fn key(&self, choice: usize, transform: String, text: Html) -> Html {
+        let label = &self.question.choices()[choice].label;
+        let name =
+            self.verdict(choice).map_or_else(|| label.clone(), |(.., meaning)| format!("{label}, {meaning}"));
         let (on_select, on_submit) = (self.on_select.clone(), self.on_submit.clone());
         let onkeydown = move |event: KeyboardEvent| {
             match event.key().as_str() {
@@ -191,7 +204,7 @@ impl Inputs<'_> {
         };
         html! {
             <g class={classes!("key", self.state(choice))} {transform} role="checkbox" tabindex={self.marking.is_none().then_some("0")}
-                data-choice={choice.to_string()} aria-label={self.question.choices()[choice].label.clone()}
+                data-choice={choice.to_string()} aria-label={name}
                 aria-checked={self.entry.selected[choice].to_string()} aria-disabled={self.marking.is_some().to_string()}
                 onclick={self.on_select.reform(move |_| choice)} {onkeydown}>
                 <circle class="target" r="23" />
@@ -201,4 +214,8 @@ impl Inputs<'_> {
             </g>
         }
     }
+}
+
+fn has_keys(map: &Map) -> bool {
+    map.marks.iter().any(|mark| matches!(mark.shape, Shape::Key(_)))
 }

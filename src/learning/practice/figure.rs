@@ -3,6 +3,9 @@
 use netsplit_diagram::draw::geometry::Point;
 use netsplit_diagram::{Canvas, Overlay, Picture, Recording, View, draw, narration};
 
+use crate::question::joined;
+use crate::texts;
+
 pub enum Figure {
     Table(Table),
     Map(Map),
@@ -16,6 +19,22 @@ pub struct Table {
     /// The heading of the rows' names, followed by those of the columns. It may be empty.
     pub headings: Vec<String>,
     pub rows: Vec<Row>,
+}
+
+impl Table {
+    /// A row for screen readers, such as `B2, from Bo: Ada 0, Bo 2, Chie 1`.
+    pub fn spoken(&self, row: &Row) -> String {
+        let cell = |(index, cell): (usize, &Cell)| match self.headings.get(index + 1) {
+            Some(number) if number.parse::<usize>().is_ok() => {
+                texts::numbered_cell(&cell.text, &self.headings[0], number)
+            }
+            Some(heading) => format!("{heading} {}", cell.text),
+            None => cell.text.clone(),
+        };
+        let name = joined([&row.name, &row.note].into_iter().filter(|part| !part.is_empty()), ", ");
+        let cells = joined(row.cells.iter().enumerate().map(cell), ", ");
+        texts::named(name, if cells.is_empty() { texts::NONE } else { &cells })
+    }
 }
 
 #[derive(Default)]

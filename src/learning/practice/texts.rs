@@ -34,6 +34,7 @@ texts! {
 // Entries and addresses.
 texts! {
     named(name, value) = "{name}: {value}";
+    numbered_cell(value, heading, number) = "{value} at {heading} {number}";
     SELECT_SOMETHING = "Select an answer first.";
     field_is_empty(field) = "Enter a number for “{field}” first.";
     not_a_number(field, typed) = "“{field}” needs a number such as 42 or 97.2, but you entered “{typed}”.";
@@ -139,6 +140,7 @@ texts! {
     KEY_HEADING = "key";
     HASH_HEADING = "hash";
     key(hash) = "key {hash}";
+    ring_described(hashes, nodes) = "The ring has the {hashes}. {nodes}";
     point_described(node, hash) = "Node {node} is at {hash}.";
     key_stays(node) = "It stays on {node}.";
     key_moves(from, to) = "It moves from {from} to {to}.";

@@ -5,7 +5,7 @@ use netsplit_sim::time::Time;
 
 use crate::record::Recording;
 use crate::texts;
-use crate::timestamps::stamp;
+use crate::timestamps::{Stamped, stamp};
 use crate::view::{Bands, View};
 
 /// A longer list would be of no use to a listener.
@@ -22,18 +22,21 @@ pub fn events(recording: &Recording, view: &View) -> Vec<String> {
             events.push((result.at, 2, texts::returns(client, call, view.say(&result.text))));
         }
     }
+    let has_events = view.bands == Bands::Events;
     for message in view.arrows(recording).take(MOST_EVENTS) {
         let (from, to, text) = (name(message.from), name(message.to), view.say(&message.caption.text));
-        events.push((message.sent, 3, texts::sends(&from, &text, &to)));
-        events.extend(message.deliveries.iter().map(|(at, _)| (*at, 1, texts::receives(&to, &text, &from))));
+        if !has_events {
+            events.push((message.sent, 3, texts::sends(&from, &text, &to)));
+            events.extend(
+                message.deliveries.iter().map(|(at, _)| (*at, 1, texts::receives(&to, &text, &from))),
+            );
+        }
         events.extend(message.lost.map(|(at, _)| (at, 4, texts::is_lost(&text, &from, &to))));
     }
-    let has_events = view.bands == Bands::Events;
-    for event in has_events.then(|| stamp(recording, view)).into_iter().flatten() {
-        let lane = name(event.lane);
-        let stamped = |kind| texts::stamped_event(&event.name, &lane, event.text(kind, &lane));
-        events.push((event.at, 2, view.timestamps.map_or_else(|| texts::event(&event.name, &lane), stamped)));
-    }
+    let circles = if has_events { stamp(recording, view) } else { Vec::new() };
+    events.extend(
+        circles.iter().take(MOST_EVENTS).map(|event| (event.at, 1, circle(recording, view, event, &circles))),
+    );
     for node in view.lanes.iter().filter_map(|lane| lane.node().filter(|_| !has_events)) {
         let mut last = None;
         for state in recording.states[node.index()].iter().take(MOST_EVENTS) {
@@ -59,4 +62,28 @@ pub fn events(recording: &Recording, view: &View) -> Vec<String> {
     events
         .chain(view.state_picture.into_iter().flat_map(|picture| picture.sentences(recording, view)))
         .collect()
+}
+
+/// Each circle is one item, so that a listener can count events. A receipt names its send, because messages may look alike.
+fn circle(recording: &Recording, view: &View, event: &Stamped, all: &[Stamped]) -> String {
+    let name = |endpoint| view.name(recording, endpoint);
+    let (lane, send) = (name(event.lane), event.send.map(|index| &all[index]));
+    let mut sentences = Vec::new();
+    for message in view.arrows(recording) {
+        let text = || view.say(&message.caption.text);
+        if message.deliveries.iter().any(|(_, id)| Some(*id) == event.event) {
+            sentences = vec![match send.filter(|send| !send.name.is_empty()) {
+                Some(send) => texts::receives_from_event(&lane, text(), name(message.from), &send.name),
+                None => texts::receives(&lane, text(), name(message.from)),
+            }];
+            break;
+        } else if event.event.is_some() && (message.from, message.sent) == (event.lane, event.at) {
+            sentences.push(texts::sends(&lane, text(), name(message.to)));
+        }
+    }
+    if sentences.is_empty() {
+        sentences.push(texts::local_step(&lane));
+    }
+    sentences.extend(view.timestamps.map(|kind| texts::timestamp_is(event.text(kind, &lane))));
+    texts::event(&event.name, sentences.join(" "))
 }

@@ -67,8 +67,10 @@ texts! {
     is_lost(text, from, to) = "“{text}” from {from} to {to} is lost.";
     calls(client, call) = "{client} starts: {call}.";
     returns(client, call, result) = "{client} finishes: {call}, {result}.";
-    event(name, lane) = "Event {name} at {lane}.";
-    stamped_event(name, lane, timestamp) = "Event {name} at {lane} has the timestamp {timestamp}.";
+    event(name, sentences) = "Event {name}: {sentences}";
+    receives_from_event(to, text, from, event) = "{to} receives “{text}”, which {from} sent at event {event}.";
+    local_step(lane) = "{lane} takes a local step.";
+    timestamp_is(timestamp) = "The event’s timestamp is {timestamp}.";
     point(name, y, y_title, x, x_title) = "{name}: {y} {y_title} at {x} {x_title}.";
     level(number, compared, different) = "Level {number} of the tree. Hashes compared: {compared}. Different: {different}.";
     state_is(node, state) = "{node}: {state}.";

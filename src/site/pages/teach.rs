@@ -85,6 +85,16 @@ pub(super) fn page(content: &Content) -> Page {
                 </>
             },
         ),
+        (
+            "accessibility",
+            "Accessibility",
+            html! {
+                <>
+                    <p>{ "Each chapter’s main path aims to meet WCAG 2.2 AA. It works by keyboard, captions and results are announced to screen readers, and the picture in each quiz question is also given in words." }</p>
+                    <p>{ "We test this automatically, but haven’t tried a real screen reader. Animations and some charts are only summarised, so try an activity with your student before you grade it." }</p>
+                </>
+            },
+        ),
     ];
     let body = html! {
         <>

@@ -14,7 +14,7 @@ pub(crate) fn practice_nav(links: &Links<'_>, current: &str) -> Html {
     };
     let quizzes = links.content.book.chapters.iter().filter(|chapter| has_quiz(chapter)).map(|chapter| {
         let quiz = Activity::quiz(chapter);
-        html! { <a href={links.to(&quiz.path)} data-done={quiz.ids} aria-label={quiz.name}><i>{ chapter.number }</i></a> }
+        html! { <a href={links.to(&quiz.path)} data-done={quiz.ids}><i role="img" aria-label={quiz.name}>{ chapter.number }</i><b role="img" aria-label="done">{ "✓" }</b></a> }
     });
     html! {
         <nav class="practice-nav" aria-label="Practice">

@@ -3,8 +3,9 @@
 pub(crate) mod texts;
 
 use gloo::timers::callback::Timeout;
-use netsplit_lab::page::emphasis::{Piece, Screens, pieces};
+use netsplit_lab::page::emphasis::{Piece, Screens, pieces, plain};
 use netsplit_lab::results::reset;
+use netsplit_lab::results::status::speech::Speech;
 use netsplit_lab::results::status::{self, Status, Tone};
 use netsplit_lab::results::why::lost_writes;
 use netsplit_sim::action::Action;
@@ -23,13 +24,22 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     // The buttons at the time of the last click: whether Heal was shown, and the offers of a restart and of failover.
     let held = use_state(|| (false, None::<Html>, None::<Html>));
     let release = use_mut_ref(|| None::<Timeout>);
+    let speech = use_mut_ref(Speech::default);
     let lab = &mut *handle.write();
     let side = lab.shown_side();
     if lab.why.subject().is_some() || !lab.workspace.shows_results(side) {
         return Html::default();
     }
 
-    let each: Html = lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, handle)).collect();
+    let mut words = String::new();
+    let each: Html =
+        lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, handle, &mut words)).collect();
+    if !lab.announces_status() {
+        words.clear();
+    }
+    let (session, clock) = (&lab.run(side).session, lab.clock());
+    let steps = session.scenario().script.iter().filter(|step| step.at <= session.now()).count();
+    let spoken = speech.borrow_mut().follow(words, steps, clock.clock_ms, clock.playing).to_owned();
     let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
     let code = SHARDING.get().filter(|_| lab.run(side).shows_shards());
     let restart = restart_button(lab, handle);
@@ -66,6 +76,7 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
                     <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
                 }
             </div>
+            <span class="unseen" aria-live="polite" data-status-spoken="">{ spoken }</span>
         </section>
     }
 }
@@ -90,8 +101,14 @@ pub(crate) fn failover_button(lab: &Lab, handle: &Handle) -> Option<Html> {
     })
 }
 
-fn sentence(lab: &mut Lab, side: Side, handle: &Handle) -> Html {
+/// Also appends the sentence to `words`, for screen readers.
+fn sentence(lab: &mut Lab, side: Side, handle: &Handle, words: &mut String) -> Html {
     let Status { text, detail, tone, why, .. } = lab.status(side).unwrap_or_default();
+    if lab.is_comparing() {
+        words.push(' ');
+        words.push_str(&texts::of_side(side.letter()));
+    }
+    words.push_str(&plain(&text));
     let tone = match tone {
         Tone::Plain => "plain",
         Tone::Latency => "latency",

@@ -67,7 +67,7 @@ impl MapState {
         let name = workspace.runs[self.side].names.endpoint(endpoint).to_owned();
         if self.grabbed {
             self.finish_drag(workspace);
-            return workspace.out.announce(texts::dropped(&name, self.read(workspace).distances(endpoint)));
+            return workspace.out.announce(texts::dropped(self.read(workspace).spoken_position(endpoint)));
         }
         let with_site = self.read(workspace).shows_world();
         self.start_drag(workspace, endpoint, Point::default(), with_site);
@@ -93,8 +93,8 @@ impl MapState {
         let old = self.read(workspace).shown_at(endpoint);
         let within = |km: i32| km.clamp(-WORLD_KM, WORLD_KM);
         self.moving = Some((endpoint, Position { x_km: within(old.x_km + dx), y_km: within(old.y_km + dy) }));
-        let distances = self.read(workspace).distances(endpoint);
-        workspace.out.announce(distances);
+        let position = self.read(workspace).spoken_position(endpoint);
+        workspace.out.announce(position);
     }
 
     fn move_focus(&mut self, workspace: &mut Workspace, on: Target, key: MapKey) {
@@ -133,8 +133,8 @@ impl Map<'_> {
         }
     }
 
-    /// The distances to the first few neighbours, for screen readers.
-    fn distances(&self, endpoint: Endpoint) -> String {
+    /// The nearest city and the distances to the first few neighbours, for screen readers.
+    fn spoken_position(&self, endpoint: Endpoint) -> String {
         let to_nodes = shown_links(*self).into_iter().filter(|link| self.is_end(endpoint, link)).take(4);
         let words = to_nodes.map(|link| {
             let other = self.end_names(link.a, link.b)[usize::from(self.is_with(link.a, endpoint))];
@@ -142,6 +142,6 @@ impl Map<'_> {
             let delay = units::span(link.quality.floor(km));
             texts::away_from(units::km(km), &delay, other)
         });
-        words.collect::<Vec<_>>().join("; ")
+        format!("{}. {}", self.located_name(endpoint), words.collect::<Vec<_>>().join("; "))
     }
 }

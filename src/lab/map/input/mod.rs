@@ -118,7 +118,12 @@ impl MapState {
             }
             _ => self.read(workspace).move_action(endpoint, place),
         };
+        let earlier = workspace.out.pending();
         if action.is_some_and(|action| workspace.record_move(self.side, action, !self.has_recorded_move)) {
+            if self.grabbed {
+                // The key has announced the new position, which the step's description would replace.
+                workspace.out.silence_after(earlier);
+            }
             self.has_recorded_move = true;
             self.hold =
                 Gesture::Endpoint(Drag { committed: place, committed_ms: workspace.clock.clock_ms, ..drag });

@@ -7,7 +7,7 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::sites::{Coordinates, SiteAction};
 
 use crate::geometry::{Point, Rect};
-use crate::map::Map;
+use crate::map::{Map, texts};
 use crate::run::projection::{EDGE_KM, difference, project, sum, unproject};
 
 /// The greatest width at which the world map is drawn, in pixels.
@@ -80,6 +80,17 @@ impl Map<'_> {
                 unproject(sum(project(at), difference(place, self.run.place_of(held))))
             }
             _ => at,
+        }
+    }
+
+    /// Such as `n3 in Tokyo` or `n3 near Singapore`, for screen readers. It follows a drag.
+    pub(crate) fn located_name(&self, endpoint: Endpoint) -> String {
+        let name = self.run.names.endpoint(endpoint);
+        let site = self.run.site_of(endpoint).filter(|site| site.index() < self.run.frame.sites.len());
+        match site.map(|site| self.run.site_name(site, self.site_shown_at(site))) {
+            Some((city, true)) => texts::near_city(name, city),
+            Some((city, false)) if city != name => texts::in_city(name, city),
+            _ => name.to_owned(),
         }
     }
 

@@ -135,7 +135,7 @@ impl<'a> Marks<'a> {
 
     pub(super) fn node(&self, node: &NodeFrame) -> NodeMark {
         let (map, id) = (self.map, Endpoint::from(node.id));
-        let name = map.run.names.node(node.id);
+        let name = map.located_name(id);
         let mark = |spoken| NodeMark {
             node: node.id,
             endpoint: self.endpoint(id, spoken),
@@ -286,7 +286,7 @@ impl<'a> Marks<'a> {
             None => String::new(),
         };
         let spoken = [
-            &texts::spoken_client(map.run.names.client(client.id), map.run.names.node(client.home))[..],
+            &texts::spoken_client(map.located_name(client.id.into()), map.run.names.node(client.home))[..],
             &latency.iter().map(|one| one.spoken()).collect::<Vec<_>>().join(", "),
             &trouble.map(|trouble| trouble.label_in(map.run)).unwrap_or_default(),
             &if saw.is_empty() { saw } else { texts::last(saw) },

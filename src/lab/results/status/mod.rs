@@ -11,6 +11,7 @@ mod scans;
 mod seat;
 mod service;
 pub(crate) mod sharding_code;
+pub mod speech;
 mod steady;
 #[cfg(test)]
 pub(crate) mod tests;

@@ -12,6 +12,7 @@ use super::{c, cut, drag, n, page, place, press_item, push, script};
 use crate::Lab;
 use crate::geometry::{Point, Rect, Size};
 use crate::map::picture::Cut;
+use crate::page::effect::Effect;
 use crate::page::keystroke::MapKey;
 use crate::run::selection::Target;
 use crate::run::side::Side;
@@ -65,6 +66,27 @@ fn a_site_that_is_put_back_keeps_its_position() {
         push(&mut lab, Target::Endpoint(n(5)), key);
     }
     assert!(script(&lab).is_empty(), "{:?}", script(&lab));
+}
+
+#[test]
+fn a_node_says_where_it_is_after_each_key() {
+    let mut lab = lab();
+    let name = lab.picture(Side::A).nodes[4].endpoint.spoken.clone();
+    assert!(name.starts_with("Node n5 in Tokyo, "), "{name}");
+    push(&mut lab, Target::Endpoint(n(5)), MapKey::Enter);
+    lab.workspace.clock.playing = true;
+    lab.tick(0.0, &mut || true);
+    let mut said = Vec::new();
+    for _ in 0..8 {
+        lab.maps[Side::A].press_key(&mut lab.workspace, Target::Endpoint(n(5)), MapKey::Left, false);
+        for effect in (0..4).flat_map(|_| lab.tick(100.0, &mut || true)) {
+            if let Effect::Announce(text) = effect {
+                said.push(text);
+            }
+        }
+    }
+    assert!(said.iter().all(|text| text.starts_with("n5 in ") || text.starts_with("n5 near ")), "{said:?}");
+    assert!(said.len() == 8 && !said[7].contains("Tokyo."), "{said:?}");
 }
 
 #[test]

@@ -74,7 +74,7 @@ fn map(keys: &[u64], points: &[(u64, NodeId)]) -> Map {
     };
     let described = points.iter().map(|(hash, node)| texts::point_described(NAMES[node.index()], hash));
     let mut map = Map {
-        description: joined(described, " "),
+        description: texts::ring_described(texts::CLOCKWISE, joined(described, " ")),
         lines: [(0, 25), (25, 50), (50, 75), (75, 0)].map(|(from, to)| arc(from, to)).concat(),
         ..Map::default()
     };

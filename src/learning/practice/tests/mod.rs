@@ -3,6 +3,7 @@
 mod chapters;
 mod frozen;
 mod solutions;
+mod spoken;
 
 use std::collections::{BTreeMap, BTreeSet};
 
