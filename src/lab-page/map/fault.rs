@@ -3,6 +3,7 @@
 use netsplit_lab::geometry::Point;
 use netsplit_lab::map::picture::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
 
+use super::texts;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::{fitted, line, rect, symbol, translate};
 
@@ -26,8 +27,11 @@ pub(super) fn tag(tag: &FaultTag) -> Html {
     };
     let (area, half) = (tag.area, TAG_HEIGHT / 2.0);
     // A node's own label already names its faults, and the status line names a missed goal.
-    let label =
-        matches!(tag.kind, FaultKind::Network | FaultKind::Fixed).then(|| format!("{} {}", tag.on, tag.text));
+    let label = match tag.kind {
+        FaultKind::Network => Some(format!("{} {}", tag.on, tag.text)),
+        FaultKind::Fixed => Some(texts::is_fixed(&tag.on)),
+        _ => None,
+    };
     html! {
         <g class="fault-tag" data-fault={kind} data-fault-on={tag.on.clone()}
             role={label.as_ref().map(|_| "img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>

@@ -6,6 +6,7 @@ pub(crate) use crate::widgets::texts::{ZOOM_IN_WITH_KEY, ZOOM_OUT_WITH_KEY};
 
 texts! {
     TO_THE_MAP = "← Back to the map";
+    is_fixed(node) = "{node} can’t be moved";
     inside(site) = "Inside {site}";
     THE_CLUSTER = "The cluster";
     MAP_HELP = "Map of nodes, clients and links. Tab into the map, then use the arrow keys to move around. Enter grabs a \

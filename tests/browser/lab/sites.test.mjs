@@ -23,7 +23,7 @@ async function type(page, name, text) {
 
 test('an incident with lost writes is rebuilt, named and shared', async () => {
   const page = await begin('PostgreSQL');
-  await page.getByText('will be lost').waitFor();
+  await page.getByText('will be lost').first().waitFor();
   await control(page, 'why').click();
   const doomed = await page.locator('[data-lost] dd').textContent();
   await control(page, 'why-close').click();
@@ -50,19 +50,19 @@ test('four presses cut off the leader of Raft, and its old entries are seen to g
   await page.locator('[data-site="London"] .title').click();
   await page.locator('.menu [data-action="cut-site-off"]').click();
   await play(page, true);
-  await page.getByText(/n’t (being )?served/).waitFor();
+  await page.getByText(/n’t (being )?served/).first().waitFor();
   // Why? pauses the run, so the new leader has to have committed something first.
   await page.locator('[data-node="n2"][data-state="behind"]').waitFor();
   await control(page, 'why').click();
   await page.locator('.two-logs .doomed').first().waitFor();
   await control(page, 'why-close').click();
   await control(page, 'mend').click();
-  await page.getByText('The fault is over').waitFor();
+  await page.getByText('The fault is over').first().waitFor();
   await page.waitForFunction(() => document.querySelectorAll('[data-node][data-leads="true"]').length === 1);
   const healed = Number((await run(page)).ns);
   await page.waitForFunction((ns) => Number(document.querySelector('#stage').dataset.runTimeNs) > ns + 5e8, healed);
   await control(page, 'why').click();
-  await page.getByText('has replaced').waitFor();
+  await page.getByText('has replaced').first().waitFor();
   assert.equal(await page.locator('.two-logs .doomed, [data-lost]').count(), 0);
   assertClean(page);
   await closePage(page);

@@ -312,7 +312,7 @@ test('a failure that the search finds is replayed, drawn on the map and explaine
   await control(page, 'hunt-open').click();
 
   const clock = page.locator('[data-fault="clock"]');
-  await page.locator('#status').getByText(/clock is .* (behind|ahead)/).waitFor();
+  await page.locator('#status [data-status]').getByText(/clock is .* (behind|ahead)/).waitFor();
   await clock.waitFor();
   await page.waitForSelector('#why [data-bar="stale"]', { timeout: 60_000 });
   const { found } = JSON.parse(tolerant('hunt', linkOf(quorum, 0), '--break', 'linearizable', '--json'));

@@ -158,13 +158,13 @@ export function assertClean(page) {
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** What axe finds wrong with the page's accessibility, or with that of a part of it: one text per broken rule. */
-export async function accessibilityProblems(page, within) {
+export async function accessibilityProblems(page, within, options = {}) {
   // Evaluated, not added as a script, which the page's policy forbids.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe);
-  return page.evaluate(async (within) => {
-    const { violations } = await globalThis.axe.run(within ?? document, { resultTypes: ['violations'], preload: false });
+  return page.evaluate(async ([within, options]) => {
+    const { violations } = await globalThis.axe.run(within ?? document, { resultTypes: ['violations'], preload: false, ...options });
     return violations.map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map((node) => node.target).join(', ')}`);
-  }, within);
+  }, [within, options]);
 }
 
 /**
