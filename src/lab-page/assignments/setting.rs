@@ -119,7 +119,7 @@ fn goal_controls(index: usize, goal: &Goal, terms: &Terms, handle: &Handle) -> H
             }
             <select id={(index + 1 == count).then_some("last-goal")} disabled={goal.is_budget()} data-control="goal-trial" aria-label={texts::trial_of_goal(index + 1)} onchange={set(|goal, words| goal.trial = trial_named(words))}>{ trials(terms, goal.trial) }</select>
             if count > 1 { { link("goal-remove", texts::REMOVE_GOAL, handle.press(move |lab, _| change(lab, &remove))) } }
-            if goal.kind().is_none() { <code>{ goal.condition.clone() }</code> }
+            if goal.kind().is_none() { <code translate="no">{ goal.condition.clone() }</code> }
         </p>
     }
 }

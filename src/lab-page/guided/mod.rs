@@ -13,6 +13,7 @@ use netsplit_scenes::scene::Cue;
 use crate::charts::ChartView;
 use crate::widgets::prelude::*;
 use crate::widgets::terms::linked;
+use crate::widgets::translate_unless_number;
 
 #[component]
 pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
@@ -82,7 +83,8 @@ fn rich_text(dialogue: &Dialogue<'_>, text: &str) -> Html {
     let part = |phrase: netsplit_scenario::claims::template::Phrase| match phrase.measures.as_str() {
         "" | "bet" => linked(&phrase.text),
         measures => {
-            html! { <span class="measured" data-outcome={measures.to_owned()}>{ phrase.text }</span> }
+            let translate = translate_unless_number(&phrase.text);
+            html! { <span {translate} class="measured" data-outcome={measures.to_owned()}>{ phrase.text }</span> }
         }
     };
     dialogue.render_phrases(text).into_iter().map(part).collect()

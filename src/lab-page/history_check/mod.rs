@@ -55,7 +55,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
             </p>
             <details class="small" data-control="history-forms">
                 <summary>{ texts::WHICH_FILES }</summary>
-                <dl>{ for Format::ALL.map(|form| html! { <><dt>{ form.title() }</dt><dd class="scroll" tabindex="0"><pre>{ form.example() }</pre></dd></> }) }</dl>
+                <dl>{ for Format::ALL.map(|form| html! { <><dt>{ form.title() }</dt><dd class="scroll" tabindex="0"><pre translate="no">{ form.example() }</pre></dd></> }) }</dl>
             </details>
             <p class="small">{ texts::STAYS_HERE }</p>
             <p class="small"><label>{ texts::INITIAL_VALUE }<input type="text" size="8" placeholder={texts::NONE} data-control="history-initial" oninput={begins} /></label></p>

@@ -106,7 +106,7 @@ fn heading(mark: &ClientMark, room: f64) -> (Html, f64) {
     let heading = html! {
         <>
             { symbol("person", PERSON, icon, icon_scale) }
-            <text class="name" x={px(name_at.x)} y={px(name_at.y)}>{ mark.endpoint.name.clone() }</text>
+            <text translate="no" class="name" x={px(name_at.x)} y={px(name_at.y)}>{ mark.endpoint.name.clone() }</text>
             if !lines.is_empty() { <text class="latencies" font-size={px(size)}>{ for lines.into_iter().zip(baselines).map(line) }</text> }
         </>
     };

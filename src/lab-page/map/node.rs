@@ -120,7 +120,7 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
     let queue = if mark.queue > 1 { texts::queued(mark.queue) } else { String::new() };
     if picture.detail != Detail::Cards {
         let note = if mark.has_crown { "" } else { &queue };
-        return html! { <>{ text("name", 0.0, 28.0, name) }{ text("queue", 0.0, -19.0, note) }</> };
+        return html! { <><g translate="no">{ text("name", 0.0, 28.0, name) }</g>{ text("queue", 0.0, -19.0, note) }</> };
     }
     let has_header = mark.housing == Housing::Card;
     let parts = [if has_header { "" } else { name }, &mark.badge, &queue];
@@ -130,7 +130,7 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
     let role = joined(&parts, if is_long { " " } else { " · " });
     html! {
         <>
-            if has_header { { fitted("title", -above - 7.0, name, 16.0, 2.0 * side) } }
+            if has_header { <g translate="no">{ fitted("title", -above - 7.0, name, 16.0, 2.0 * side) }</g> }
             if has_header && picture.has_shops { { symbol("awning", AWNING, Point::new(0.0, -above), side / 53.0) } }
             if let Some((label, look)) = mark.shown.as_ref().and_then(|shown| shown.label.as_ref()) {
                 <g class={classes!("value-label", look.id())}>{ fitted("", 42.0, label, 15.5, 2.0 * side - 8.0) }</g>

@@ -120,7 +120,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                         { options(Stride::ALL.map(|one| (stride_name(one), stride_name(one))), stride_name(stride)) }
                     </select>
                 }
-                <output class="clock" role="timer" aria-live="off" ref={props.moving.clock.clone()} aria-label={texts::TIME}></output>
+                <output translate="no" class="clock" role="timer" aria-live="off" ref={props.moving.clock.clone()} aria-label={texts::TIME}></output>
                 if !few {
                     <div class="speed">
                         <label for="speed"><b>{ texts::SPEED }</b>{ " " }<span>{ words.clone() }</span></label>

@@ -11,6 +11,7 @@ use super::{queries, texts};
 use crate::charts::{ChartView, series};
 use crate::widgets::prelude::*;
 use crate::widgets::tables::head;
+use crate::widgets::translate_unless_number;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<MetricsPanel>(Panel::METRICS, texts::METRICS_TAB);
 
@@ -71,7 +72,7 @@ fn MetricLine(props: &MetricProps) -> Html {
     let (is_open, set_open) = (*open, open.setter());
     let cell = |window: &'static str, value: Option<f64>, text: &str| {
         html! {
-            <td data-metric={figure.metric.name.clone()} data-window={window} data-value={value.map(|value| value.to_string())}>
+            <td translate={translate_unless_number(text)} data-metric={figure.metric.name.clone()} data-window={window} data-value={value.map(|value| value.to_string())}>
                 { text.to_owned() }
             </td>
         }

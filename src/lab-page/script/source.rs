@@ -103,7 +103,7 @@ fn Listing(ListingProps { source, effects, error }: &ListingProps) -> Html {
         html! {
             <li key={number} {class} data-line={number.to_string()} data-ran={(!notes.is_empty()).then_some("true")}>
                 <span class="code-number" aria-hidden="true">{ number }</span>
-                <code>if !said.is_empty() { <span class="unseen">{ said }</span> }{ tinted(line) }</code>
+                <code translate="no">if !said.is_empty() { <span class="unseen">{ said }</span> }{ tinted(line) }</code>
                 if !notes.is_empty() { <span class="code-effect">{ notes }</span> }
             </li>
         }

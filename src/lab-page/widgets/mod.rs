@@ -16,3 +16,9 @@ pub(crate) mod terms;
 pub(crate) mod texts;
 pub(crate) mod timeline;
 pub(crate) mod value_tile;
+
+/// The `translate` attribute of a measurement. A browser's translator can't keep up with a number, but should translate “stalled”.
+pub(crate) fn translate_unless_number(text: &str) -> Option<&'static str> {
+    let has_word = text.as_bytes().windows(3).any(|letters| letters.iter().all(u8::is_ascii_alphabetic));
+    (!has_word).then_some("no")
+}

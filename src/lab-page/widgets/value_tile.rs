@@ -15,7 +15,7 @@ pub(crate) fn tile(ValueTile { text, look }: &ValueTile, area: Rect) -> Html {
     let (corner, inner) = (own.height / 7.0, own.grown(-2.0));
     let size = (0.72 * own.height).min((own.width - 6.0) / text_width(text, 1.0));
     html! {
-        <g class={classes!("value-tile", look.id())} data-look={look.id()} transform={translate(area.centre())}>
+        <g translate="no" class={classes!("value-tile", look.id())} data-look={look.id()} transform={translate(area.centre())}>
             { rect("face", own, corner) }
             if *look == Look::Old { { path("hatch", hatching(inner)) } }
             if *look == Look::Conflicting { { rect("inner", own.grown(-3.0), corner / 2.0) } }

@@ -25,7 +25,7 @@ pub(crate) fn view(app: &App) -> Html {
     };
     html! {
         <section class="code" aria-label={texts::CODE}>
-            <div class="editor" data-editor="" ref={app.editor_host.clone()}></div>
+            <div translate="no" class="editor" data-editor="" ref={app.editor_host.clone()}></div>
             <div class="bar">
                 { app.button("run-tests", texts::RUN_TESTS, Message::RunTests) }
                 { note }

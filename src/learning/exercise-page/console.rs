@@ -18,7 +18,7 @@ pub(crate) fn view(app: &App) -> Html {
     };
     let (test, count) = (test_name(app, output.test), units::count(output.total as u64, "line"));
     let is_other_run = app.bench.replay.as_ref().is_some_and(|replay| replay.test != output.test);
-    let line = |line: &Line| html! { <li><span>{ line.origin.clone() }</span>{ " " }<code>{ line.text.clone() }</code></li> };
+    let line = |line: &Line| html! { <li><span>{ line.origin.clone() }</span>{ " " }<code translate="no">{ line.text.clone() }</code></li> };
     html! {
         <div class="console" data-console="">
             <p>

@@ -97,7 +97,7 @@ fn change(app: &App, failure: &LastFailure) -> Html {
             <h3>{ texts::YOUR_FIX }</h3>
             <details data-change="" open={lines.len() <= MAX_CHANGED_LINES}>
                 <summary>{ texts::fixed_by(test_name(app, failure.test), units::count(added as u64, "line"), lines.len() - added) }</summary>
-                <pre>{ for lines.iter().map(line) }</pre>
+                <pre translate="no">{ for lines.iter().map(line) }</pre>
             </details>
         }
     }

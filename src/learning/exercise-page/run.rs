@@ -86,8 +86,8 @@ fn account(app: &App, replay: &Replay) -> Html {
             html! {
                 <>
                     <p><b>{ account.heading }</b>{ " " }{ account.sentence }</p>
-                    if let Some(quoted) = quoted { <code class="quoted">{ quoted }</code> }
-                    { for account.data.into_iter().map(|text| html! { <code>{ text }</code> }) }
+                    if let Some(quoted) = quoted { <code translate="no" class="quoted">{ quoted }</code> }
+                    { for account.data.into_iter().map(|text| html! { <code translate="no">{ text }</code> }) }
                 </>
             }
         }
@@ -136,7 +136,7 @@ fn states(replay: &Replay) -> Html {
         let row = |row: &Row| {
             html! {
                 <dd>
-                    <code>{ format!("{}: {}", row.name, row.value) }</code>
+                    <code translate="no">{ format!("{}: {}", row.name, row.value) }</code>
                     if is_durable && !row.is_synced { { " " }<em>{ texts::NOT_SYNCED }</em> }
                 </dd>
             }

@@ -72,18 +72,21 @@ pub(crate) fn people(scene: &Scene) -> Vec<String> {
     scene.names.clients.iter().map(|name| name.to_ascii_lowercase()).collect()
 }
 
-/// The sentence, with coloured names.
+/// The sentence, with coloured names. The text between two names is one node, so that a translator gets more than single words.
 fn words(props: &Props) -> Html {
-    let word = |word: &str| {
+    let (mut parts, mut text) = (Vec::new(), String::new());
+    for word in props.sentence.split(' ') {
+        text.push(' ');
         // `is_alphabetic` would add a Unicode table to the start page.
         let letters = word.trim_matches(|letter: char| {
             letter.is_ascii_punctuation() || matches!(letter, '“' | '”' | '‘' | '’' | '…')
         });
         let person = props.people.iter().find(|name| display_name(name) == letters);
         match person {
-            Some(name) => html! { <>{ " " }<b class={name.clone()}>{ word.to_owned() }</b></> },
-            None => html! { <>{ format!(" {word}") }</> },
+            Some(name) => parts.push(html! { <>{ std::mem::take(&mut text) }<b translate="no" class={name.clone()}>{ word.to_owned() }</b></> }),
+            None => text.push_str(word),
         }
-    };
-    props.sentence.split(' ').map(word).collect()
+    }
+    // Firefox translates a new element as a whole, but changed text nodes one by one. The key makes each caption a new element.
+    html! { <span key={props.sentence.as_str()}>{ for parts }{ text }</span> }
 }

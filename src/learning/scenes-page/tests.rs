@@ -16,7 +16,9 @@ fn names_have_their_colours_and_buttons_their_words() {
     let html = LocalServerRenderer::<Strip>::with_props(props).hydratable(false).render();
     let strip = tokio::task::LocalSet::new().block_on(&runtime, html);
     assert!(
-        strip.contains("<b class=\"ada\">Ada</b>") && strip.contains("<b class=\"chie\">Chie.</b>"),
+        strip.contains(
+            r#"Both, <b translate="no" class="ada">Ada</b> and <b translate="no" class="chie">Chie.</b>"#
+        ),
         "{strip}"
     );
     assert!(strip.contains("<button class=\"main pinned\">Next step</button>"), "{strip}");

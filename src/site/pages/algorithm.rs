@@ -68,7 +68,7 @@ fn message(Message { name, fields, says, arrows }: &Message) -> Html {
     let labels: Vec<String> = arrows.iter().map(|label| format!("“{label}”")).collect();
     html! {
         <div>
-            <dt>{ name.clone() }if !fields.is_empty() { { " " }<var>{ format!("({fields})") }</var> }</dt>{ " " }
+            <dt>{ name.clone() }if !fields.is_empty() { { " " }<var translate="no">{ format!("({fields})") }</var> }</dt>{ " " }
             <dd>{ prose(says) }if !labels.is_empty() { { " " }<small>{ format!("On the diagram: {}", labels.join(", ")) }</small> }</dd>
         </div>
     }
@@ -82,7 +82,7 @@ fn role(Role { name, rules }: &Role) -> Html {
 
 fn prose(text: &str) -> Html {
     let piece = |(place, words): (usize, &str)| {
-        html! { if place % 2 == 1 { <var>{ words.to_owned() }</var> } else { { words.to_owned() } } }
+        html! { if place % 2 == 1 { <var translate="no">{ words.to_owned() }</var> } else { { words.to_owned() } } }
     };
     text.split('`').enumerate().map(piece).collect()
 }

@@ -51,7 +51,7 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
             </div>
             { task(&links, exercise) }
             <div id="workbench" data-exercise={exercise.id.clone()}>
-                <div class="code"><pre class="editor" tabindex="0">{ exercise.starter.clone() }</pre></div>
+                <div class="code"><pre translate="no" class="editor" tabindex="0">{ exercise.starter.clone() }</pre></div>
                 <div class="results">
                     <p id="boot-status" class="note">{ "Loading the editor and the tests…" }</p>
                     <noscript><p>{ "The editor and the tests run in your browser, so they need JavaScript. You can still read the " }<a href={links.to(API_PATH)}>{ "Node API" }</a>{ "." }</p></noscript>
@@ -68,7 +68,7 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
 }
 
 fn task(links: &Links<'_>, exercise: &Exercise) -> Html {
-    let example = |example: &Example| html! { <><pre>{ example.code.clone() }</pre><p>{ links.text_with_code(&example.says) }</p></> };
+    let example = |example: &Example| html! { <><pre translate="no">{ example.code.clone() }</pre><p>{ links.text_with_code(&example.says) }</p></> };
     let calls: Vec<String> = api::calls(&exercise.examples).iter().map(|call| format!("`{call}`")).collect();
     html! {
         <section class="task" aria-label="Your task">

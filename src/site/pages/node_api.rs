@@ -33,7 +33,7 @@ pub(super) fn reference(links: &Links<'_>, heading: &'static str) -> Html {
     let member = |owner: &str, member: &Member| {
         html! {
             <li>
-                <code>{ owner.to_owned() }<b>{ member.name.clone() }</b>{ member.signature.clone() }</code>
+                <code translate="no">{ owner.to_owned() }<b>{ member.name.clone() }</b>{ member.signature.clone() }</code>
                 if !member.says.is_empty() { <p>{ links.text_with_code(&member.says) }</p> }
             </li>
         }

@@ -32,7 +32,7 @@ fn the_manuals_example_gets_a_page_on_which_its_text_stays_text() {
     let (file, text) = example();
     let site = site_with("algorithm", &[(file, text.replace("a crash", "<script>"))]).unwrap();
     let page = &site["algorithms/heartbeats/index.html"];
-    assert!(page.contains("<b>On a heartbeat from <var>p</var>,</b> set <var>lastHeard[p]</var>"), "{page}");
+    assert!(page.contains("<b>On a heartbeat from <var translate=\"no\">p</var>,</b> set <var translate=\"no\">lastHeard[p]</var>"), "{page}");
     assert!(page.contains("On the diagram: “heartbeat”") && !page.contains("State on disk"));
     assert!(page.contains("&lt;script&gt;") && !page.contains("<script>"));
 }

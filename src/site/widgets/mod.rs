@@ -54,7 +54,7 @@ impl<'a> Links<'a> {
             if index % 2 == 0 {
                 self.text(piece)
             } else {
-                html! { <code>{ piece.to_owned() }</code> }
+                html! { <code translate="no">{ piece.to_owned() }</code> }
             }
         };
         text.split('`').enumerate().map(piece).collect()

@@ -38,7 +38,7 @@ pub(crate) fn EvidenceView(HandleProps { handle }: &HandleProps) -> Html {
                 if count == 0 { { texts::NOT_MEASURED } } else { { texts::measured(count, agree) } }
             </p>
             { for HEADINGS.into_iter().map(|heading| group(evidence, heading, handle)) }
-            <p class="small">{ texts::ON_COMMAND_LINE }<code>{ "netsplit validate --full" }</code></p>
+            <p class="small">{ texts::ON_COMMAND_LINE }<code translate="no">{ "netsplit validate --full" }</code></p>
         </main>
     }
 }

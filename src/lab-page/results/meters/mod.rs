@@ -25,6 +25,7 @@ use super::status::marked;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
+use crate::widgets::translate_unless_number;
 
 #[component]
 pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
@@ -152,7 +153,7 @@ fn number(tag: &'static str, number: &Number, role: &'static str) -> Html {
     let is_metric = !number.metric.is_empty();
     let hook = |value: String| is_metric.then_some(value);
     html! {
-        <@{tag} class={number.tone} data-metric={hook(number.metric.clone())} data-window={role}
+        <@{tag} translate={translate_unless_number(&number.text)} class={number.tone} data-metric={hook(number.metric.clone())} data-window={role}
             data-value={number.value().map(|value| value.to_string())}
             data-from-ns={hook(number.window.from.0.to_string())} data-to-ns={hook(number.window.to.0.to_string())}>{ number.text.clone() }</@>
     }

@@ -75,7 +75,7 @@ fn Code(HandleProps { handle }: &HandleProps) -> Html {
         <div class="code" id="code-view" tabindex="-1" data-event={shown.map(|(id, ..)| id.0.to_string())}>
             <header class="code-head">
                 if let Some(function) = function {
-                    <h2><code data-function={function.name}>{ function.name }</code>
+                    <h2><code translate="no" data-function={function.name}>{ function.name }</code>
                         <span class="small">
                             { texts::function_at(function.path, function.from, function.to) }
                         </span></h2>
@@ -159,7 +159,7 @@ fn lines(file: &File, function: &TracedFunction, all: &CodeTrace, expanded: bool
         html! {
             <li key={number} {class} data-line={number.to_string()} data-ran={ran}>
                 <span class="code-number" aria-hidden="true">{ number }</span>
-                <code>
+                <code translate="no">
                     if !said.is_empty() { <span class="unseen">{ said }</span> }
                     { tinted(line) }
                 </code>

@@ -16,7 +16,7 @@ const PIPS: u32 = 5;
 pub(super) fn fact(run: &Run, fact: &Fact) -> Html {
     let counter = |counter: &Counter| {
         let node = format!("{}{}:", run.names.node(counter.node), "′".repeat(counter.life));
-        html! { <span class="counter">{ node }<b>{ counter.count.to_string() }</b></span> }
+        html! { <span translate="no" class="counter">{ node }<b>{ counter.count.to_string() }</b></span> }
     };
     let reply = |(node, has_replied): &(NodeId, bool)| {
         html! {

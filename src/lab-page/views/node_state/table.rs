@@ -148,7 +148,7 @@ fn key_choice(run: &Run, key: Key, handle: &Handle) -> Html {
 fn values(run: &Run, values: &Values, chosen: Option<Key>, handle: &Handle) -> Html {
     let value = |stored: &Stored| {
         html! {
-            <span class="value">{ chip(run, stored.op, stored.text.clone(), handle) }{ for stored.version.iter().map(|one| fact(run, one)) }</span>
+            <span translate="no" class="value">{ chip(run, stored.op, stored.text.clone(), handle) }{ for stored.version.iter().map(|one| fact(run, one)) }</span>
         }
     };
     let note = match (values.stored.is_empty(), values.state, difference(run, values.state)) {

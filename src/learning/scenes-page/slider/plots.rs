@@ -47,7 +47,7 @@ fn reading(player: &SliderPlayer, plot: &Plot, curve: usize, series: &Series) ->
     });
     html! {
         <span class={classes!("sl-value", colour(plot, curve, value))}>
-            <b>{ mark }{ value.map_or("–".to_owned(), |value| plot.unit.format(value)) }</b>{ " " }<small>{ series.name.clone() }</small>
+            <b translate="no">{ mark }{ value.map_or("–".to_owned(), |value| plot.unit.format(value)) }</b>{ " " }<small>{ series.name.clone() }</small>
         </span>
     }
 }

@@ -1,0 +1,116 @@
+// Keeps a page working while the browser translates it (docs/develop/site.md#page-translation).
+// A translator replaces, joins and reorders nodes that Yew still refers to. This script records those changes, and puts a sentence's
+// own nodes back just before the page edits it. The translator then sees new English text, and translates it again.
+(() => {
+  'use strict';
+
+  const page = document.documentElement;
+  /** @type {WeakMap<Node, Node[]>} */
+  const ownChildren = new WeakMap();
+  /** @type {WeakMap<Node, Node>} */
+  const ownParent = new WeakMap();
+  /** @type {WeakMap<Node, string>} */
+  const ownText = new WeakMap();
+  const { insertBefore, removeChild } = Node.prototype;
+  const parentOf = (/** @type {Node} */ node) => ownParent.get(node) ?? node.parentNode;
+  /** The site has no `<font>` of its own. */
+  const isFont = (/** @type {Node} */ node) => node?.nodeName === 'FONT';
+  let isTranslatorsTurn = false;
+
+  /** @param {MutationRecord[]} records the translator's changes */
+  function remember(records) {
+    const before = new Map();
+    for (const { type, target, oldValue } of records) if (type === 'characterData' && !ownText.has(target)) ownText.set(target, oldValue);
+    for (const { type, target, addedNodes, removedNodes, previousSibling } of records.reverse()) {
+      if (type !== 'childList' || ownChildren.has(target) || isFont(target)) continue;
+      if (!before.has(target)) before.set(target, [...target.childNodes]);
+      const children = before.get(target);
+      children.splice(children.indexOf(previousSibling) + 1, addedNodes.length, ...removedNodes);
+    }
+    // Translators and extensions add their own toolbars to the body.
+    before.delete(document.body);
+    for (const [parent, children] of before) {
+      ownChildren.set(parent, children);
+      for (const child of children) if (!ownParent.has(child)) ownParent.set(child, parent);
+    }
+  }
+
+  /** @param {Node} node */
+  function restore(node) {
+    if (ownText.has(node)) /** @type {Text} */ (node).data = ownText.get(node);
+    ownText.delete(node);
+    const children = ownChildren.get(node);
+    if (!children) return;
+    ownChildren.delete(node);
+    for (const child of [...node.childNodes]) if (!children.includes(child)) removeChild.call(node, child);
+    children.forEach((child, index) => {
+      ownParent.delete(child);
+      // Moving an element would take the focus from it.
+      if (node.childNodes[index] !== child) insertBefore.call(node, child, node.childNodes[index] ?? null);
+      restore(child);
+    });
+  }
+
+  /**
+   * Words move between a sentence's elements, so all of it is restored. An untranslated number can change on its own.
+   * @param {Node} node
+   */
+  function restoreSentence(node) {
+    const isIndependent = node instanceof HTMLElement && !node.translate && node.isConnected;
+    if (ownParent.has(node) && !isIndependent) restoreSentence(ownParent.get(node));
+    else restore(node);
+  }
+
+  /**
+   * Wraps methods and setters of the DOM. Any change that doesn't pass through one of them counts as the translator's.
+   * @param {object} prototype
+   * @param {string[]} names
+   * @param {(node: Node) => Node | null} edited finds the node whose content changes
+   */
+  function wrap(prototype, names, edited = (node) => node) {
+    for (const name of names) {
+      const { value, set } = Object.getOwnPropertyDescriptor(prototype, name);
+      const edit = value ?? set;
+      Object.defineProperty(prototype, name, {
+        [value ? 'value' : 'set'](...values) {
+          // A translator that runs among the page's scripts calls these wrappers too.
+          if (!isTranslatorsTurn && [this, ...values].some(isFont) && edit !== removeChild) {
+            isTranslatorsTurn = true;
+            queueMicrotask(() => { isTranslatorsTurn = false; });
+          }
+          if (isTranslatorsTurn) return edit.apply(this, values);
+          remember(observer.takeRecords());
+          const wasChild = edit === removeChild && values[0].parentNode === this;
+          for (const node of [edited(this), ...values.map((moved) => ownParent.get(moved))]) restoreSentence(node);
+          try {
+            // Yew empties an element by removing its last child, which may have been one of the translator's.
+            return wasChild && !values[0].parentNode ? values[0] : edit.apply(this, values);
+          } finally {
+            observer.takeRecords();
+          }
+        },
+      });
+    }
+  }
+
+  function start() {
+    page.dataset.translated = '';
+    observer.observe(document.body, { subtree: true, childList: true, characterDataOldValue: true });
+    wrap(Node.prototype, ['appendChild', 'insertBefore', 'removeChild', 'replaceChild', 'nodeValue', 'textContent']);
+    wrap(Element.prototype, ['append', 'prepend', 'replaceChildren', 'innerHTML']);
+    wrap(Element.prototype, ['before', 'after', 'remove', 'replaceWith'], parentOf);
+  }
+
+  // Firefox changes the page's language first, and Chrome adds <font>. Any other translator shows itself by changing the header's links.
+  const [fonts, links] = [document.getElementsByTagName('font'), document.querySelector('.site-header nav')];
+  const isSign = (/** @type {MutationRecord} */ { target, addedNodes }) => isFont(addedNodes[0]) || links.contains(target);
+  const observer = new MutationObserver((records) => {
+    if ('translated' in page.dataset) return remember(records);
+    if (page.lang === 'en' && !records.some(isSign)) return;
+    start();
+    remember(records);
+  });
+  observer.observe(page, { attributeFilter: ['lang'] });
+  observer.observe(document.body, { subtree: true, childList: true });
+  if (page.lang !== 'en' || fonts.length) start();
+})();
