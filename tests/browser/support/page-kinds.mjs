@@ -27,7 +27,7 @@ export const PAGE_KINDS = [
     ],
   },
   {
-    name: 'a drawn scene', path: 'book/1/horizontal-scaling/', ready: '#front .stage:not(.wide, .tall)',
+    name: 'a drawn scene', path: 'book/1/nines/', ready: '#front .stage:not(.wide, .tall)',
     steps: [{ target: '.strip button', then: '[data-fragment]:not([data-fragment=""])' }, { target: '.strip button' }],
   },
   {
