@@ -13,14 +13,35 @@
   const ownText = new WeakMap();
   const { insertBefore, removeChild } = Node.prototype;
   const parentOf = (/** @type {Node} */ node) => ownParent.get(node) ?? node.parentNode;
+  const labelOf = (/** @type {Node} */ node) => node.parentElement?.closest('text');
   /** The site has no `<font>` of its own. */
   const isFont = (/** @type {Node} */ node) => node?.nodeName === 'FONT';
   let isTranslatorsTurn = false;
 
+  /**
+   * A picture has room only for its English labels, so longer ones are narrowed to about that width.
+   * @param {Map<SVGTextElement, number>} labels with the number of letters that each has gained
+   */
+  function squeeze(labels) {
+    const widths = [...labels].filter(([, gained]) => gained > 0)
+      .map(([label, gained]) => ({ label, width: label.getComputedTextLength() * Math.max(0.6, 1 - gained / label.textContent.length) }));
+    for (const { label, width } of widths.filter(({ width }) => width > 0)) {
+      label.setAttribute('textLength', String(width));
+      label.setAttribute('lengthAdjust', 'spacingAndGlyphs');
+    }
+  }
+
   /** @param {MutationRecord[]} records the translator's changes */
   function remember(records) {
     const before = new Map();
-    for (const { type, target, oldValue } of records) if (type === 'characterData' && !ownText.has(target)) ownText.set(target, oldValue);
+    const labels = new Map();
+    for (const { type, target, oldValue } of records) {
+      if (type !== 'characterData' || ownText.has(target)) continue;
+      ownText.set(target, oldValue);
+      const label = labelOf(target);
+      if (label) labels.set(label, (labels.get(label) ?? 0) + target.nodeValue.length - oldValue.length);
+    }
+    squeeze(labels);
     for (const { type, target, addedNodes, removedNodes, previousSibling } of records.reverse()) {
       if (type !== 'childList' || ownChildren.has(target) || isFont(target)) continue;
       if (!before.has(target)) before.set(target, [...target.childNodes]);
@@ -37,8 +58,11 @@
 
   /** @param {Node} node */
   function restore(node) {
-    if (ownText.has(node)) /** @type {Text} */ (node).data = ownText.get(node);
-    ownText.delete(node);
+    if (ownText.has(node)) {
+      /** @type {Text} */ (node).data = ownText.get(node);
+      ownText.delete(node);
+      labelOf(node)?.removeAttribute('textLength');
+    }
     const children = ownChildren.get(node);
     if (!children) return;
     ownChildren.delete(node);

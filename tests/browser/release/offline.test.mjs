@@ -12,6 +12,7 @@ import { READY, deployed, pack, unpacked, useEverything } from '../support/deplo
 import { assertClean, assertGood, closePage, launch, openPage } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
+import { startTranslator } from '../support/translators.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
 let browser;
@@ -152,6 +153,16 @@ test('the one file is downloaded, and everything works from a folder, under any 
   writeFileSync(file, readFileSync(file).subarray(0, 100_000));
   await page.reload();
   await says(page, 'damaged or incomplete');
+  await closePage(page);
+});
+
+test('a scene in the one file stays current while it is translated', async () => {
+  const page = await open(`${pathToFileURL(join(deployed, 'netsplit.html'))}?book/1/utilisation/`);
+  await page.waitForSelector('.slider-stage ~ .strip button');
+  await startTranslator(page, 'Chrome');
+  await page.click('.strip button');
+  await page.locator('[data-translated] [data-step]', { hasText: /Stepç+ [2-4]/ }).waitFor();
+  assertClean(page);
   await closePage(page);
 });
 

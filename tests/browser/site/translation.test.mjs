@@ -47,7 +47,7 @@ function overflows() {
 }
 
 async function take(page, { target, key, type, then, says }) {
-  const control = page.locator(target).locator('visible=true').first();
+  const control = page.locator(target).first();
   await (key ? control.press(key) : type ? control.fill(type) : control.click());
   if (says) await expect.poll(async () => inEnglish(await page.locator(says[0]).first().textContent())).toMatch(says[1]);
   if (then) await page.waitForSelector(then, { state: 'attached' });

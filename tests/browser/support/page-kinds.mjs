@@ -3,10 +3,9 @@
 
 /**
  * @typedef {object} Step
- * @property {string} target the control: the first visible match
+ * @property {string} target the control: the first match. A horizontal link has no height, so Playwright calls it invisible
  * @property {string} [key] pressed on the target
- * @property {string} [type] typed into the target
- * @property {string} [choose] the start of an option's English label. Without one of these three, the target is clicked, or gets Enter
+ * @property {string} [type] typed into the target. Without `key` or `type`, the target is clicked, or gets Enter
  * @property {string} [then] matches once the step has had its effect
  * @property {[string, RegExp]} [says] an element, and its English text after the step
  */
@@ -28,7 +27,10 @@ export const PAGE_KINDS = [
   },
   {
     name: 'a drawn scene', path: 'book/1/nines/', ready: '#front .stage:not(.wide, .tall)',
-    steps: [{ target: '.strip button', then: '[data-fragment]:not([data-fragment=""])' }, { target: '.strip button' }],
+    steps: [
+      { target: MAIN, says: ['.say', /The shop gets a second machine/] },
+      { target: '.strip button', says: ['.say', /The two machines are rarely down together/] },
+    ],
   },
   {
     name: 'a slider scene', path: 'book/1/utilisation/', ready: '.slider-stage ~ .strip button',
@@ -40,7 +42,7 @@ export const PAGE_KINDS = [
   {
     name: 'a diagram scene', path: 'book/3/break-fifo-order/', ready: '.sd-view .sd',
     steps: [
-      { target: MAIN, then: '[data-handle]:not([data-handle="now"])' },
+      { target: MAIN, then: '[data-handle]:not([data-handle="now"])', says: ['.say', /Drag or tap arrows/] },
       { target: '[data-handle]:not([data-handle="now"])', key: 'ArrowRight' },
     ],
   },
@@ -67,7 +69,7 @@ export const PAGE_KINDS = [
   {
     name: 'a level', path: 'lab/#/challenge/login', ready: '[data-level] [data-solved="false"]',
     steps: [
-      { target: control('level-add'), then: '[data-node="n2"]', says: ['[data-level]', /0% of writes succeed if n1 fails/] },
+      { target: control('level-add'), then: '[data-node="n2"]', says: ['[data-fault="goal"]', /0% of writes succeed if n1 fails/] },
       { target: control('level-add'), then: '[data-solved="true"]', says: [control('debrief'), /Redundancy/] },
     ],
   },
