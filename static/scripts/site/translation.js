@@ -81,8 +81,10 @@
    */
   function restoreSentence(node) {
     const isIndependent = node instanceof HTMLElement && !node.translate && node.isConnected;
-    if (ownParent.has(node) && !isIndependent) restoreSentence(ownParent.get(node));
-    else restore(node);
+    // A detached node may be inside an element that the translator has replaced with a copy.
+    const outer = node.isConnected ? ownParent.get(node) : parentOf(node);
+    if (outer && !isIndependent) restoreSentence(outer);
+    restore(node);
   }
 
   /**
@@ -105,7 +107,7 @@
           if (isTranslatorsTurn) return edit.apply(this, values);
           remember(observer.takeRecords());
           const wasChild = edit === removeChild && values[0].parentNode === this;
-          for (const node of [edited(this), ...values.map((moved) => ownParent.get(moved))]) restoreSentence(node);
+          for (const node of [edited(this), ...values.map((moved) => ownParent.get(moved))]) if (node) restoreSentence(node);
           try {
             // Yew empties an element by removing its last child, which may have been one of the translator's.
             return wasChild && !values[0].parentNode ? values[0] : edit.apply(this, values);

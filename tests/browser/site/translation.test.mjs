@@ -70,8 +70,9 @@ for (const { name, path, ready, steps } of PAGE_KINDS) {
         assertClean(page);
         // The search ends on another page.
         assert.deepEqual(await page.evaluate(() => globalThis.lostTexts?.() ?? []), []);
-        console.log(name, translator, await page.evaluate(overflows), await overlappingTexts(page)); await page.screenshot({path:`/tmp/translate/${translator}-${name.replace(/\W/g,'')}-${name=='the lab'?steps.indexOf(step):''}.png`}); //DEBUG
+        assert.deepEqual(await page.evaluate(overflows), []);
       }
+      assert.deepEqual(await overlappingTexts(page, 'p, h1, h2, button, nav'), []);
     });
   }
 }
