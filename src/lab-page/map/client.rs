@@ -107,7 +107,7 @@ fn heading(mark: &ClientMark, room: f64) -> (Html, f64) {
         <>
             { symbol("person", PERSON, icon, icon_scale) }
             <text translate="no" class="name" x={px(name_at.x)} y={px(name_at.y)}>{ mark.endpoint.name.clone() }</text>
-            if !lines.is_empty() { <text class="latencies" font-size={px(size)}>{ for lines.into_iter().zip(baselines).map(line) }</text> }
+            if !lines.is_empty() { <text translate="no" class="latencies" font-size={px(size)}>{ for lines.into_iter().zip(baselines).map(line) }</text> }
         </>
     };
     (heading, width)

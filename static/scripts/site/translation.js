@@ -19,11 +19,11 @@
   let isTranslatorsTurn = false;
 
   /**
-   * A picture has room only for its English labels, so longer ones are narrowed to about that width.
+   * A picture has room only for its English labels, so longer ones are narrowed to about that width. That works only for a single line.
    * @param {Map<SVGTextElement, number>} labels with the number of letters that each has gained
    */
   function squeeze(labels) {
-    const widths = [...labels].filter(([, gained]) => gained > 0)
+    const widths = [...labels].filter(([label, gained]) => gained > 0 && !label.querySelector('[x]'))
       .map(([label, gained]) => ({ label, width: label.getComputedTextLength() * Math.max(0.6, 1 - gained / label.textContent.length) }));
     for (const { label, width } of widths.filter(({ width }) => width > 0)) {
       label.setAttribute('textLength', String(width));
