@@ -35,7 +35,7 @@ test-native: ## Run the quick tests that need no browser (ALL=1: the slow ones t
 test-journeys: ## Run the journeys in Chromium
 test-browser: ## Run the journeys and all other browser tests
 test-release: ## Run the browser tests that aren’t journeys, on the site as it is deployed
-engines: ## Try the built site in Firefox and WebKit too, as far as they are installed
+engines: ## Run short journeys in Firefox and WebKit (ONLY=word: those with that in their name)
 format: ## Check the formatting (cargo fmt --all repairs it)
 lint: ## Check the code without running it, and what it is built of
 api: ## Compare the libraries’ public items with the last release
@@ -50,7 +50,7 @@ fuzz: ## Look for scenarios, links and histories that break their readers (MINUT
 real-systems: ## Record etcd, PostgreSQL, Redis and MongoDB again (needs Linux and root)
 
 .PHONY: setup clean help
-setup: $(WASM32) $(BINDGEN) $(WASM_OPT) $(ENGINE) $(CODEMIRROR) $(NODE_MODULES) $(CHROMIUM) $(DENY) $(TRUNK) ## Only set up the tools
+setup: $(WASM32) $(BINDGEN) $(WASM_OPT) $(ENGINE) $(CODEMIRROR) $(NODE_MODULES) $(CHROMIUM) $(DENY) $(TRUNK) have-browsers ## Only set up the tools
 
 clean: ## Delete what was built, but not the tools
 	rm -rf dist target

@@ -105,7 +105,7 @@
     } catch (error) {
       console.error(error);
       if (!runsPrograms()) {
-        explain('This browser is too old for Netsplit, or has WebAssembly turned off. Netsplit needs at least Safari 16, Chrome 99 or Firefox 102.');
+        explain('This browser is too old for Netsplit, or has WebAssembly turned off. Netsplit needs at least Safari 16.4, Chrome 99 or Firefox 102.');
         return;
       }
       const again = document.createElement('button');

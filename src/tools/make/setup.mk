@@ -1,7 +1,7 @@
 # Sets up the tools. Each step is a file that is made once, when it is missing. They are all in .tools/ and tests/*/node_modules, so
 # deleting those folders undoes the set-up.
 
-.PHONY: have-rust have-node have-namespaces
+.PHONY: have-rust have-node have-namespaces have-browsers
 
 # Where the set-up puts a Node if the machine's is missing or too old.
 export PATH := $(CURDIR)/.tools/node/bin:$(PATH)
@@ -32,6 +32,9 @@ have-node:
 
 have-namespaces:
 	@$(SETUP)/namespaces
+
+have-browsers:
+	@$(SETUP)/engines
 
 $(WASM32): | have-rust
 	@$(STAGE) 'set up Rust for WebAssembly' $(SETUP)/wasm32 $@

@@ -14,9 +14,10 @@ export NETSPLIT_ENGINE := $(CURDIR)/$(QUICKJS)/quickjs.wasm
 NOT_GUESSING := --skip at_most_one_guess_in_five_wins
 NATIVE_TESTS := cargo test $(WORKSPACE) --tests --no-fail-fast -- $(NOT_GUESSING)
 NATIVE_LOG := target/quick-tests.log
-# TAP's closing lines are what a CI can count. Forced exit: a test that failed before it closed its
-# browser must not keep the run waiting.
-NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1200000 --test-reporter=$(if $(CI),tap,spec)
+# TAP's closing lines are what a CI can count.
+REPORTER := --test-reporter=$(if $(CI),tap,spec)
+# Forced exit: a test that failed before it closed its browser must not keep the run waiting.
+NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1200000 $(REPORTER)
 
 # These test the deployed site, and need `make build`.
 RELEASE_TESTS := $(wildcard tests/browser/release/*.test.mjs)
@@ -96,8 +97,9 @@ test-release: $(BROWSER) build $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROW
 	@$(ON_RELEASE) $(STAGE) --tests 'release tests' $(NODE_TEST) $(call chosen,$(RELEASE_TESTS))
 	$(SUMMARY)
 
-engines: native-build site $(NODE_MODULES)
-	@node --experimental-websocket tests/browser/support/engines.mjs
+# Node 20 has a WebSocket client only with this flag.
+engines: have-browsers native-build $(NODE_MODULES) $(TESTED_SITE)
+	@$(ON_TESTED_SITE) $(STAGE) --tests 'Firefox and WebKit' node --experimental-websocket $(REPORTER) tests/browser/cross-browser/run.mjs
 
 PROGRAM := $(LOCKED) --release -p netsplit-tests --features programs --bin
 bench: $(BROWSER) build $(RELEASE_PROBE)

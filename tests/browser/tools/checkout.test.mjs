@@ -124,3 +124,14 @@ test('the set-up takes Trunk from conda-forge, else from the PATH, and says so i
   assert.equal(inCi.status, 1);
   assert.match(inCi.stderr, /needs Trunk; install/);
 });
+
+test('a browser that can’t be installed stops the set-up only in CI', () => {
+  const { home, checkout } = machine({ firefox: '', id: 'echo 0' });
+  const bin = join(home, 'bin');
+  execFileSync('sh', ['-c', 'for name in bash dirname env; do ln -s "$(command -v $name)" "$0"; done', bin]);
+  const setUp = (env) => spawnSync('.ci/setup/engines', { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: bin, ...env } });
+  const [elsewhere, inCi] = [setUp({}), setUp({ CI: 'true' })];
+  assert.deepEqual([elsewhere.status, inCi.status], [0, 1]);
+  assert.match(elsewhere.stderr, /WebKit .* its tests are skipped/);
+  assert.match(inCi.stderr, /CI needs WebKit/);
+});

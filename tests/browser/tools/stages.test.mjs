@@ -8,15 +8,17 @@ import { join } from 'node:path';
 import { machineWithTools, root, writePrograms } from '../support/machine.mjs';
 import { test } from '../support/tiers.mjs';
 
-/** A checkout with two files of browser tests and one of release tests. Each test logs its name and its site in `calls`. */
+/** A checkout with two files of browser tests, one of release tests, and one for other browsers. Each test logs its name and its site in `calls`. */
 function checkoutWithTests({ fails = false } = {}) {
   const { home, checkout, make } = machineWithTools();
+  writePrograms(join(home, 'bin'), { firefox: '', WebKitWebDriver: '', Xvfb: '' });
   const logs = (kind, name) => `${kind}('${name}', () => { appendFileSync('calls', 'ran ${name} on ' + (process.env.NETSPLIT_SITE ? 'release' : 'dev') + '\\n'); if (${fails}) throw new Error(); });`;
   const file = (imports, ...tests) => ['import { appendFileSync } from "node:fs";', `import ${imports};`, ...tests].join('\n');
   const files = {
     'lab/both.test.mjs': file('{ journey, test } from "../support/tiers.mjs"', logs('journey', 'a journey'), logs('test', 'a detail')),
     'lab/plain.test.mjs': file('{ after, test } from "node:test"', logs('test', 'another detail')),
     'release/size.test.mjs': file('{ test } from "node:test"', logs('test', 'a budget')),
+    'cross-browser/run.mjs': file('{ test } from "node:test"', logs('test', 'other browsers')),
   };
   for (const [name, text] of Object.entries(files)) {
     writePrograms(checkout, { [`tests/browser/${name}`]: '' });
@@ -62,12 +64,12 @@ test('CI runs the lints, all seeds, and each browser test once, on the release b
   const { ci, calls } = checkoutWithTests();
   const { status, stdout, stderr } = ci();
   assert.equal(status, 0, stderr);
-  assert.deepEqual(starting(calls(), 'ran ').sort(), ['a budget', 'a detail', 'a journey', 'another detail'].map((name) => `ran ${name} on release`));
+  assert.deepEqual(starting(calls(), 'ran ').sort(), ['a budget', 'a detail', 'a journey', 'another detail', 'other browsers'].map((name) => `ran ${name} on release`));
   assert.deepEqual(starting(calls(), 'seeds '), ['seeds 100', 'seeds 100']);
   assert.deepEqual(calls().filter((call) => call.includes('--target wasm32') && !call.includes('--release')), []);
   const rows = table(stdout);
   for (const row of ['formatting', 'clippy', 'rustdoc', 'pack the site']) assert.equal(rows.filter((one) => one === row).length, 1, row);
-  assert.equal(rows.at(-1), '10 passed, 0 failed');
+  assert.equal(rows.at(-1), '11 passed, 0 failed');
   assert.deepEqual(calls().filter((call) => call.includes('--profile dev')), [], 'the tests are compiled in one profile');
 });
 
