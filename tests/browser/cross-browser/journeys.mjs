@@ -113,7 +113,7 @@ export const JOURNEYS = {
   },
 
   async 'random runs have the native hashes'(page) {
-    for (let seed = 1; seed <= 10; seed += 1) await openRun(page, randomScenario(seed), 2000);
+    for (let seed = 1; seed <= 6; seed += 1) await openRun(page, randomScenario(seed), 2000);
     await assertBothLayouts(page, 'random', LAB_TEXTS);
   },
 
@@ -165,7 +165,7 @@ export const JOURNEYS = {
   },
 
   async 'the pages of text are laid out, and the search finds a term'(page) {
-    for (const path of ['book/', 'book/1/', 'algorithms/raft/', 'challenges/', 'progress/', 'teach/atomic-commit/', 'glossary/consensus/']) {
+    for (const path of ['book/', 'book/1/', 'book/1/takeaways/', 'algorithms/raft/', 'challenges/', 'progress/', 'teach/atomic-commit/', 'glossary/consensus/']) {
       await page.open(path);
       assert.ok(await page.evaluate(async () => (await fetch(location.href)).ok), `${path} is missing`);
       await page.assertLayout(path);

@@ -11,7 +11,8 @@ import { RENDER_PAUSES } from '../support/timing.mjs';
 
 function recordErrors() {
   const errors = (top.recordedErrors ??= []);
-  addEventListener('error', ({ message }) => errors.push(message));
+  // That message only means that a new size is delivered one frame later.
+  addEventListener('error', ({ message }) => message.startsWith('ResizeObserver loop') || errors.push(message));
   addEventListener('unhandledrejection', ({ reason }) => errors.push(String(reason)));
   console.error = (...parts) => errors.push(parts.join(' '));
 }

@@ -88,3 +88,8 @@ test('a rule that looks into an element with :has() names the elements that it s
   const universal = rules.filter(({ selectors }) => selectors.some((selector) => selector.includes(':has(') && selector.endsWith('*')));
   assert.deepEqual(universal.map(({ file, prelude }) => `${file}: ${prelude}`), []);
 });
+
+test('text-decoration has a single value, because WebKit ignores it with a thickness, a style or a colour', () => {
+  const files = [...new Set(rules.map(({ file }) => file))];
+  assert.deepEqual(files.filter((file) => /text-decoration: *[^\s;}]+ +[^\s;}!]/.test(readFileSync(new URL(file, FOLDER), 'utf8'))), []);
+});

@@ -122,9 +122,10 @@ impl Strip {
     }
 
     fn point(&mut self, class: &'static str, joins: bool, x: f64, y: f64) {
-        // Points are joined by steps, and a line of no length is a dot. Writing to a string can't fail.
+        // Points are joined by steps, and a tiny line is a dot. WebKit would stretch a line of no length
+        // with the strip. Writing to a string can't fail.
         let path = self.path(class);
-        let _ = if joins { write!(path, "H{x:.1}V{y:.1}") } else { write!(path, "M{x:.1} {y:.1}h0") };
+        let _ = if joins { write!(path, "H{x:.1}V{y:.1}") } else { write!(path, "M{x:.1} {y:.1}h.01") };
     }
 
     fn rect(&mut self, class: &'static str, x: f64, y: f64, width: f64, height: f64) {
