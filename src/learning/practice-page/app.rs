@@ -140,14 +140,17 @@ impl Component for App {
         let (scores, link) = (browser::stored_scores().unwrap_or_default(), ctx.link().clone());
         let own_chapter = browser::own_chapter();
         let start = || own_chapter.map_or_else(Address::mixed, |_| Address::Quiz(draw_quiz(own_chapter)));
-        let mode = Mode::new(read_address(own_chapter).unwrap_or_else(|| Ok(start())), &scores);
+        let address = read_address(own_chapter);
+        // A topic's fragment is also an id in the list of topics, so Tab would start below the question.
+        let moves_focus = address.is_some() && own_chapter.is_none();
+        let mode = Mode::new(address.unwrap_or_else(|| Ok(start())), &scores);
         Self {
             own_chapter,
             offered: draw_quiz(own_chapter.or(mode.chapter())),
             mode,
             scores,
             screen: 0,
-            moves_focus: false,
+            moves_focus,
             heading: NodeRef::default(),
             _listener: EventListener::new(&browser::window(), "hashchange", move |_| {
                 link.send_message(Message::AddressChanged);

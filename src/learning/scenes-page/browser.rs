@@ -159,11 +159,14 @@ pub(crate) fn save_presses(scene: &Scene, presses: &str) {
 
 /// Whether a key is meant for the browser, the search field, or another part of the page.
 pub(crate) fn is_for_the_page(key: &KeyboardEvent) -> bool {
+    // In a low window, the page has to scroll to show the slider.
+    let slides = matches!(key.key().as_str(), "ArrowLeft" | "ArrowRight" | "Home" | "End")
+        && element(".sl-track:focus").is_some();
     key.alt_key()
         || key.ctrl_key()
         || key.meta_key()
         || element("input:focus, :root[data-part]").is_some()
-        || window().scroll_y().is_ok_and(|top| top > SCROLLED_PX)
+        || !slides && window().scroll_y().is_ok_and(|top| top > SCROLLED_PX)
 }
 
 fn matches(query: &str) -> bool {
@@ -195,17 +198,10 @@ pub(crate) fn swiped(from: (f64, f64), to: (f64, f64)) -> Option<Press> {
     })
 }
 
-/// Whether nothing that takes keys has the focus. If `wanted`, it loses the focus.
-pub(crate) fn let_go_of_focus(wanted: bool) -> bool {
-    let focused = window().document().and_then(|document| document.active_element());
-    let takes_keys =
-        |element: &Element| element.matches("button, a, summary, [role=button]").unwrap_or_default();
-    let Some(element) = focused.filter(takes_keys) else { return true };
-    if wanted && let Ok(element) = element.dyn_into::<web_sys::HtmlElement>() {
-        // Failing changes nothing.
-        let _ = element.blur();
-    }
-    false
+/// Whether a key was pressed on an element that handles Enter and Space itself. The press may have removed it already.
+pub(crate) fn is_on_control(key: &KeyboardEvent) -> bool {
+    let target = key.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.matches("button, a, summary, [role=button]").unwrap_or_default())
 }
 
 /// One of the site's files, or `None` if it can't be loaded. A deployed page names the folder of its build in `data-files`.

@@ -32,14 +32,10 @@ pub(crate) fn Strip(props: &Props) -> Html {
         let (press, what) = (props.press.clone(), button.press);
         // The main button keeps its place and the focus when its label changes. One of several settings stays among the others.
         let is_pinned = button.is_primary && (props.buttons.len() == 1 || !matches!(what, Press::Try(_)));
-        let key = match what {
-            _ if is_pinned => "main",
-            // “Hint” turns into “Show me”.
-            Press::Hint | Press::Go => "help",
-            _ => &button.label,
-        };
+        // “Show me” must not inherit the focus from “Hint”, or a second Enter would solve the puzzle.
+        let key = if is_pinned { "main" } else { &button.label };
         html! {
-            <button {key} data-control={(what == Press::Skip).then_some("skip")}
+            <button {key} data-control={(what == Press::Skip).then_some("skip")} data-focus-next={(what == Press::Hint).then_some(".sd-outcome")}
                 class={classes!(button.is_primary.then_some("main"), is_pinned.then_some("pinned"))} onclick={move |_| press.emit(what)}>
                 { button.label.clone() }
                 // A dot for each setting.

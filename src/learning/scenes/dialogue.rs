@@ -321,6 +321,13 @@ impl<'a> Dialogue<'a> {
         button.map(|button| button.press).or(self.waits.then_some(cue))
     }
 
+    /// The press for Enter and Space. Unlike a clicker, they never skip a prediction or solve a task.
+    pub fn default_press(&self, buttons: &[Button]) -> Option<Press> {
+        let asks =
+            self.waits && matches!(self.current_beat().cue, Cue::Bet(_) | Cue::Goal(_) | Cue::Spend(_));
+        self.next_press(buttons).filter(|_| !asks || buttons.iter().any(|button| button.is_primary))
+    }
+
     /// Whether a clicker has nothing more to show here.
     pub fn is_finished(&self, buttons: &[Button]) -> bool {
         self.is_over() && self.next_press(buttons).is_none_or(|press| press == Press::Next)

@@ -33,6 +33,10 @@ fn each_puzzle_names_its_flaw_counts_the_edits_and_is_survived_by_the_correct_pr
     for scene in puzzles {
         let (id, start) = (scene.slug.clone(), at_beat(scene, 2));
         let Cue::Goal(goal) = start.dialogue().current_beat().cue.clone() else { panic!("{id} has no goal") };
+        let (dialogue, buttons) = (start.dialogue(), start.buttons());
+        assert_eq!(dialogue.next_press(&buttons), Some(Press::Go), "a clicker solves {id}");
+        assert_eq!(dialogue.default_press(&buttons), None, "Enter doesn't solve {id}");
+        drop(dialogue);
         assert!(start.setup().is_puzzle && start.sheet().overlay.flaw.is_some(), "{id}");
         let (mut solved, par) = (start.clone(), start.setup().solution.len());
         solved.press(Press::Go);
