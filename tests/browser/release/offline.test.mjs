@@ -161,7 +161,7 @@ test('a scene in the one file stays current while it is translated', async () =>
   await page.waitForSelector('.slider-stage ~ .strip button');
   await startTranslator(page, 'Chrome');
   await page.click('.strip button');
-  await page.locator('[data-translated] [data-step]', { hasText: /Stepç+ [2-4]/ }).waitFor();
+  await page.locator('[data-translated] .say', { hasText: /Theç+ workç+ isç+ theç+ same/ }).waitFor();
   assertClean(page);
   await closePage(page);
 });
