@@ -35,7 +35,7 @@ test('the lab announces an outage’s explanation once, and never its clock', as
 
 test('in every chapter’s quiz, the accessibility tree has the figure’s facts and structure', async () => {
   const page = await openPage(site.browser, `${site.url}practice/`);
-  const figure = page.locator('.question-figure');
+  const figure = page.locator('.question .question-figure');
   for (const chapter of [1, 2, 3, 4, 5]) {
     await page.goto(`${site.url}practice/#/quiz/v2/r12/c${chapter}/0`);
     const heading = page.locator('.practice-bar h2');
@@ -68,6 +68,7 @@ test('the main path’s pages have large enough targets, and keep their cues in 
     ['exercises/count-once/', '[data-control="run-tests"]', 'border-top-style', 'solid'],
   ]) {
     await page.goto(site.url + path);
+    await page.waitForSelector(selector, { state: 'attached' });
     const style = () => page.locator(selector).first().evaluate((element, [name, part]) => getComputedStyle(element, part).getPropertyValue(name), [property, pseudo]);
     await expect.poll(style).toBe(value);
     assert.deepEqual(await accessibilityProblems(page, 'body', WCAG_22), [], path);
