@@ -162,7 +162,10 @@ pub(crate) fn is_for_the_page(key: &KeyboardEvent) -> bool {
     // In a low window, the page has to scroll to show the slider.
     let slides = matches!(key.key().as_str(), "ArrowLeft" | "ArrowRight" | "Home" | "End")
         && element(".sl-track:focus").is_some();
-    key.alt_key()
+    let is_turned_off =
+        key.key().trim().len() == 1 && Storage::Local.get("netsplit.shortcuts").as_deref() == Some("off");
+    is_turned_off
+        || key.alt_key()
         || key.ctrl_key()
         || key.meta_key()
         || element("input:focus, :root[data-part]").is_some()

@@ -146,6 +146,7 @@ fn page(content: &Content, one: Placed<'_>, scene: &Scene, is_deeper: bool) -> P
                     <div class="page-tools" data-if-script="" hidden=true>
                         { for content.algorithms_of([one]).into_iter().map(|algorithm| algorithm_link(&links, algorithm)) }
                         <button data-copy="link">{ "Copy link" }</button>
+                        <label><input type="checkbox" data-control="scene-shortcuts" />{ " Single-key shortcuts" }</label>
                         { snippets(&card.term) }
                     </div>
                 </div>

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
-import { finish, says, started } from '../support/scenes.mjs';
+import { drawn, finish, says, started } from '../support/scenes.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
@@ -128,5 +128,19 @@ test('a scene works without storage', async () => {
   const page = await visit('book/1/latency/', { prepare: (page) => page.addInitScript(refuse) });
   await finish(page);
   assertClean(page);
+  await closePage(page);
+});
+
+test('single-key shortcuts can be turned off', async () => {
+  const page = await visit('book/1/nines/');
+  await page.getByLabel('Single-key shortcuts').uncheck();
+  await page.goto(`${site.url}book/1/latency/`);
+  await started(page);
+  await page.keyboard.press('b');
+  await drawn(page);
+  assert.equal(await page.locator('.black').count(), 0);
+  await page.evaluate(() => localStorage.setItem('netsplit.shortcuts', 'on'));
+  await page.keyboard.press('b');
+  await page.waitForSelector('.black');
   await closePage(page);
 });
