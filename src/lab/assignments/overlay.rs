@@ -69,7 +69,7 @@ impl Assignments {
     }
 }
 
-/// The sentence for two leaders, of which the older has acknowledged writes that the test goes on to lose.
+/// The sentence for two leaders, of which the older has acknowledged writes that the test later loses.
 fn split_brain(run: &Run, miss: &Miss) -> Option<String> {
     let (lost, _) = miss.number.as_ref().filter(|_| miss.is_about_lost_writes())?;
     let (new, lacking) = run.writes_to_discard()?;

@@ -46,7 +46,7 @@ fn a_levels_page_has_its_measured_goals_and_no_hint_or_solution() {
 fn the_list_has_the_levels_in_order_and_other_pages_lead_there() {
     let content = content();
     let ids: Vec<_> = content.challenges.iter().map(|one| one.level.id.as_str()).collect();
-    assert_eq!(between(&SITE["challenges/index.html"], "href=\"../challenges/", "/\""), ids);
+    assert_eq!(between(&SITE["challenges/index.html"], "<li><a href=\"../challenges/", "/\""), ids);
     let last_scene = content.book.chapters[0].cards().last().unwrap().path();
     for path in ["", "book/", "book/1/", "book/1/takeaways/", &last_scene, "teach/"] {
         assert!(SITE[&format!("{path}index.html")].contains("challenges/\""), "{path}");

@@ -86,7 +86,7 @@ fn a_node_says_where_it_is_after_each_key() {
         }
     }
     assert!(said.iter().all(|text| text.starts_with("n5 in ") || text.starts_with("n5 near ")), "{said:?}");
-    assert!(said.len() == 8 && !said[7].contains("Tokyo."), "{said:?}");
+    assert!(said.len() == 8 && said[7].starts_with("n5 near "), "{said:?}");
 }
 
 #[test]
