@@ -92,7 +92,8 @@ test('a lesson in an older browser hides the map behind another view, and goes f
 async function onPlainHttp(page) {
   await page.route('http://netsplit.test/**', async (route) => {
     const { pathname } = new URL(route.request().url());
-    await route.fulfill({ response: await route.fetch({ url: site.server.url + pathname.slice(1) }) });
+    // A prefetch may still be in progress when the page closes.
+    await route.fetch({ url: site.server.url + pathname.slice(1) }).then((response) => route.fulfill({ response })).catch(() => {});
   });
 }
 
