@@ -100,7 +100,7 @@ fn hidden_elements_are_left_out() {
 #[test]
 fn a_halo_is_drawn_behind_its_text() {
     assert_eq!(
-        flat("text{stroke:white;paint-order:stroke}", "<text>a</text>"),
+        flat("text{stroke:white;paint-order:stroke}", "<text translate='no'>a</text>"),
         r#"<g aria-hidden="true"><text stroke="white">a</text></g><text stroke="none">a</text>"#
     );
 }

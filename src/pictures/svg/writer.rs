@@ -51,7 +51,9 @@ impl Writer<'_> {
         if is_root {
             self.attribute("xmlns", "http://www.w3.org/2000/svg");
         }
-        for attribute in element.attributes().filter(|attribute| !ATTRIBUTES.contains(&attribute.name())) {
+        // SVG 1.1 has no `translate`, which is only for the browser's translator.
+        let is_copied = |name: &str| name != "translate" && !ATTRIBUTES.contains(&name);
+        for attribute in element.attributes().filter(|attribute| is_copied(attribute.name())) {
             self.attribute(attribute.name(), attribute.value());
         }
         for name in ATTRIBUTES {

@@ -143,8 +143,12 @@ impl Paper {
         let [x, y, baseline] = [centre.x, centre.y, centre.y + self.font * 0.33].map(number);
         let is_turned = place.height > place.width && place.height > self.font * 1.7;
         let turn = if is_turned { format!(r#" transform="rotate(90 {x} {y})""#) } else { String::new() };
-        self.texts +=
-            &format!(r#"<text class="{class}" x="{x}" y="{baseline}"{turn}>{}</text>"#, escaped(text));
+        let is_name = class.starts_with("sd-node") || class.starts_with("sd-client");
+        let translate = if is_name { r#" translate="no""# } else { "" };
+        self.texts += &format!(
+            r#"<text class="{class}" x="{x}" y="{baseline}"{turn}{translate}>{}</text>"#,
+            escaped(text)
+        );
         self.labels.push((text.to_owned(), place));
     }
 
