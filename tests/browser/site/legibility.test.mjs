@@ -47,6 +47,8 @@ const stripProblems = (page) =>
 
 /** One scene of each kind: drawn, with a slider, on a diagram, and on the cluster. */
 const SAMPLES = ['1/latency/index.html', '1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
+/** `.ci/run` asks for only the samples on a machine that would otherwise exceed CI's time limit. */
+const isSkipped = (path) => Boolean(process.env.NETSPLIT_SAMPLE_SCENES) && !SAMPLES.includes(path);
 
 test('the site has its scenes', () => {
   assert.ok(having('id="front"').length >= 33 && having('slider-stage').length >= 15 && having('data-deeper=').length >= 9);
@@ -54,7 +56,7 @@ test('the site has its scenes', () => {
 });
 
 for (const file of having('id="front"')) {
-  test(`${file} is legible at every step`, async () => {
+  test(`${file} is legible at every step`, { skip: isSkipped(file) }, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + file), []];
     const check = () => layoutProblems(page, '.frame');
     // A small screen scrolls while it shows a section's introduction, which scene.test.mjs checks.
@@ -74,7 +76,7 @@ for (const file of having('id="front"')) {
 }
 
 for (const path of [...having('data-main='), ...having('data-deeper=').map((file) => `${file}#deeper`)]) {
-  test(`${path} is legible at every step`, async () => {
+  test(`${path} is legible at every step`, { skip: isSkipped(path) }, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + path), []];
     await page.waitForSelector('#part-steps [data-step]');
     const part = page.frame('netsplit-part');

@@ -10,7 +10,7 @@ import { journey, test } from '../support/tiers.mjs';
 let server;
 let browser;
 before(async () => {
-  server = await startServer({ prefix: '/course/netsplit/' });
+  server = await startServer({ prefix: '/course/netsplit/', maxAge: 600 });
   browser = await launch();
 });
 after(async () => {

@@ -28,7 +28,8 @@ const preloading = new WeakSet();
 export function useSite({ page = 'lab/' } = {}) {
   const site = { url: '', server: null, browser: null };
   before(async () => {
-    site.server = await startServer();
+    // With a cache, as on a real host, the browser reuses the scripts and style sheets that it has parsed.
+    site.server = await startServer({ maxAge: 600 });
     site.url = site.server.url + page;
     site.browser = await launch();
     preloading.add(site.browser);
