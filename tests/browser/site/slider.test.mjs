@@ -64,3 +64,10 @@ test('on a small phone, a finger moves the slider, a reading selects its plot, a
   assertClean(page);
   await closePage(page);
 });
+
+test('the button to an earlier stop keeps its unit', async () => {
+  const page = await predict('horizontal-scaling', 'One big');
+  await page.getByRole('button', { name: 'Now try 16 cores' }).click();
+  await isAt(page, 'c16');
+  await closePage(page);
+});

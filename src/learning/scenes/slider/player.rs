@@ -244,12 +244,14 @@ impl Performer for SliderPlayer {
 
     fn buttons(&self) -> Vec<Button> {
         let Some(stop) = self.next_stop() else { return self.dialogue().buttons(Vec::new()) };
-        let template = if stop < self.stop { super::texts::BACK_TO_STOP } else { &self.round().button };
-        vec![Button::new(
-            &template.replace("{stop}", &self.round().stops[stop].label),
-            Press::Try(stop),
-            true,
-        )]
+        let (template, label) = (&self.round().button, &self.round().stops[stop].label);
+        let text = if stop < self.stop {
+            // The scene's own verb, as in “Grow to {stop} cores”, may fit only the way up.
+            super::texts::back_to_stop(label, template.split_once("{stop}").map_or("", |(_, unit)| unit))
+        } else {
+            template.replace("{stop}", label)
+        };
+        vec![Button::new(&text, Press::Try(stop), true)]
     }
 
     fn press(&mut self, press: Press) -> bool {

@@ -4,7 +4,7 @@ use netsplit_texts::texts;
 
 texts! {
     TRY_STOP = "Try {stop}";
-    BACK_TO_STOP = "Now try {stop}";
+    back_to_stop(stop, unit) = "Now try {stop}{unit}";
     EXAMPLE_PRICES = "example prices";
     at_most(value) = "target: at most {value}";
     at_least(value) = "target: at least {value}";
