@@ -1,6 +1,7 @@
 //! Finds the open menu or dialog, and lets the keyboard move through a menu's buttons.
 
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
+use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
 use netsplit_lab::page::menu_keys::{Entry, MenuKeys};
 use wasm_bindgen::JsCast;
@@ -12,6 +13,7 @@ use crate::widgets::prelude::*;
 /// Older browsers don't know `:popover-open`, and `:is` makes them ignore it.
 const OTHER_MENUS: &str = ".shard-card, .sd-menu, :is(:popover-open)";
 const ALL_MENUS: &str = ".menu, .headline ul, .shard-card, .sd-menu, :is(:popover-open)";
+const CLOSED_BY_TAB: &str = ".menu, .headline ul, .share, :is(:popover-open)";
 /// The focus may still be outside a menu: on the button that opened it, or nowhere.
 const OPENERS: &str = "body, [aria-expanded], [popovertarget]";
 const ENTRIES: &str = "button:enabled, a[href], summary";
@@ -43,6 +45,7 @@ pub(crate) fn listener(handle: &Handle) -> EventListener {
     let (handle, mut keys) = (handle.clone(), MenuKeys::default());
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(&window(), "keydown", options, move |event| {
+        close_after_tab(&handle, event);
         let selector = handle.try_write().map(|lab| menu_selector(&lab));
         if let Some(selector) = selector
             && let Some(event) = event.dyn_ref::<KeyboardEvent>()
@@ -52,6 +55,26 @@ pub(crate) fn listener(handle: &Handle) -> EventListener {
             event.stop_propagation();
         }
     })
+}
+
+/// Closes a menu when Tab leaves it, because it could cover the next control (WCAG 2.4.11).
+fn close_after_tab(handle: &Handle, event: &web_sys::Event) {
+    let tab = event.dyn_ref::<KeyboardEvent>().filter(|event| event.key() == "Tab");
+    let Some(menu) = tab.and_then(|tab| closest(&tab.target_dyn_into::<Element>()?, CLOSED_BY_TAB)) else {
+        return;
+    };
+    let handle = handle.clone();
+    // The browser moves the focus after the key's listeners have run.
+    Timeout::new(0, move || {
+        if menu.is_connected() && !menu.contains(document().active_element().as_deref()) {
+            if menu.has_attribute("popover") {
+                _ = menu.unchecked_ref::<HtmlElement>().hide_popover();
+            } else {
+                handle.act(|lab, _| lab.dismiss_menus());
+            }
+        }
+    })
+    .forget();
 }
 
 /// Returns `None` if the key isn't meant for a menu.

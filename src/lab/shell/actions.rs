@@ -32,6 +32,15 @@ impl Lab {
         self.maps[side].press(&mut self.workspace, on, at, touch);
     }
 
+    /// Closes the menus and the Share card, and leaves the focus where it is.
+    pub fn dismiss_menus(&mut self) {
+        self.headline.dismiss_menu();
+        self.share.dismiss();
+        for side in [Side::A, Side::B] {
+            self.maps[side].dismiss_menu(&mut self.workspace.clock);
+        }
+    }
+
     /// Performs the command of a menu item. For an item with several choices, the page passes the chosen one.
     pub fn run_command(&mut self, side: Side, command: &Command) {
         // A watched key and a ticket shop show a request in their own way.

@@ -94,6 +94,26 @@ test('“Go deeper” keeps the focus visible in its frame', async () => {
   await close(page);
 });
 
+for (const [name, opener, key, menu] of [
+  ['a node’s menu', '[data-node="n2"]', 'm', '.menu'],
+  ['the sentence’s menu', '#word-rule', 'Enter', '.headline ul'],
+  ['the Share card', '[data-control="share"]', 'Enter', '.share'],
+  ['More', '[data-control="more"]', 'Enter', '#more'],
+]) {
+  test(`${name} closes when Tab leaves it`, async () => {
+    const page = await visit('lab/');
+    await page.locator(opener).press(key);
+    await page.locator(`${menu} button:visible`).first().focus();
+    await press(page, 'Tab');
+    await drawn(page);
+    await expect(page.locator(menu)).toBeVisible();
+    while (await page.isVisible(`${menu}:focus-within`)) await press(page, 'Tab');
+    await expect(page.locator(menu)).toBeHidden();
+    await focusIsVisible(page);
+    await close(page);
+  });
+}
+
 test('Enter doesn’t skip a prediction, but a clicker does', async () => {
   const page = await visit('book/1/utilisation/');
   await started(page);
