@@ -32,7 +32,10 @@ fn the_count_of_moved_keys_is_there_with_and_without_the_ring() {
 #[test]
 fn the_status_line_explains_the_move_and_offers_the_other_scheme() {
     let (mut lab, html) = picture(after_a_join(), "status");
-    assert!(html.contains("n4 takes only the keys on its own arcs") && html.contains("Try modulo"), "{html}");
+    assert!(
+        html.contains(">n4</span> takes only the keys on its own arcs") && html.contains("Try modulo"),
+        "{html}"
+    );
     lab.apply(|lab| try_scheme(&mut lab.workspace, "modulo"));
     settle(&mut lab);
     let (lab, html) = picture(lab, "status");
@@ -58,7 +61,8 @@ fn the_two_examples_predict_each_other_and_the_ring_moves_a_fifth() {
     assert!(ring.contains(">8 of 40 keys move to n5<") && ring.contains(">Modulo would move 34.<"), "{ring}");
     assert_eq!(ring.matches(r#"class="ring-legend""#).count(), 2);
     let status = picture(lab, "status").1;
-    assert!(status.contains("from n3 and n4") && !status.contains("even share"), "{status}");
+    let sources = r#"from <span translate="no">n3</span> and <span translate="no">n4</span>"#;
+    assert!(status.contains(sources) && !status.contains("even share"), "{status}");
     let modulo = picture(fifth_node(MODULO), "stage").1;
     assert!(
         modulo.contains(">34 of 40 keys move<") && modulo.contains(">A hash ring would move 8.<"),

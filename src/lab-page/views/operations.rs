@@ -172,7 +172,7 @@ fn drawing(lab: &Lab, drawn: &Bars, handle: &Handle) -> Html {
             if !drawn.lanes.is_empty() { <text class="op-unit" x="2" y={px(axis + 16.0)}>{ "ms" }</text> }
             { for drawn.lanes.iter().zip(&lab.shown_run().names.clients).map(|((top, bottom), name)| html! {
                 <>
-                    <text class="op-client" x="2" y={px(f64::midpoint(*top, *bottom) + 4.0)}>{ name.clone() }</text>
+                    <text translate="no" class="op-client" x="2" y={px(f64::midpoint(*top, *bottom) + 4.0)}>{ name.clone() }</text>
                     <path class="op-lane" d={format!("M{left:.1} {:.1}H{right:.1}", bottom + 4.0)} />
                 </>
             }) }

@@ -31,7 +31,7 @@ pub(crate) fn view(ValueStrip { key, rows, flags, cuts, ends: [from, to] }: &Val
                 </g>
             }
         };
-        html! { <g data-copy={name.clone()}><text class="owner" dx="-0.5em" y={middle.clone()}>{ name.clone() }</text>{ for spans.iter().map(span) }</g> }
+        html! { <g data-copy={name.clone()}><text translate="no" class="owner" dx="-0.5em" y={middle.clone()}>{ name.clone() }</text>{ for spans.iter().map(span) }</g> }
     };
     // The later flag is the higher one, and its text ends at its line, so no line crosses a text.
     let flag = |(index, Flag { x, row, text, is_stale }): (usize, &Flag)| {

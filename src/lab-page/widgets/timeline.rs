@@ -69,7 +69,7 @@ impl<'a> Timeline<'a> {
             html! {
                 <>
                     <path class="lane" d={format!("M{} {y:.1}H{width:.1}", self.scale.begin)} />
-                    <text class="session" x="0" y={px(y + 4.0)}>{ self.name(*session).to_owned() }</text>
+                    <text translate="no" class="session" x="0" y={px(y + 4.0)}>{ self.name(*session).to_owned() }</text>
                 </>
             }
         };

@@ -1,6 +1,8 @@
 //! Parses the markup in the status line and “Why?”: «emphasis», ⟦words that a phone leaves out⟧, and ⦃words that only a phone
 //! shows⦄.
 
+use netsplit_scenario::model::names::Names;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Screens {
     All,
@@ -35,4 +37,41 @@ pub fn pieces(mut text: &str) -> Vec<Piece<'_>> {
 /// The text as a wide screen shows it, without its marks.
 pub fn plain(text: &str) -> String {
     pieces(text).iter().filter(|piece| piece.screens != Screens::Narrow).map(|piece| piece.text).collect()
+}
+
+/// Splits a text at the names of nodes and clients, and says of each part whether it is a name.
+/// A name in lower-case letters, such as “clients”, may be an ordinary word of the sentence, so it doesn't count.
+pub fn split_at_names<'a>(text: &'a str, names: &Names) -> Vec<(&'a str, bool)> {
+    let is_name = |word: &str| {
+        !word.bytes().all(|letter| letter.is_ascii_lowercase())
+            && names.nodes.iter().chain(&names.clients).any(|name| name == word)
+    };
+    let is_separator = |letter: char| " \u{a0}.,:;?()’“”–".contains(letter);
+    let (mut parts, mut taken, mut start) = (Vec::new(), 0, 0);
+    for token in text.split_inclusive(is_separator) {
+        let word = token.trim_end_matches(is_separator);
+        if is_name(word) {
+            parts.extend([(&text[taken..start], false), (word, true)]);
+            taken = start + word.len();
+        }
+        start += token.len();
+    }
+    parts.push((&text[taken..], false));
+    parts.retain(|(part, _)| !part.is_empty());
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_whole_names_are_split_off() {
+        let names =
+            Names { nodes: vec!["n1".into()], clients: vec!["Ada".into(), "read".into()], sites: Vec::new() };
+        assert_eq!(
+            split_at_names("Ada’s read skips n12, Adam and n1", &names),
+            [("Ada", true), ("’s read skips n12, Adam and ", false), ("n1", true)]
+        );
+    }
 }

@@ -3,7 +3,7 @@
 use crate::app::{Reaction, Staged};
 use crate::{browser, texts};
 use netsplit_scenes::theatre::picture::{Picture, picture};
-use netsplit_scenes::theatre::shape::{At, SWIPE, Shape};
+use netsplit_scenes::theatre::shape::{At, PROPER_NAME, SWIPE, Shape};
 use netsplit_scenes::{Player, Press};
 use yew::prelude::*;
 
@@ -117,7 +117,9 @@ fn paint(shape: &Shape, scale: f64, press: &Callback<Press>) -> Html {
         Shape::Text { least_scale, .. } if scale < *least_scale => Html::default(),
         // The inherited font size is the smallest legible one (static/styles/scene/stage.css), so it has to undo the scale.
         Shape::Text { class, middle: (x, y), text, .. } => html! {
-            <g font-size={format!("{:.3}em", 1.0 / scale)}><text class={class.clone()} x={number(*x)} y={number(*y)}>{ text.clone() }</text></g>
+            <g font-size={format!("{:.3}em", 1.0 / scale)}>
+                <text class={class.clone()} x={number(*x)} y={number(*y)} translate={class.contains(PROPER_NAME).then_some("no")}>{ text.clone() }</text>
+            </g>
         },
     }
 }

@@ -95,3 +95,17 @@ test('the DOM is left alone until a translator acts, and a sentence then survive
   assert.equal(await page.innerText('main p'), 'Ask Bo within 2 s');
   await closePage(page);
 });
+
+test('names stay untranslated in a drawing and in the lab’s explanation', async () => {
+  for (const [path, selector] of [['', '.stage:not(.wide, .tall) .who'], ['lab/', '[data-status] [translate]']]) {
+    const page = await openPage(site.browser, site.url + path);
+    if (path) {
+      await page.click('[data-control="watch-key"]');
+      await page.click('[data-requests="Ada"] [data-send="write"]');
+    }
+    await page.waitForSelector(selector, { state: 'attached' });
+    await startTranslator(page, 'Firefox');
+    await expect(page.locator(selector).first()).toHaveText(/^\w+$/);
+    await closePage(page);
+  }
+});

@@ -51,11 +51,12 @@ fn has_strips(route: &Route) -> bool {
 /// While a key is watched, its strip takes the room of the three others.
 fn with_values(view: MetersView, strip: Option<&ValueStrip>, price: &str, handle: &Handle) -> Html {
     let MetersView { axis, meters, counts, spoken, .. } = view;
+    let price = marked(price, handle.read().run(Side::A).session.names());
     html! {
         <section class="meters with-values" aria-label={texts::METERS}>
             <div class="meters-grid">
                 { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), one, axis, &counts, false, handle)) }
-                <div class="key-values">{ for strip.map(crate::watch::strip::view) }<p class="watch-price">{ marked(price) }</p></div>
+                <div class="key-values">{ for strip.map(crate::watch::strip::view) }<p class="watch-price">{ price }</p></div>
                 <p class="all-keys">{ texts::ALL_KEYS }</p>
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>

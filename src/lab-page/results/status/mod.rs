@@ -3,11 +3,12 @@
 pub(crate) mod texts;
 
 use gloo::timers::callback::Timeout;
-use netsplit_lab::page::emphasis::{Piece, Screens, pieces, plain};
+use netsplit_lab::page::emphasis::{Piece, Screens, pieces, plain, split_at_names};
 use netsplit_lab::results::reset;
 use netsplit_lab::results::status::speech::Speech;
 use netsplit_lab::results::status::{self, Status, Tone};
 use netsplit_lab::results::why::lost_writes;
+use netsplit_scenario::model::names::Names;
 use netsplit_sim::action::Action;
 
 use crate::widgets::icons::{Icon, button};
@@ -62,7 +63,7 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row" onclick={hold}>
                 { each }
-                if let Some(price) = lab.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price) }</p> }
+                if let Some(price) = lab.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price, lab.run(side).session.names()) }</p> }
                 if let Some(label) = lab.watch.offer() {
                     <button type="button" class="pill main" data-control="watch-offer" onclick={handle.press(|lab, _| lab.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
                 }
@@ -121,12 +122,13 @@ fn sentence(lab: &mut Lab, side: Side, handle: &Handle, words: &mut String) -> H
     let open = why.map(|subject| {
         for_side(side, handle).press(move |lab, side| lab.why.open_here(&mut lab.workspace, side, subject))
     });
+    let names = lab.run(side).session.names();
     html! {
         <>
             <p data-status={tone} data-lost={lost}>
                 if lab.is_comparing() { { texts::of_side(side.letter()) } }
-                { marked(&text) }
-                if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail) }</small> }
+                { marked(&text, names) }
+                if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }
             </p>
             if let Some(onclick) = open { { why_button(onclick) } }
         </>
@@ -142,14 +144,21 @@ pub(crate) fn why_button(onclick: Callback<MouseEvent>) -> Html {
 }
 
 /// A text with the marks of [`netsplit_lab::page::emphasis`].
-pub(crate) fn marked(text: &str) -> Html {
+pub(crate) fn marked(text: &str, names: &Names) -> Html {
+    let part = |(part, is_name): (&str, bool)| {
+        if is_name {
+            html! { <span translate="no">{ part }</span> }
+        } else {
+            Html::from(part)
+        }
+    };
     let piece = |Piece { text, is_strong, screens }| {
         let class = match screens {
             Screens::All => None,
             Screens::Wide => Some("if-wide"),
             Screens::Narrow => Some("if-narrow"),
         };
-        html! { <@{if is_strong { "b" } else { "span" }} {class}>{ text }</@> }
+        html! { <@{if is_strong { "b" } else { "span" }} {class}>{ for split_at_names(text, names).into_iter().map(part) }</@> }
     };
     pieces(text).into_iter().map(piece).collect()
 }

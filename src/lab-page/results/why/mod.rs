@@ -7,6 +7,7 @@ mod details;
 use netsplit_lab::geometry::Point;
 use netsplit_lab::results::why::bars::{Bar, Look, ticks};
 use netsplit_lab::results::why::explanation::Explanation;
+use netsplit_scenario::model::names::Names;
 
 use crate::results::status::{marked, texts};
 use crate::widgets::prelude::*;
@@ -20,16 +21,17 @@ pub(crate) fn WhyContent(HandleProps { handle }: &HandleProps) -> Html {
         return html! { if !handle.read().clock().rebuilding { <p>{ texts::NOTHING_TO_EXPLAIN }</p> } };
     };
     let side = handle.read().why.side().filter(|_| handle.read().is_comparing());
+    let names = &handle.look(|lab, side| lab.run(side).session.names().clone());
     let tick = |(position, time): (f64, String)| html! { <span class="tick" ~style={format!("left:{:.1}%", 100.0 * position)}>{ time }</span> };
     html! {
         <>
-            <h2>{ for side.map(|side| texts::of_side(side.letter())) }{ marked(&title) }</h2>
+            <h2>{ for side.map(|side| texts::of_side(side.letter())) }{ marked(&title, names) }</h2>
             <div class="why-chart">
-                <ol>{ for (1..).zip(&bars).map(|(number, one)| bar(number, one)) }</ol>
+                <ol>{ for (1..).zip(&bars).map(|(number, one)| bar(number, one, names)) }</ol>
                 <p aria-hidden="true">{ for ticks(&bars).into_iter().map(tick) }{ texts::NOT_TO_SCALE }</p>
             </div>
             <div class="why-foot">
-                <p>{ marked(&says) }{ " " }{ terms }</p>
+                <p>{ marked(&says, names) }{ " " }{ terms }</p>
                 if let Some(offer) = offer {
                     <p class="offer">
                         <button type="button" class="pill" data-control="replay" onclick={handle.press(|lab, side| lab.accept_offer(side))}>{ offer.label }</button>
@@ -42,7 +44,7 @@ pub(crate) fn WhyContent(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-fn bar(number: usize, bar: &Bar) -> Html {
+fn bar(number: usize, bar: &Bar, names: &Names) -> Html {
     let look = match bar.look {
         Look::Plain => "plain",
         Look::Fault => "fault",
@@ -57,7 +59,7 @@ fn bar(number: usize, bar: &Bar) -> Html {
             <b class="if-wide">{ bar.row() }</b>
             <div ~style={format!("margin-left:{left:.1}%;width:{:.1}%", right - left)}>
                 <i class="number">{ number }</i>
-                <span><span class="if-narrow">{ bar.who.clone() }{ " " }</span>{ marked(&bar.text) }</span>
+                <span><span class="if-narrow">{ bar.who.clone() }{ " " }</span>{ marked(&bar.text, names) }</span>
             </div>
         </li>
     }

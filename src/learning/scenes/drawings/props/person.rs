@@ -5,7 +5,7 @@ use netsplit_sim::ids::ClientId;
 use crate::scene::Place;
 use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
-use crate::theatre::shape::{At, Shape, Touch, circle, group, inscription, path, text};
+use crate::theatre::shape::{At, PROPER_NAME, Shape, Touch, circle, group, inscription, path, text};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mood {
@@ -76,7 +76,7 @@ pub(crate) fn figure(stage: &DrawContext<'_>, id: ClientId, place: At, mood: Moo
     ]);
     if has_name {
         shapes.push(text(
-            "who",
+            format!("who {PROPER_NAME}"),
             (0.0, 46.0 + 16.0 / place.scale.min(1.0)),
             stage.display_name(&stage.scene.people[id.index()].name),
         ));

@@ -8,7 +8,7 @@ use super::values::Writes;
 use super::{Moment, Part, Point, Ports, votes};
 use crate::scene::display_name;
 use crate::slider::texts;
-use crate::theatre::shape::{At, Shape, grid, path, text};
+use crate::theatre::shape::{At, PROPER_NAME, Shape, grid, path, text};
 
 pub(super) const LINE: f64 = 15.0;
 /// With more servers than this, there is no room for words under each.
@@ -38,7 +38,8 @@ pub(super) fn draw(moment: &Moment<'_>, size: Point) -> (Vec<Shape>, Ports) {
         let (x, below) = (area.centre().x, area.bottom() + LINE - 1.0);
         if is_labelled && moment.shows(Part::Names) {
             let class = if fault.is_some() { "sv-bad" } else { "sv-state" };
-            shapes.push(text(class, (x, below), display_name(moment.session.name_of(node.id.into()))));
+            let name = display_name(moment.session.name_of(node.id.into()));
+            shapes.push(text(format!("{class} {PROPER_NAME}"), (x, below), name));
         } else if let Some(fault) = fault.filter(|_| is_labelled) {
             shapes.push(text("sv-bad", (x, below), fault));
         }
@@ -196,7 +197,7 @@ fn clients(
         shapes.extend([
             client((x, 18.0)),
             text(
-                format!("sv-name {anchor}"),
+                format!("sv-name {anchor} {PROPER_NAME}"),
                 (x + offset, 14.0),
                 display_name(moment.session.name_of(one.id.into())),
             ),
