@@ -93,6 +93,8 @@ pub(crate) struct Shell {
     rendering: Option<Rendering>,
     /// Browsers limit how often a page may change its address, so it follows the run once a second.
     _keeper: gloo::timers::callback::Interval,
+    /// The runs' edit count at the last render, if there was something to redo.
+    undone: Option<u64>,
     /// The element to focus after the next render.
     focus: Option<String>,
     /// The element to scroll into view after the next render.
@@ -133,6 +135,7 @@ impl Component for Shell {
             frame_rate: FrameRate::new(platform::clock_ms()),
             rendering: None,
             _keeper: gloo::timers::callback::Interval::new(1_000, platform::keep_run),
+            undone: None,
             focus: None,
             show: None,
         };
@@ -540,6 +543,16 @@ impl Shell {
         }
         if let Some(address) = address {
             platform::remember_run(address, self.handle.read().page().route.is_lab());
+        }
+        // The next edit discards an undone change. If the address still had that change, a reload would take it for the newest.
+        let lab = self.handle.read();
+        let sessions = lab.workspace.runs.sides().iter().map(|side| &lab.run(*side).session);
+        let undone = sessions
+            .filter(|session| session.can_redo())
+            .map(Session::edit_revision)
+            .reduce(u64::wrapping_add);
+        if std::mem::replace(&mut self.undone, undone) != undone {
+            platform::keep_run();
         }
     }
 }

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, netsplit, openFirstExample, openLab, openPresent, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
@@ -275,5 +275,29 @@ test('a tab that may not store anything works as ever', async () => {
   await page.waitForURL((url) => netsplit('text', url.href).includes('"cut"'));
   await page.reload();
   await page.waitForSelector('[data-link="n1-n2"][aria-pressed="true"]', { state: 'attached' });
+  await closePage(page);
+});
+
+test('an immediate reload keeps the edit that followed an undo', async () => {
+  const prepare = (page) => page.addInitScript(() => {
+    const [start, intervals] = [setInterval, []];
+    Object.assign(globalThis, { intervals, setInterval: (...values) => (intervals[intervals.length] = start(...values)) });
+  });
+  const page = await openPage(site.browser, site.url, { prepare });
+  await waitForApp(page);
+  const isCut = (link, pressed) => page.waitForSelector(`[data-link="${link}"][aria-pressed="${pressed}"]`, { state: 'attached' });
+  await page.locator('[data-link="n1-n2"]').press('Enter');
+  await page.waitForURL((url) => url.hash && netsplit('text', url.href).includes('"partition"'));
+  // One of these timers updates the address.
+  await page.evaluate(() => globalThis.intervals.forEach((id) => clearInterval(id)));
+  await page.keyboard.press('Control+z');
+  await isCut('n1-n2', false);
+  await page.locator('[data-control="mend"]').waitFor({ state: 'detached' });
+  await page.locator('[data-link="n1-n3"]').press('Enter');
+  await isCut('n1-n3', true);
+  await page.reload();
+  await isCut('n1-n3', true);
+  await isCut('n1-n2', false);
+  assertClean(page);
   await closePage(page);
 });

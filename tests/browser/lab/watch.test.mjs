@@ -78,7 +78,7 @@ journey('a key is watched from the first screen, through a drag, an undo and a r
   const tokyo = await centre(page.locator('[data-node="n3"]'));
   await drag(page, tokyo, { x: tokyo.x + 20, y: tokyo.y + 110 });
   await expect(page.locator('[data-copy="Tokyo"]')).toHaveCount(0);
-  await page.waitForFunction(() => location.hash.includes('key=x'));
+  await page.waitForFunction(() => location.hash.includes('key=x') && location.href === document.querySelector('.on-paper a').href);
   await page.reload();
   await expect(newest).toHaveText(['1', '1', '1']);
 
