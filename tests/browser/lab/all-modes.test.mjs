@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, netsplit, openPresent } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -34,7 +34,7 @@ async function saved(page, format) {
   return readFileSync(await download.path(), 'utf8');
 }
 
-for (const [device, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
+for (const [device, options] of sample('devices', Object.entries({ laptop: LAPTOP, phone: PHONE }))) {
   test(`on a ${device}, the table follows a cut, a row adopts its mode, and a cell opens its run`, async () => {
     const page = await openTable(options);
     await expect(cell(page, 'failover', 'lost_writes')).toHaveAttribute('data-shade', '3');

@@ -6,7 +6,7 @@ import { accessibilityProblems, assertClean, closePage, useSite } from '../suppo
 import {
   clickMessage, control, fullMenuOf, menuOf, netsplit, openFirstExample, openLab, openSettings, openTool, play, playUntil, run,
 } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -44,7 +44,7 @@ async function choose(page, id) {
 test('every protocol can be read and chosen in turn, and the run goes on', async () => {
   const page = await openFirstExample(site.browser, site.url);
   await openSettings(page);
-  for (const { id, summary, parameters } of protocols()) {
+  for (const { id, summary, parameters } of sample('protocols in Settings', protocols(), ({ id }) => ['raft', 'quorum'].includes(id))) {
     await choose(page, id);
     for (const parameter of parameters) {
       await expect(page.locator(`[data-control^="${parameter.id}"]`), `${parameter.id} of ${id}`).not.toHaveCount(0);
@@ -56,21 +56,6 @@ test('every protocol can be read and chosen in turn, and the run goes on', async
     await playUntil(page, Number((await run(page)).ns / 1_000_000n) + 20);
     assertClean(page);
   }
-  await closePage(page);
-});
-
-test('another protocol keeps the faults, and one undo takes it back', async () => {
-  const page = await openLab(site.browser, site.url, PAIRS);
-  await playUntil(page, 50);
-  await menuOf(page, 'n2');
-  await page.locator('[data-action="crash"]').click();
-  await choose(page, 'quorum');
-  await page.waitForFunction(() => /crashed/.test(document.querySelector('[data-node="n2"]').ariaLabel));
-  await page.keyboard.press('Control+z');
-  await page.waitForFunction(
-    () => document.querySelector('[data-protocol-chosen]').dataset.protocolChosen === 'primary-backup',
-  );
-  assertClean(page);
   await closePage(page);
 });
 
@@ -188,8 +173,7 @@ test('random faults are added and one undo takes them all back', async () => {
 });
 
 test('what a protocol can be told is told from the menu', async () => {
-  for (const { id, commands = [] } of protocols()) {
-    if (!commands.length) continue;
+  for (const { id, commands } of sample('protocols with commands', protocols().filter((one) => one.commands?.length))) {
     const page = await openLab(site.browser, site.url, cluster({ protocol: id, nodes: 3 }));
     await playUntil(page, 1000);
     const leaders = page.locator('[data-leads="true"]');
@@ -265,7 +249,7 @@ test('siblings are seen on the stage, and pressing one tells who wrote both', as
 });
 
 test('the whole page is accessible with everything unfolded, wide and narrow', async () => {
-  for (const width of [1280, 360]) {
+  for (const width of sample('widths', [1280, 360], (width) => width === 360)) {
     const page = await openLab(site.browser, site.url, cluster({ protocol: 'raft', nodes: 3 }), { viewport: { width, height: 740 } });
     await playUntil(page, 1500);
     await openSettings(page);

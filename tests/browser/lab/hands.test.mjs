@@ -6,7 +6,7 @@ import { assertClean, closePage, openPage, useSite, waitForApp } from '../suppor
 import {
   centre, control, fullMenuOf, linkOf, openLab, openPresent, openSettings, openTool, play, playUntil, run, settled, touchDrag,
 } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -61,7 +61,7 @@ test('a finger that scrolls leaves every slider and the time as they were', asyn
   const [before, values] = [await run(page), await fields(page)];
   const sliders = await page.locator('input[type="range"]:visible').all();
   assert.ok(sliders.length > 10);
-  for (const [place, slider] of sliders.entries()) {
+  for (const [place, slider] of sample('sliders under a scrolling finger', [...sliders.entries()], ([place]) => place % 7 === 0)) {
     await slider.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
     const [box, top] = [await slider.boundingBox(), await scrolled(page)];
     const far = top > 200 ? 90 : -90;
@@ -159,7 +159,7 @@ test('what is being typed stays while the run plays', async () => {
   for (const [field, text] of fields) {
     if (text === '7') await openSettings(page);
     await field.focus();
-    await page.keyboard.press('Control+a');
+    await page.keyboard.press('ControlOrMeta+a');
     for (const key of text) {
       await page.keyboard.type(key);
       await redrawn(page);
@@ -316,7 +316,7 @@ const SHOWN = {
   },
 };
 
-for (const [where, open] of Object.entries(SHOWN)) {
+for (const [where, open] of sample('places to zoom in', Object.entries(SHOWN), ([where]) => where === 'on a projector')) {
   test(`what is under the pointer or between two fingers stays there when one looks closer, ${where}`, async () => {
     for (const touches of [false, true]) {
       const page = await open({ viewport: { width: 1280, height: 800 }, touch: touches });

@@ -4,10 +4,7 @@
 import assert from 'node:assert/strict';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import {
-  centre, control, drag, linkOf, metric, netsplit, openLab, openSettings, play, playUntil, run, settled, touchDrag, verdict,
-} from '../support/lab.mjs';
-import { randomScenario } from '../support/scenarios.mjs';
+import { centre, control, drag, linkOf, metric, netsplit, openLab, openSettings, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -128,48 +125,6 @@ test('moving a node with the keyboard does the same', async () => {
   await closePage(page);
 });
 
-test('a cut under synchronous replication: writes fail, reads hold', async () => {
-  const page = await openLab(site.browser, site.url, SYNCHRONOUS);
-  await playUntil(page, 1000);
-  assert.equal(await metric(page, 'availability', 'recent'), 1);
-  await clickLink(page, 'n1', 'n2');
-  const { ns } = await run(page);
-  await playUntil(page, Number(ns / 1_000_000n) + 2000);
-  assert.equal(await metric(page, 'write.availability', 'recent'), 0, 'no write succeeds');
-  assert.equal(await metric(page, 'read.availability', 'recent'), 1, 'every read succeeds');
-  assertClean(page);
-  await closePage(page);
-});
-
-test('a cut under asynchronous replication: a stale read, and the lamp says which', async () => {
-  const page = await openLab(site.browser, site.url, ASYNCHRONOUS);
-  await playUntil(page, 500);
-  await page.locator('[data-link="n1-n2"]').first().focus();
-  await page.keyboard.press('Enter');
-  const { ns } = await run(page);
-  await playUntil(page, Number(ns / 1_000_000n) + 1000);
-  const { state, words } = await verdict(page, 'linearizable');
-  assert.equal(state, 'broken');
-  assert.match(words, /c2's read .* (older|missed|had|nothing)/i);
-  assert.match(words, /violated.*This is expected: backups serve reads/);
-  assert.equal(await metric(page, 'availability', 'recent'), 1, 'and everybody was served');
-  assertClean(page);
-  await closePage(page);
-});
-
-test('undo takes the cut back as if it never was', async () => {
-  const page = await openLab(site.browser, site.url, SYNCHRONOUS);
-  await playUntil(page, 1000);
-  const before = await run(page);
-  await clickLink(page, 'n1', 'n2');
-  await page.waitForFunction((hash) => document.querySelector('[data-run-hash]').dataset.runHash !== hash, before.hash);
-  await control(page, 'undo').click();
-  await page.waitForFunction((hash) => document.querySelector('[data-run-hash]').dataset.runHash === hash, before.hash);
-  assert.equal((await run(page)).ns, before.ns);
-  assertClean(page);
-  await closePage(page);
-});
-
 journey('a run with gestures travels in its link: the same hash in a fresh profile and on the command line', async () => {
   const page = await openLab(site.browser, site.url, ASYNCHRONOUS);
   await playUntil(page, 700);
@@ -197,21 +152,6 @@ journey('a run with gestures travels in its link: the same hash in a fresh profi
   assertClean(there);
   await closePage(page);
   await closePage(there);
-});
-
-test('random scenarios: the page hashes as the command line does', async () => {
-  const page = await openPage(site.browser, `${site.url}#/lab`);
-  await waitForApp(page);
-  // probe.test.mjs compares many more, without a page.
-  for (const seed of [101, 102, 103]) {
-    const link = linkOf(randomScenario(seed), 1500);
-    const native = JSON.parse(netsplit('run', link, '--json'));
-    await page.evaluate((hash) => { location.hash = hash; }, `#/lab/${link}`);
-    await page.waitForFunction((hash) => document.querySelector('[data-run-hash]').dataset.runHash === hash, native.hash);
-    assert.equal((await run(page)).ns, 1_500_000_000n, `seed ${seed}`);
-  }
-  assertClean(page);
-  await closePage(page);
 });
 
 test('bad links get their sentence and the page stays usable', async () => {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
 import { PANELS, centre, control, drag, openFirstExample, openPresent, openTool, play, playUntil, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -44,7 +44,7 @@ test('every panel opens between the map and its tab, covers nothing, and scales 
     await play(page, false);
     const meters = await box(page, '.meters');
     // The table of all modes opens beside the map instead, which all-modes.test.mjs checks.
-    for (const name of PANELS.filter((one) => one !== 'modes')) {
+    for (const name of sample('panels', PANELS.filter((one) => one !== 'modes'), (one) => ['inside', 'spacetime', 'setup'].includes(one))) {
       await openTool(page, name);
       const [map, panel, tabs] = [await box(page, '#stage'), await box(page, '#panel'), await box(page, '.tabs')];
       assert.ok(map.height > height / 5 && map.y + map.height <= panel.y, `${name}: ${JSON.stringify([map, panel])}`);
@@ -86,7 +86,7 @@ test('a panel is dragged taller, keeps its height after a reload, and can replac
 });
 
 test('a notice covers neither the map nor the line below it', async () => {
-  for (const [width, height] of [[1280, 720], [844, 390], [390, 844]]) {
+  for (const [width, height] of sample('screens with a notice', [[1280, 720], [844, 390], [390, 844]])) {
     const page = await open({ viewport: { width, height } });
     await play(page, false);
     await page.evaluate(() => { location.hash = '#/lab/1.nonsense'; });
@@ -132,9 +132,9 @@ test('a class that has guessed is shown the same meters', async () => {
   await closePage(page);
 });
 
-for (const [name, width, height, touch] of [
+for (const [name, width, height, touch] of sample('unusual screens', [
   ['a phone on its side', 844, 390, true], ['a laptop at 200 %', 640, 360, false], ['a board of 4K', 3840, 2160, false],
-]) {
+])) {
   test(`${name} shows the whole stage and the bar, and nothing covers anything`, async () => {
     const page = await open({ viewport: { width, height }, touch });
     await play(page, false);

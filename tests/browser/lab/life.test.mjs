@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, netsplit, openFirstExample, openLab, openPresent, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { journey, sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -175,7 +175,7 @@ journey('whatever needs the worker is done when it comes at last', async () => {
   await closePage(page);
 });
 
-for (const theme of ['light', 'dark']) {
+for (const theme of sample('themes in print', ['light', 'dark'], (theme) => theme === 'dark')) {
   test(`on paper there is dark ink on white, from the ${theme} theme`, async () => {
     const page = await openLab(site.browser, site.url, SMALL, { colorScheme: theme });
     await playUntil(page, 40);

@@ -2,10 +2,10 @@
 // UPDATE=1 keeps the new pictures.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { assertLooksAsBefore } from '../support/baselines.mjs';
 import { accessibilityProblems, assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { PANELS, control, linkOf, openTool, settled } from '../support/lab.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -91,7 +91,7 @@ async function open(hash, options) {
 }
 
 for (const [size, options] of Object.entries(SIZES)) {
-  for (const colorScheme of THEMES) {
+  for (const colorScheme of sample(`themes on a ${size}`, THEMES, (theme) => KEPT[`${size}-${theme}`].length > 1)) {
     test(`every view of a run, ${size}, ${colorScheme}: as before, readable, nothing over anything`, async () => {
       const page = await open(`#/lab/${linkOf(EVENTFUL, 250)}`, { ...options, colorScheme });
       const look = `${size}-${colorScheme}`;
@@ -122,8 +122,8 @@ for (const [size, options] of Object.entries(SIZES)) {
   }
 }
 
-test('pages without a stage, the card and the help: readable in both themes', async () => {
-  for (const colorScheme of THEMES) {
+test('pages without a stage, the card and the help: readable in each theme', async () => {
+  for (const colorScheme of sample('themes of the other pages', THEMES, (theme) => theme === 'dark')) {
     for (const [name, hash] of [['evidence', '#/evidence'], ['history', '#/history'], ['chapter', '#/chapter/1/light-floor']]) {
       const page = await open(hash, { ...SIZES.desk, colorScheme });
       // A guided run comes a moment after the page.

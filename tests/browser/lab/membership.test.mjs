@@ -1,8 +1,8 @@
 // Building a cluster on the map. The joins themselves are tested natively (src/lab/membership/tests.rs).
 
-import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, menuOf, play, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -16,11 +16,11 @@ async function firstScreen(options) {
   return page;
 }
 
-for (const [input, options, activate] of [
+for (const [input, options, activate] of sample('input devices', [
   ['mouse', LAPTOP, (element) => element.click()],
   ['touch', PHONE, (element) => element.tap()],
   ['keyboard', LAPTOP, (element) => element.press('Enter')],
-]) {
+], ([input]) => input !== 'mouse')) {
   test(`by ${input}, a sixth Raft node waits on the minority side, and catches up after the heal`, async () => {
     const page = await firstScreen(options);
     for (const [word, choice, phrase] of [['machines', '5', '5 nodes'], ['places', 'two-data-centres', 'two data centres'], ['rule', 'raft', 'Raft']]) {
@@ -30,6 +30,7 @@ for (const [input, options, activate] of [
       await settled(page);
     }
     await play(page, true);
+    await hurry(page, 5);
     // The link's label covers its middle, and opens its menu.
     await activate(page.locator(input === 'keyboard' ? '[data-link="n1-n2"]' : '[data-menu="n1-n2"]').first());
     if (input !== 'keyboard') await activate(page.locator('.menu [data-action="cut"]'));

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, linkOf, netsplit, playUntil, run, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -126,7 +126,7 @@ const EXPECTED = {
   },
 };
 
-for (const [protocol, expected] of Object.entries(EXPECTED)) {
+for (const [protocol, expected] of sample('replication modes', Object.entries(EXPECTED))) {
   test(`${protocol}: the meters and clients show each gesture, with the command line's numbers`, async () => {
     const page = await open(`#/lab/${linkOf(threeCities(protocol), 8000)}`);
     await control(page, 'tools').click();
@@ -189,7 +189,7 @@ test('a stale read in the strip, and the count of overwritten writes, open Why?'
   await closePage(page);
 });
 
-for (const [width, height] of [[390, 844], [1280, 720], [1920, 1080]]) {
+for (const [width, height] of sample('screens', [[390, 844], [1280, 720], [1920, 1080]])) {
   test(`at ${width} by ${height}, the map and the meters fit without scrolling`, async () => {
     const options = { viewport: { width, height }, touch: width < 500, colorScheme: width === 1280 ? 'dark' : 'light' };
     const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`, options);

@@ -1,8 +1,8 @@
 // A gesture always has a visible effect, however the run came to be paused.
 
-import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, useSite } from '../support/harness.mjs';
 import { centre, control, drag, play, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -30,12 +30,13 @@ async function share(page) {
   return link;
 }
 
-for (const pauses of ['never', 'always']) {
+for (const pauses of sample('ways to pause a render', ['never', 'always'], (pauses) => pauses === 'always')) {
   test(`the meters follow a drag after a reload, a cut in a shared link, and Heal after Share (render pauses: ${pauses})`, async () => {
     const page = await openPage(site.browser, site.url, { ...VISITOR, pauses });
     await expectPlaying(page, true);
     const link = await share(page);
     await page.reload();
+    await hurry(page, 5);
     await expectPlaying(page, false);
     await dragTokyo(page);
     await expectPlaying(page, true);
@@ -44,6 +45,7 @@ for (const pauses of ['never', 'always']) {
     await closePage(page);
 
     const guest = await openPage(site.browser, link, { ...VISITOR, pauses });
+    await hurry(guest, 5);
     await expectPlaying(guest, false);
     await cutAshburnLondon(guest);
     await expect(meter(guest, 'latency').locator('[data-latency="writes"] .meter-now')).toContainText('stalled');
@@ -69,6 +71,7 @@ test('after Pause, the meters of the lab and of an embed say so and offer to pla
     await expect(page.locator('.meters')).not.toContainText('measuring');
     await expectPlaying(page, false);
     await assertGood(page, '.meters');
+    await hurry(page, 5);
     await control(page, 'meters-play').press('Enter');
     await expect(control(page, 'play')).toBeFocused();
     await expect(meter(page, 'latency').locator('[data-latency="writes"] .meter-now')).toContainText('stalled');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, play, run, settled } from '../support/lab.mjs';
 
 const site = useSite();
@@ -23,6 +23,7 @@ async function type(page, name, text) {
 
 test('an incident with lost writes is rebuilt, named and shared', async () => {
   const page = await begin('PostgreSQL');
+  await hurry(page, 5);
   await page.getByText('will be lost').first().waitFor();
   await control(page, 'why').click();
   const doomed = await page.locator('[data-lost] dd').textContent();
@@ -50,6 +51,7 @@ test('four presses cut off the leader of Raft, and its old entries are seen to g
   await page.locator('[data-site="London"] .title').click();
   await page.locator('.menu [data-action="cut-site-off"]').click();
   await play(page, true);
+  await hurry(page, 5);
   await page.getByText(/n’t (being )?served/).first().waitFor();
   // Why? pauses the run, so the new leader has to have committed something first.
   await page.locator('[data-node="n2"][data-state="behind"]').waitFor();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, openLab, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -46,7 +46,7 @@ async function atStart(scenario, options) {
 test('a step back is the step forward undone, by every stride, by button and by key', async () => {
   const page = await atStart(QUORUM);
   await playUntil(page, 80);
-  for (const stride of ['event', 'message', 'operation']) {
+  for (const stride of sample('strides', ['event', 'message', 'operation'])) {
     await control(page, 'stride').selectOption(stride);
     await control(page, 'step').click();
     const before = await still(page);

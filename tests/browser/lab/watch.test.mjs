@@ -1,8 +1,8 @@
 // Watching one key: the four examples and their fixes, by mouse, by touch and by keyboard.
 
-import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { journey, sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -37,15 +37,16 @@ const STORIES = {
   ],
 };
 
-for (const [input, options, activate] of [
+for (const [device, [input, options, activate]] of [
   ['mouse', LAPTOP, (button) => button.click()],
   ['touch', PHONE, (button) => button.tap()],
   ['keyboard', LAPTOP, (button) => button.press('Enter')],
-]) {
-  test(`the four stories and their fixes work by ${input}, without scrolling`, async () => {
+].entries()) {
+  test(`the stories and their fixes work by ${input}, without scrolling`, async () => {
     const page = await openPage(site.browser, site.url, { ...options, reducedMotion: 'no-preference' });
     await waitForApp(page);
-    for (const [label, clicks] of Object.entries(STORIES)) {
+    await hurry(page, 5);
+    for (const [label, clicks] of sample(`stories by ${input}`, Object.entries(STORIES), (_, story) => story % 3 === device)) {
       await page.selectOption('.examples select', { label });
       await expect(page.locator('#status')).toContainText(/[Ll]et |Click /);
       await page.waitForSelector('[data-replaying="false"]');

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 
-import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, run, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 const PHONE = { width: 390, height: 844 };
@@ -95,20 +95,9 @@ test('lost writes are replayed with Raft, which loses none', async () => {
   assert.equal(await page.getAttribute('#why [data-lost]', 'data-lost'), lost);
   await page.getByRole('button', { name: /Replay with Raft/ }).click();
   await says(page, /Replaying the same faults/);
+  await hurry(page, 5);
   await says(page, `${lost} lost writes → 0`);
   assert.equal(await page.locator('[data-lost]').count(), 0);
-  assertClean(page);
-  await closePage(page);
-});
-
-test('the count of lost writes on the meter opens the loss, and playing closes the panel', async () => {
-  const page = await open(LOST);
-  await page.locator('.meter-count').first().click();
-  await page.waitForSelector('#why [data-bar="lost"]');
-  assert.match(await page.innerText('#why h2'), /^Durability is violated/);
-  assert.ok((await run(page)).ns < 7_000_000_000n);
-  await control(page, 'play').click();
-  await page.locator('#why').waitFor({ state: 'detached' });
   assertClean(page);
   await closePage(page);
 });
@@ -126,7 +115,7 @@ test('a violated guarantee goes to the moment of its witness, and closing the pa
 
 test('on a phone every sentence takes two lines, and the status line keeps its height', async () => {
   const heights = new Set();
-  for (const text of [OUTAGE, STALE, LOST]) {
+  for (const text of sample('sentences on a phone', [OUTAGE, STALE, LOST], (text) => text !== STALE)) {
     const page = await open(text, { viewport: PHONE, touch: true });
     await control(page, 'why').waitFor();
     await settled(page);

@@ -3,10 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, overlappingTexts, useSite } from '../support/harness.mjs';
 import { control, goTo, openLab, openTool } from '../support/lab.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -78,7 +78,7 @@ test('charts are read with the keyboard and a pointer, and their numbers are a t
   const page = await open('primary-backup', 1_200);
   await openTool(page, 'metrics');
   const svg = page.locator('.series .chart > svg');
-  for (const chart of CHARTS) {
+  for (const chart of sample('charts by keyboard', CHARTS, (chart) => ['latency', 'throughput'].includes(chart))) {
     await showChart(page, chart);
     await svg.focus();
     await page.keyboard.press('End');
@@ -189,7 +189,7 @@ test('the panel’s charts are read and select, and the panel is no taller for i
 });
 
 test('nothing overlaps, and everybody can use it', async () => {
-  for (const options of [{}, { viewport: { width: 360, height: 740 }, touch: true }]) {
+  for (const options of sample('devices', [{}, { viewport: { width: 360, height: 740 }, touch: true }], ({ touch }) => touch)) {
     const page = await open('raft', 1_800, options);
     await openTool(page, 'metrics');
     for (const chart of CHARTS) {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { netsplit, run, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: 'validation/' });
 /** An unoptimised build takes long to run all cases. */
@@ -48,7 +48,7 @@ test('the plots show what the command line computes, and each point opens its ru
   // Within the lab's own page, going back keeps the results, which saves time.
   await page.goto(`${site.server.url}lab/#/evidence`);
   await section.waitFor(SIMULATED);
-  for (const device of ['mouse', 'touch']) {
+  for (const device of sample('input devices', ['mouse', 'touch'])) {
     await plot.press('End');
     const { x, y, width, height } = await chart.locator('.cursor').boundingBox();
     const middle = /** @type {const} */ ([x + width / 2, y + height / 2]);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, menuOf, netsplit, openTool, playUntil, run, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -98,9 +98,9 @@ test('a run with a join and queries travels in its link: the same hash in a fres
 });
 
 test('the panel fits wide and narrow: nothing is cut off or drawn over something else', async () => {
-  for (const options of [{ viewport: { width: 1280, height: 720 } }, PHONE]) {
+  for (const options of sample('devices', [{ viewport: { width: 1280, height: 720 } }, PHONE], ({ touch }) => touch)) {
     const page = await openExample(RING, options);
-    for (const example of [RING, RANGE, BLOCKS]) {
+    for (const example of sample('examples', [RING, RANGE, BLOCKS])) {
       if (example !== RING) await choose(page, example);
       await playOn(page, 1000);
       await query(page, 'query-all');

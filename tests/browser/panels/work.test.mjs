@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, netsplit, openLab, openTool, playUntil, run } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 const histories = fileURLToPath(new URL('../../histories/', import.meta.url));
@@ -222,7 +222,7 @@ test('histories of other systems are opened and judged', async () => {
   const files = readdirSync(histories).filter((name) => name !== 'verdicts.json' && !name.endsWith('.md'));
   assert.ok(files.length >= 4);
   const seen = new Set();
-  for (const file of files) {
+  for (const file of sample('sample histories', files, (name) => /^(register|stale-read)\./.test(name))) {
     await page.locator('[data-control="history-file"]').setInputFiles(join(histories, file));
     await page.locator('[data-control="history-name"]', { hasText: file }).waitFor();
     const states = Object.fromEntries(await page.locator('.judging [data-verdict]').evaluateAll(
@@ -314,6 +314,7 @@ test('a failure that the search finds is replayed, drawn on the map and explaine
   const clock = page.locator('[data-fault="clock"]');
   await page.locator('#status [data-status]').getByText(/clock is .* (behind|ahead)/).waitFor();
   await clock.waitFor();
+  await hurry(page, 5);
   await page.waitForSelector('#why [data-bar="stale"]', { timeout: 60_000 });
   const { found } = JSON.parse(tolerant('hunt', linkOf(quorum, 0), '--break', 'linearizable', '--json'));
   const { hash, playing } = await run(page);

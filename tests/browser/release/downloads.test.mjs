@@ -10,6 +10,7 @@ import { READY, deployed } from '../support/deployed.mjs';
 import { accessibilityProblems, assertClean, closePage, launch, openPage } from '../support/harness.mjs';
 import { control, openTool, playUntil } from '../support/lab.mjs';
 import { expect } from '../support/timing.mjs';
+import { sample } from '../support/tiers.mjs';
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -53,7 +54,7 @@ async function startPrefetch(page) {
 
 test('every kind of page shows how far its download is, and a scene shows its picture and caption meanwhile', async (t) => {
   const scenes = ['', 'book/1/nines/', 'book/1/batching/', 'book/4/paxos/'].map((path) => [path, READY.scene]);
-  for (const [path, ready] of [...scenes, ['practice/', READY.practice], ['exercises/quorum-register/', READY.exercise], ['lab/', READY.lab]]) {
+  for (const [path, ready] of sample('pages with a download bar', [...scenes, ['practice/', READY.practice], ['exercises/quorum-register/', READY.exercise], ['lab/', READY.lab]], ([path]) => ['book/1/nines/', 'lab/'].includes(path))) {
     await t.test(`/${path}`, async (t) => {
       const { page, finish } = await open(t, path, { slow: /_bg\.wasm$/ });
       await expect(page.locator('.download')).toContainText('50%');

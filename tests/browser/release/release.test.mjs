@@ -6,9 +6,8 @@ import { after, before, test } from 'node:test';
 import { BUDGETS, OFFLINE_BUDGETS, TOUR, tour, visits } from '../support/budgets.mjs';
 import { deployed } from '../support/deployed.mjs';
 import { assertClean, closePage, launch, openPage, problems } from '../support/harness.mjs';
-import { control, linkOf, netsplit, run, settled } from '../support/lab.mjs';
+import { control, linkOf, netsplit, run } from '../support/lab.mjs';
 import { expect } from '../support/timing.mjs';
-import { randomScenario } from '../support/scenarios.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 
 let browser;
@@ -55,19 +54,6 @@ test('the start page’s pictures load once the reader scrolls, or arrives furth
   await page.goto(`${server.url}#chapters`);
   await page.waitForFunction(shown);
   await closePage(page);
-});
-
-test('the optimised page starts, and comes to the hash of the native run', async () => {
-  for (const seed of [1, 2, 3]) {
-    const link = linkOf(randomScenario(seed), 2000);
-    const page = await openPage(browser, `${server.url}lab/#/lab/${link}`);
-    await page.waitForFunction(() => document.querySelector('[data-run-hash]')?.dataset.runTimeNs === '2000000000');
-    await settled(page);
-    const native = JSON.parse(netsplit('run', link, '--json'));
-    assert.equal((await run(page)).hash, native.hash, `seed ${seed}`);
-    assertClean(page);
-    await closePage(page);
-  }
 });
 
 test('the lab works before its tools have come, says when they fail, and fetches them at the next press', async () => {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, menuOf, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -82,7 +82,7 @@ test('keys browse a list or a menu until Enter', async () => {
 });
 
 test('a short screen has a time slider with a track, and three numbers, without scrolling', async () => {
-  for (const [width, height, example] of [[844, 390, 'three-cities'], [640, 360, 'three-cities'], [640, 360, 'six-shards']]) {
+  for (const [width, height, example] of sample('short screens', [[844, 390, 'three-cities'], [640, 360, 'three-cities'], [640, 360, 'six-shards']], ([, , example]) => example === 'six-shards')) {
     const page = await open(`example/${example}`, { viewport: { width, height }, touch: true });
     await page.locator('[data-link]').first().press('Enter');
     await page.locator('[data-control="undo"]:enabled').waitFor();

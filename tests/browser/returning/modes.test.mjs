@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -37,7 +37,7 @@ test('an attempt survives the header’s “Lab”, and the teacher’s link off
   await closePage(page);
 });
 
-for (const [screen, options] of Object.entries(SCREENS)) {
+for (const [screen, options] of sample('devices', Object.entries(SCREENS), ([screen]) => screen === 'phone')) {
   test(`on a ${screen}, every mode has a way out that leads to the lab`, async () => {
     const [run, locked] = [SCENARIO, `locked = ["move"]\n${SCENARIO}`].map((text) => linkOf(text, 500).split('?')[0]);
     const modes = [
@@ -54,7 +54,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       [`#/lab/${locked}`, 'unlock'],
       [`#/lab/${run}?request=0`, 'follow-done'],
     ];
-    for (const [address, name] of modes) {
+    for (const [address, name] of sample('modes', modes, ([, exit], index) => modes.findIndex((mode) => mode[1] === exit) === index)) {
       const page = await openPage(site.browser, new URL(address, site.url).href, { newcomer: true, ...options });
       const exit = control(page, name);
       await expect(exit).toBeInViewport({ ratio: 1 });

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 
-import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, run, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -23,12 +23,12 @@ const places = (page) => page.locator('#stage, .meters, .spacetime').evaluateAll
 
 test('a link says what happened, plays it, and nothing moves when its banner goes', async () => {
   const code = linkOf(SCENARIO, 6000);
-  for (const [route, width, height] of [
+  for (const [route, width, height] of sample('pages with a banner', [
     [`lab/${code}?tab=spacetime`, 1280, 720],
     [`compare/${code}/${code}`, 390, 844],
     [`embed/clients/${code}`, 360, 600],
     [`embed/diagram/${code}`, 640, 480],
-  ]) {
+  ], (_, index) => index % 2 === 0)) {
     const page = await openPage(site.browser, `${site.url}#/${route}`, { newcomer: true, viewport: { width, height } });
     await waitForApp(page);
     const text = page.locator('[data-story] p');
@@ -41,6 +41,7 @@ test('a link says what happened, plays it, and nothing moves when its banner goe
       const shared = await run(page);
       await control(page.locator('[data-story]'), 'watch').click();
       await expect(text).toHaveText('Change 2 of 2: cut Ashburn–London');
+      await hurry(page, 5);
       await page.waitForSelector(AT_THE_SHARED_MOMENT);
       await expect(text).toHaveText(SUMMARY);
       assert.deepEqual(await run(page), shared);

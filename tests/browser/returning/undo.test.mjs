@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, useSite } from '../support/harness.mjs';
 import { centre, control, openLab, openPresent, play, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -38,7 +38,7 @@ test('a double click removes one slide, and Undo brings back the slide and a run
   await closePage(page);
 });
 
-for (const [name, viewport] of Object.entries(SCREENS)) {
+for (const [name, viewport] of sample('screens', Object.entries(SCREENS), ([name]) => name === 'phone')) {
   test(`two clicks on Heal don't reach Reset, and Undo moves no other control, on a ${name}`, async () => {
     const page = await openLab(site.browser, site.url, SCENARIO, { viewport, newcomer: true });
     await play(page, true);

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 
-import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, settled } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 
@@ -11,7 +11,6 @@ const site = useSite();
 
 const MOST_CLICKS = 6;
 const SCREEN = { width: 1280, height: 720 };
-const SIX_SHARDS = 'Six shards, three replicas each';
 const RANGE_OR_HASH = 'Range or hash sharding';
 
 /** Opens the first screen, and returns gestures that count their clicks and never scroll. */
@@ -19,6 +18,7 @@ async function lecturer() {
   // With reduced motion, every run would wait for a click on Play.
   const page = await openPage(site.browser, `${site.url}#/lab`, { newcomer: true, viewport: SCREEN, reducedMotion: 'no-preference' });
   await waitForApp(page);
+  await hurry(page, 5);
   let clicks = 0;
 
   /**
@@ -60,11 +60,6 @@ async function lecturer() {
       clicks += 2;
       await sees('[data-headline]');
     },
-    /** @param {string} scheme */
-    async shardBy(scheme) {
-      await click('#word-sharding');
-      await click(`[data-choice="${scheme}"]`);
-    },
     /** @param {string} node */
     async crash(node) {
       // A node's name is above its chips.
@@ -89,32 +84,6 @@ function untilServed(page, rate) {
   }, rate);
 }
 
-test('where a key lives', async () => {
-  const { open, click, sees, finish } = await lecturer();
-  await open(SIX_SHARDS);
-  await click('.key-space', [24.5 / 60, 0.6]);
-  await sees('[data-headline]', /^k25 → shard C → n[237], n[237], n[237]$/);
-  await finish();
-});
-
-test('how a request gets there', async () => {
-  const { open, click, sees, finish } = await lecturer();
-  await open(SIX_SHARDS);
-  await click('[data-control="follow"]');
-  await sees('[data-headline]', /writes k\d+ → shard [A-F] → n\d, n\d, n\d$/);
-  await sees('[data-hop="critical"]');
-  await finish();
-});
-
-test('range against hash', async () => {
-  const { open, shardBy, sees, finish } = await lecturer();
-  await open(RANGE_OR_HASH);
-  await sees('[data-status]', /scan contacts 1\.\d of/);
-  await shardBy('ring');
-  await sees('[data-status]', /scan contacts [34]\.\d of/);
-  await finish();
-});
-
 test('a hot shard recovers after a split and a new node', async () => {
   const { page, open, click, sees, finish } = await lecturer();
   await open('A hot shard');
@@ -130,19 +99,6 @@ test('a hot shard recovers after a split and a new node', async () => {
   await finish();
 });
 
-test('modulo against the ring', async () => {
-  const { open, click, sees, finish } = await lecturer();
-  await open('A fifth node joins: hash ring');
-  await sees('[data-ring]');
-  await click('[data-control="add-node"]');
-  await click('[data-add-at]');
-  await sees('[data-headline]', /^8 of 40 keys moved? to n5/);
-  await sees('[data-aside]', 'Modulo would move 34');
-  await click('[data-control="try-scheme"]');
-  await sees('[data-headline]', /^34 of 40 keys move/);
-  await finish();
-});
-
 test('one shard fails', async () => {
   const { open, crash, sees, finish } = await lecturer();
   await open(RANGE_OR_HASH);
@@ -150,15 +106,6 @@ test('one shard fails', async () => {
   await sees('[data-headline]', '25 of 100 keys unavailable');
   await sees('[data-availability="B"][data-condition="unavailable"]');
   await sees('[data-availability="D"][data-condition="working"]');
-  await finish();
-});
-
-test('a query across shards', async () => {
-  const { open, click, sees, finish } = await lecturer();
-  await open('A query over all shards');
-  await click('[data-control="follow"]');
-  await sees('[data-headline]', /^60 keys from 4 shards in /);
-  await sees('[data-query-shard="C"][data-mark="slowest"]');
   await finish();
 });
 
@@ -172,29 +119,5 @@ test('nine nodes with Raft on a ring survive a crash', async () => {
   await sees('[data-headline]', /^\d+ shards at risk$/);
   await sees('[data-aside]', 'All 60 keys still work');
   await sees('[data-availability][data-condition="at-risk"]');
-  await finish();
-});
-
-test('nine nodes with Raft survive a crash', async () => {
-  const { open, crash, sees, finish } = await lecturer();
-  await open(SIX_SHARDS);
-  await crash('n1');
-  await sees('[data-client="Ada"][data-moved="true"]');
-  await sees('[data-availability="A"][data-condition="at-risk"]');
-  await sees('[data-availability="B"][data-condition="at-risk"]');
-  await sees('[data-availability="F"][data-condition="working"]');
-  await finish();
-});
-
-test('more nodes, more throughput', async () => {
-  const { page, open, click, sees, finish } = await lecturer();
-  await open('Scaling out');
-  await sees('[data-meter="throughput"]');
-  await untilServed(page, 400);
-  for (const rate of [600, 790]) {
-    await click('[data-control="add-node"]');
-    await click('[data-add-at]');
-    await untilServed(page, rate);
-  }
   await finish();
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
-import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, play } from '../support/lab.mjs';
 import { journey } from '../support/tiers.mjs';
 
@@ -30,6 +30,7 @@ journey('one shard loses its majority, and serves again after “Restart both”
 
   await control(page, 'restart-replicas').click();
   await play(page, true);
+  await hurry(page, 5);
   await page.waitForSelector('[data-availability="B"][data-condition="working"]');
   assertClean(page);
   await closePage(page);

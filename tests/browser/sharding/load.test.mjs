@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, play, settled } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
@@ -30,6 +30,7 @@ test('a drag raises the load, and with a capacity the primary refuses requests',
 
   await control(page, 'set-capacity').click();
   await play(page, true);
+  await hurry(page, 5);
   await expect(meter).toContainText('/s refused');
   await expect(page.locator('[data-status]')).toContainText('because the primary');
   await play(page, false);

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 
-import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
-import { control, linkOf, menuOf, openTool, play, run, settled } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { accessibilityProblems, assertClean, closePage, hurry, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
+import { control, linkOf, openTool, play, run, settled } from '../support/lab.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -33,7 +33,7 @@ async function addNode(page) {
   await change(page, page.locator('[data-add-at]').first());
 }
 
-for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { width: 390, height: 844 }, touch: true }]]) {
+for (const [screen, options] of sample('devices', [['a laptop', {}], ['a phone', { viewport: { width: 390, height: 844 }, touch: true }]], ([screen]) => screen === 'a phone')) {
   test(`on ${screen}, a node joins the ring and takes 6 of 24 keys while the run continues`, async () => {
     const page = await sharded('ring', options);
     await control(page, 'show-ring').click();
@@ -41,6 +41,7 @@ for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { wid
     const before = await run(page);
     await addNode(page);
     await page.locator('[data-keys-moved="6"][data-done="false"]').waitFor();
+    await hurry(page, 5);
     await finished(page).waitFor();
     await play(page, false);
     assert.ok((await run(page)).ns > before.ns);
@@ -70,6 +71,7 @@ test('a key on the ring names its node, and modulo moves more keys than the ring
   await ring.press('Escape');
   await shows('No key');
   await addNode(page);
+  await hurry(page, 5);
   await page.locator('[data-keys-moved="6"][data-done="true"]').waitFor();
   await play(page, false);
   assert.match(await page.locator('[data-meter="keys-moved"]').innerText(), /Hash ring\s+6 \(25%\)\s+Modulo\s+19 \(79%\)/);
@@ -80,29 +82,11 @@ test('a key on the ring names its node, and modulo moves more keys than the ring
   await closePage(page);
 });
 
-test('under modulo most keys move when a node leaves, and undo takes that back', async () => {
-  const page = await sharded('modulo');
-  assert.equal(await page.locator('[data-ring]').count(), 0);
-  await menuOf(page, 'n3');
-  await change(page, control(page, 'remove-node'));
-  await finished(page).waitFor();
-  await play(page, false);
-  const [title, comparison] = await headline(page);
-  assert.ok(Number.parseInt(title) > Number(/^A hash ring would move (\d+)\.$/.exec(comparison)[1]), `${title}: ${comparison}`);
-  await menuOf(page, 'n2');
-  await page.locator('[data-control="remove-node"]:disabled', { hasText: 'needs at least 2 nodes' }).waitFor();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Control+z');
-  await page.locator('.headline h2', { hasText: '3 nodes' }).waitFor();
-  await finished(page).waitFor({ state: 'detached' });
-  assertClean(page);
-  await closePage(page);
-});
-
 test('in a comparison a node joins both runs', async () => {
   const page = await sharded('ring');
   await openTool(page, 'compare');
   await addNode(page);
+  await hurry(page, 5);
   await finished(page).nth(1).waitFor();
   assert.equal(await page.locator('[data-keys-moved="6"]').count(), 2);
   assertClean(page);

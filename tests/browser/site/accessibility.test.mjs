@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, play, run } from '../support/lab.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite({ page: '' });
@@ -36,7 +36,7 @@ test('the lab announces an outage’s explanation once, and never its clock', as
 test('in every chapter’s quiz, the accessibility tree has the figure’s facts and structure', async () => {
   const page = await openPage(site.browser, `${site.url}practice/`);
   const figure = page.locator('.question .question-figure');
-  for (const chapter of [1, 2, 3, 4, 5]) {
+  for (const chapter of sample('chapters’ quizzes', [1, 2, 3, 4, 5], (chapter) => chapter === 4)) {
     await page.goto(`${site.url}practice/#/quiz/v2/r12/c${chapter}/0`);
     const heading = page.locator('.practice-bar h2');
     await expect(heading).toContainText('Question 1 of');

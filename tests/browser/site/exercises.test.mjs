@@ -8,7 +8,7 @@ import { deflateSync } from 'node:zlib';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { journey, sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite({ page: 'exercises/' });
@@ -62,7 +62,7 @@ journey('a mistake fails as on the command line, its arrow leads to its line, an
 test('the calls, a failure in plain words and the output of console.log are in view', async () => {
   const source = (rest) => `node.serve('write', (r) => { console.log('saving', r.value); ${rest}; r.reply(); });
 node.serve('read', (r) => r.reply(node.store.get(r.key)?.value ?? null));`;
-  for (const device of [LAPTOP, PHONE]) {
+  for (const device of sample('devices', [LAPTOP, PHONE], ({ touch }) => touch)) {
     const page = await openPage(site.browser, `${site.url}survive-a-crash/`, device);
     await reaches(page, 'failed');
     await expect(page.locator('[data-calls] code', { hasText: 'node.sync' })).toBeInViewport();

@@ -1,7 +1,7 @@
 // The start page, by mouse, finger and keyboard.
 
 import assert from 'node:assert/strict';
-import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
+import { assertClean, closePage, hurry, openPage, useSite } from '../support/harness.mjs';
 import { says } from '../support/scenes.mjs';
 import { journey, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
@@ -33,6 +33,7 @@ test('the first screen says what Netsplit is, and names the book', async () => {
 journey('a click cuts the cable, both are promised the seat, and the page leads to the lab and to chapter 1', async () => {
   const page = await openPage(site.browser, site.url, { reducedMotion: 'no-preference' });
   await alive(page);
+  await hurry(page, 5);
   const { x, y, width, height } = await page.locator('.scissors').boundingBox();
   await page.mouse.click(x + width / 2, y + height - 20);
   await playOn(page);

@@ -1,4 +1,4 @@
-// Plays every scene and “Go deeper” part with a clicker, and checks its layout at each step on three screens.
+// Plays every scene and “Go deeper” part with a clicker, and checks its layout at each step.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { accessibilityProblems, assertClean, closePage, dist, hurry, openPage, u
 import { control, settled } from '../support/lab.mjs';
 import { layoutProblems } from '../support/legibility.mjs';
 import { drawn, finish } from '../support/scenes.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: 'book/' });
 const SCREENS = [[360, 640], [390, 844], [1280, 720]];
@@ -21,8 +21,10 @@ const having = (text) => files.filter((file) => readFileSync(join(dist, 'book', 
 /** Calls `find` on each screen, and adds what it finds to `problems`. */
 async function onEach(screens, page, problems, step, find) {
   for (const [width, height] of screens) {
-    await page.setViewportSize({ width, height });
-    await drawn(page);
+    if (page.viewportSize().width !== width) {
+      await page.setViewportSize({ width, height });
+      await drawn(page);
+    }
     problems.push(...(await find()).map((problem) => `${width}x${height}, ${step}: ${problem}`));
   }
 }
@@ -47,27 +49,30 @@ const stripProblems = (page) =>
 
 /** One scene of each kind: drawn, with a slider, on a diagram, and on the cluster. */
 const SAMPLES = ['1/latency/index.html', '1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
-/** `.ci/run` asks for only the samples on a machine that would otherwise exceed CI's time limit. */
-const isSkipped = (path) => Boolean(process.env.NETSPLIT_SAMPLE_SCENES) && !SAMPLES.includes(path);
+const scenes = having('id="front"');
+const parts = [...having('data-main='), ...having('data-deeper=').map((file) => `${file}#deeper`)];
+const onAllScreens = sample('scenes with axe, and on screens other than 360×640', [...scenes, ...parts], (path) => SAMPLES.includes(path));
+const screensOf = (path) => (onAllScreens.includes(path) ? SCREENS : SCREENS.slice(0, 1));
+const SMALLEST = { viewport: { width: SCREENS[0][0], height: SCREENS[0][1] } };
 
 test('the site has its scenes', () => {
-  assert.ok(having('id="front"').length >= 33 && having('slider-stage').length >= 15 && having('data-deeper=').length >= 9);
+  assert.ok(scenes.length >= 33 && having('slider-stage').length >= 15 && having('data-deeper=').length >= 9);
   for (const path of SAMPLES) assert.ok(files.includes(path.replace('#deeper', '')), path);
 });
 
-for (const file of having('id="front"')) {
-  test(`${file} is legible at every step`, { skip: isSkipped(file) }, async () => {
-    const [page, problems] = [await openPage(site.browser, site.url + file), []];
+for (const file of scenes) {
+  test(`${file} is legible at every step`, async () => {
+    const [page, problems] = [await openPage(site.browser, site.url + file, SMALLEST), []];
     const check = () => layoutProblems(page, '.frame');
     // A small screen scrolls while it shows a section's introduction, which scene.test.mjs checks.
     if (await page.isVisible('.preface')) await control(page, 'hide-preface').click();
     await finish(page, async (presses) => {
-      await onEach(SCREENS, page, problems, `stop ${presses}`, async () => [...(await check()), ...(await offScreen(page)), ...(await stripProblems(page))]);
-      if (presses !== 1) return;
+      await onEach(screensOf(file), page, problems, `stop ${presses}`, async () => [...(await check()), ...(await offScreen(page)), ...(await stripProblems(page))]);
+      if (presses !== 1 || !onAllScreens.includes(file)) return;
       problems.push(...(await accessibilityProblems(page, '#front')));
       await onEach(OTHER_SCREENS, page, problems, `stop ${presses}`, () => offScreen(page));
     });
-    await onEach(SCREENS, page, problems, 'end card', check);
+    await onEach(screensOf(file), page, problems, 'end card', check);
     assert.match(await page.getAttribute('#open-in-lab', 'href'), /lab\/#\/lab\/3\./);
     assertClean(page);
     await closePage(page);
@@ -75,15 +80,15 @@ for (const file of having('id="front"')) {
   });
 }
 
-for (const path of [...having('data-main='), ...having('data-deeper=').map((file) => `${file}#deeper`)]) {
-  test(`${path} is legible at every step`, { skip: isSkipped(path) }, async () => {
-    const [page, problems] = [await openPage(site.browser, site.url + path), []];
+for (const path of parts) {
+  test(`${path} is legible at every step`, async () => {
+    const [page, problems] = [await openPage(site.browser, site.url + path, SMALLEST), []];
     await page.waitForSelector('#part-steps [data-step]');
     const part = page.frame('netsplit-part');
     await hurry(part, 200);
     for (let presses = 0; !(await page.isVisible('#end-card')); presses += 1) {
       await part.waitForSelector('.talk:not([data-state="watching"])');
-      await onEach(SCREENS, page, problems, `stop ${presses}`, async () => {
+      await onEach(screensOf(path), page, problems, `stop ${presses}`, async () => {
         await settled(part);
         return [...(await layoutProblems(page, '.where')), ...(await layoutProblems(part, 'main'))];
       });

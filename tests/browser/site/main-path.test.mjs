@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { centre, control, drag } from '../support/lab.mjs';
 import { drawn, finish, started } from '../support/scenes.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 const PHONE = { viewport: { width: 360, height: 740 }, touch: true };
@@ -40,14 +40,15 @@ async function takeQuiz(page) {
   return scenes;
 }
 
-test('on a phone, the main button or Skip leads from the start page to the end of the book', async () => {
+test('on a phone, the main button or Skip leads from the start page through each chapter to the next', async () => {
   const page = await visit('', PHONE);
   await started(page);
   const start = 'button:has-text("Start chapter 1")';
   for (; !(await page.isVisible(start)); await drawn(page)) await page.keyboard.press('PageDown');
   await follow(page, start);
   const met = [];
-  for (const chapter of [1, 2, 3, 4, 5]) {
+  const chapters = sample('chapters', [1, 2, 3, 4, 5], (chapter) => chapter <= 2);
+  for (const chapter of chapters) {
     if (chapter > 1) await follow(page, '[data-continue]');
     const entries = entriesOf(chapter);
     let [score, skipped] = ['', 0];
@@ -76,7 +77,7 @@ test('on a phone, the main button or Skip leads from the start page to the end o
     assert.equal(await page.innerText(`[data-done="quiz.${chapter}"] small`), score);
     await follow(page, '.chapter-choice > :first-child');
   }
-  assert.equal(page.url(), `${site.url}book/5/ending/`);
+  assert.equal(page.url(), site.url + (chapters.includes(5) ? 'book/5/ending/' : 'book/3/'));
   assertClean(page);
   await closePage(page);
 });

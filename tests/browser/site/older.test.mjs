@@ -2,9 +2,9 @@
 // plain http, which have no clipboard.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, openPresent } from '../support/lab.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 
@@ -21,10 +21,10 @@ async function older(page) {
 const colour = (page, selector, property = 'fill') =>
   page.locator(selector).first().evaluate((element, property) => getComputedStyle(element)[property], property);
 
-for (const [colorScheme, paper, ground, board, upToDate] of [
+for (const [colorScheme, paper, ground, board, upToDate] of sample('themes', [
   ['light', 'rgb(252, 251, 248)', 'rgb(239, 234, 223)', 'rgb(59, 56, 51)', 'rgb(207, 229, 218)'],
   ['dark', 'rgb(23, 24, 27)', 'rgb(36, 39, 44)', 'rgb(14, 15, 17)', 'rgb(36, 70, 59)'],
-]) {
+], ([theme]) => theme === 'dark')) {
   test(`an older browser shows both pages in their ${colorScheme} colours`, async () => {
     const page = await openPage(site.browser, site.url, { colorScheme, prepare: older });
     assert.equal(await colour(page, 'body', 'backgroundColor'), paper);
@@ -100,7 +100,7 @@ async function onPlainHttp(page) {
 /** What a person finds who pastes. */
 async function pasted(page) {
   await page.evaluate(() => document.body.appendChild(document.createElement('textarea')).focus());
-  await page.keyboard.press('Control+v');
+  await page.keyboard.press('ControlOrMeta+v');
   return page.locator('textarea:focus').inputValue();
 }
 

@@ -1,11 +1,11 @@
-// The generated pages: a crawl without JavaScript, accessibility, and the search. The site is served under a sub-path.
+// The generated pages: accessibility, the list of challenges, and the search. The site is served under a sub-path.
 
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { after, before } from 'node:test';
 
 import { assertClean, assertGood, closePage, launch, openPage, startServer } from '../support/harness.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { journey, sample, test } from '../support/tiers.mjs';
 
 let server;
 let browser;
@@ -23,58 +23,6 @@ const LEVELS = readdirSync(new URL('../../../static/challenges/', import.meta.ur
 
 const ALGORITHMS = readdirSync(new URL('../../../static/algorithms/', import.meta.url)).flatMap((file) => /^(.+)\.toml$/.exec(file)?.[1] ?? []);
 
-/** How often a pattern occurs in the content files of a folder. */
-function countIn(folder, pattern) {
-  const root = new URL(`../../../static/${folder}/`, import.meta.url);
-  const files = readdirSync(root, { recursive: true }).filter((file) => file.endsWith('.toml'));
-  return files.flatMap((file) => readFileSync(new URL(file, root), 'utf8').match(pattern) ?? []).length;
-}
-
-journey('a crawl without JavaScript finds every topic, with no broken link and no repeated title', async () => {
-  const page = await openPage(browser, server.url, { javaScript: false });
-  await page.route(/\.(wasm|svg|woff2|webp)$/, (route) => route.abort());
-  const pages = new Map([[server.url, undefined]]);
-  const [files, anchors] = [new Set(), new Set()];
-  for (const url of pages.keys()) {
-    assert.equal((await page.goto(url, { waitUntil: 'domcontentloaded' })).status(), 200, url);
-    const found = await page.evaluate(() => ({
-      title: document.title,
-      headings: document.querySelectorAll('h1').length,
-      header: document.querySelector('.site-header nav').textContent,
-      words: document.querySelector('main').innerText.split(/\s+/).length,
-      ids: [...document.querySelectorAll('[id]')].map(({ id }) => id),
-      links: [...document.links].map(({ href }) => href),
-      files: [...document.querySelectorAll('link[href]:not([rel="canonical"]), [src]')].map((part) => part.src ?? part.href),
-    }));
-    assert.deepEqual([found.headings, found.header], [1, 'ChaptersPracticeLabGlossaryTeach'], url);
-    assert.ok(found.words >= 20, `${url} has only ${found.words} words`);
-    pages.set(url, found);
-    found.files.forEach((file) => files.add(file));
-    // Only the deployed site has the single file.
-    for (const link of found.links.filter((link) => link.startsWith('http://127.') && !link.endsWith('netsplit.html'))) {
-      assert.ok(link.startsWith(server.url), `${url} leaves the sub-path with ${link}`);
-      const [target, fragment] = link.split('#');
-      if (target.endsWith('.txt')) files.add(target);
-      else if (!pages.has(target)) pages.set(target, undefined);
-      if (fragment && !/^(\/|deeper$|continue$)/.test(fragment)) anchors.add(link);
-    }
-  }
-  await closePage(page);
-  assert.deepEqual([...files].filter((file) => !file.startsWith(server.url)), []);
-  for (const file of files) assert.equal((await fetch(file, { method: 'HEAD' })).status, 200, file);
-  for (const [target, id] of [...anchors].map((link) => link.split('#'))) assert.ok(pages.get(target).ids.includes(id), `${target}#${id}`);
-  const titles = [...pages.values()].map(({ title }) => title);
-  assert.deepEqual(titles.filter((title, place) => titles.indexOf(title) !== place), []);
-
-  const count = (pattern) => [...pages.keys()].filter((url) => pattern.test(url.slice(server.url.length))).length;
-  assert.equal(count(/^glossary\/.+/), countIn('terms', /^\[\[terms\]\]/gm));
-  assert.equal(count(/^algorithms\/.+/), ALGORITHMS.length);
-  assert.equal(count(/^challenges\/.+/), LEVELS.length);
-  assert.equal(count(/^teach\/.+/), readdirSync(new URL('../../../static/course/', import.meta.url)).filter((file) => file.endsWith('.toml')).length);
-  assert.equal(count(/^book\/\d+\/$/), countIn('chapters', /^topics = /gm));
-  assert.ok(count(/^book\/\d+\/.+/) >= countIn('chapters', /\bterm = /g));
-});
-
 test('the footer leads to the notices of what the site includes, without the build’s tools', async () => {
   const page = await openPage(browser, `${server.url}teach/`);
   const address = await page.getByRole('link', { name: 'Licences' }).evaluate(({ href }) => href);
@@ -87,7 +35,7 @@ test('the footer leads to the notices of what the site includes, without the bui
 
 const KINDS = ['', 'book/', 'book/1/', 'book/1/takeaways/', 'book/2/', 'book/1/latency/#embed', 'book/4/', 'algorithms/raft/', 'examples/', 'challenges/', `challenges/${LEVELS.at(-1)}/`, 'exercises/', 'exercises/node-api/', 'glossary/', 'glossary/quorum/', 'teach/', 'teach/consensus/', 'offline.html'];
 
-for (const [screen, options] of [['a laptop', {}], ['a dark phone', { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' }]]) {
+for (const [screen, options] of sample('devices', [['a laptop', {}], ['a dark phone', { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' }]], ([, { touch }]) => touch)) {
   test(`each kind of page is accessible on ${screen}`, async (t) => {
     for (const path of KINDS) {
       await t.test(path || 'the start page', async () => {

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
-import { journey, test } from '../support/tiers.mjs';
+import { journey, sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite({ page: 'practice/' });
@@ -119,10 +119,10 @@ test('a chapter’s quiz page keeps its quiz, and reports a score only for that 
   await closePage(page);
 });
 
-for (const [screen, options] of [['a laptop', {}], ['a dark phone', PHONE]]) {
+for (const [screen, options] of sample('devices', [['a laptop', {}], ['a dark phone', PHONE]], ([, { touch }]) => touch)) {
   test(`every kind of question is accessible on ${screen}, before and after its answer`, async () => {
     const page = await openPage(site.browser, site.url + QUIZ, options);
-    for (const link of [QUIZ, CHAPTER_QUIZ]) {
+    for (const link of sample('quizzes', [QUIZ, CHAPTER_QUIZ], (link) => link === CHAPTER_QUIZ)) {
       await page.goto(site.url + link);
       for (const { kind } of questionsOf(link)) {
         await expect(page.locator('.question')).toHaveAttribute('data-kind', kind);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { assertClean, closePage, hurry, openPage, overlappingTexts, useSite } from '../support/harness.mjs';
 import { PAGE_KINDS } from '../support/page-kinds.mjs';
 import { drawn } from '../support/scenes.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 import { TRANSLATORS, inEnglish, runIsolated, startTranslator, translateNow } from '../support/translators.mjs';
 
@@ -53,8 +53,9 @@ async function take(page, { target, key, type, then, says }) {
   if (then) await page.waitForSelector(then, { state: 'attached' });
 }
 
-for (const { name, path, ready, steps } of PAGE_KINDS) {
-  for (const translator of TRANSLATORS) {
+for (const [turn, translator] of TRANSLATORS.entries()) {
+  const kinds = sample(`pages with ${translator}’s translator`, PAGE_KINDS, (_, index) => index % TRANSLATORS.length === turn);
+  for (const { name, path, ready, steps } of kinds) {
     test(`${name} stays current and fits while ${translator} translates it`, async (t) => {
       const page = await openPage(site.browser, site.url + path, { viewport: VIEWPORTS[translator], newcomer: true });
       t.after(() => closePage(page));

@@ -30,10 +30,12 @@ export function machine(programs) {
   const home = mkdtempSync(join(scratch, 'home-'));
   const [bin, checkout] = [join(home, 'bin'), join(home, 'projects/Ada’s net split')];
   writePrograms(bin, { 'apt-get': 'exit 1', ...programs });
-  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'LICENSE-APACHE', 'LICENSE-MIT', 'Makefile', 'src', 'static', 'index.html', 'tests/support', 'tests/wasm',
+  const parts = ['.ci', '.github', 'Cargo.lock', 'Cargo.toml', 'LICENSE-APACHE', 'LICENSE-MIT', 'Makefile', 'src', 'static', 'index.html', 'tests/support', 'tests/wasm',
     'tests/browser/package-lock.json', 'tests/real-systems/package-lock.json'];
+  // Nothing is compiled, and copying the Rust files would take most of a test's time.
+  const filter = (path) => !path.endsWith('.rs');
   for (const part of parts) {
-    cpSync(join(root, part), join(checkout, part), { recursive: true });
+    cpSync(join(root, part), join(checkout, part), { recursive: true, filter });
   }
   // Without the settings of the make that runs these tests. Without a stdin too: given a socket, bash reads ~/.bashrc, which may change the PATH.
   const make = (/** @type {string[]} */ words, env = {}) =>

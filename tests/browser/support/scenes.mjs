@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 
-/** A fork's own scenes, which join chapter 1. The tests gate its deployment, so they must allow for these. */
+/** A fork's own scenes, which join chapter 1. The tests also run in forks, so they must allow for these. */
 export const OWN_SCENES =
   readdirSync(new URL('../../../static/scenes/', import.meta.url)).filter((file) => file.endsWith('.toml'));
 

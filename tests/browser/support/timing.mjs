@@ -2,7 +2,7 @@
 
 import { expect as playwrightExpect } from '@playwright/test';
 
-/** Playwright's retrying assertions. They wait as long as its actions do. */
+/** Playwright's retrying assertions. They wait as long as its actions do. tests/api/ can't be edited, and imports this. */
 export const expect = playwrightExpect.configure({ timeout: 30_000 });
 
 /**

@@ -56,6 +56,7 @@ test('a bet, a gesture, what was measured, and why', async () => {
 
 test('a task is done by hand, and the run says when', async () => {
   const page = await open('lose-a-write');
+  await hurry(page, 5);
   await page.getByRole('button', { name: 'Let me try' }).click();
   const cable = page.locator('[data-link="London-Tokyo"]');
   await cable.press('Enter');

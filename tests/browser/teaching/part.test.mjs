@@ -1,10 +1,10 @@
 // A guided scene inside a scene's page: “Go deeper”, and a main part that plays on the lab's cluster.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite } from '../support/harness.mjs';
 import { control, run, settled } from '../support/lab.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
@@ -14,7 +14,7 @@ async function open(path, options = LAPTOP) {
   const page = await openPage(site.browser, site.url + path, options);
   await page.waitForSelector('#part-steps [data-step]');
   const part = page.frame('netsplit-part');
-  await hurry(part, 20);
+  await hurry(part, 200);
   return { page, part };
 }
 
@@ -37,7 +37,7 @@ async function finish(part) {
 
 const isInView = (page, selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom <= innerHeight + 1);
 
-for (const [device, options] of [['a laptop', LAPTOP], ['a phone', PHONE]]) {
+for (const [device, options] of sample('devices', [['a laptop', LAPTOP], ['a phone', PHONE]])) {
   test(`on ${device}, “Go deeper” ends with the takeaway, the tick, and a link to its run`, async () => {
     const { page, part } = await open('book/1/latency/#deeper', options);
     await steps(page, /^Go deeper: step 1 of \d+$/);

@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { assertClean, closePage, dist, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, goTo, openLab, openTool, playUntil } from '../support/lab.mjs';
 import { assertDrawnAlike, countPixels, drawWithChromium } from '../support/renderers.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -93,7 +93,7 @@ test('so do the other charts, a map with sites, a hash ring, and a comparison', 
   const page = await openLab(site.browser, site.url, SCENARIO);
   await goTo(page, 1500);
   await openTool(page, 'metrics');
-  for (const chart of await control(page, 'series-chart').locator('option').evaluateAll((options) => options.map(({ value }) => value))) {
+  for (const chart of sample('charts', await control(page, 'series-chart').locator('option').evaluateAll((options) => options.map(({ value }) => value)), (chart) => chart === 'throughput')) {
     await control(page, 'series-chart').selectOption(chart);
     await assertPortable(blank, `chart-${chart}`, await saved(page, `chart-${chart}-svg`), [0xfcfbf8]);
   }
@@ -103,7 +103,7 @@ test('so do the other charts, a map with sites, a hash ring, and a comparison', 
   await assertPortable(blank, 'comparison', await saved(page, 'save-stage-svg'), [0xfcfbf8, 0xc22f17]);
   await closePage(page);
 
-  for (const example of ['five-on-three-continents', 'fifth-node-ring']) {
+  for (const example of sample('examples', ['five-on-three-continents', 'fifth-node-ring'], (example) => example === 'fifth-node-ring')) {
     const page = await openPage(site.browser, `${site.url}#/example/${example}`);
     await waitForApp(page);
     await playUntil(page, 4000);
@@ -119,7 +119,7 @@ test('so does every cover', async () => {
   const blank = await site.browser.newPage();
   const files = coverFiles();
   assert.ok(files.length > 50, `only ${files.length} covers were found`);
-  for (const file of files) {
+  for (const file of sample('covers', files, (_, index) => index % 25 === 0)) {
     const svg = readFileSync(join(dist, file), 'utf8');
     await assertDrawnAlike(blank, `cover-${basename(file, '.svg')}`, svg, TOLERANCE);
     assert.equal(/="#(\w{4}|\w{8})"/.exec(svg)?.[1], undefined, `${file} has a colour with alpha, which Inkscape draws in black: use fill-opacity`);

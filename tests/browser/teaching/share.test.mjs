@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { assertClean, assertGood, closePage, openPage, problems, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, menuOf, openPresent, openSettings, openTool, playUntil, run, settled } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
-import { test } from '../support/tiers.mjs';
+import { sample, test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
@@ -134,7 +134,7 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
 });
 
 test('the code for the back row fills the screen and Escape takes it away', async () => {
-  for (const options of [LAPTOP, PHONE]) {
+  for (const options of sample('devices for the QR code', [LAPTOP, PHONE], ({ touch }) => touch)) {
     const page = await open('lab', options);
     await shareCard(page, 'code');
     await assertGood(page, '.share');
