@@ -19,7 +19,7 @@ export NETSPLIT_STAGES := $(if $(LAST_GOAL),$(shell mktemp))
 SUMMARY = $(if $(filter $(LAST_GOAL),$@),@$(STAGE) --summary)
 endif
 
-include $(addprefix src/tools/make/,setup.mk site.mk test.mk)
+include $(addprefix src/tools/make/,setup.mk site.mk cache.mk lint.mk test.mk)
 
 .PHONY: serve build single package-site package-cli
 serve: ## Build the site, serve it on this machine (PORT=8080), and show every change at once
@@ -28,13 +28,14 @@ single: ## Build the whole site as one file that opens by a double click
 package-site: ## Put the site's archive and the single file into target/packages/, as a release has them
 package-cli: ## Put an archive of the netsplit command for this machine there too
 
-.PHONY: check test test-native test-journeys test-browser test-release engines format lint api
+.PHONY: check test test-native test-journeys test-browser test-release test-smoke engines format lint api
 check: ## Check formatting and lints, and run the quick unit tests (ONLY=word: all with that in their name)
-test: ## Run the quick tests (ALL=1: every test; ONLY=lab: one file)
+test: ## Run the quick tests (SUITE=ci: those of CI; ALL=1: every test; ONLY=lab: one file)
 test-native: ## Run the quick tests that need no browser (ALL=1: the slow ones too)
 test-journeys: ## Run the journeys in Chromium
 test-browser: ## Run the journeys and all other browser tests
 test-release: ## Run the browser tests that aren’t journeys, on the site as it is deployed
+test-smoke: ## Check the links in dist/, and that its pages start, without building it
 engines: ## Run short journeys in Firefox and WebKit (ONLY=word: those with that in their name)
 format: ## Check the formatting (cargo fmt --all repairs it)
 lint: ## Check the code without running it, and what it is built of
@@ -50,7 +51,7 @@ fuzz: ## Look for scenarios, links and histories that break their readers (MINUT
 real-systems: ## Record etcd, PostgreSQL, Redis and MongoDB again (needs Linux and root)
 
 .PHONY: setup clean help
-setup: $(WASM32) $(BINDGEN) $(WASM_OPT) $(ENGINE) $(CODEMIRROR) $(NODE_MODULES) $(CHROMIUM) $(DENY) $(TRUNK) have-browsers ## Only set up the tools
+setup: $(WASM32) $(BINDGEN) $(WASM_OPT) $(ENGINE) $(CODEMIRROR) $(NODE_MODULES) $(CHROMIUM) $(DENY) $(ACTIONLINT) $(TRUNK) have-browsers ## Only set up the tools
 
 clean: ## Delete what was built, but not the tools
 	rm -rf dist target

@@ -1,4 +1,5 @@
-# Tests and builds the site, and publishes it on GitHub Pages. docs/use/publish.md says how to switch it on.
+# Builds the site, checks it briefly, and publishes it on GitHub Pages. It doesn't wait for test.yml.
+# docs/use/publish.md says how to switch it on.
 name: Publish the site
 
 on:
@@ -7,7 +8,7 @@ on:
   workflow_dispatch:
     inputs:
       skip-tests:
-        description: Publish without running the tests
+        description: Publish without checking the built site
         type: boolean
         default: false
 
@@ -19,14 +20,8 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  test:
-    if: ${{ !inputs.skip-tests }}
-    uses: ./.github/workflows/test.yml
-    permissions:
-      contents: read
-
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
       contents: read
@@ -39,18 +34,40 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - uses: ./.github/actions/tools
+      # Most commits to a fork change only its content, and then nothing has to be compiled.
+      - id: code
+        run: |
+          digest=$(make programs-digest)
+          echo "digest=$digest" >> "$GITHUB_OUTPUT"
+      - id: programs
+        uses: actions/cache/restore@v5
+        with:
+          key: programs-ubuntu-24.04-${{ steps.code.outputs.digest }}
+          path: target/programs.tar
+      - if: steps.programs.outputs.cache-hit == 'true'
+        run: make restore-programs
+      - if: steps.programs.outputs.cache-hit != 'true'
+        uses: Swatinem/rust-cache@v2
+      - if: steps.programs.outputs.cache-hit != 'true'
+        run: make save-programs
+      # Saved before the content is checked, so that correcting a mistake in a scene doesn't compile everything again.
+      - if: steps.programs.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          key: ${{ steps.programs.outputs.cache-primary-key }}
+          path: target/programs.tar
       - run: make build
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
+      - if: ${{ !inputs.skip-tests }}
+        run: make test-smoke
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
   deploy:
-    needs: [test, build]
-    # Without this condition, skipping the tests would skip the deployment too.
-    if: ${{ !cancelled() && needs.build.result == 'success' && (needs.test.result == 'success' || inputs.skip-tests) }}
-    runs-on: ubuntu-latest
+    needs: build
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       pages: write

@@ -1,4 +1,4 @@
-# Runs the tests, and makes a release with the site's archive, the single file and the netsplit command. See docs/use/publish.md.
+# Runs every test, and makes a release with the site's archive, the single file and the netsplit command. See docs/use/publish.md.
 name: Make a release
 
 on:
@@ -24,11 +24,13 @@ defaults:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      all: true
     permissions:
       contents: read
 
   site:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
       contents: read
@@ -48,7 +50,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        include:
+          # With musl the command is linked statically, so it doesn't need the runner's version of glibc.
+          - { os: ubuntu-24.04, target: x86_64-unknown-linux-musl }
+          - { os: macos-15, target: aarch64-apple-darwin }
+          - { os: windows-2025, target: x86_64-pc-windows-msvc }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     permissions:
@@ -60,7 +66,8 @@ jobs:
       - uses: ./.github/actions/tools
         with:
           site: "false"
-      - run: .ci/package-cli target/packages
+      - run: rustup target add ${{ matrix.target }}
+      - run: .ci/package-cli target/packages ${{ matrix.target }}
       - uses: actions/upload-artifact@v7
         with:
           name: command-${{ matrix.os }}
@@ -70,7 +77,7 @@ jobs:
   # The only job that may write. It runs none of the repository's code.
   attach:
     needs: [test, site, command]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       contents: write

@@ -1,12 +1,17 @@
-# Runs .ci/run: the lints and all tests. docs/develop/testing.md describes them.
+# Runs .ci/run: the lints, and CI's selection of tests. docs/develop/testing.md describes them.
 name: Test
 
 on:
-  # pages.yml calls this workflow for main, and release.yml calls it for tags.
+  # release.yml calls this workflow for tags.
   push:
-    branches-ignore: [main]
+    branches: ["**"]
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        description: Run every test, as `make test ALL=1` does
+        type: boolean
+        default: false
 
 permissions: {}
 
@@ -17,8 +22,8 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ inputs.all && 240 || 90 }}
     permissions:
       contents: read
     steps:
@@ -30,7 +35,7 @@ jobs:
       - uses: Swatinem/rust-cache@v2
         with:
           cache-on-failure: true
-      - run: .ci/run
+      - run: .ci/run ${{ inputs.all && 'ALL=1' || '' }}
       - name: Keep the screenshots of a failed run
         if: failure()
         uses: actions/upload-artifact@v7

@@ -16,9 +16,13 @@ runs:
         version=$(sed -n 's/^rust-version = "\(.*\)".*/\1/p' Cargo.toml)
         rustup toolchain install "$version" --no-self-update --profile minimal --component clippy,rustfmt
         rustup default "$version"
-    # The set-up takes cargo-deny, Trunk and wasm-opt from conda-forge. Node and Chromium are in the image.
+    - uses: actions/setup-node@v6
+      with:
+        node-version: 22.22.0
+        package-manager-cache: false
+    # The set-up takes actionlint, cargo-deny, Trunk and wasm-opt from conda-forge. Chromium is in the image.
     - if: inputs.site == 'true'
-      uses: mamba-org/setup-micromamba@v2
+      uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     # If these downloads failed during the build, make would fall back on other versions.

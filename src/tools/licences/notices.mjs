@@ -83,6 +83,7 @@ const sections = new Map();
 for (const { name, texts } of [
   { name: 'Netsplit (MIT OR Apache-2.0)', texts: [MIT, APACHE] },
   { name: 'The Rust standard library (MIT OR Apache-2.0)', texts: [mitOf('The Rust Project Developers')] },
+  ...(target.endsWith('-musl') ? [{ name: 'musl (MIT)', texts: [mitOf('© 2005-2020 Rich Felker, et al.')] }] : []),
   ...(values.site ? siteParts() : []),
   ...crates(target, roots),
 ]) {

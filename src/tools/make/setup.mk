@@ -18,6 +18,7 @@ CODEMIRROR := $(EDITOR_TOOLS)/node_modules/.package-lock.json
 NODE_MODULES := tests/browser/node_modules/.package-lock.json
 CHROMIUM := .tools/chromium
 DENY := .tools/cargo-deny
+ACTIONLINT := .tools/actionlint
 SEMVER_CHECKS := .tools/semver-checks/bin/cargo-semver-checks
 TRUNK := .tools/trunk
 REAL_SYSTEMS := .tools/real-systems
@@ -67,11 +68,14 @@ $(REAL_SYSTEMS)/installed: $(SETUP)/real-systems
 	@$(STAGE) 'set up the real systems' $(SETUP)/real-systems $(@D)
 	@touch $@
 
-$(CHROMIUM):
+$(CHROMIUM): $(SETUP)/chromium | $(NODE_MODULES)
 	@$(STAGE) 'set up Chromium' $(SETUP)/chromium $@
 
 $(DENY):
 	@$(STAGE) 'set up cargo-deny' $(SETUP)/cargo-deny $@
+
+$(ACTIONLINT):
+	@$(STAGE) 'set up actionlint' $(SETUP)/actionlint $@
 
 $(TRUNK):
 	@$(STAGE) 'set up Trunk' $(SETUP)/trunk $@

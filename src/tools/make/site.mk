@@ -45,9 +45,12 @@ GENERATOR_CODE += static/exercises/node.d.ts
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
-# ALL=1 runs every test with all its seeds, which needs the optimised profile. So does the benchmark.
+# The tests that `make test` runs. The slow ones need the optimised profile, and so does the benchmark.
 $(if $(filter-out 1,$(ALL)),$(error ALL is '$(ALL)'; expected 1))
-export NETSPLIT_PROFILE ?= $(if $(ALL)$(filter bench,$(MAKECMDGOALS)),full,dev)
+SUITE := $(if $(ALL),all,quick)
+$(if $(filter quick ci all,$(SUITE)),,$(error SUITE is '$(SUITE)'; expected quick, ci or all))
+HAS_SLOW_TESTS := $(filter ci all,$(SUITE))
+export NETSPLIT_PROFILE ?= $(if $(HAS_SLOW_TESTS)$(filter bench,$(MAKECMDGOALS)),full,dev)
 PROFILE_FOLDER := $(NETSPLIT_PROFILE:dev=debug)
 GENERATOR := $(NATIVE)/$(PROFILE_FOLDER)/netsplit-site
 GENERATE := $(GENERATOR) --cache $(PACKED)
@@ -149,7 +152,8 @@ release-tools: $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
 release-modules: $(OPTIMISED)/netsplit-lab-page.js
 
 # The lab has these style sheets built in, for saved pictures.
-$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css static/styles/diagram.css $(wildcard static/styles/shards/*.css) | release-tools
+BUILT_IN_STYLES := static/styles/lab/map-marks.css static/styles/diagram.css $(wildcard static/styles/shards/*.css)
+$(OPTIMISED)/netsplit-lab-page.js: $(CODE) $(BUILT_IN_STYLES) | release-tools
 	@rm -rf $(@D)
 	$(call modules,the release modules,$(MODULES),$(FOR_RELEASE),release,$(CUTTER),$(@D))
 	@$(STAGE) 'wasm-opt' src/tools/site/optimise-modules "$$(cat $(WASM_OPT))" $(@D)

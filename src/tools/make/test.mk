@@ -1,9 +1,11 @@
-# Runs the lints, the tests and the measurements. docs/develop/testing.md describes them.
+# Runs the tests and the measurements. docs/develop/testing.md describes them.
 
-.PHONY: lint-code native-build
+.PHONY: native-build native-tests doc-tests browser-suite left-out
+
+IS_CI_SUITE := $(filter ci,$(SUITE))
 
 # The percentage of their seeds that the random tests run.
-SEED_PERCENT ?= $(if $(ALL),100,20)
+SEED_PERCENT ?= $(if $(filter all,$(SUITE)),100,20)
 export NETSPLIT_SEED_PERCENT := $(SEED_PERCENT)
 # The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
 export PROPTEST_RNG_SEED ?= 1
@@ -21,14 +23,19 @@ NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1
 
 # These test the deployed site, and need `make build`.
 RELEASE_TESTS := $(wildcard tests/browser/release/*.test.mjs)
-BROWSER_TESTS := $(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs))
+BROWSER_TESTS := $(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs tests/api/*.test.mjs))
+# The probe is one more optimised program to compile. Without it, CI compares runs in WebAssembly (release/hashes.test.mjs), but checks
+# the model of quorums only natively.
+FILES_LEFT_OUT := $(if $(IS_CI_SUITE),tests/browser/site/probe.test.mjs)
+SUITE_FILES := $(filter-out $(FILES_LEFT_OUT),$(BROWSER_TESTS) $(RELEASE_TESTS))
+SAMPLES_LOG := target/left-out.log
 # The files that declare a `journey` or a `test`: see tests/browser/support/tiers.mjs.
 declaring = $(shell grep -lE '^import [{]( [a-z]+,)* $(1)[ ,]' $(BROWSER_TESTS))
 # ONLY names a file of the browser tests without its ending, or a part of the names of native tests.
-ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs)
+ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs tests/api/$(ONLY).test.mjs)
 
 # BUILD=release runs the browser tests on the deployed site, instead of the one that `make serve` shows.
-BUILD := $(if $(ALL),release,dev)
+BUILD := $(if $(HAS_SLOW_TESTS),release,dev)
 $(if $(filter dev release,$(BUILD)),,$(error BUILD is '$(BUILD)'; expected dev or release))
 IS_RELEASE := $(filter release,$(BUILD))
 BROWSER := native-build $(NODE_MODULES) $(CHROMIUM)
@@ -40,37 +47,26 @@ ON_TESTED_SITE := $(if $(IS_RELEASE),$(ON_RELEASE),NETSPLIT_PROBE_WASM='$(CURDIR
 needed_by = $(if $(filter %/probe.test.mjs,$(1)),$(2)) $(if $(filter %/trunk.test.mjs,$(1)),$(TRUNK))
 chosen = $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(1))
 
-release-modules: $(call needed_by,$(BROWSER_TESTS),$(RELEASE_PROBE))
+release-modules: $(call needed_by,$(SUITE_FILES),$(RELEASE_PROBE))
 
-test-journeys test-browser test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
+browser-suite test-journeys test-browser test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
 
-TEST_ONLY := test-$(if $(ONLY_FILE),$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),release,browser),native)
-test: $(if $(ONLY),$(TEST_ONLY),test-native test-journeys $(if $(ALL),test-release))
+# Each stage is a target of its own, so that `make --keep-going` reports every failure.
+BROWSER_ONLY := $(if $(IS_CI_SUITE),browser-suite,$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),test-release,test-browser))
+TEST_ONLY := $(if $(ONLY_FILE),$(BROWSER_ONLY),test-native)
+test: $(if $(ONLY),$(TEST_ONLY),test-native $(if $(HAS_SLOW_TESTS),browser-suite engines,test-journeys))
 	$(SUMMARY)
-	@$(if $(ALL)$(ONLY),,.ci/left-out $(NATIVE_LOG) $(BROWSER_TESTS) $(RELEASE_TESTS))
+	@$(if $(ONLY)$(NETSPLIT_KEEP_GOING),,$(LEFT_OUT_$(SUITE)))
+
+LEFT_OUT_quick := .ci/left-out quick $(NATIVE_LOG) $(BROWSER_TESTS) $(RELEASE_TESTS)
+LEFT_OUT_ci := .ci/left-out ci $(SAMPLES_LOG) $(FILES_LEFT_OUT)
+# `.ci/run` asks for this separately, because it also prints it after a failure.
+left-out:
+	@$(or $(LEFT_OUT_$(SUITE)),true)
 
 check: have-rust format lint-code $(ENGINE)
 	@$(STAGE) --tests 'unit tests' cargo test $(WORKSPACE) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(NOT_GUESSING) $(if $(ONLY),--include-ignored $(ONLY))
 	$(SUMMARY)
-
-format: have-rust
-	@$(STAGE) 'formatting' cargo fmt --all --check
-
-lint: lint-code $(DENY)
-	@deny=$$(cat $(DENY)); [ -z "$$deny" ] || $(STAGE) 'dependencies' "$$deny" $(LOCKED) check --hide-inclusion-graph bans licenses sources
-	@RUSTDOCFLAGS='-D warnings' $(STAGE) 'rustdoc' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items
-	$(SUMMARY)
-
-RELEASED := c3bd5a68
-LIBRARIES := sim protocols checkers scenario scripting exercises experiments gradebook
-api: $(SEMVER_CHECKS)
-	@$(STAGE) 'public API' $(SEMVER_CHECKS) semver-checks --baseline-rev $(RELEASED) --release-type minor $(LIBRARIES:%=-p netsplit-%)
-
-lint-code: $(NODE_MODULES) $(CODEMIRROR) $(REAL_CLIENTS)
-	@$(STAGE) 'tsc' tests/browser/node_modules/.bin/tsc --project tests/browser
-	@$(STAGE) 'tsc, the recorder' tests/browser/node_modules/.bin/tsc --project tests/real-systems
-	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser tests/real-systems
-	@$(STAGE) 'clippy' cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
 
 # One build for the command, the generator and, unless only a browser's tests are wanted, the native tests.
 native-build: have-rust $(ENGINE)
@@ -78,9 +74,27 @@ native-build: have-rust $(ENGINE)
 # Cargo has found the generator up to date, so make must not ask it again.
 	@[ -z "$$(find $(GENERATOR_CODE) -prune -newer $(GENERATOR))" ] || touch $(GENERATOR)
 
-test-native: native-build
-	@$(STAGE) --tests 'native tests' $(if $(ALL)$(ONLY),$(NATIVE_TESTS) --include-ignored $(ONLY),.ci/quick-tests $(NATIVE_LOG) $(NATIVE_TESTS))
-	@$(if $(ONLY),,$(STAGE) --tests 'doc tests' cargo test $(WORKSPACE) --doc)
+test-native: native-tests $(if $(ONLY),,doc-tests)
+	$(SUMMARY)
+
+native-tests: native-build
+	@$(STAGE) --tests 'native tests' $(if $(HAS_SLOW_TESTS)$(ONLY),$(NATIVE_TESTS) --include-ignored $(ONLY),.ci/quick-tests $(NATIVE_LOG) $(NATIVE_TESTS))
+
+doc-tests: native-build
+	@$(STAGE) --tests 'doc tests' cargo test $(WORKSPACE) --doc --no-fail-fast
+
+NOTE_ADDRESS = echo "$(DIST)/ now names $$SITE_URL as its address. Run make build again before you deploy it elsewhere."
+
+# With one call of Node, each file starts its browser once.
+browser-suite: $(BROWSER) build $(call needed_by,$(or $(ONLY_FILE),$(SUITE_FILES)),$(RELEASE_PROBE))
+	@$(NOTE_ADDRESS)
+	@rm -f $(SAMPLES_LOG)
+	@NETSPLIT_TIER=$(SUITE) NETSPLIT_LEFT_OUT='$(CURDIR)/$(SAMPLES_LOG)' $(ON_RELEASE) $(STAGE) --tests 'browser tests' $(NODE_TEST) $(call chosen,$(SUITE_FILES))
+
+# It doesn't depend on `build`, so that it checks the very files that are about to be published.
+test-smoke: $(NODE_MODULES) $(CHROMIUM)
+	@[ -f $(DIST)/index.html ] || { echo 'There is no site in $(DIST)/. Run make build first.' >&2; exit 1; }
+	@$(ON_RELEASE) $(STAGE) --tests 'smoke test' $(NODE_TEST) tests/browser/release/smoke.test.mjs
 	$(SUMMARY)
 
 test-journeys: $(BROWSER) $(TESTED_SITE)
@@ -92,7 +106,7 @@ test-browser: $(BROWSER) $(TESTED_SITE) $(call needed_by,$(if $(ONLY),$(ONLY_FIL
 	$(SUMMARY)
 
 test-release: $(BROWSER) build $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(RELEASE_PROBE))
-	@echo "$(DIST)/ now names $$SITE_URL as its address. Run make build again before you deploy it elsewhere."
+	@$(NOTE_ADDRESS)
 	@$(if $(ONLY),,NETSPLIT_TIER=rest $(ON_RELEASE) $(STAGE) --tests 'other browser tests' $(NODE_TEST) $(call declaring,test))
 	@$(ON_RELEASE) $(STAGE) --tests 'release tests' $(NODE_TEST) $(call chosen,$(RELEASE_TESTS))
 	$(SUMMARY)

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, lstatSync, lutimesSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, lstatSync, lutimesSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { machine, machineWithTools, writePrograms } from '../support/machine.mjs';
@@ -105,6 +105,19 @@ test('each stage of make serve builds only what its pages need', () => {
   }
   assert.deepEqual(callsOf('site').filter((call) => !call.startsWith('cargo')), [VALIDATE_ALL]);
   assert.deepEqual(built(), files);
+});
+
+test('with saved programs, a fresh clone builds new content without compiling, and new code changes their digest', () => {
+  const [first, next] = [checkoutWithLog(), checkoutWithLog()];
+  const digestOf = ({ make }) => /^[\da-f]{64}$/m.exec(make(['programs-digest']).stdout)[0];
+  first.callsOf('save-programs');
+  writeFileSync(next.path('static/scenes/draft.toml'), '');
+  assert.equal(digestOf(next), digestOf(first));
+  cpSync(first.path('target/programs.tar'), next.path('target/programs.tar'));
+  next.callsOf('restore-programs');
+  assert.deepEqual(next.callsOf('build'), [VALIDATE_ALL, TERMS, PAGES]);
+  writeFileSync(next.path('src/sim/lib.rs'), '');
+  assert.notEqual(digestOf(next), digestOf(first));
 });
 
 test('make check runs the formatter, the lints and the unit tests, and skips slow tests unless they are named', () => {

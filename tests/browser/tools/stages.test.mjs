@@ -11,11 +11,12 @@ import { test } from '../support/tiers.mjs';
 /** A checkout with two files of browser tests, one of release tests, and one for other browsers. Each test logs its name and its site in `calls`. */
 function checkoutWithTests({ fails = false } = {}) {
   const { home, checkout, make } = machineWithTools();
-  writePrograms(join(home, 'bin'), { firefox: '', WebKitWebDriver: '', Xvfb: '' });
+  writePrograms(join(home, 'bin'), { firefox: '', WebKitWebDriver: '', Xvfb: '', micromamba: 'exit 1', actionlint: '', 'cargo-deny': '' });
   const logs = (kind, name) => `${kind}('${name}', () => { appendFileSync('calls', 'ran ${name} on ' + (process.env.NETSPLIT_SITE ? 'release' : 'dev') + '\\n'); if (${fails}) throw new Error(); });`;
   const file = (imports, ...tests) => ['import { appendFileSync } from "node:fs";', `import ${imports};`, ...tests].join('\n');
   const files = {
-    'lab/both.test.mjs': file('{ journey, test } from "../support/tiers.mjs"', logs('journey', 'a journey'), logs('test', 'a detail')),
+    'lab/both.test.mjs': file('{ journey, sample, test } from "../support/tiers.mjs"', logs('journey', 'a journey'), logs('test', 'a detail'),
+      `if (sample('screens', [1, 2, 3]).includes(3)) ${logs('test', 'another screen')}`),
     'lab/plain.test.mjs': file('{ after, test } from "node:test"', logs('test', 'another detail')),
     'release/size.test.mjs': file('{ test } from "node:test"', logs('test', 'a budget')),
     'cross-browser/run.mjs': file('{ test } from "node:test"', logs('test', 'other browsers')),
@@ -25,10 +26,10 @@ function checkoutWithTests({ fails = false } = {}) {
     writeFileSync(join(checkout, 'tests/browser', name), text);
   }
   cpSync(join(root, 'tests/browser/support/tiers.mjs'), join(checkout, 'tests/browser/support/tiers.mjs'));
-  for (const stamp of ['.tools/chromium', '.tools/cargo-deny', 'src/tools/site/previews.mjs']) writeFileSync(join(checkout, stamp), '');
+  for (const stamp of ['.tools/chromium', 'src/tools/site/previews.mjs']) writeFileSync(join(checkout, stamp), '');
   const calls = () => readFileSync(join(checkout, 'calls'), 'utf8').split('\n');
-  const ci = () => spawnSync('.ci/run', { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: `${join(home, 'bin')}:${process.env.PATH}`, CI: 'true' } });
-  return { checkout, make, ci, calls };
+  const ci = (words = [], env = {}) => spawnSync('.ci/run', words, { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: `${join(home, 'bin')}:${process.env.PATH}`, ...env } });
+  return { home, checkout, make, ci, calls };
 }
 
 const starting = (calls, start) => calls.filter((call) => call.startsWith(start));
@@ -60,17 +61,40 @@ test('a failed native test fails make test, whether or not it needs Node', () =>
   }
 });
 
-test('CI runs the lints, all seeds, and each browser test once, on the release build', () => {
+test('CI runs the lints and a fixed selection on the release build, whatever the environment says, and lists what it left out', () => {
   const { ci, calls } = checkoutWithTests();
-  const { status, stdout, stderr } = ci();
+  const { status, stdout, stderr } = ci([], { ALL: '1', ONLY: 'plain', SEED_PERCENT: '1' });
   assert.equal(status, 0, stderr);
   assert.deepEqual(starting(calls(), 'ran ').sort(), ['a budget', 'a detail', 'a journey', 'another detail', 'other browsers'].map((name) => `ran ${name} on release`));
-  assert.deepEqual(starting(calls(), 'seeds '), ['seeds 100', 'seeds 100']);
+  assert.deepEqual(starting(calls(), 'seeds '), ['seeds 20', 'seeds 20']);
+  assert.match(stdout, /^Left out:\n {2}80% of .* seeds\n[^]* lab\/both: 2 of 3 screens$/m);
   assert.deepEqual(calls().filter((call) => call.includes('--target wasm32') && !call.includes('--release')), []);
   const rows = table(stdout);
-  for (const row of ['formatting', 'clippy', 'rustdoc', 'pack the site']) assert.equal(rows.filter((one) => one === row).length, 1, row);
+  for (const row of ['formatting', 'clippy', 'rustdoc', 'actionlint', 'dependencies', 'pack the site']) assert.equal(rows.filter((one) => one === row).length, 1, row);
   assert.equal(rows.at(-1), '11 passed, 0 failed');
   assert.deepEqual(calls().filter((call) => call.includes('--profile dev')), [], 'the tests are compiled in one profile');
+});
+
+test('ALL=1 adds the other seeds and the whole sweeps', () => {
+  const { ci, calls } = checkoutWithTests();
+  const { status, stdout, stderr } = ci(['ALL=1']);
+  assert.equal(status, 0, stderr);
+  assert.deepEqual(starting(calls(), 'seeds '), ['seeds 100', 'seeds 100']);
+  assert.ok(calls().includes('ran another screen on release'));
+  assert.equal(table(stdout).at(-1), '12 passed, 0 failed');
+  assert.doesNotMatch(stdout, /Left out/);
+});
+
+test('CI reports every failure in one run, and a failed lint alone fails it', () => {
+  for (const [fails, stages] of [[true, ['actionlint', 'browser tests', 'Firefox and WebKit']], [false, ['actionlint']]]) {
+    const { home, ci } = checkoutWithTests({ fails });
+    writePrograms(join(home, 'bin'), { actionlint: 'exit 1' });
+    const { status, stdout } = ci();
+    assert.equal(status, 1);
+    assert.deepEqual(table(stdout).flatMap((row) => /^.*(?= \(failed\))/.exec(row) ?? []), stages);
+    assert.ok(table(stdout).includes('rustdoc'));
+    assert.match(stdout, /^Left out:/m);
+  }
 });
 
 test('a failed stage fails the run, which still ends with the table', () => {
