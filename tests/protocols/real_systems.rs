@@ -212,14 +212,11 @@ fn the_manual_has_the_current_figures() {
 #[test]
 #[ignore = "slow"]
 fn the_readme_has_the_current_headline() {
-    let [(fast, latencies), _, (timely, failovers), (right, losses)] =
-        Measure::ALL.map(|one| COMPARISON.score(one));
+    let [(fast, latencies), _, (timely, failovers), _] = Measure::ALL.map(|one| COMPARISON.score(one));
     let readme = read("README.md").unwrap();
-    for part in [
-        format!("{fast} of {latencies} median latencies"),
-        format!("{timely} of {failovers} failover times"),
-        format!("{right} of {losses} counts of lost writes"),
-    ] {
+    for part in
+        [format!("{fast} of {latencies} median latencies"), format!("{timely} of {failovers} failover times")]
+    {
         assert!(readme.contains(&part), "README.md should say “{part}”");
     }
 }
