@@ -101,7 +101,13 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
                 { closer(None, handle.press(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))) }
             </header>
             if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
-            <div class="items">{ for follow_first }{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }{ for follow_last }{ for crate::membership::menu_item(lab, target, handle) }</div>
+            // The last item's code may arrive while the menu is open. It has its own slot, so that no button changes its action then.
+            <div class="items">
+                { follow_first.unwrap_or_default() }
+                { menu.items.into_iter().map(|one| item(lab, one, handle)).collect::<Html>() }
+                { follow_last.unwrap_or_default() }
+                { crate::membership::menu_item(lab, target, handle).unwrap_or_default() }
+            </div>
             if let Some(why) = refusals::of_move(&lab.workspace, side, target) {
                 <div class="items">{ single("move", texts::MOVE_TO.to_owned(), why, true, Press::noop()) }</div>
             } else if !places.is_empty() {
