@@ -49,13 +49,14 @@ mod view;
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::Caption;
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
+use netsplit_sim::protocol::{About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request};
 use netsplit_sim::time::Span;
 
 use crate::parts::store::Cell;
@@ -211,6 +212,10 @@ impl Protocol for AtomicRegister {
 
     fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
         self.configure(parameters);
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        Readiness::with_quorum(check.reached.count() >= self.majority(), Nodes::first(self.nodes.into()))
     }
 
     fn forge(message: &mut Message, value: Value) {

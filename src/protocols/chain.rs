@@ -34,7 +34,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId, Value, Version};
 use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Context, Label, Level, Protocol, Request};
+use netsplit_sim::protocol::{About, Context, HealthCheck, Label, Level, Protocol, Readiness, Request};
 use netsplit_sim::sharding::Membership;
 use netsplit_watch_macro::watched;
 
@@ -281,6 +281,17 @@ impl Protocol for Chain {
             Message::InEpoch(_, message) => Self::is_forwarded_request(message),
             _ => matches!(message, Message::Forward(..)),
         }
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        let first = self.first_for(check.call);
+        let passes_every_node = !check.is_read() || self.settings.confirms_reads();
+        let is_on_its_way =
+            passes_every_node && check.forwarded_by.is_some() && check.forwarded_by == self.predecessor();
+        if self.me != first && !is_on_its_way {
+            return Readiness::Forwards(first);
+        }
+        self.successor().filter(|_| passes_every_node).map_or(Readiness::Serves, Readiness::Forwards)
     }
 
     fn forge(message: &mut Message, value: Value) {

@@ -30,6 +30,7 @@ mod message;
 pub(crate) mod profile;
 mod view;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::durable::Kept;
 use netsplit_sim::durable_parts;
 use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
@@ -38,7 +39,9 @@ use netsplit_sim::ids::{Endpoint, Key, NodeId, Value, Version};
 use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::observe::milestone::Milestone;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
+use netsplit_sim::protocol::{
+    About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request, TimerId,
+};
 use netsplit_sim::revision::Fix;
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
@@ -412,6 +415,15 @@ impl Protocol for Lock {
 
     fn is_forwarded_request(message: &Message) -> bool {
         matches!(message, Message::Forward(..))
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        if check.is_read() {
+            return if self.me == STORAGE { Readiness::Serves } else { Readiness::Forwards(STORAGE) };
+        }
+        // A worker needs the storage node and the lock service, which are the first two nodes.
+        let needed = Nodes::first(2);
+        Readiness::with_quorum(needed.iter().all(|node| check.reached.contains(node)), needed)
     }
 
     fn forge(message: &mut Message, value: Value) {

@@ -31,6 +31,7 @@ mod proposer;
 mod redirect;
 mod view;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::{Durable, Kept};
 use netsplit_sim::durable_parts;
@@ -39,7 +40,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
+use netsplit_sim::protocol::{About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request};
 use netsplit_watch_macro::watched;
 
 use crate::parts::durable_map::DurableMap;
@@ -197,6 +198,14 @@ impl Protocol for Paxos {
 
     fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
         self.settings = Settings::of(parameters, self.nodes);
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        if self.me.0 < self.first_proposer() {
+            return Readiness::Redirects(self.known_proposer());
+        }
+        let acceptors = Nodes::first(self.acceptors().into());
+        Readiness::with_quorum(acceptors.majority_in(check.reached), acceptors)
     }
 
     fn forge(message: &mut Message, value: Value) {

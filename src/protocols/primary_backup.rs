@@ -90,6 +90,7 @@ mod portable;
 mod primary;
 pub(crate) mod profile;
 mod read_replicas;
+mod readiness;
 mod session;
 mod view;
 
@@ -102,7 +103,8 @@ use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
-    About, Answer, Context, Joining, Label, Level, MemberChange, NextStep, Protocol, Request, TimerId,
+    About, Answer, Context, HealthCheck, Joining, Label, Level, MemberChange, NextStep, Protocol, Readiness,
+    Request, TimerId,
 };
 use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::sharding::Membership;
@@ -379,6 +381,10 @@ impl Protocol for PrimaryBackup {
 
     fn next_step(replicas: &[Option<&Self>], change: MemberChange, _settled: Nodes) -> NextStep {
         read_replicas::next_step(replicas, change)
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        self.readiness_in_role(check)
     }
 
     fn forge(message: &mut Message, value: Value) {

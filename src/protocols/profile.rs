@@ -176,6 +176,16 @@ impl Preset {
         min_replicas: 2,
     };
 
+    /// The choices that the real system makes, as parameter id and choice id. Unlike [`Self::settings`], a run doesn't need them
+    /// to have this preset's name.
+    pub fn usual_choices(&self) -> &'static [(&'static str, &'static str)] {
+        match self.id {
+            // A Redis master serves reads by itself.
+            "failover" => &[("reads", "unconfirmed")],
+            _ => &[],
+        }
+    }
+
     /// Whether the lab presents every node as a leader. The nodes themselves don't claim to lead, because several that do
     /// would be a split brain.
     pub fn is_multi_leader(&self) -> bool {

@@ -84,13 +84,16 @@ mod writing;
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
+use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
+use netsplit_sim::protocol::{
+    About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request, TimerId,
+};
 use netsplit_sim::time::Span;
 
 use crate::parts::merkle::Merkle;
@@ -334,6 +337,19 @@ impl Protocol for Quorum {
 
     fn is_forwarded_request(message: &Message) -> bool {
         matches!(message, Message::Forward(..))
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        let level = self.rules.level(Request {
+            op: OpId(0),
+            client: ClientId(0),
+            call: check.call,
+            level: check.level,
+        });
+        let key = check.call.key();
+        let peers =
+            if self.rules.sloppy { Nodes::first(self.nodes.into()) } else { self.list(key).collect() };
+        Readiness::with_quorum(self.can_complete(level, key, check.reached), peers)
     }
 
     fn forge(message: &mut Message, value: Value) {

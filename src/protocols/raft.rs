@@ -95,7 +95,8 @@ use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::Caption;
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
-    self, About, Context, Label, Level, MemberChange, NextStep, Protocol, Request, TimerId,
+    self, About, Context, HealthCheck, Label, Level, MemberChange, NextStep, Protocol, Readiness, Request,
+    TimerId,
 };
 use netsplit_sim::time::Span;
 
@@ -495,6 +496,10 @@ impl Protocol for Raft {
 
     fn next_step(replicas: &[Option<&Self>], change: MemberChange, _settled: Nodes) -> NextStep {
         membership::next_step(replicas, change)
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        self.readiness_in_role(check)
     }
 
     fn forge(message: &mut Message, value: Value) {

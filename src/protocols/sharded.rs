@@ -34,6 +34,7 @@ mod member;
 mod membership;
 mod message;
 mod next_membership;
+mod readiness;
 mod receiving;
 mod replicas;
 mod routing;
@@ -57,8 +58,8 @@ use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::observe::service::{RecordedSurvey, Surroundings};
 use netsplit_sim::protocol::{
-    About, Answer, Ask, Context, Environment, Fault, Joining, Label, Level, Load, Protocol, Request,
-    SessionToken, Survives, TimerId,
+    About, Answer, Ask, Context, Environment, Fault, HealthCheck, Joining, Label, Level, Load, Protocol,
+    Readiness, Request, SessionToken, Survives, TimerId,
 };
 use netsplit_sim::revision::Fix;
 use netsplit_sim::setup::Setup;
@@ -605,6 +606,10 @@ impl Protocol for Sharded {
             self.with_member(id, context, |member, around| member.command(command, target, around));
         }
         self.finish_handler(context);
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        self.shard_readiness(check)
     }
 
     fn forge(message: &mut Message, value: Value) {

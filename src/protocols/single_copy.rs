@@ -24,7 +24,9 @@ use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Value, Version};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Level, Protocol, Request};
+use netsplit_sim::protocol::{
+    About, Answer, Context, HealthCheck, Label, Level, Protocol, Readiness, Request,
+};
 use netsplit_watch_macro::watched;
 
 use crate::parts::state_machine::NO_SETS;
@@ -133,6 +135,16 @@ impl Protocol for SingleCopy {
 
     fn is_forwarded_request(_message: &Forward) -> bool {
         true
+    }
+
+    fn readiness(&self, _check: &HealthCheck) -> Readiness {
+        if self.me == SERVER {
+            Readiness::Serves
+        } else if self.redirects {
+            Readiness::Redirects(SERVER)
+        } else {
+            Readiness::Forwards(SERVER)
+        }
     }
 
     fn forge(Forward(request): &mut Forward, forged: Value) {

@@ -1,11 +1,12 @@
 //! The reasons that protocols give while they run. A reason that needs no other wording can instead be a constant in its
 //! protocol's folder. The protocols' other texts are in their `about`, `contract`, `profile` and `view`.
 
+use netsplit_sim::reasons;
 use netsplit_texts::texts;
 
 /// Declares each identifier as a constant, and `REASONS`, which pairs it with its wording.
 macro_rules! reasons {
-    ($($name:ident = $identifier:literal => $wording:literal;)*) => {
+    ($($name:ident = $identifier:expr => $wording:literal;)*) => {
         $(pub(crate) const $name: &str = $identifier;)*
         pub(crate) static REASONS: &[(&str, &str)] = &[$(($name, $wording)),*];
     };
@@ -23,7 +24,7 @@ reasons! {
         => "a leaderless store of registers doesn’t support increments";
     ONLY_REGISTERS = "a register only reads and writes: its consensus number is 1, and this needs more"
         => "a register supports only reads and writes";
-    FEWER_THAN_R = "fewer than R replicas answered in time"
+    FEWER_THAN_R = reasons::FEWER_THAN_R
         => "too few replicas responded in time for a read quorum";
     FEWER_THAN_W = "fewer than W replicas confirmed the write in time"
         => "too few replicas responded in time for a write quorum";
@@ -33,14 +34,14 @@ reasons! {
         => "the write was forwarded to a node that doesn’t store the key";
     NO_OWNER = "no node that holds the key answered in time"
         => "none of the key’s replicas responded in time";
-    NO_MAJORITY = "no majority answered in time" => "a majority didn’t respond in time";
-    NO_MAJORITY_AND_NOTHING_SENT = "no majority answered in time, and nothing was sent"
+    NO_MAJORITY = reasons::NO_MAJORITY => "a majority didn’t respond in time";
+    NO_MAJORITY_AND_NOTHING_SENT = reasons::NO_MAJORITY_AND_NOTHING_SENT
         => "a majority didn’t respond in time, so the write was never sent";
     CONTRADICT = "the nodes contradict each other, and no value has enough votes"
         => "the nodes disagree, and no value has enough votes";
     NOT_CONFIRMED = "no majority confirmed the write in time"
         => "a majority didn’t acknowledge the write in time";
-    NO_LEADER = "no leader is known" => "the node doesn’t know of a leader";
+    NO_LEADER = reasons::NO_LEADER => "the node doesn’t know of a leader";
     NO_SUCH_ELEMENT = "this copy does not show that element" => "the element isn’t in this replica’s set";
     NO_CAS_WITHOUT_COORDINATION = "no copy can compare and set alone: another may be changing the value now"
         => "compare-and-set needs coordination, and these replicas don’t coordinate";
@@ -50,19 +51,19 @@ reasons! {
         => "this store’s counters support only reads and additions";
     HOLDS_SETS = "this store holds sets: elements are inserted and removed"
         => "this store’s sets support only reads, insertions and removals";
-    NO_LOCAL_REPLICA = "no replica of this key is at the site of the node that was asked"
+    NO_LOCAL_REPLICA = reasons::NO_LOCAL_REPLICA
         => "the key has no replica at the coordinator’s site";
     NO_SUCH_KEY = "the store has no such key" => "the key doesn’t exist";
-    TOO_MANY_WAIT = "too many requests wait for this shard" => "too many requests are queued for this shard";
+    TOO_MANY_WAIT = reasons::TOO_MANY_WAIT => "too many requests are queued for this shard";
     SHARD_REPLACED = "its shard changed hands while the write was under way"
         => "the shard moved while the write was in progress";
-    TOO_FEW_IN_SYNC = "not enough replicas" => "too few replicas are in sync";
+    TOO_FEW_IN_SYNC = reasons::TOO_FEW_IN_SYNC => "too few replicas are in sync";
     SET_SHRANK = "not enough replicas after append" => "the in-sync set fell below its minimum while the write was in progress";
     KEY_IS_LOCKED = "another transaction holds one of its keys"
         => "another transaction has locked one of the keys";
     GIVEN_UP = "a node had given the transaction up before it was asked"
         => "a participant had already aborted the transaction";
-    VOTES_MISSING = "not every node voted in time" => "not every participant voted in time";
+    VOTES_MISSING = reasons::VOTES_MISSING => "not every participant voted in time";
     ONLY_BROADCASTS = "only writes can be broadcast" => "the broadcast protocol supports only reads and writes";
     SHOP_CLOSED = "the shop is closed" => "this shop has closed, and sells nothing more";
     NO_DELETES = "only overwritten values can be deleted" => "a key can be deleted only if writes overwrite it";

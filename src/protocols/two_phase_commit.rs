@@ -48,7 +48,7 @@ use netsplit_sim::history::{Call, QueryId};
 use netsplit_sim::ids::{Key, NodeId, Value, Version};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Ask, Context, Label, Protocol, Request};
+use netsplit_sim::protocol::{About, Answer, Ask, Context, HealthCheck, Label, Protocol, Readiness, Request};
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
 
@@ -219,6 +219,11 @@ impl Protocol for TwoPhaseCommit {
 
     fn is_forwarded_request(message: &Message) -> bool {
         matches!(message, Message::Forward(..))
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        let owner = self.owner(check.call.key());
+        if owner == self.me { Readiness::Serves } else { Readiness::Forwards(owner) }
     }
 
     fn forge(message: &mut Message, value: Value) {

@@ -1,6 +1,7 @@
 //! Clients: they start operations at their pace, turn to a node, wait, try again, and give up.
 
 mod cache;
+pub(crate) mod failover;
 mod retry_policy;
 
 pub(crate) use self::cache::Kept;
@@ -24,6 +25,10 @@ pub(crate) struct Waiting {
     pub(crate) op: OpId,
     pub(crate) attempt: u8,
     pub(crate) node: NodeId,
+    /// The node that the client chose for this attempt, before any redirect.
+    pub(crate) chosen: NodeId,
+    /// When this attempt began.
+    pub(crate) sent: Time,
     /// Whether the client started it by itself. Only then does its end start the next one.
     pub(crate) own: bool,
     /// What the store had handed out for this key when the operation was called.
@@ -281,9 +286,19 @@ impl Client {
         self.routes.get(&self.route_of(call)).copied().or(self.leaders[leader_slot(call)])
     }
 
-    pub(crate) fn begin(&mut self, op: OpId, call: Call, node: NodeId, own: bool) {
+    pub(crate) fn begin(&mut self, op: OpId, call: Call, node: NodeId, own: bool, sent: Time) {
         let token = self.tokens.get(&call.key()).cloned().or_else(|| self.session.clone().into_token());
-        self.waiting.push(Waiting { op, attempt: 0, node, own, token, answers: Vec::new(), redirects: 0 });
+        self.waiting.push(Waiting {
+            op,
+            attempt: 0,
+            node,
+            chosen: node,
+            sent,
+            own,
+            token,
+            answers: Vec::new(),
+            redirects: 0,
+        });
     }
 
     /// The cluster sends an operation to another node; `false` if it has ended or was sent on too often. The client
@@ -306,6 +321,17 @@ impl Client {
     /// No answer came, so the known leader may be gone.
     pub(crate) fn doubt_leader(&mut self, call: Call) {
         self.leaders[leader_slot(call)] = None;
+    }
+
+    /// A node has said that it can't serve a request, so earlier redirects to it no longer hold.
+    pub(crate) fn forget_redirects_to(&mut self, node: NodeId, call: Call) {
+        for leader in &mut self.leaders {
+            leader.take_if(|leader| *leader == node);
+        }
+        let route = self.route_of(call);
+        if self.routes.get(&route) == Some(&node) {
+            self.routes.remove(&route);
+        }
     }
 
     pub(crate) fn keep_token(&mut self, key: Key, token: Token) {

@@ -14,6 +14,7 @@ mod diagram;
 mod edits;
 mod effects;
 mod frames;
+mod health_checks;
 mod inherited_cuts;
 mod lifecycle;
 mod load;
@@ -108,6 +109,8 @@ struct State {
     services: Vec<Service>,
     retried_writes: u32,
     has_duplicated: bool,
+    has_failed_over_between_sites: bool,
+    health_checks: health_checks::HealthChecks,
     keys: u32,
     /// Writes that met a limit of what nodes hold, and whether there was room for them.
     let_in: OrderedMap<OpId, bool>,
@@ -199,7 +202,10 @@ impl Cluster {
         let nodes = (0..setup.nodes.len()).map(|n| Node::new(setup, NodeId(n as u16), parameters)).collect();
         let clients = (setup.clients.iter().enumerate())
             .map(|(c, client)| {
-                Client::new(setup.seed, ClientId(c as u16), setup.keys, client.clone(), setup.revision)
+                let mut new =
+                    Client::new(setup.seed, ClientId(c as u16), setup.keys, client.clone(), setup.revision);
+                new.routing = Routing::new(setup, client, replicas.asks_all());
+                new
             })
             .collect();
         let mut cluster = Self {
@@ -224,6 +230,8 @@ impl Cluster {
                 services: Vec::new(),
                 retried_writes: 0,
                 has_duplicated: false,
+                has_failed_over_between_sites: false,
+                health_checks: health_checks::HealthChecks::default(),
                 keys: setup.keys,
                 let_in: OrderedMap::new(),
                 totals: Totals::default(),
@@ -322,6 +330,7 @@ impl Cluster {
             Due::Timer { slot, generation } => self.timer_due(slot, generation),
             Due::Tick { client, generation } => self.tick(client, generation),
             Due::Timeout { op, attempt } => self.timeout(op, attempt),
+            Due::Overdue { op } => self.overdue(op),
             Due::Changes => self.repeat_changes(),
             Due::MemberChanges => self.continue_member_changes(),
             Due::Retry { op } => self.retry(op),
@@ -618,8 +627,9 @@ impl Cluster {
                 self.take_ask(id, cause, ask, session);
                 self.drain(id, cause);
             }
+            (Payload::Check(check), _) => self.receive_check(cause, from, to, *check),
             (Payload::HealthCheck, _) => {
-                self.send(cause, to, from, routing::HEALTH_RESPONSE, Payload::HealthCheck);
+                self.send(cause, to, from, health_checks::HEALTH_RESPONSE, Payload::HealthCheck);
             }
             (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(..) | Payload::Moved(..), _) => {
                 unreachable!("clients send requests only, and only clients get answers")

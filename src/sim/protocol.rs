@@ -4,6 +4,7 @@
 
 mod about;
 mod context;
+mod health_check;
 mod joining;
 mod session_token;
 
@@ -27,6 +28,7 @@ pub use crate::level::Level;
 pub use about::{About, Choice, Command, Kind, Parameter, Promotion, Range};
 pub use context::{Context, Environment, Fates, InnerEffects, TimerId};
 pub(crate) use context::{Effects, Outbox, TimerSlots};
+pub use health_check::{HealthCheck, Readiness};
 pub use joining::{Joining, MemberChange, NextStep, Roster};
 pub use session_token::{LogPosition, SessionToken};
 
@@ -105,6 +107,12 @@ pub trait Protocol: Clone + Sized + 'static {
     /// Whether this node would pass a request on to another node, or redirect its client, instead of executing it.
     fn forwards(&self, _call: Call, _level: Level) -> bool {
         false
+    }
+
+    /// What this replica would do with the request that a client's health check asks about. By default a running node passes
+    /// every check, so a client needs more failed requests to find out that the node can't serve it.
+    fn readiness(&self, _check: &HealthCheck) -> Readiness {
+        Readiness::Serves
     }
 
     /// Whether a message hands clients' requests to its receiver. An overloaded node sheds such a message like a request.

@@ -46,6 +46,10 @@ pub(crate) enum Due {
         op: OpId,
         attempt: u8,
     },
+    /// Half of an attempt's timeout has passed.
+    Overdue {
+        op: OpId,
+    },
     /// The operator repeats the changes that the controller hasn't decided.
     Changes,
     /// The operator checks on the nodes that are joining or leaving a cluster without a controller.

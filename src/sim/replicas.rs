@@ -20,7 +20,7 @@ use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
 use crate::observe::service::{RecordedSurvey, Surroundings};
 use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
-use crate::protocol::{Load, MemberChange, NextStep};
+use crate::protocol::{HealthCheck, Load, MemberChange, NextStep, Readiness};
 use crate::sharding::{ControllerStatus, ShardMap};
 
 /// A handle to the content of a message between replicas. It is valid until the message is handled or
@@ -76,6 +76,8 @@ pub(crate) trait Replicas: Any {
     fn shard_map(&self, node: NodeId) -> Option<&Rc<ShardMap>>;
     /// See [`Protocol::forwards`]. The node must be running.
     fn forwards(&self, node: NodeId, request: &Request) -> bool;
+    /// See [`Protocol::readiness`]. The node must be running.
+    fn readiness(&self, node: NodeId, check: &HealthCheck) -> Readiness;
     fn is_forwarded_request(&self, slot: MessageSlot) -> bool;
     /// See [`Protocol::load`]. The node must be running.
     fn load(&self, node: NodeId, slot: MessageSlot) -> Load;
@@ -303,6 +305,10 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
 
     fn forwards(&self, node: NodeId, request: &Request) -> bool {
         self.replica(node).expect(RUNS).forwards(request.call, request.level)
+    }
+
+    fn readiness(&self, node: NodeId, check: &HealthCheck) -> Readiness {
+        self.replica(node).expect(RUNS).readiness(check)
     }
 
     fn is_forwarded_request(&self, slot: MessageSlot) -> bool {

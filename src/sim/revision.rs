@@ -85,12 +85,18 @@ pub enum LaterFix {
     /// A sharded cluster's spare node starts when it joins. Without this fix, it reports to the controller and forwards
     /// requests from the beginning, so adding a node changes the run's past.
     SpareStartsWhenItJoins,
+    /// A client forgets a leader that can't serve it, and failover chooses the nearest node that can. Without this fix, only a
+    /// timeout counts as a failure, the client takes the next node in the list, and it returns to any node that responds.
+    ClientFindsServingNode,
+    /// A shard's replica forwards its part of a query to the leader in one message. Without this fix, it forwards each key
+    /// separately, and the leader pays the service time for each.
+    QueryIsForwardedWhole,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(12);
+    pub const CURRENT: Self = Self(13);
 
     pub fn includes(self, fix: LaterFix) -> bool {
         let since = match fix {
@@ -99,6 +105,7 @@ impl Revision {
             }
             LaterFix::AcceptorProbesProposers | LaterFix::CacheComparesAllResponses => Self(11),
             LaterFix::SpareStartsWhenItJoins => Self(12),
+            LaterFix::ClientFindsServingNode | LaterFix::QueryIsForwardedWhole => Self(13),
         };
         self >= since
     }

@@ -24,7 +24,7 @@ pub(super) struct Route {
 #[watched]
 impl Paxos {
     pub(super) fn redirect(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        context.reply(request, Answer::Redirect(self.route.proposer.unwrap_or(self.usual_proposer())));
+        context.reply(request, Answer::Redirect(self.known_proposer()));
         let proposers = self.first_proposer()..self.nodes;
         if proposers.len() > 1 && context.revision().includes(LaterFix::AcceptorProbesProposers) {
             self.route.is_confirmed = false;
@@ -34,6 +34,10 @@ impl Paxos {
                 context.send(NodeId(proposer), probe);
             }
         }
+    }
+
+    pub(super) fn known_proposer(&self) -> NodeId {
+        self.route.proposer.unwrap_or(self.usual_proposer())
     }
 
     pub(super) fn on_probe_response(&mut self, from: NodeId) {

@@ -96,6 +96,14 @@ impl Quorum {
         self.need(level, key, replicas).is_met()
     }
 
+    /// Whether this node could complete an operation if only the nodes in `reached` responded.
+    pub(super) fn can_complete(&self, level: Level, key: Key, reached: Nodes) -> bool {
+        let replicas: Nodes = self.list(key).filter(|node| reached.contains(*node)).collect();
+        let counted = if self.rules.sloppy { reached } else { replicas };
+        let has_quorum = self.is_enough(level, key, counted) || self.rules.accepts && !counted.is_empty();
+        has_quorum && self.can_coordinate(level, key)
+    }
+
     /// Whether this node can coordinate an operation. A local quorum needs at least one replica in this
     /// node's region.
     pub(super) fn can_coordinate(&self, level: Level, key: Key) -> bool {

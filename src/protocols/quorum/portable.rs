@@ -160,9 +160,6 @@ impl Portable for Quorum {
     fn completes(&self, call: Call, reached: Nodes) -> bool {
         let (key, is_read) = (call.key(), matches!(call, Call::Read { .. }));
         let level = if is_read { self.rules.reads } else { self.rules.writes };
-        let replicas: Nodes = self.list(key).filter(|node| reached.contains(*node)).collect();
-        let counted = if self.rules.sloppy { reached } else { replicas };
-        let has_quorum = self.is_enough(level, key, counted) || self.rules.accepts && !counted.is_empty();
-        has_quorum && self.can_coordinate(level, key)
+        self.can_complete(level, key, reached)
     }
 }

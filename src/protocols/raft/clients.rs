@@ -3,7 +3,7 @@
 
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Answer, Request};
+use netsplit_sim::protocol::{Answer, HealthCheck, Readiness, Request};
 use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_watch_macro::watched;
 
@@ -119,5 +119,22 @@ impl Raft {
             _ => Answer::Unknown(texts::NO_LEADER),
         };
         context.reply(request, answer);
+    }
+}
+
+impl Raft {
+    pub(super) fn readiness_in_role(&self, check: &HealthCheck) -> Readiness {
+        if check.is_read() && self.settings.read_mode(check.level) == ReadMode::Any {
+            return Readiness::Serves;
+        }
+        // A spare node knows no leader, but its requests arrive if it reaches a majority.
+        if self.role == Role::Leader || self.leader.is_none() && !self.may_campaign() {
+            return Readiness::with_quorum(self.members().majority_in(check.reached), self.members());
+        }
+        match (self.leader, self.settings.routing) {
+            (Some(leader), Routing::Redirect) => Readiness::Redirects(leader),
+            (Some(leader), Routing::Forward) => Readiness::Forwards(leader),
+            (None, _) => Readiness::Unavailable,
+        }
     }
 }

@@ -16,8 +16,8 @@ use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
-    About, Answer, Context, Environment, Fates, InnerEffects, Label, Level, Parameter, Protocol, Range,
-    Request, TimerId, Token,
+    About, Answer, Context, Environment, Fates, HealthCheck, InnerEffects, Label, Level, Parameter, Protocol,
+    Range, Readiness, Request, TimerId, Token,
 };
 use netsplit_sim::sharding::Membership;
 use netsplit_sim::time::Span;
@@ -132,6 +132,8 @@ pub trait Member: Any {
     fn keeps_key(&self, key: Key) -> bool;
     /// See [`Protocol::forwards`].
     fn forwards(&self, call: Call, level: Level) -> bool;
+    /// See [`Protocol::readiness`].
+    fn readiness(&self, check: &HealthCheck) -> Readiness;
     /// See [`Portable::leads`].
     fn leads(&self) -> bool;
     /// See [`Portable::completes`].
@@ -294,6 +296,10 @@ impl<P: Portable> Member for Live<P> {
 
     fn forwards(&self, call: Call, level: Level) -> bool {
         self.replica.forwards(call, level)
+    }
+
+    fn readiness(&self, check: &HealthCheck) -> Readiness {
+        self.replica.readiness(check)
     }
 
     fn leads(&self) -> bool {

@@ -6,8 +6,10 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Answer, Context, Level, Load, Request, SessionToken, Token};
-use netsplit_sim::revision::Fix;
+use netsplit_sim::protocol::{
+    Answer, Context, HealthCheck, Level, Load, Readiness, Request, SessionToken, Token,
+};
+use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_sim::sharding::{Shard, ShardId};
 
 use super::message::{Job, Message, asking_node};
@@ -42,7 +44,7 @@ impl Sharded {
         };
         if shard.members.contains(&self.me) {
             if self.serves(shard.id) {
-                self.run(shard.id, job, context);
+                self.run_or_forward(self.me, shard.id, job, context);
             } else {
                 self.hold(job, from_client, context);
             }
@@ -60,16 +62,21 @@ impl Sharded {
         }
     }
 
-    /// Chooses the replica for a request: the first that responds, preferably at this node's site.
-    pub(super) fn target(&mut self, shard: &Shard, context: &Context<'_, Self>) -> NodeId {
-        let by_itself = context.revision().has(Fix::NodesRouteByThemselves);
-        let drawbacks = |node: &NodeId| match by_itself {
-            true => {
-                (self.health.is_unresponsive(*node), self.layout.region(*node) != self.layout.region(self.me))
-            }
-            false => (!self.up.contains(node), false),
+    /// The first replica that responds, preferably at this node's site.
+    pub(super) fn preferred_replica(&self, shard: &Shard) -> NodeId {
+        let drawbacks = |node: &NodeId| {
+            (self.health.is_unresponsive(*node), self.layout.region(*node) != self.layout.region(self.me))
         };
-        let to = shard.members.iter().copied().min_by_key(drawbacks).unwrap_or(self.me);
+        shard.members.iter().copied().min_by_key(drawbacks).unwrap_or(self.me)
+    }
+
+    /// Chooses the replica for a request, and expects a response from it.
+    pub(super) fn target(&mut self, shard: &Shard, context: &Context<'_, Self>) -> NodeId {
+        let to = if context.revision().has(Fix::NodesRouteByThemselves) {
+            self.preferred_replica(shard)
+        } else {
+            shard.members.iter().copied().min_by_key(|node| !self.up.contains(node)).unwrap_or(self.me)
+        };
         self.health.expect(to);
         to
     }
@@ -132,7 +139,7 @@ impl Sharded {
             .and_then(|key| map.owner(key))
             .map(|shard| (shard.id, shard.members.contains(&self.me)));
         match here {
-            Some((shard, true)) if self.serves(shard) => self.run(shard, job, context),
+            Some((shard, true)) if self.serves(shard) => self.run_or_forward(from, shard, job, context),
             _ if version > map.version => {
                 self.send(from, Message::WantMap, context);
                 self.hold(job, false, context);
@@ -157,6 +164,30 @@ impl Sharded {
         let copy =
             copies.find(|copy| copy.shard.keys.binary_search(&key).is_ok() && self.serves(copy.shard.id))?;
         Some(copy.shard.id)
+    }
+
+    /// The leader that this replica would forward every part of a query to. Parts that didn't come straight from the query's
+    /// coordinator stay here, because two replicas may each believe that the other one leads.
+    fn leader_for_query(&self, from: NodeId, job: &Job) -> Option<NodeId> {
+        let Job::Parts(parts, _) = job else { return None };
+        let [first, _, ..] = parts[..] else { return None };
+        if asking_node(first.client) != Some(from) || !self.passes_on(first.call, first.level) {
+            return None;
+        }
+        match self.shard_readiness(&HealthCheck::new(self.me, first.call, first.level)) {
+            Readiness::Forwards(leader) | Readiness::Redirects(leader) => Some(leader),
+            _ => None,
+        }
+    }
+
+    fn run_or_forward(&mut self, from: NodeId, shard: ShardId, job: Job, context: &mut Context<'_, Self>) {
+        if context.revision().includes(LaterFix::QueryIsForwardedWhole)
+            && let Some(leader) = self.leader_for_query(from, &job)
+        {
+            let version = self.disk.records.map.version;
+            return self.send(leader, Message::Forward { job, version }, context);
+        }
+        self.run(shard, job, context);
     }
 
     fn run(&mut self, shard: ShardId, job: Job, context: &mut Context<'_, Self>) {

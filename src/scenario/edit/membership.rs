@@ -138,6 +138,20 @@ impl Scenario {
         self.clamp_counts();
     }
 
+    /// Exchanges two nodes' positions in the list. Links, homes and steps keep referring to the same names.
+    pub fn swap_nodes(&mut self, a: NodeId, b: NodeId) {
+        self.nodes.swap(a.index(), b.index());
+        self.renumber(&|node| {
+            if node == a {
+                b
+            } else if node == b {
+                a
+            } else {
+                node
+            }
+        });
+    }
+
     fn renumber(&mut self, with: &dyn Fn(NodeId) -> NodeId) {
         self.script.iter_mut().for_each(|step| step.action.replace_nodes(with));
         self.links.iter_mut().for_each(|link| link.between = link.between.map(|end| end.map_node(with)));

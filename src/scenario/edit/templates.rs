@@ -5,6 +5,7 @@ use netsplit_sim::setup::{Failover, Mix, Pace, Position};
 use netsplit_sim::time::Span;
 
 use crate::model::cities::City;
+use crate::model::names::Names;
 use crate::model::{Client, Node, ParameterValue, Scenario};
 
 /// One outage takes down all nodes.
@@ -15,6 +16,9 @@ pub const ONE_REGION: &[&str] = &["frankfurt", "paris", "london"];
 pub const THREE_CONTINENTS: &[&str] = &["ashburn", "london", "tokyo"];
 pub const THE_WORLD: &[&str] =
     &["boardman", "ashburn", "sao-paulo", "london", "frankfurt", "cape-town", "mumbai", "singapore", "tokyo"];
+
+/// A client's timeout, in one-way delays.
+const CLIENT_TIMEOUT: u64 = 30;
 
 /// The first three are the characters of the drawn scenes.
 pub(super) const PEOPLE: [&str; 9] = ["Ada", "Bo", "Chie", "Dev", "Eva", "Femi", "Gita", "Hao", "Ines"];
@@ -34,7 +38,7 @@ pub fn round_robin(protocol: &str, cities: &[&str], machines: usize) -> Scenario
         client.mix = Mix { read: 1, write: 1, ..Mix::default() };
         // Clients don't wait for responses, so a leader that is cut off keeps appending to its log.
         client.pace = Pace::Open { per_second: libm::ceil(400.0 / way.as_ms()) };
-        client.timeout = way * 30;
+        client.timeout = way * CLIENT_TIMEOUT;
     }
     fit_to_distances(&mut scenario);
     scenario
@@ -71,16 +75,44 @@ pub fn longest_delay(scenario: &Scenario) -> Span {
     Span::from_ms(libm::ceil(longest.as_ms()) as u64).max(SHORTEST)
 }
 
-/// Sets the protocol's timeouts and routing to suit the distances between the sites, as its profile specifies.
+/// Like [`longest_delay`], but it also allows for plain positions, links with their own delays, and slow nodes.
+fn slowest_hop(scenario: &Scenario) -> Span {
+    let ends = Names::of(scenario).endpoints();
+    let distances = ends.iter().flat_map(|from| ends.iter().map(|to| scenario.distance_km(*from, *to)));
+    let farthest = scenario.network.floor(distances.fold(0.0, f64::max));
+    let links = scenario.links.iter().map(|link| {
+        link.quality.over(&scenario.network).floor(scenario.distance_km(link.between[0], link.between[1]))
+    });
+    // Heartbeats cost service time too, so frequent ones would overload a slow node. Each shard has its own.
+    let messages = if scenario.partitioning.is_some() { 40 } else { 10 };
+    let work = scenario.nodes.iter().map(|node| node.service * messages + node.fsync);
+    let slowest = links.chain(work).fold(farthest, Span::max);
+    Span::from_ms(libm::ceil(slowest.as_ms()) as u64).max(longest_delay(scenario))
+}
+
+/// Raises the clients' timeouts that are too short for the distances.
+pub fn fit_client_timeouts(scenario: &mut Scenario) {
+    let hop = slowest_hop(scenario);
+    // A forwarded read that waits for two rounds of confirmations takes seven hops.
+    for client in scenario.clients.iter_mut().filter(|client| client.timeout < hop * 10) {
+        client.timeout = (hop * CLIENT_TIMEOUT).min(Span::from_s(60)).max(client.timeout);
+    }
+}
+
+/// Sets the protocol's timeouts and routing to suit the distances, as its profile specifies. Without sites, no timeout becomes
+/// shorter than its default.
 pub fn fit_to_distances(scenario: &mut Scenario) {
     let Some(entry) = netsplit_protocols::find(&scenario.protocol.name) else { return };
-    let (profile, delay, nodes) = (entry.profile(), longest_delay(scenario), scenario.group_size());
+    let (profile, delay, nodes) = (entry.profile(), slowest_hop(scenario), scenario.group_size());
     for &(id, choice) in profile.wide_area_choices {
         scenario.protocol.parameters.insert(id.to_owned(), ParameterValue::Choice(choice.to_owned()));
     }
     for parameter in (entry.about)().parameters {
         if let Some((_, times)) = profile.scaled_timeouts.iter().find(|(id, _)| *id == parameter.id) {
-            scenario.protocol.set(&parameter, (delay * *times).0, nodes);
+            let (lowest, highest) = parameter.range.bounds(nodes);
+            let shortest =
+                if scenario.sites.is_empty() { parameter.range.default_value(nodes) } else { lowest };
+            scenario.protocol.set(&parameter, (delay * *times).0.clamp(shortest, highest), nodes);
         }
     }
 }

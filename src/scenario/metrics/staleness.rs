@@ -2,9 +2,11 @@
 //!
 //! A write is newer than the value that was read if it has a higher version, or if it began after that value had been
 //! acknowledged. The second case is a write with a timestamp from a slow clock, or one at a primary that has been replaced.
+//! It is also any later write, if a delayed attempt of a retried write has stored the old value again with a higher version.
 
-use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::ids::{EventId, Version};
+use netsplit_sim::collections::ordered::OrderedMap;
+use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
+use netsplit_sim::ids::{EventId, Value, Version};
 use netsplit_sim::time::{Span, Time};
 
 /// How stale a read was when it began.
@@ -32,6 +34,8 @@ pub struct AcknowledgedWrites {
     in_order: Vec<(EventId, Version)>,
     /// Those that were acknowledged after a higher version, in that order. Most runs have few, so a read can scan them.
     overtaken: Vec<Write>,
+    /// The acknowledgement of each plain write, by its value.
+    by_value: OrderedMap<Value, EventId>,
     /// Whether the highest version is a delete. Once its tombstone has expired, the key rightly has no version.
     is_deleted: bool,
 }
@@ -40,6 +44,9 @@ impl AcknowledgedWrites {
     /// Writes must be added in the order of their acknowledgements.
     pub fn add(&mut self, write: &Operation, version: Version, at: Time) {
         let is_delete = write.call.kind() == CallKind::Delete;
+        if let Call::Write { value, .. } = write.call {
+            self.by_value.insert(value, write.returned_event);
+        }
         let write = Write { version, invoked: write.invoked_event, acknowledged: write.returned_event, at };
         let place = self.by_version.partition_point(|other| other.version < version);
         if place < self.by_version.len() {
@@ -91,15 +98,22 @@ impl AcknowledgedWrites {
         let mut missed = higher.len() - after.filter(|write| is_higher(write.1)).count();
         let mut since =
             higher.iter().find(|write| write.acknowledged < read.invoked_event).map(|write| write.at);
+        let mut count_if_between = |source: EventId, write: &Write| {
+            if source < write.invoked && write.acknowledged < read.invoked_event {
+                missed += 1;
+                since = Some(since.map_or(write.at, |since| since.min(write.at)));
+            }
+        };
         if let Some(source) = lower.last().filter(|write| Some(write.version) == read.version) {
             let later =
                 self.overtaken.iter().rev().take_while(|write| write.acknowledged > source.acknowledged);
-            for write in later.filter(|write| write.version < source.version) {
-                if source.acknowledged < write.invoked && write.acknowledged < read.invoked_event {
-                    missed += 1;
-                    since = Some(since.map_or(write.at, |since| since.min(write.at)));
-                }
-            }
+            later
+                .filter(|write| write.version < source.version)
+                .for_each(|write| count_if_between(source.acknowledged, write));
+        } else if let Outcome::Read(Some(value)) = read.outcome
+            && let Some(&source) = self.by_value.get(&value)
+        {
+            lower.iter().for_each(|write| count_if_between(source, write));
         }
         Staleness {
             versions: u32::try_from(missed).unwrap_or(u32::MAX),

@@ -149,6 +149,7 @@ impl Session {
         clients
             .iter()
             .any(|client| client.home == Home::RoundRobin || client.retries > 0 || client.hedge > Span::ZERO)
+            || self.cluster().has_failed_over_between_sites()
             || self.script()[..self.runner.applied]
                 .iter()
                 .any(|timed| matches!(timed.action, Action::Relocate(moved, to) if self.runner.scenario.site_of(moved) != Some(to)))

@@ -207,7 +207,7 @@ impl Cluster {
         }
         self.state.network.relocate(endpoint, site);
         if let Some(client) = endpoint.client() {
-            self.state.clients[client.index()].routing.fallback = None;
+            self.state.clients[client.index()].routing.legacy.fallback = None;
         }
     }
 

@@ -72,8 +72,7 @@ impl Cluster {
         let client = &mut self.state.clients[id.index()];
         let kept = client.recall(call, self.state.now);
         let is_sent = kept.is_none() && client.restraint.admits(&client.setup, self.state.now);
-        client.begin(op, call, node, own);
-        let timeout = client.setup.timeout;
+        client.begin(op, call, node, own, self.state.now);
         let invoked_event = self.record(cause, EventKind::Invoked { op });
         self.history.operations.push(Operation {
             id: op,
@@ -94,7 +93,7 @@ impl Cluster {
         if !is_sent {
             return self.returned(invoked_event, id, op, Outcome::Refused(reasons::BREAKER_OPEN), None);
         }
-        self.check_health(invoked_event, id);
+        self.recheck_nodes(invoked_event, id, Some(call));
         let client = &mut self.state.clients[id.index()];
         client.advance_turn(&self.state.network);
         // Only reads are hedged, because a write that is sent twice may be applied twice.
@@ -112,7 +111,15 @@ impl Cluster {
         } else {
             self.request(invoked_event, id, op, node);
         }
-        self.state.queue.push(self.state.now + timeout, Due::Timeout { op, attempt: 0 });
+        self.start_timeout(id, op, 0);
+    }
+
+    fn start_timeout(&mut self, id: ClientId, op: OpId, attempt: u8) {
+        let (client, now) = (&self.state.clients[id.index()], self.state.now);
+        self.state.queue.push(now + client.setup.timeout, Due::Timeout { op, attempt });
+        if client.routing.checks_health() {
+            self.state.queue.push(now + Span(client.setup.timeout.0 / 2), Due::Overdue { op });
+        }
     }
 
     /// Adds an operation to the client's batch for a node, and sends the batch if it is full.
@@ -231,15 +238,14 @@ impl Cluster {
         let Some(unanswered) = unanswered else { return };
         let tried = client.waiting[unanswered].node;
         client.routes.remove(&client.route_of(call));
-        let avoided = self.timed_out_at(id, tried).then(|| self.first_node(id, Some(call)));
+        let better = self.fail_over(op, tried);
         let client = &mut self.state.clients[id.index()];
-        // If failover finds no responsive node, a retry still moves on, as it does without failover.
-        let avoided = avoided.filter(|node| !client.routing.unresponsive.contains(*node));
         let waiting = &mut client.waiting[unanswered];
         client.restraint.timed_out(&client.setup, self.state.now);
         if attempt < client.setup.retries && client.restraint.try_spend_retry(&client.setup) {
             waiting.attempt += 1;
-            waiting.node = avoided.unwrap_or(self.state.network.next_listed(tried));
+            // If failover finds no better node, a retry still moves on, as it does without failover.
+            waiting.node = better.unwrap_or(self.state.network.next_listed(tried));
             match client.restraint.backoff(&client.setup, attempt) {
                 Span::ZERO => self.retry(op),
                 wait => self.state.queue.push(self.state.now + wait, Due::Retry { op }),
@@ -251,14 +257,17 @@ impl Cluster {
     }
 
     pub(super) fn retry(&mut self, op: OpId) {
-        let client = &self.state.clients[self.history.operations[op.index()].client.index()];
+        let id = self.history.operations[op.index()].client;
+        let client = &mut self.state.clients[id.index()];
         // A late response may have arrived during the backoff.
-        let Some(waiting) = client.waiting.iter().find(|waiting| waiting.op == op) else { return };
-        let (node, attempt, timeout) = (waiting.node, waiting.attempt, client.setup.timeout);
+        let Some(waiting) = client.waiting.iter_mut().find(|waiting| waiting.op == op) else { return };
+        let (node, attempt) = (waiting.node, waiting.attempt);
+        waiting.chosen = node;
+        waiting.sent = self.state.now;
         let is_read = matches!(self.history.operations[op.index()].call, Call::Read { .. });
         self.state.retried_writes += u32::from(!is_read);
         self.ask_again(op, node);
-        self.state.queue.push(self.state.now + timeout, Due::Timeout { op, attempt });
+        self.start_timeout(id, op, attempt);
     }
 
     /// Sends a hedged request to the next node. The first response wins (Dean and Barroso, The Tail at Scale,
@@ -317,10 +326,10 @@ impl Cluster {
             }
             return;
         }
-        if let Some(node) = asked {
-            self.served_through(client, node);
-        }
         let Some(outcome) = self.outcome(answer) else { return };
+        if let Some(node) = asked {
+            self.learn_from_response(cause, op, node, outcome);
+        }
         if waits && outcome.is_success() {
             self.state.clients[client.index()].restraint.succeeded();
         }
@@ -363,7 +372,7 @@ impl Cluster {
         client.asking.push((query, own));
         let timeout = client.setup.timeout;
         let invoked_event = self.record(cause, EventKind::Asked { query });
-        self.check_health(invoked_event, id);
+        self.recheck_nodes(invoked_event, id, None);
         let invoked = self.state.now;
         let mut parts = Vec::new();
         for key in many.keys(self.state.keys) {
@@ -410,8 +419,8 @@ impl Cluster {
 
     pub(super) fn query_timed_out(&mut self, query: QueryId) {
         let Query { client, node, invoked_event, returned, .. } = self.history.queries[query.0 as usize];
-        if returned.is_none() {
-            self.timed_out_at(client, node);
+        if returned.is_none() && self.has_legacy_failover() {
+            self.legacy_timed_out_at(client, node);
         }
         self.finish_query(
             invoked_event,
@@ -464,6 +473,7 @@ impl Cluster {
         ended.returned = Some(now);
         ended.returned_event = returned_event;
         (ended.done, ended.shards) = (done, shards);
+        self.learn_from_query(returned_event, query);
         if own && self.state.clients[id.index()].pace.waits() {
             self.schedule_tick(id);
         }

@@ -41,7 +41,9 @@ impl Cluster {
             Payload::Peer(slot) => (self.state.replicas.caption(*slot), None),
             Payload::Answer(_, answer, _) => (None, Some(answer.clone())),
             Payload::Moved(_, node, _) => (None, Some(Answer::Moved(*node))),
-            Payload::HealthCheck => (Some(Caption::word(Topic::Routine, "health check")), None),
+            Payload::HealthCheck | Payload::Check(_) => {
+                (Some(Caption::word(Topic::Routine, "health check")), None)
+            }
             _ => (None, None),
         };
         if let Some(observed) = &mut self.observed {

@@ -20,7 +20,7 @@ impl Cluster {
             count => Load::Operations(u16::try_from(count).unwrap_or(u16::MAX)),
         };
         match payload {
-            Some(Payload::HealthCheck) => Load::Light,
+            Some(Payload::HealthCheck | Payload::Check(_)) => Load::Light,
             Some(Payload::Peer(message)) if is_sharded() => replicas.load(node, *message),
             Some(Payload::Request(request, _)) if is_sharded() => executed(&mut std::iter::once(request)),
             Some(Payload::Batch(requests)) if is_sharded() => {

@@ -4,6 +4,7 @@ use std::hash::Hash;
 use std::rc::Rc;
 
 use super::Cluster;
+use super::health_checks::{Check, CheckMessage};
 use crate::faults::edit::{CombinedEdit, Messages};
 use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
@@ -58,8 +59,9 @@ pub(super) enum Payload {
     Batch(Vec<(Request, Option<Token>)>),
     /// A redirect to this node, with the shard map for a client that caches it.
     Moved(OpId, NodeId, Rc<ShardMap>),
-    /// A client asks whether a node is responding, or the node says that it is.
+    /// With legacy failover, a client asks whether a node is responding, or the node says that it is.
     HealthCheck,
+    Check(Box<(Check, CheckMessage)>),
 }
 
 impl Payload {
@@ -68,7 +70,12 @@ impl Payload {
             Self::Request(..) => 1,
             Self::Batch(requests) => requests.len(),
             Self::Ask(ask, _) => ask.parts.len(),
-            Self::Peer(_) | Self::Answer(..) | Self::Told(..) | Self::Moved(..) | Self::HealthCheck => 0,
+            Self::Peer(_)
+            | Self::Answer(..)
+            | Self::Told(..)
+            | Self::Moved(..)
+            | Self::HealthCheck
+            | Self::Check(_) => 0,
         };
         u16::try_from(operations).unwrap_or(u16::MAX)
     }
@@ -283,6 +290,7 @@ impl Cluster {
                         self.state.clients[client.index()].session.merge(&session);
                         self.told(cause, told);
                     }
+                    Payload::Check(check) => self.receive_check(cause, from, to, *check),
                     Payload::Peer(_)
                     | Payload::Request(..)
                     | Payload::Ask(..)

@@ -1,37 +1,53 @@
-//! How a client chooses a node: by its copy of the shard map, if it caches one, and around the nodes that have timed out.
-//!
-//! A client never resends an operation here. Failover only changes where its later operations and its own retries go.
+//! How a client chooses a node: by the last redirect, by its copy of the shard map if it caches one, or by its home. If that
+//! node has failed, the client's [`FailoverPolicy`] chooses another.
+
+mod legacy;
 
 use std::rc::Rc;
 
-use super::messages::Payload;
 use super::{Cluster, State};
-use crate::collections::node_set::Nodes;
-use crate::history::Call;
-use crate::ids::{ClientId, EventId, NodeId};
-use crate::protocol::Label;
-use crate::revision::Fix;
-use crate::setup::Failover;
+use crate::client::failover::{Attempt, FailoverPolicy, Scope};
+use crate::collections::sorting::InOrder;
+use crate::history::{Call, Operation, Outcome, Query, QueryId};
+use crate::ids::{ClientId, EventId, Key, NodeId, OpId};
+use crate::reasons;
+use crate::revision::LaterFix;
+use crate::setup::{ClientSetup, Failover, Setup};
 use crate::sharding::ShardMap;
-use crate::time::{Span, Time};
-use crate::trace::{REQUEST, RESPONSE};
 
-/// The shortest time between two rounds of a client's health checks.
-const CHECK_EVERY: Span = Span::from_ms(500);
-const HEALTH_CHECK: Label = Label { kind: REQUEST, bytes: 16, op: None, version: None };
-pub(super) const HEALTH_RESPONSE: Label = Label { kind: RESPONSE, ..HEALTH_CHECK };
-
-/// A client's record of unresponsive nodes, and its cached shard map.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Routing {
-    /// The nodes at which a request has timed out, and that haven't responded since.
-    pub(super) unresponsive: Nodes,
-    /// The node that it uses while its own is unresponsive.
-    pub(super) fallback: Option<NodeId>,
-    /// When each node last responded. Only a client with failover records this.
-    last_heard: Vec<Option<Time>>,
-    next_check: Time,
+    /// `None` for a client that never leaves its node, and before [`LaterFix::ClientFindsServingNode`].
+    policy: Option<FailoverPolicy>,
+    pub(super) legacy: legacy::LegacyFailover,
+    /// The newest shard map that the client has received. It only routes by it with [`ClientSetup::caches_map`].
     map: Option<Rc<ShardMap>>,
+}
+
+impl Routing {
+    pub(super) fn new(setup: &Setup, client: &ClientSetup, asks_all: bool) -> Self {
+        let fails_over = (client.failover != Failover::Off || client.caches_map)
+            && !asks_all
+            && setup.nodes.len() > 1
+            && setup.revision.includes(LaterFix::ClientFindsServingNode);
+        let policy = fails_over.then(|| FailoverPolicy::new(setup.nodes.len(), client.timeout));
+        Self { policy, ..Self::default() }
+    }
+
+    pub(super) fn checks_health(&self) -> bool {
+        self.policy.is_some()
+    }
+
+    pub(super) fn is_newer(&self, map: &ShardMap) -> bool {
+        self.map.as_ref().is_none_or(|known| known.version < map.version)
+    }
+
+    /// The scope of an operation, or of a multi-key query if there is no call.
+    fn scope(&self, call: Option<Call>) -> Scope {
+        let Some(call) = call else { return Scope::Queries };
+        let shard = self.map.as_ref().and_then(|map| map.owner(call.key())).map(|shard| shard.id);
+        if matches!(call, Call::Read { .. }) { Scope::Reads(shard) } else { Scope::Writes(shard) }
+    }
 }
 
 impl State {
@@ -44,101 +60,249 @@ impl State {
 }
 
 impl Cluster {
+    pub(super) fn has_legacy_failover(&self) -> bool {
+        !self.revision.includes(LaterFix::ClientFindsServingNode)
+    }
+
+    fn policy(&mut self, id: ClientId) -> Option<&mut FailoverPolicy> {
+        self.state.clients[id.index()].routing.policy.as_mut()
+    }
+
+    /// The node that a client uses instead of its home node, if its reads or writes have failed over. In a sharded cluster,
+    /// that is the case only if its home node is unresponsive.
+    pub fn fallback_node(&self, id: ClientId) -> Option<NodeId> {
+        let (routing, home) = (&self.state.clients.get(id.index())?.routing, self.state.home(id));
+        let Some(policy) = &routing.policy else { return routing.legacy.fallback_from(home) };
+        let scopes = [Scope::Writes(None), Scope::Reads(None)].into_iter();
+        scopes
+            .filter(|scope| policy.avoids(*scope, home))
+            .map(|scope| policy.choose(scope, &self.nodes_by_distance(id)))
+            .find(|node| *node != home)
+    }
+
+    /// Whether failover has sent any request to another site than that of its client's home node.
+    pub fn has_failed_over_between_sites(&self) -> bool {
+        self.state.has_failed_over_between_sites
+    }
+
     /// The node for the first attempt of an operation, or of a multi-key query if there is no call.
     pub(super) fn first_node(&mut self, id: ClientId, call: Option<Call>) -> NodeId {
+        if self.has_legacy_failover() {
+            return self.legacy_first_node(id, call);
+        }
         let client = &self.state.clients[id.index()];
-        let is_unresponsive = |node: NodeId| client.routing.unresponsive.contains(node);
         let told = call
             .and_then(|call| client.redirected_to(call))
-            .filter(|node| !is_unresponsive(*node) && self.state.network.is_listed(*node));
-        let by_map = || {
-            let members = client.routing.map.as_ref()?.owner(call?.key())?.members.iter().copied();
-            members.min_by_key(|&node| (is_unresponsive(node), self.is_at_another_site(id, node)))
-        };
+            .filter(|node| self.state.network.is_listed(*node));
         let home = self.state.home(id);
-        match told.or_else(by_map) {
-            Some(node) => node,
-            None if is_unresponsive(home) => self.fallback(id, home),
-            None => home,
+        let Some(policy) = &client.routing.policy else { return told.unwrap_or(home) };
+        if let Some(node) = told.filter(|node| !policy.is_unresponsive(*node)) {
+            return node;
         }
+        let scope = client.routing.scope(call);
+        if !client.setup.caches_map && !policy.avoids(scope, home) {
+            return home;
+        }
+        let candidates = self.candidates(id, scope, call.map_or(Key(0), |call| call.key()));
+        let chosen = policy.choose(scope, &candidates);
+        self.note_failover(candidates[0], chosen);
+        chosen
+    }
+
+    fn note_failover(&mut self, from: NodeId, to: NodeId) {
+        let network = &self.state.network;
+        self.state.has_failed_over_between_sites |=
+            network.site_of(from.into()) != network.site_of(to.into());
     }
 
     fn is_at_another_site(&self, id: ClientId, node: NodeId) -> bool {
         self.state.network.site_of(node.into()) != self.state.network.site_of(id.into())
     }
 
-    /// The node that a client uses instead of an unresponsive one, or that same node if its setting allows no other.
-    fn fallback(&mut self, id: ClientId, home: NodeId) -> NodeId {
-        let (client, nodes) = (&self.state.clients[id.index()], self.state.nodes.len() as u16);
-        let is_allowed = |node: &NodeId| {
-            !client.routing.unresponsive.contains(*node)
-                && self.state.network.is_listed(*node)
-                && match client.setup.failover {
-                    Failover::Off => false,
-                    Failover::OwnSite => !self.is_at_another_site(id, *node),
-                    Failover::AnySite => true,
-                }
+    /// The nodes that a client may use for a key: the preferred one, and then the others by distance.
+    fn candidates(&self, id: ClientId, scope: Scope, key: Key) -> Vec<NodeId> {
+        let client = &self.state.clients[id.index()];
+        let map = client.routing.map.as_ref().filter(|_| client.setup.caches_map && scope != Scope::Queries);
+        let Some(shard) = map.and_then(|map| map.owner(key)).filter(|shard| !shard.members.is_empty()) else {
+            return self.nodes_by_distance(id);
         };
-        let others = (1..nodes).map(|step| NodeId((home.0 + step) % nodes)).filter(is_allowed);
-        let next = || others.min_by_key(|node| self.is_at_another_site(id, *node));
-        let chosen = client.routing.fallback.filter(is_allowed).or_else(next);
-        self.state.clients[id.index()].routing.fallback = chosen;
-        chosen.unwrap_or(home)
+        let mut members = shard.members.clone();
+        let is_local = |node: &NodeId| !self.is_at_another_site(id, *node);
+        let responds = |node: &NodeId| {
+            client.routing.policy.as_ref().is_none_or(|policy| !policy.is_unresponsive(*node))
+        };
+        // Like a node that routes for it, the client uses another site's replica if none of its own responds.
+        if client.setup.failover != Failover::AnySite
+            && members.iter().any(|node| is_local(node) && responds(node))
+        {
+            members.retain(is_local);
+        }
+        members.put_in_order_by_key(|node| self.is_at_another_site(id, *node));
+        self.sort_by_distance(id, &mut members[1..]);
+        members
     }
 
-    /// Records a timeout. Returns whether the client now avoids the node.
-    pub(super) fn timed_out_at(&mut self, id: ClientId, node: NodeId) -> bool {
-        let client = &mut self.state.clients[id.index()];
-        let avoids = (client.setup.failover != Failover::Off || client.setup.caches_map)
-            && !self.state.replicas.asks_all();
-        // If the node responded while this request waited, then the request's shard has failed, not the node.
-        let last_heard = client.routing.last_heard.get(node.index()).copied().flatten();
-        let is_responsive = last_heard.is_some_and(|heard| heard + client.setup.timeout > self.state.now)
-            && !client.setup.caches_map
-            && (0..self.state.nodes.len() as u16)
-                .any(|one| self.state.replicas.shard_map(NodeId(one)).is_some())
-            && self.revision.has(Fix::ClientKeepsResponsiveNode);
-        let avoids = avoids && !is_responsive;
-        if avoids {
-            client.routing.unresponsive.insert(node);
+    fn nodes_by_distance(&self, id: ClientId) -> Vec<NodeId> {
+        let (home, count) = (self.state.home(id), self.state.nodes.len() as u16);
+        let is_allowed = |node: &NodeId| match self.state.clients[id.index()].setup.failover {
+            Failover::Off => false,
+            Failover::OwnSite => !self.is_at_another_site(id, *node),
+            Failover::AnySite => true,
+        };
+        // Equally near nodes follow the home node, so that the clients of different nodes don't all move to the first one.
+        let others = (1..count).map(|step| NodeId((home.0 + step) % count));
+        let mut nodes = vec![home];
+        nodes.extend(others.filter(is_allowed).filter(|node| self.state.network.is_listed(*node)));
+        self.sort_by_distance(id, &mut nodes[1..]);
+        nodes
+    }
+
+    fn sort_by_distance(&self, id: ClientId, nodes: &mut [NodeId]) {
+        nodes.put_in_order_by_key(|node| {
+            (self.is_at_another_site(id, *node), self.state.network.floor(id.into(), (*node).into()))
+        });
+    }
+
+    /// The current attempt of a pending operation, if its client has a policy.
+    fn attempt_of(&self, op: OpId) -> Option<Attempt> {
+        let Operation { client, call, .. } = self.history.operations[op.index()];
+        let client = &self.state.clients[client.index()];
+        client.routing.policy.as_ref()?;
+        let waiting = client.waiting.iter().find(|waiting| waiting.op == op)?;
+        Some(Attempt {
+            scope: client.routing.scope(Some(call)),
+            call,
+            node: waiting.chosen,
+            sent: waiting.sent,
+        })
+    }
+
+    /// Half of a request's timeout has passed. The client checks the nodes now, so that it knows where to go at the timeout.
+    pub(super) fn overdue(&mut self, op: OpId) {
+        let Operation { client, invoked_event, returned: None, .. } = self.history.operations[op.index()]
+        else {
+            return;
+        };
+        if let Some(request) = self.attempt_of(op) {
+            self.search(invoked_event, client, request);
         }
-        avoids
+    }
+
+    fn search(&mut self, cause: EventId, id: ClientId, request: Attempt) {
+        let (candidates, now) = (self.candidates(id, request.scope, request.call.key()), self.state.now);
+        let Some(policy) = self.policy(id) else { return };
+        for node in policy.search(request, &candidates, now) {
+            self.start_check(cause, id, Attempt { node, sent: now, ..request });
+        }
+    }
+
+    /// Records that a request has timed out, or has found no leader or no quorum.
+    fn request_failed(&mut self, cause: EventId, id: ClientId, request: Attempt) {
+        let now = self.state.now;
+        if let Some(policy) = self.policy(id) {
+            policy.failed(request, now);
+            self.search(cause, id, request);
+        }
+    }
+
+    /// Records an operation's timeout at `tried`. Returns the node for a retry, if failover knows a better one than the next.
+    pub(super) fn fail_over(&mut self, op: OpId, tried: NodeId) -> Option<NodeId> {
+        let Operation { client: id, call, invoked_event, .. } = self.history.operations[op.index()];
+        if self.has_legacy_failover() {
+            return self.legacy_fail_over(id, call, tried);
+        }
+        let request = self.attempt_of(op)?;
+        self.request_failed(invoked_event, id, request);
+        let chosen = self.first_node(id, Some(call));
+        (!self.policy(id)?.avoids(request.scope, chosen)).then_some(chosen)
+    }
+
+    fn learn_from_outcome(&mut self, cause: EventId, id: ClientId, request: Attempt, outcome: Outcome) {
+        if reasons::is_unavailable(outcome) {
+            self.request_failed(cause, id, request);
+        } else if let Some(policy) = self.policy(id) {
+            policy.served(request);
+        }
+    }
+
+    /// `asked` is the node to which the client last sent the operation.
+    pub(super) fn learn_from_response(&mut self, cause: EventId, op: OpId, asked: NodeId, outcome: Outcome) {
+        let Operation { client: id, call, invoked, .. } = self.history.operations[op.index()];
+        if self.has_legacy_failover() {
+            return self.legacy_served_through(id, asked);
+        }
+        if reasons::is_unavailable(outcome) {
+            self.state.clients[id.index()].forget_redirects_to(asked, call);
+        }
+        // After a retry, the response may belong to any of the attempts.
+        if let Some(request) = self.attempt_of(op).filter(|request| request.sent == invoked) {
+            self.learn_from_outcome(cause, id, request, outcome);
+        }
+    }
+
+    /// A query that has ended counts like its first failed part.
+    pub(super) fn learn_from_query(&mut self, cause: EventId, query: QueryId) {
+        let Query { client, node, first, parts, invoked: sent, .. } = self.history.queries[query.0 as usize];
+        let parts = &self.history.operations[first.index()..][..parts as usize];
+        let failed = parts.iter().find(|part| reasons::is_unavailable(part.outcome));
+        if let Some(&Operation { call, outcome, .. }) = failed.or(parts.first()) {
+            self.learn_from_outcome(
+                cause,
+                client,
+                Attempt { scope: Scope::Queries, call, node, sent },
+                outcome,
+            );
+        }
+    }
+
+    pub(super) fn check_passed(&mut self, id: ClientId, mut check: Attempt) {
+        let now = self.state.now;
+        // The client may have received a shard map since it sent the check.
+        if check.scope != Scope::Queries {
+            check.scope = self.state.clients[id.index()].routing.scope(Some(check.call));
+        }
+        if let Some(policy) = self.policy(id) {
+            policy.passed(check, now);
+        }
     }
 
     pub(super) fn heard_from(&mut self, id: ClientId, node: NodeId) {
-        let routing = &mut self.state.clients[id.index()].routing;
-        routing.unresponsive = routing.unresponsive.without(node);
-        self.served_through(id, node);
-    }
-
-    /// A node that forwards requests never responds itself, but a response to one of them shows that it works.
-    pub(super) fn served_through(&mut self, id: ClientId, node: NodeId) {
-        let client = &mut self.state.clients[id.index()];
-        let routing = &mut client.routing;
-        if client.setup.failover != Failover::Off {
-            routing.last_heard.resize(self.state.nodes.len(), None);
-            routing.last_heard[node.index()] = Some(self.state.now);
+        let now = self.state.now;
+        if self.has_legacy_failover() {
+            self.legacy_heard_from(id, node);
+        } else if let Some(policy) = self.policy(id) {
+            policy.heard_from(node, now);
         }
     }
 
-    /// Asks the unresponsive nodes whether they have recovered. A real request would be lost if they haven't.
-    pub(super) fn check_health(&mut self, cause: EventId, id: ClientId) {
-        let routing = &mut self.state.clients[id.index()].routing;
-        if !routing.unresponsive.is_empty() && self.state.now >= routing.next_check {
-            routing.next_check = self.state.now + CHECK_EVERY;
-            for node in routing.unresponsive.iter() {
-                if !self.state.is_absent(node) {
-                    self.send(cause, id.into(), node.into(), HEALTH_CHECK, Payload::HealthCheck);
-                }
+    /// Checks whether the nodes that a client has left have recovered. It does so only when it sends a request, so that an
+    /// idle cluster is quiet.
+    pub(super) fn recheck_nodes(&mut self, cause: EventId, id: ClientId, call: Option<Call>) {
+        if self.has_legacy_failover() {
+            return self.legacy_check_health(cause, id);
+        }
+        let (routing, sent) = (&mut self.state.clients[id.index()].routing, self.state.now);
+        let scope = routing.scope(call);
+        let Some(policy) = &mut routing.policy else { return };
+        for (scope, call) in policy.due_for_recheck(scope, call.unwrap_or(Call::Read { key: Key(0) }), sent) {
+            let candidates = self.candidates(id, scope, call.key());
+            for node in self.policy(id).map_or_else(Vec::new, |policy| policy.recheck(scope, &candidates)) {
+                self.start_check(cause, id, Attempt { scope, call, node, sent });
             }
         }
     }
 
-    /// Keeps the shard map that came with a redirect, if it is newer than the client's.
+    /// Keeps the shard map that came with a redirect or a health check, if it is newer than the client's.
     pub(super) fn refresh_map(&mut self, id: ClientId, map: Rc<ShardMap>) {
         let client = &mut self.state.clients[id.index()];
-        if client.routing.map.as_ref().is_none_or(|known| known.version < map.version) {
-            client.routing.map = Some(map);
+        if !client.routing.is_newer(&map) {
+            return;
+        }
+        if let Some(policy) = &mut client.routing.policy {
+            policy.retain_shards(&|id| map.shards.iter().any(|shard| shard.id == id));
+        }
+        client.routing.map = Some(map);
+        if client.setup.caches_map {
             client.routes.clear();
         }
     }

@@ -5,6 +5,7 @@ use netsplit_scenario::Session;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::observe::service::{ClientReach, Reach, ShardService, Survey};
+use netsplit_sim::revision::LaterFix;
 use netsplit_sim::setup::{ClientSetup, Failover, Home, Setup};
 
 use super::{Condition, texts};
@@ -213,29 +214,40 @@ impl Routes<'_> {
         })
     }
 
-    /// Whether a client's requests are served on their usual path, which starts at its own node.
+    /// Whether a client's requests are served through its own node, or through one that its failover finds.
     fn serves(&self, client: usize, kind: usize) -> bool {
         let (setup, links) = (&self.setup.clients[client], &self.reach.clients[client]);
         let responds = |node: NodeId| {
             self.reach.up.contains(node) && links.to.contains(node) && links.from.contains(node)
         };
-        let replica = if setup.caches_map {
-            self.choose(&|node| links.local.contains(node), &responds)
-        } else {
-            let Some(entry) = self.entry(setup, links, &responds) else { return false };
+        let is_forwarded = !(setup.caches_map || self.is_direct);
+        let executes = |replica: usize| {
+            (is_forwarded || links.to.contains(self.members[replica]))
+                && self.service.executors[replica][kind].is_some_and(|executor| links.from.contains(executor))
+        };
+        let searches = self.setup.revision.includes(LaterFix::ClientFindsServingNode);
+        if setup.caches_map {
+            let is_allowed = |replica: &usize| {
+                setup.failover == Failover::AnySite || links.local.contains(self.members[*replica])
+            };
+            return executes(self.choose(&|node| links.local.contains(node), &responds))
+                || searches && (0..self.members.len()).filter(is_allowed).any(executes);
+        }
+        let serves_through = |entry: NodeId| {
             let own = self.members.iter().position(|member| *member == entry);
             let is_local = |node| self.region(node) == self.region(entry);
             let place =
                 own.unwrap_or_else(|| self.choose(&is_local, &|node| self.reach.connects(entry, node)));
-            let is_direct = self.is_direct && own.is_none();
-            if !is_direct && !self.reach.carries(entry, self.members[place]) {
-                return false;
-            }
-            place
+            (self.is_direct && own.is_none() || self.reach.carries(entry, self.members[place]))
+                && executes(place)
         };
-        let is_forwarded = !(setup.caches_map || self.is_direct);
-        (is_forwarded || links.to.contains(self.members[replica]))
-            && self.service.executors[replica][kind].is_some_and(|executor| links.from.contains(executor))
+        let may_find = |node: &NodeId| match setup.failover {
+            Failover::Off => false,
+            Failover::OwnSite => links.local.contains(*node) && responds(*node),
+            Failover::AnySite => responds(*node),
+        };
+        self.entry(setup, links, &responds).is_some_and(serves_through)
+            || searches && self.reach.up.iter().filter(may_find).any(serves_through)
     }
 
     /// The region that the nodes know, which a move to another site doesn't change.

@@ -124,9 +124,9 @@ texts! {
     NO = "no";
     YES = "yes";
     FAILOVER = "Client failover";
-    FAILOVER_HELP = "After a timeout, the client uses another node of its site until its own responds again. It doesn’t resend the operation that timed out.";
+    FAILOVER_HELP = "If its node times out, or has no leader or quorum, the client uses the nearest node of its site that can serve it. It doesn’t resend the failed operation.";
     OTHER_SITES = "Failover to other sites";
-    OTHER_SITES_HELP = "With failover, the client uses another site if no node of its own responds.";
+    OTHER_SITES_HELP = "With failover, the client uses another site if no node of its own can serve it.";
     CACHES_MAP = "Cached shard map";
     CACHES_MAP_HELP = "The client keeps a copy of the shard map, and sends each request straight to a replica. It gets a new copy whenever it is redirected.";
     BREAKER_HELP = "After this many timeouts in a row, the client stops sending and its operations fail immediately. 0 turns this off.";
