@@ -16,6 +16,7 @@
 
 pub mod all_modes;
 pub mod fault_search;
+pub mod first_leader;
 pub mod history_check;
 pub mod literature;
 pub mod real_systems;

@@ -12,6 +12,8 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Parameter;
 
+use crate::first_leader;
+
 /// A [`Preset`] together with its protocol.
 #[derive(Debug)]
 pub struct ReplicationMode {
@@ -27,6 +29,7 @@ pub struct ReplicationMode {
     pub least_replicas: u16,
     phrase_with_values: fn(ParameterLookup<'_>, usize) -> Option<String>,
     settings: &'static [(&'static str, PresetValue)],
+    usual_choices: &'static [(&'static str, &'static str)],
     pub offered: Offered,
     pub is_multi_leader: bool,
 }
@@ -78,6 +81,7 @@ impl ReplicationMode {
             least_replicas: preset.min_replicas,
             phrase_with_values: preset.phrase_with_values,
             settings: preset.settings,
+            usual_choices: preset.usual_choices(),
             offered: preset.offered,
             is_multi_leader: preset.is_multi_leader(),
         }
@@ -124,6 +128,20 @@ impl ReplicationMode {
         scenario.fit_script_to_controller();
         if !old.sites.is_empty() && old.protocol.name != self.protocol {
             templates::fit_to_distances(&mut scenario);
+        }
+        (scenario, dropped)
+    }
+
+    /// Like [`Self::over`], but comparable with the other modes: a new protocol starts with the first node as its leader, and
+    /// with timeouts that suit the map even if it has no sites. The mode also gets its [usual choices](Preset::usual_choices).
+    pub fn led_by_first_node(&self, old: &Scenario) -> (Scenario, Vec<Step>) {
+        let (mut scenario, dropped) = self.over(old);
+        if old.protocol.name != self.protocol {
+            first_leader::elect_first_node(&mut scenario);
+            templates::fit_to_distances(&mut scenario);
+        }
+        for &(id, choice) in self.usual_choices {
+            scenario.protocol.parameters.insert(id.to_owned(), ParameterValue::Choice(choice.to_owned()));
         }
         (scenario, dropped)
     }

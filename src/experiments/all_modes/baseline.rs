@@ -1,29 +1,40 @@
 //! Separates a scenario into its faults, and a fault-free scenario that has the final map and load from the start.
 
+use std::mem::take;
+
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::fault_spans::CutTracker;
+use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::names::Names;
-use netsplit_scenario::model::{Step, StepAction};
+use netsplit_scenario::model::{Client, Node, Revision, Step, StepAction};
 use netsplit_sim::action::{Action, Reshape};
-use netsplit_sim::ids::EndpointKind;
-use netsplit_sim::setup::{Mix, Pace};
+use netsplit_sim::ids::{EndpointKind, NodeId};
+use netsplit_sim::setup::{Failover, Mix, Pace};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::plan::modes;
 use super::{WINDOW, faults, network, texts};
 use crate::fault_search::is_intervention;
+use crate::first_leader;
 
 /// For each client of a scenario that has only scripted requests.
 const REQUESTS_PER_SECOND: f64 = 8.0;
 
 /// `notes` gets a sentence for each kind of change.
 pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, Vec<Step>) {
-    let mut base = Scenario { script: with_inherited_cuts(original), seat: None, ..original.clone() };
+    let mut base = Scenario { seat: None, ..original.clone() };
+    first_leader::move_to_front(&mut base);
+    base.script = with_inherited_cuts(&base);
+    base.revision = Revision::CURRENT;
     (base.title, base.note, base.bookmarks) = Default::default();
     base.start_with_final_nodes();
+    let was_spare = |name: &String| original.nodes.iter().any(|node| node.spare && node.name == *name);
+    if base.nodes.iter().any(|node| !node.spare && was_spare(&node.name)) {
+        notes.push(texts::NEWCOMERS_ARE_MEMBERS.to_owned());
+    }
     let (mut faults, mut skips_steps) = (Vec::new(), false);
-    for step in std::mem::take(&mut base.script) {
+    for step in take(&mut base.script) {
         let mut from_start = |action| base.script.push(Step { at: Time::ZERO, action });
         match step.action {
             StepAction::Do(Action::Site(site, SiteAction::Move(place))) => {
@@ -56,19 +67,47 @@ pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, 
             .into_iter()
             .map(|action| Step { at: WINDOW.from, action }),
     );
-    notes.extend(
-        (!base.links.is_empty() || base.network != original.network)
-            .then(|| texts::STANDARD_TIMEOUTS.to_owned()),
-    );
     notes.extend(skips_steps.then(|| texts::SKIPS_STEPS.to_owned()));
     ensure_load(&mut base, notes);
+    fit_clients(&mut base, notes);
     let replicas = base.group_size();
     modes().for_each(|mode| mode.ensure_replicas(&mut base));
     notes.extend((base.group_size() != replicas).then(|| texts::more_replicas(base.group_size())));
     (base, faults)
 }
 
+/// A client that gives up too early, or that stays with a crashed node, would hide the differences between the modes.
+fn fit_clients(base: &mut Scenario, notes: &mut Vec<String>) {
+    let is_limited = |client: &Client| match client.failover {
+        Failover::Off => true,
+        Failover::OwnSite => base.nodes.iter().any(|node| node.region != client.region),
+        Failover::AnySite => false,
+    };
+    notes.extend(base.clients.iter().any(is_limited).then(|| texts::ADDS_FAILOVER.to_owned()));
+    base.clients.iter_mut().for_each(|client| client.failover = Failover::AnySite);
+    let impatient = base.clients.clone();
+    templates::fit_client_timeouts(base);
+    notes.extend((base.clients != impatient).then(|| texts::RAISES_TIMEOUTS.to_owned()));
+}
+
+/// Corrects the nodes' clocks, and returns the steps that make them wrong again.
+pub(super) fn take_clock_errors(base: &mut Scenario) -> Vec<Step> {
+    let mut steps = Vec::new();
+    for (id, node) in (0..).map(NodeId).zip(&mut base.nodes) {
+        let (ahead, drift) = (take(&mut node.clock_skew_ns), take(&mut node.clock_drift_ppm));
+        if (ahead, drift) != (0, 0) {
+            steps.push(Step { at: Time::ZERO, action: StepAction::Do(Action::SetClock(id, ahead, drift)) });
+        }
+    }
+    steps
+}
+
 fn ensure_load(base: &mut Scenario, notes: &mut Vec<String>) {
+    if base.clients.iter().all(|client| client.pace.is_absent()) {
+        let Node { region, position, .. } = base.nodes[0];
+        base.clients.push(Client { region, position, pace: Pace::Silent, ..base.new_client() });
+        notes.push(texts::adds_client(&base.nodes[0].name));
+    }
     let limited = base.clients.clone();
     for client in &mut base.clients {
         (client.starts, client.operations) = Default::default();

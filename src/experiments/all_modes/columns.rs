@@ -58,6 +58,10 @@ pub(super) fn percent(fraction: f64) -> u32 {
     if fraction > 0.0 && fraction < 1.0 { rounded.clamp(1, 99) } else { rounded }
 }
 
+pub(super) fn milliseconds(value: f64) -> String {
+    format!("{value:.*}", usize::from(value < 9.95))
+}
+
 fn shade(cost: f64, steps: [f64; 3]) -> usize {
     steps.iter().filter(|step| cost > **step).count()
 }
@@ -65,14 +69,13 @@ fn shade(cost: f64, steps: [f64; 3]) -> usize {
 impl Table {
     pub fn tile(&self, run: &Measured, column: Column) -> Tile {
         let is_partial = run.has_failures.get(column as usize) == Some(&true);
-        let ms = |value: f64| format!("{value:.*}", usize::from(value < 9.95));
         let (text, cost, shade) = match (column, column.value(run)) {
             (_, None) if is_partial => (texts::STALLED.to_owned(), "failed", 3),
             (_, None) => ("–".to_owned(), "failed", 0),
             // Without the clients that aren't served, a fault would look like a speed-up.
-            (_, Some(value)) if is_partial => (format!("({})", ms(value)), "latency", 0),
+            (_, Some(value)) if is_partial => (format!("({})", milliseconds(value)), "latency", 0),
             (Column::Read | Column::Write, Some(value)) => {
-                (ms(value), "latency", shade(value / self.slowest_ms(), [0.1, 0.4, 0.7]))
+                (milliseconds(value), "latency", shade(value / self.slowest_ms(), [0.1, 0.4, 0.7]))
             }
             (Column::Fresh | Column::Served, Some(value)) => {
                 let cost = if column == Column::Fresh { "stale" } else { "failed" };

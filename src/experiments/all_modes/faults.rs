@@ -2,9 +2,10 @@
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::fault_spans::{Fault, FaultSpan, fault_spans};
-use netsplit_scenario::model::{Role, Step, StepAction};
+use netsplit_scenario::model::names::Names;
+use netsplit_scenario::model::{Client, Home, Role, Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
@@ -88,13 +89,33 @@ pub(super) fn separate_site(base: &Scenario, node: NodeId) -> Option<SiteId> {
     base.site_of(node.into()).filter(|site| base.nodes_at(*site).count() < base.nodes.len())
 }
 
+/// The clients whose home a node is, unless that is all of them. The other side would then have no client to serve, so
+/// instead they keep all of their links.
+pub(super) fn clients_cut_off_with(base: &Scenario, node: NodeId) -> Vec<Endpoint> {
+    let present =
+        || (0..).map(ClientId).zip(&base.clients).filter(|(_, client)| !client.pace.sends_nothing());
+    let is_at_home = |(id, client): &(ClientId, &Client)| match client.home {
+        Home::Node(home) => home == node,
+        Home::RoundRobin => false,
+        Home::Nearest => {
+            let km = |other: &NodeId| base.distance_km((*id).into(), (*other).into());
+            (0..base.nodes.len() as u16).map(NodeId).min_by(|a, b| km(a).total_cmp(&km(b))) == Some(node)
+        }
+    };
+    let own: Vec<Endpoint> = present().filter(is_at_home).map(|(id, _)| id.into()).collect();
+    if own.len() < present().count() { own } else { Vec::new() }
+}
+
 pub(super) fn cut_off(base: &Scenario, node: NodeId) -> Step {
     let action = match separate_site(base, node) {
         Some(site) => Action::Site(site, SiteAction::CutOff),
-        // The clients keep their links, as those at a site that is cut off keep theirs to its nodes.
         None => {
-            let others = (0..base.nodes.len() as u16).map(NodeId).filter(|other| *other != node);
-            Action::Partition(vec![vec![node.into()], others.map(Into::into).collect()])
+            let (clients, mut others) = (clients_cut_off_with(base, node), Names::of(base).endpoints());
+            others.retain(|end| match end.node() {
+                Some(other) => other != node,
+                None => !clients.is_empty() && !clients.contains(end),
+            });
+            Action::Partition(vec![[node.into()].into_iter().chain(clients).collect(), others])
         }
     };
     Step { at: WINDOW.from, action: StepAction::Do(action) }

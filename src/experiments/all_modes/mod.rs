@@ -5,6 +5,7 @@
 
 mod baseline;
 mod columns;
+mod diagnosis;
 mod faults;
 mod network;
 mod plan;
@@ -77,6 +78,9 @@ impl Comparison {
             && (healthy.is_violated || faulty.is_violated || healthy.guarantee != faulty.guarantee)
         {
             notes.push(texts::guarantee_ends(mode.says));
+        }
+        if let Ok([Measured { problem: Some(why), .. }, _]) = &runs {
+            notes.push(texts::fails_without_faults(mode.says, why));
         }
         self.table.rows.push(Row { mode: mode.id.to_owned(), name: mode.says.to_owned(), notes, runs });
         true

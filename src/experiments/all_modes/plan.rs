@@ -13,9 +13,10 @@ use netsplit_sim::protocol::Level;
 use netsplit_sim::setup::Pace;
 
 use super::{Table, baseline, faults, texts};
+use crate::first_leader;
 use crate::replication_modes::{MODES, ReplicationMode, initial_nodes};
 
-/// It is the first primary, and takes the leader's place in the modes that have no single leader.
+/// It leads first in every mode, and takes the leader's place in the modes that have no single leader.
 const FIRST: NodeId = NodeId(0);
 /// A note names this many steps.
 const NAMED_STEPS: usize = 4;
@@ -25,7 +26,7 @@ pub fn modes() -> impl Iterator<Item = &'static ReplicationMode> {
     COMPARED_PRESETS.iter().filter_map(|id| MODES.iter().find(|mode| mode.id == *id))
 }
 
-/// Like [`ReplicationMode::over`], but the result doesn't depend on the scenario's own protocol settings.
+/// Like [`ReplicationMode::led_by_first_node`], but the result doesn't depend on the scenario's own protocol settings.
 fn with_standard_settings(mode: &ReplicationMode, scenario: &Scenario) -> (Scenario, Vec<Step>) {
     let mut reset = scenario.clone();
     if reset.protocol.name == mode.protocol {
@@ -39,10 +40,9 @@ fn with_standard_settings(mode: &ReplicationMode, scenario: &Scenario) -> (Scena
     for client in &mut reset.clients {
         (client.read_level, client.write_level) = (Level::Default, Level::Default);
     }
-    let (mut scenario, dropped) = mode.over(&reset);
-    if !scenario.sites.is_empty() {
-        templates::fit_to_distances(&mut scenario);
-    }
+    let (mut scenario, dropped) = mode.led_by_first_node(&reset);
+    first_leader::elect_first_node(&mut scenario);
+    templates::fit_to_distances(&mut scenario);
     (scenario, dropped)
 }
 
@@ -58,6 +58,9 @@ pub fn adopted(mode: &ReplicationMode, scenario: &Scenario) -> (Scenario, Vec<St
         .into_iter()
         .filter(|(_, value)| matches!(value, ParameterValue::Time(_)));
     scenario.protocol.parameters.extend(timeouts);
+    for (client, measured) in scenario.clients.iter_mut().zip(measured.clients) {
+        client.timeout = measured.timeout;
+    }
     (scenario, dropped)
 }
 
@@ -65,6 +68,8 @@ pub(super) struct Plan {
     base: Scenario,
     /// The scenario's own faults, on the comparison's schedule.
     faults: Vec<Step>,
+    /// Wrong clocks are a fault too, whichever other fault the table has.
+    clock_errors: Vec<Step>,
     cuts_off_leader: bool,
     notes: Vec<String>,
 }
@@ -72,20 +77,23 @@ pub(super) struct Plan {
 impl Plan {
     pub(super) fn new(scenario: &Scenario, cuts_off_leader: bool) -> Self {
         let mut notes = Vec::new();
-        let (base, faults) = baseline::split(scenario, &mut notes);
+        let (mut base, faults) = baseline::split(scenario, &mut notes);
+        let clock_errors = baseline::take_clock_errors(&mut base);
+        notes.extend((!clock_errors.is_empty()).then(|| texts::CORRECTS_CLOCKS.to_owned()));
         let cuts_off_leader = cuts_off_leader || faults.is_empty();
-        Self { base, faults, cuts_off_leader, notes }
+        Self { base, faults, clock_errors, cuts_off_leader, notes }
     }
 
     pub(super) fn empty_table(&self) -> Table {
         let place = self.place(FIRST);
+        let has_clients = faults::separate_site(&self.base, FIRST).is_none()
+            && !faults::clients_cut_off_with(&self.base, FIRST).is_empty();
+        let cut_off = if has_clients { texts::cut_off_with_clients(&place) } else { texts::cut_off(&place) };
         let (fault, note) = match (self.cuts_off_leader, faults::separate_site(&self.base, FIRST)) {
             (false, _) => (texts::WITH_OWN_FAULTS.to_owned(), texts::own_faults(self.describe(&self.faults))),
-            _ if self.base.partitioning.is_some() => {
-                (texts::with_place_cut_off(&place), texts::cut_off(&place))
-            }
-            (true, Some(_)) => (texts::WITH_SITE_CUT_OFF.to_owned(), texts::cut_off(&place)),
-            (true, None) => (texts::WITH_LEADER_CUT_OFF.to_owned(), texts::cut_off(&place)),
+            _ if self.base.partitioning.is_some() => (texts::with_place_cut_off(&place), cut_off),
+            (true, Some(_)) => (texts::WITH_SITE_CUT_OFF.to_owned(), cut_off),
+            (true, None) => (texts::WITH_LEADER_CUT_OFF.to_owned(), cut_off),
         };
         Table {
             halves: [texts::WITHOUT_FAULTS.to_owned(), fault],
@@ -124,8 +132,8 @@ impl Plan {
         } else {
             self.faults.clone()
         };
-        if self.cuts_off_leader && self.place(leader) != self.place(FIRST) {
-            notes.push(texts::other_leader(mode.says, self.place(leader)));
+        if leader != FIRST {
+            notes.push(texts::other_leader(mode.says, &self.base.nodes[leader.index()].name));
         }
         steps.extend(faults::repairs(&self.base, &steps));
         let has_leader = netsplit_protocols::find(mode.protocol).is_some_and(Entry::has_leader);
@@ -133,7 +141,7 @@ impl Plan {
             steps.iter_mut().for_each(|step| step.action = step.action.with_roles(&|_| Some(FIRST)));
             notes.push(texts::no_leader(mode.says, &self.base.nodes[FIRST.index()].name));
         }
-        scenario.script.extend(steps);
+        scenario.script.extend(self.clock_errors.iter().cloned().chain(steps));
         let (scenario, dropped) = with_standard_settings(mode, &scenario);
         notes.extend((!dropped.is_empty()).then(|| texts::dropped(mode.says, self.describe(&dropped))));
         scenario

@@ -1,33 +1,77 @@
 //! Derives a conclusion from the table's cells.
 
-use super::columns::percent;
+use super::columns::{milliseconds, percent};
 use super::{Column, Measured, Table, texts};
+
+/// A smaller difference in availability, in percentage points, can be chance.
+const NOISE: u32 = 3;
+
+fn served(run: &Measured) -> Option<u32> {
+    Column::Served.value(run).map(percent)
+}
+
+/// `None` without writes, because then every read is fresh.
+fn fresh(run: &Measured) -> Option<u32> {
+    Column::Write.value(run).and(Column::Fresh.value(run)).map(percent)
+}
+
+fn loses_writes(run: &Measured) -> bool {
+    Column::Lost.value(run) > Some(0.0)
+}
 
 impl Table {
     /// A headline and its evidence. `None` unless the table is complete and has measured requests.
     pub fn summary(&self) -> Option<[String; 2]> {
-        let runs = || self.rows.iter().filter_map(|row| Some((row.label(), &row.runs.as_ref().ok()?[1])));
-        let served = |run: &Measured| Column::Served.value(run).map(percent);
-        // Without writes, every read is fresh.
-        let fresh = |run: &Measured| Column::Write.value(run).and(Column::Fresh.value(run)).map(percent);
-        let lost = |run: &Measured| Column::Lost.value(run).unwrap_or_default() as u64;
-        let (name, best) =
-            runs().rev().max_by_key(|(_, run)| (served(run), run.is_safe, fresh(run), lost(run) == 0))?;
+        let (name, best) = self
+            .half(1)
+            .rev()
+            .max_by_key(|(_, run)| (served(run), run.is_safe, fresh(run), !loses_writes(run)))?;
         let most = served(best).filter(|_| self.is_complete())?;
-        let headline = match (most, fresh(best)) {
-            (100, Some(100)) if lost(best) > 0 => texts::available_but_loses(&name),
-            (100, Some(100)) => texts::fresh_and_available(&name),
-            (100, None) => texts::available(&name),
-            (100, _) => texts::NONE_IS_FRESH_AND_AVAILABLE.to_owned(),
+        let safe = || self.half(1).rev().filter(|(_, run)| run.is_safe);
+        let recovered = safe().find(|(_, run)| run.recovers);
+        let headline = match (most, fresh(best), recovered) {
+            (100, Some(100), _) if !loses_writes(best) => texts::fresh_and_available(&name),
+            (100, None, _) => texts::available(&name),
+            (.., Some((name, _))) => texts::recovers(name),
+            (100, Some(100), _) => texts::available_but_loses(&name),
+            (100, ..) => texts::NONE_IS_FRESH_AND_AVAILABLE.to_owned(),
             _ => texts::NONE_IS_AVAILABLE.to_owned(),
         };
-        let safest = runs().rev().filter(|(_, run)| run.is_safe).max_by_key(|(_, run)| served(run));
-        let mut evidence = Vec::from_iter(safest.and_then(|(name, run)| {
-            Some(texts::best_safe_mode(served(run).filter(|served| (1..100).contains(served))?, name))
-        }));
-        if let Some(fresh @ ..100) = fresh(best) {
-            evidence.push(texts::serves_stale_reads(&name, most, 100 - fresh));
+        let mut evidence = Vec::new();
+        let safest =
+            safe().filter_map(|(name, run)| Some((name, served(run)?))).max_by_key(|(_, served)| *served);
+        if safest.as_ref().is_none_or(|(_, served)| served + NOISE < most) {
+            evidence.extend(
+                safest
+                    .filter(|(_, served)| *served > 0)
+                    .map(|(name, served)| texts::best_safe_mode(served, name)),
+            );
+            if let Some(fresh @ ..100) = fresh(best) {
+                evidence.push(texts::serves_stale_reads(&name, most, 100 - fresh));
+            }
+        } else if most < 100 {
+            evidence.push(texts::weaker_modes_dont_help(most));
         }
+        evidence.extend(self.latency_cost());
         Some([headline, evidence.join(" ")])
+    }
+
+    /// The runs without faults, or those with faults, each with its mode's label.
+    fn half(&self, half: usize) -> impl DoubleEndedIterator<Item = (String, &Measured)> {
+        self.rows.iter().filter_map(move |row| Some((row.label(), &row.runs.as_ref().ok()?[half])))
+    }
+
+    /// Compares the fastest linearizable mode with the fastest other one, by their writes if there are any.
+    fn latency_cost(&self) -> Option<String> {
+        [(Column::Write, texts::WRITES), (Column::Read, texts::READS)].into_iter().find_map(
+            |(column, requests)| {
+                let fastest = |is_safe: bool| {
+                    let runs =
+                        self.half(0).filter(|(_, run)| run.is_safe == is_safe && run.problem.is_none());
+                    runs.filter_map(|(_, run)| column.value(run)).reduce(f64::min).map(milliseconds)
+                };
+                Some(texts::latency_cost(requests, fastest(true)?, fastest(false)?))
+            },
+        )
     }
 }

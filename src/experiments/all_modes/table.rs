@@ -2,12 +2,16 @@
 
 use netsplit_scenario::Session;
 use netsplit_scenario::format::csv::line;
-use netsplit_scenario::metrics::meters::Reading;
+use netsplit_scenario::metrics::meters::{Reading, Window};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Promise;
+use netsplit_sim::protocol::{Needs, Promise};
+use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-use super::{Column, WINDOW, modes, texts};
+use super::{Column, WINDOW, diagnosis, modes, texts};
+
+/// The end of the window, by which a mode has had the time to recover.
+const ENDING: Window = Window { from: Time(12_000_000_000), ..WINDOW };
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -44,6 +48,11 @@ pub struct Measured {
     pub(super) is_safe: bool,
     /// Whether the numbers contradict the guarantee, as they can after a fault that the contract excludes.
     pub(super) is_violated: bool,
+    /// Whether it serves every request by the end of the window.
+    #[serde(default)]
+    pub(super) recovers: bool,
+    /// Why it serves too few requests, if it does.
+    pub(super) problem: Option<String>,
     /// In the order of [`Column::ALL`].
     pub(super) values: [Option<f64>; 6],
     /// Whether the latency of the reads, and of the writes, leaves out requests that weren't served.
@@ -68,18 +77,32 @@ impl Measured {
             (false, true) => texts::READ_YOUR_WRITES,
             (false, false) => texts::CAN_BE_STALE,
         };
-        let writes = match (contract.overwrites, has(Promise::NoLostWrites)) {
-            (true, _) => texts::CAN_OVERWRITE,
-            (false, true) => texts::KEEPS_WRITES,
-            (false, false) => texts::CAN_LOSE,
+        // A write that one disk acknowledges is lost with that disk.
+        let can_lose =
+            if contract.overwrites { contract.writes == Needs::Any(1) } else { !has(Promise::NoLostWrites) };
+        let writes = match (contract.overwrites, can_lose) {
+            (true, true) => texts::CAN_LOSE_OR_OVERWRITE,
+            (true, false) => texts::CAN_OVERWRITE,
+            (false, true) => texts::CAN_LOSE,
+            (false, false) => texts::KEEPS_WRITES,
         };
-        let is_violated = reads == texts::LINEARIZABLE && fresh.is_some_and(|fresh| fresh < 1.0)
-            || writes != texts::CAN_LOSE && lost > Some(0.0);
+        let is_linearizable = has(Promise::Linearizable);
+        let is_violated =
+            is_linearizable && fresh.is_some_and(|fresh| fresh < 1.0) || !can_lose && lost > Some(0.0);
+        // Without failover a primary needn't confirm its reads, which is why they are faster than Raft's.
+        let lacks_failover = is_linearizable && matches!(contract.writes, Needs::Primary(_));
+        let guarantee: Vec<&str> =
+            [reads, writes].into_iter().chain(lacks_failover.then_some(texts::NO_FAILOVER)).collect();
+        let ending = Reading::of(&session.requests(ENDING), session.scenario().clients.len(), ENDING);
         Ok(Self {
             is_violated,
             link: session.link().map_err(texts::invalid)?,
-            guarantee: format!("{reads}, {writes}"),
-            is_safe: reads == texts::LINEARIZABLE && writes == texts::KEEPS_WRITES && !is_violated,
+            guarantee: guarantee.join(", "),
+            is_safe: is_linearizable && !contract.overwrites && !can_lose && !is_violated,
+            recovers: ending.availability(None).is_some_and(|served| served.value >= 1.0),
+            problem: served
+                .filter(|served| *served < diagnosis::HEALTHY)
+                .map(|_| diagnosis::why_unserved(session)),
             values: [read, write, fresh, served, lost, overwritten],
             has_failures: [false, true].map(|of_writes| reading.has_failures(of_writes)),
             leader: leader.map(|node| node.0),

@@ -24,24 +24,34 @@ texts! {
     KEEPS_WRITES = "keeps every write";
     CAN_OVERWRITE = "can overwrite writes";
     CAN_LOSE = "can lose writes";
+    CAN_LOSE_OR_OVERWRITE = "can lose or overwrite writes";
+    NO_FAILOVER = "no failover";
     LEGEND = "Each tile is a cost, and a stronger colour is worse. Times in brackets leave out unserved requests. A linearizable mode behaves like a single copy, so it is never stale. A lost write was acknowledged and then discarded; an overwritten one was replaced by a concurrent write.";
-    METHOD = "Each mode runs with its standard settings, and with the final map and load from the start. The faults begin by 5 s, and requests are measured from then until 15 s. \
+    METHOD = "Each mode runs with its standard settings, the same first leader, and the final map and load from the start. The faults begin by 5 s, and requests are measured from then until 15 s. \
         Then links heal and nodes restart. Lost and overwritten writes are counted until 20 s.";
 }
 
 // How the runs differ from the scenario.
 texts! {
     cut_off(place) = "The replays cut {place} off from the other nodes for 10 s.";
+    cut_off_with_clients(node) = "The replays cut {node} and its clients off from the rest for 10 s.";
     own_faults(steps) = "The replays measure the 10 s after these steps: {steps}.";
     more_steps(count) = "and {count} more";
     SKIPS_EARLIER_FAULTS = "Earlier faults, and commands outside the latest outage, are left out.";
     LIFTS_LIMITS = "Clients send for the whole run.";
-    STANDARD_TIMEOUTS = "The modes’ timeouts don’t allow for added delays.";
+    CORRECTS_CLOCKS = "The clocks are correct in the runs without faults.";
+    ADDS_FAILOVER = "Every client fails over to any site.";
+    RAISES_TIMEOUTS = "The clients’ timeouts are raised to suit the delays.";
+    NEWCOMERS_ARE_MEMBERS = "Added nodes are full members from the start, so writes may wait for them.";
+    adds_client(node) = "This run has no client, so one is added next to {node}.";
+    fails_without_faults(mode, why) = "Under {mode}, requests fail even without faults, because {why}.";
+    overloaded(node) = "{node} is overloaded";
+    TOO_SLOW = "they take over a second";
     guarantee_ends(mode) = "The guarantee of {mode} doesn’t cover this run’s faults, commands or clocks.";
     SKIPS_STEPS = "Scripted requests and changes to messages or timers are left out.";
     adds_load(rate) = "This run has no load, so each client sends {rate} requests per second, half of them writes.";
     more_replicas(count) = "Each shard gets {count} replicas, so that all modes have the same number.";
-    other_leader(mode, place) = "Under {mode}, {place} leads and is cut off instead.";
+    other_leader(mode, node) = "Under {mode}, {node} has taken over before the faults begin.";
     no_leader(mode, node) = "Under {mode}, {node} gets the leader’s faults.";
     dropped(mode, steps) = "Under {mode}, these steps don’t apply: {steps}.";
 }
@@ -63,6 +73,11 @@ texts! {
     fresh_and_available(mode) = "During this fault, {mode} stays both fresh and available.";
     available(mode) = "During this fault, {mode} serves every request.";
     available_but_loses(mode) = "During this fault, {mode} stays fresh and available, but loses acknowledged writes.";
+    recovers(mode) = "During this fault, {mode} stays fresh, and soon serves every request again.";
+    weaker_modes_dont_help(served) = "Weaker guarantees don’t help here: no mode serves more than {served}% of requests.";
+    latency_cost(requests, safe, weak) = "Without faults, {requests} take {safe} ms in the fastest linearizable mode, and {weak} ms in the fastest weaker one.";
+    READS = "reads";
+    WRITES = "writes";
     best_safe_mode(served, mode) = "The modes that stay linearizable serve at most {served}% of requests, as {mode} does.";
     serves_stale_reads(mode, served, stale) = "With {mode}, {served}% are served, but {stale}% of reads are stale.";
 }

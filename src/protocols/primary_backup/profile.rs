@@ -133,6 +133,7 @@ pub(crate) static PROFILE: Profile = Profile {
     reset_by_presets: &[
         ("reads", "any"),
         ("reads", "session"),
+        ("reads", "unconfirmed"),
         ("failover", "controller"),
         ("in_sync", "on"),
     ],
