@@ -38,7 +38,7 @@ pub fn apply_preset(workspace: &mut Workspace, number: usize) {
     let Some(preset) = presets(a).into_iter().nth(number) else { return };
     let mut scenario = a.session.scenario().clone();
     match replication_modes::MODES.iter().find(|mode| Some(mode.id) == preset.mode) {
-        Some(mode) => scenario = mode.over(&scenario).0,
+        Some(mode) => scenario = mode.led_by_first_node(&scenario).0,
         None => scenario.remove_flaws(),
     }
     workspace.begin_undo_group();

@@ -114,14 +114,14 @@ fn will_send(run: &Run, client: ClientId) -> bool {
         let is_ahead = step.at > now;
         match &step.action {
             StepAction::Do(Action::SetPace(of, new)) if *of == client && !is_ahead => pace = *new,
-            StepAction::Do(Action::SetPace(of, new)) if *of == client && *new != Pace::Silent => return true,
+            StepAction::Do(Action::SetPace(of, new)) if *of == client && !new.sends_nothing() => return true,
             StepAction::Do(Action::Operate(of, _) | Action::Ask(of, _)) if *of == client && is_ahead => {
                 return true;
             }
             _ => {}
         }
     }
-    pace != Pace::Silent
+    !pace.sends_nothing()
 }
 
 /// The request of the point's row that is drawn nearest to it. The kind that the row shows, reads or writes, is preferred.

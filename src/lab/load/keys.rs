@@ -1,13 +1,12 @@
 //! The choice between uniform, skewed and rising keys. It applies to every client, from the start of the run.
 
-use netsplit_scenario::Scenario;
-use netsplit_scenario::model::{Lock, StepAction, limits};
-use netsplit_sim::action::{Action, Reshape};
+use netsplit_scenario::model::{Lock, limits};
 use netsplit_sim::setup::KeyPick;
 
 use super::{replay_with, texts};
 use crate::run::Run;
 use crate::run::side::Side;
+use crate::setup::rising_keys::{has_rising_keys, make_room_for_new_keys, return_to};
 use crate::workspace::Workspace;
 
 /// Zipf's law ranks keys in their order, so the popular ones are neighbours. With this exponent, the first quarter of the
@@ -54,32 +53,13 @@ pub fn choose(workspace: &mut Workspace, side: Side, name: &str) {
         run.session.is_sharded() && !run.is_locked(Lock::Protocol) && workspace.page.rules().is_none();
     let usual = run.load_view.usual_keys.filter(|_| scenario.keys == limits::KEYS).unwrap_or(scenario.keys);
     if may_resize {
-        rescale(&mut scenario, if keys == KeyPick::Sequential { limits::KEYS } else { usual });
+        if keys == KeyPick::Sequential {
+            make_room_for_new_keys(&mut scenario);
+        } else if has_rising_keys(run.session.scenario()) {
+            return_to(&mut scenario, usual);
+        }
     }
     if replay_with(workspace, side, &scenario) {
         workspace.runs[side].load_view.usual_keys = Some(usual);
     }
-}
-
-/// Changes the number of keys, and keeps the split points at the same fractions of the key space.
-fn rescale(scenario: &mut Scenario, keys: u32) {
-    let old = scenario.keys;
-    let scale =
-        |key: &mut u32| *key = ((*key * keys + old / 2) / old).clamp((*key).min(1).min(keys - 1), keys - 1);
-    if let Some(partitioning) = &mut scenario.partitioning {
-        partitioning.blocks.iter_mut().for_each(|block| scale(&mut block.first));
-    }
-    for step in &mut scenario.script {
-        match &mut step.action {
-            StepAction::Do(Action::Reshape(
-                Reshape::Split(key) | Reshape::Merge(key) | Reshape::Assign(key, _),
-            )) => scale(&mut key.0),
-            StepAction::Do(Action::Reshape(Reshape::Shift(from, to))) => {
-                scale(&mut from.0);
-                scale(&mut to.0);
-            }
-            _ => {}
-        }
-    }
-    scenario.resize_keys(keys);
 }

@@ -4,6 +4,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Home, Lock, limits};
 use netsplit_sim::protocol::Joining;
 use netsplit_sim::revision::LaterFix;
+use netsplit_sim::setup::Failover;
 use netsplit_sim::time::{Span, Time};
 
 use super::plan::{Change, Plan};
@@ -78,6 +79,7 @@ fn client(run: &Run, place: &Place) -> Plan {
     client.pace =
         run.paces_before(now + Span(1)).into_iter().rfind(|pace| !pace.is_absent()).unwrap_or(client.pace);
     client.starts = Time::ZERO;
+    client.failover = Failover::AnySite;
     if client.home != Home::RoundRobin {
         client.home = Home::Nearest;
     }

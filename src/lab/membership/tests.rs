@@ -128,7 +128,8 @@ fn a_node_that_has_left_stays_away_under_a_protocol_with_a_fixed_group() {
     does(&mut lab, |lab, side| lab.remove(side, "n2"));
     play_on(&mut lab, 2_000);
     does(&mut lab, |lab, side| lab.switch_mode(side, "quorum"));
-    assert_eq!(drawn(&lab), "Ashburn London n1 n3 n4 n5 Ada Bo");
+    // n3 leads the remaining nodes, so it moves to the front.
+    assert_eq!(drawn(&lab), "Ashburn London n3 n1 n4 n5 Ada Bo");
 }
 
 #[test]

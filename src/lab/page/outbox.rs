@@ -29,6 +29,8 @@ pub enum Offer {
     ContinueRun,
     /// Removes the changes that follow a gesture in the past.
     DropLaterChanges,
+    /// Restores the timeouts that a new map has changed.
+    KeepTimeouts,
 }
 
 impl Offer {
@@ -38,6 +40,7 @@ impl Offer {
             Self::Undo => ("undo-removal", texts::UNDO),
             Self::ReturnToAssignment => ("task-return", texts::RETURN_TO_ASSIGNMENT),
             Self::ContinueRun => ("continue-run", texts::CONTINUE_RUN),
+            Self::KeepTimeouts => ("keep-timeouts", texts::KEEP_TIMEOUTS),
             Self::DropLaterChanges => ("drop-later-changes", texts::DROP_LATER_CHANGES),
         }
     }

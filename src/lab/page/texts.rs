@@ -10,6 +10,7 @@ texts! {
     UNDO = "Undo";
     RETURN_TO_ASSIGNMENT = "Return to it";
     CONTINUE_RUN = "Continue that run";
+    KEEP_TIMEOUTS = "Keep the old timeouts";
     DROP_LATER_CHANGES = "Drop later changes";
 
     TELL_OWN = "only my actions";

@@ -40,6 +40,7 @@ use netsplit_shards::moves::Moves;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::{Endpoint, EndpointKind, Key, NodeId, OpId};
+use netsplit_sim::protocol::Parameter;
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::{Span, Time};
 
@@ -96,6 +97,8 @@ pub struct Run {
     /// The length of the meters' time axis. `None` if clients send only scripted requests.
     pub(crate) axis_span: Option<Span>,
     pub(crate) previous_protocol: Option<PreviousProtocol>,
+    /// The timeouts that a new map has replaced, and the edit revision at that time.
+    pub(crate) timeouts_before_refit: Option<(Vec<(Parameter, u64)>, u64)>,
     /// The script that the user has switched away from, so that the sentence's menu can switch back.
     pub(crate) earlier_script: Option<ProtocolChoice>,
     pub selected: Option<Selected>,
@@ -140,6 +143,7 @@ impl Run {
             load: Load::default(),
             load_view: LoadView::default(),
             previous_protocol: None,
+            timeouts_before_refit: None,
             earlier_script: None,
             selected: None,
             pointed_write: None,

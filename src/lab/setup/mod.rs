@@ -1,6 +1,7 @@
 //! Configures the cluster: its settings, protocol, topology and random faults, and the sentence that describes it.
 
 pub mod controls;
+mod data_type;
 pub mod examples;
 pub mod flaw;
 pub mod headline;
@@ -8,9 +9,11 @@ pub(crate) mod protocol;
 pub mod random_faults;
 pub mod relocation;
 pub mod revision;
+pub(crate) mod rising_keys;
 pub mod settings;
 pub mod sharding;
 pub(crate) mod texts;
+pub(crate) mod timeouts;
 pub mod topology;
 
 use netsplit_scenario::model::Lock;

@@ -1,5 +1,6 @@
 //! Switches a run to another protocol, on the same cluster and with the same faults.
 
+use netsplit_experiments::first_leader;
 use netsplit_experiments::replication_modes::ReplicationMode;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::names::Names;
@@ -7,7 +8,7 @@ use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::protocol::About;
 
-use super::texts;
+use super::{data_type, texts};
 use crate::page::outbox::Tone;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
@@ -45,7 +46,14 @@ fn fit_nodes(workspace: &Workspace, side: Side, protocol: &str) -> Scenario {
 
 /// Returns whether the mode was changed.
 pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &ReplicationMode) -> bool {
-    switch_mode(workspace, side, mode, ReplicationMode::over)
+    // An assignment's goals were set for the plain presets, and it may forbid other changes.
+    let is_free = workspace.page.assignment().is_none();
+    switch_mode(
+        workspace,
+        side,
+        mode,
+        if is_free { ReplicationMode::led_by_first_node } else { ReplicationMode::over },
+    )
 }
 
 type Convert = fn(&ReplicationMode, &Scenario) -> (Scenario, Vec<Step>);
@@ -56,9 +64,21 @@ pub(crate) fn switch_mode(
     mode: &ReplicationMode,
     convert: Convert,
 ) -> bool {
-    let (old, session) = (fit_nodes(workspace, side, mode.protocol), &workspace.runs[side].session);
+    let (mut old, session) = (fit_nodes(workspace, side, mode.protocol), &workspace.runs[side].session);
+    let is_free = workspace.page.assignment().is_none() && workspace.runs[side].locks().is_empty();
+    // Both runs of a comparison need the same order of nodes.
+    if is_free && !workspace.runs.is_comparing() {
+        first_leader::move_to_front(&mut old);
+    }
     let had = Had::of(session.scenario());
     let (before, (mut scenario, dropped)) = (session.about().clone(), convert(mode, &old));
+    if is_free
+        && session.profile().merges_states
+        && let Ok(built) =
+            netsplit_scenario::build(&Scenario { partitioning: None, script: Vec::new(), ..scenario.clone() })
+    {
+        data_type::fit_updates(&mut scenario, &(built.entry.calls)(&built.parameters));
+    }
     // An example's description doesn't fit another mode. A description that the user wrote is kept.
     if let Some(example) = examples::origin(&scenario) {
         scenario.note.clear();

@@ -1,13 +1,14 @@
 //! Lists the controls of a run, and applies their values. At time zero a change belongs to the scenario itself. Later, a
 //! setting that can change in a running cluster becomes a step at the playhead, and any other setting replays the run.
 
+use netsplit_scenario::model::{Lock, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::protocol::{Level, Parameter};
 
 use super::controls::{self, AppliesFrom, Control, Entry, enter, list};
-use super::sharding;
+use super::{data_type, sharding, texts};
 use crate::run::Run;
 use crate::run::selection::Target;
 use crate::run::side::Side;
@@ -102,8 +103,30 @@ pub(super) fn set_parameter(
     let choices = netsplit_protocols::find(about.id).map_or(&[][..], |entry| entry.controller_choices());
     let needs_controller =
         |place: usize, values: &[u64]| about.parameters[place].is_one_of(choices, values[place]);
+    let calls = |values: &[u64]| {
+        netsplit_protocols::find(about.id).map_or_else(Vec::new, |entry| (entry.calls)(values))
+    };
+    let changes_data_type = data_type::update_of(&calls(&old)) != data_type::update_of(&calls(&new));
+    let may_change_load =
+        !workspace.runs[side].is_locked(Lock::Workload) && workspace.page.assignment().is_none();
     match (0..new.len()).find(|place| new[*place] != old[*place]) {
         None => {}
+        Some(place) if changes_data_type && of.is_none() && may_change_load => {
+            let (mut scenario, parameter) =
+                (workspace.runs[side].session.scenario().clone(), &about.parameters[place]);
+            scenario.protocol.set(parameter, new[place], nodes);
+            scenario.script.retain_mut(|step| {
+                let StepAction::Configure { parameters, partitioning, .. } = &mut step.action else {
+                    return true;
+                };
+                parameters.remove(parameter.id);
+                !parameters.is_empty() || !partitioning.is_empty()
+            });
+            data_type::fit_updates(&mut scenario, &calls(&new));
+            if workspace.edit_from_start(side, scenario) {
+                workspace.report_removal(texts::LOAD_FITS_DATA_TYPE);
+            }
+        }
         Some(place) if needs_controller(place, &old) != needs_controller(place, &new) => {
             let mut scenario = workspace.runs[side].session.scenario().clone();
             scenario.protocol.set(&about.parameters[place], new[place], nodes);

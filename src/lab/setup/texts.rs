@@ -15,6 +15,9 @@ texts! {
     protocol_changed_without(protocol, steps) = "Now running {protocol}. These steps applied only to the previous protocol, so they were \
         removed: {steps}.";
 
+    timeouts_refitted(setting, new, old) = "For these distances, “{setting}” is {new} instead of {old}.";
+    LOAD_FITS_DATA_TYPE = "The run is replayed from its start, with updates that suit this data type.";
+
     opened(title) = "Opened: {title}";
     no_such_example(id) = "There is no example called “{id}”. Choose one under “Examples”.";
 

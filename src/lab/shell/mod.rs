@@ -60,6 +60,7 @@ use crate::results::why::Why;
 use crate::run::side::{PerSide, Side};
 use crate::setup::Setup;
 use crate::setup::headline::Headline;
+use crate::setup::timeouts;
 use crate::sharding::actions::Sharding;
 use crate::share::Share;
 use crate::story::Story;
@@ -337,6 +338,7 @@ impl Lab {
         }
         if matches!(event, Event::Replaced | Event::Rewritten(_) | Event::Acted(_)) {
             self.failover = FailoverOffer::default();
+            timeouts::withdraw_outdated_offer(&mut self.workspace);
         }
         match *event {
             Event::Replaced => {

@@ -2,6 +2,7 @@
 
 use super::Lab;
 use crate::page::outbox::Offer;
+use crate::setup::timeouts;
 
 impl Lab {
     /// Performs the offered action, and dismisses its notice.
@@ -15,6 +16,7 @@ impl Lab {
             }
             Offer::ContinueRun => self.teaching_tools.map_or((), |tools| (tools.continue_run)(self)),
             Offer::DropLaterChanges => self.later_changes.drop_from_runs(&mut self.workspace),
+            Offer::KeepTimeouts => timeouts::restore(&mut self.workspace),
             Offer::Undo => self.workspace.undo(),
         }
     }

@@ -72,6 +72,21 @@ test('a crash offers failover and a restart, which fit on a phone', async () => 
   await closePage(page);
 });
 
+test('on the first screen, Raft and its clients recover from the crash of the leader', async () => {
+  const page = await openPage(site.browser, site.url, { viewport: { width: 1280, height: 720 }, newcomer: true, reducedMotion: 'no-preference' });
+  await waitForApp(page);
+  await hurry(page, 5);
+  await page.click('#word-rule');
+  await page.click('[data-choice="raft"]');
+  await page.locator('[data-node="n1"][data-leads="true"][aria-label*="leader"]').press('m');
+  await page.click('[data-action="crash"]');
+  await page.waitForSelector('.in-use[data-link="Ada-n2"]', { state: 'attached' });
+  await page.waitForSelector('[data-metric="meters.availability"][data-window="meter"][data-value="1"]');
+  await says(page, /has taken over/);
+  assertClean(page);
+  await closePage(page);
+});
+
 test('a stale read shows three numbered bars, and the same numbers on the map, also in an embed', async () => {
   for (const route of ['lab', 'embed']) {
     const page = await open(STALE, { colorScheme: 'dark' }, route);

@@ -176,7 +176,7 @@ fn the_examples_failures_name_their_causes() {
         ("three-cities", "linearizable", "wipes", "disk was wiped"),
         ("three-cities", "linearizable", "byzantine", "Byzantine"),
         ("mysql", "linearizable", "all", "hadn’t applied the write"),
-        ("redis", "linearizable", "all", "The old primary, n1, committed"),
+        ("redis", "linearizable", "all", "The old primary, n1, kept serving reads"),
         ("postgresql", "linearizable", "all", "served by db2"),
         ("across-an-ocean", "linearizable", "all", "The old primary, n1, committed"),
         ("retry-storm", "no-lost-writes", "all", "n2 became primary before"),

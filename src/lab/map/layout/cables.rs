@@ -3,7 +3,7 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::LinkFrame;
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::ids::{ClientId, Endpoint};
 
 use crate::geometry::{Curve, Point, Rect, step};
 use crate::map::Map;
@@ -68,6 +68,12 @@ impl Map<'_> {
         drawn.extend(
             homes.filter(|link| self.is_drawn(link.b) && !ends.iter().any(|end| self.is_with(*end, link.b))),
         );
+        let fallback = |id: ClientId| self.run.link(self.fallback_node(id)?.into(), id.into());
+        let fallbacks = self.run.frame.clients.iter().filter_map(|client| fallback(client.id));
+        for link in fallbacks.filter(|link| self.is_drawn(link.b) && !self.is_with(link.a, link.b)) {
+            // The cables lie on top, so that a click still cuts them.
+            drawn.insert(0, link);
+        }
         drawn.extend(self.run.cut_links().filter(|link| self.shows_world() && self.is_with(link.a, link.b)));
         drawn
     }
@@ -120,8 +126,10 @@ impl Map<'_> {
         if let Some(curve) = SHARDING.get().and_then(|code| (code.tile_curve)(self, from, to)) {
             return curve;
         }
+        // From the client's site, its link to a fallback node would hide the cable between the two sites.
+        let has_failed_over = |end: Endpoint| self.is_fallback_link(if end == to { from } else { to }, end);
         let [(start, first), (end, second)] = [from, to].map(|end| {
-            let card = self.card_of(end).filter(|_| !self.is_with(from, to));
+            let card = self.card_of(end).filter(|_| !self.is_with(from, to) && !has_failed_over(end));
             let card = card.and_then(|site| self.card(site));
             (card.map_or_else(|| self.point_of(end), |card| card.centre()), card)
         });
@@ -133,7 +141,7 @@ impl Map<'_> {
                 card.above += SIGN;
                 card.around(at).edge(towards)
             }
-            None if endpoint.client().is_some() && self.has_client_cards() => {
+            None if endpoint.client().is_some() && self.has_client_cards() || has_failed_over(endpoint) => {
                 self.footprint(endpoint).edge(towards)
             }
             None if endpoint.client().is_some() => step(at, towards, CLIENT_LINES.0 / 2.0),

@@ -11,6 +11,7 @@ use super::model::{Command, Item, Menu};
 use super::texts;
 use crate::map::Map;
 use crate::map::sharding_code::SHARDING;
+use crate::run::large_cluster::longest_delay;
 use crate::setup::controls::{self, AppliesFrom, Form, list};
 use crate::{describe, units};
 
@@ -99,7 +100,7 @@ impl Map<'_> {
             speed.now = texts::times(node.slow);
             speed.item("normal-speed", texts::NORMAL_SPEED, texts::NORMAL_SPEED_HINT, Action::Slow(id, 1));
         } else {
-            speed.item("slow", texts::SLOW, texts::SLOW_HINT, Action::Slow(id, 10));
+            speed.items.push(self.slowdown_item(id));
         }
         if node.disk_delay > Span::ZERO {
             let separator = if speed.now.is_empty() { "" } else { ", " };
@@ -144,6 +145,20 @@ impl Map<'_> {
             self.region(node.region, hardware);
         }
         menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());
+    }
+
+    /// Between continents, a tenfold service time disappears in the network's delay. So the factor grows until one message
+    /// from every node takes almost half of that delay, which is visible without overloading a leader.
+    fn slowdown_item(&self, id: NodeId) -> Item {
+        let (run, node) = (self.run, &self.run.session.setup().nodes[id.index()]);
+        let work = node.service + node.service_per_operation + node.fsync;
+        if work == Span::ZERO {
+            return Item::new("slow", texts::slow(10), texts::SLOW_WITHOUT_WORK_HINT, Action::Slow(id, 10));
+        }
+        let most = 0.45 * longest_delay(&run.session, &run.frame).as_ms()
+            / (work.as_ms() * run.members().len() as f64);
+        let times = [100, 50, 30, 20].into_iter().find(|times| f64::from(*times) <= most).unwrap_or(10);
+        Item::new("slow", texts::slow(times), texts::SLOW_HINT, Action::Slow(id, times))
     }
 
     /// Adds the actions on a whole region, if there are several regions.

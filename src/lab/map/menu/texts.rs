@@ -5,6 +5,7 @@ use netsplit_texts::texts;
 texts! {
     ISOLATE = "Isolate";
     ISOLATE_HINT = "cut all its links";
+    ISOLATE_WITH_CLIENTS_HINT = "cut it and its clients off";
     RECONNECT = "Reconnect";
     RECONNECT_HINT = "heal all its links";
 
@@ -70,7 +71,8 @@ texts! {
     times(number) = "{number} ×";
     NORMAL_SPEED = "Restore normal speed";
     NORMAL_SPEED_HINT = "remove the slowdown";
-    SLOW = "Make it 10× slower";
+    slow(times) = "Make it {times}× slower";
+    SLOW_WITHOUT_WORK_HINT = "no effect, because its work takes no time";
     SLOW_HINT = "both its CPU and its disk";
     CLOCK = "Clock skew";
     CLOCK_RIGHT = "Reset its clock";

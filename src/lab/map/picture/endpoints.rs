@@ -278,15 +278,23 @@ impl<'a> Marks<'a> {
             Some(values) if !map.run.is_from_scene() => values.summary(),
             _ => self.last_outcome(client.id),
         };
+        let fallback = map.fallback_node(client.id);
         let label = match trouble {
             // The response about the seat is the point of that run.
             Some(Trouble::Stale(_)) if map.run.is_from_scene() && !saw.is_empty() => texts::stale(&saw),
             Some(trouble) => trouble.label_in(map.run),
             None if self.shows_values => saw.clone(),
-            None => String::new(),
+            // Among tiles, the route has its own line.
+            None if map.tile_plan().is_some() => String::new(),
+            None => {
+                fallback.map_or_else(String::new, |node| texts::now_uses(map.run.place_name(node.into())))
+            }
         };
         let spoken = [
-            &texts::spoken_client(map.located_name(client.id.into()), map.run.names.node(client.home))[..],
+            &texts::spoken_client(
+                map.located_name(client.id.into()),
+                map.run.names.node(fallback.unwrap_or(client.home)),
+            )[..],
             &latency.iter().map(|one| one.spoken()).collect::<Vec<_>>().join(", "),
             &trouble.map(|trouble| trouble.label_in(map.run)).unwrap_or_default(),
             &if saw.is_empty() { saw } else { texts::last(saw) },
@@ -301,7 +309,7 @@ impl<'a> Marks<'a> {
             concealed,
             area: None,
             route: String::new(),
-            has_moved: false,
+            has_moved: fallback.is_some(),
             card: values.filter(|_| map.has_client_cards()),
         }
     }

@@ -13,7 +13,8 @@ mod tolerance;
 pub mod values;
 
 use netsplit_sim::frame::{LinkFrame, Status};
-use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
+use netsplit_sim::setup::Home;
 
 use super::Map;
 use crate::geometry::{Curve, Point, Size};
@@ -128,7 +129,12 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
     let is_shown = |link: &LinkFrame| match (link.a.node(), link.b.client()) {
         (Some(node), Some(client)) => {
             map.run.is_client_shown(client)
-                && map.run.frame.clients.get(client.index()).is_some_and(|one| one.home == node)
+                && map
+                    .run
+                    .frame
+                    .clients
+                    .get(client.index())
+                    .is_some_and(|one| one.home == node || map.fallback_node(client) == Some(node))
         }
         _ => true,
     };
@@ -146,6 +152,18 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
 }
 
 impl Map<'_> {
+    /// The node that a client has failed over to, unless that would give away a hidden fault.
+    pub(crate) fn fallback_node(&self, client: ClientId) -> Option<NodeId> {
+        let setup = self.run.session.setup().clients.get(client.index())?;
+        let has_one_node = !setup.caches_map && setup.home != Home::RoundRobin;
+        let is_shown = has_one_node && !self.hides_results() && self.run.viewpoint.is_none();
+        self.run.session.cluster().fallback_node(client).filter(|_| is_shown)
+    }
+
+    pub(crate) fn is_fallback_link(&self, node: Endpoint, client: Endpoint) -> bool {
+        client.client().and_then(|client| self.fallback_node(client)).map(Endpoint::from) == Some(node)
+    }
+
     /// `latencies` has each client's recent latencies, as the meters measure them.
     pub(crate) fn picture(&self, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         let mut picture = draw(*self, latencies);

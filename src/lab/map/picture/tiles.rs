@@ -150,6 +150,9 @@ impl Map<'_> {
         if self.hides_results() || self.run.viewpoint.is_some() {
             return Some(client.home);
         }
+        if let Some(node) = self.fallback_node(client.id) {
+            return Some(node);
+        }
         let operations = &self.run.session.cluster().history().operations;
         let own = operations
             .iter()

@@ -169,7 +169,11 @@ impl Map<'_> {
         let looks = || results.iter().flat_map(|(_, tiles)| tiles).map(|tile| tile.look);
         Some(ClientValues {
             client,
-            home: run.place_name(run.frame.clients[client.index()].home.into()).to_owned(),
+            home: run
+                .place_name(
+                    self.fallback_node(client).unwrap_or(run.frame.clients[client.index()].home).into(),
+                )
+                .to_owned(),
             name: run.names.client(client).to_owned(),
             alarm: looks()
                 .next_back()

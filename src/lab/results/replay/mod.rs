@@ -9,7 +9,6 @@ mod violation;
 use netsplit_experiments::replication_modes;
 use netsplit_scenario::metrics::meters::{Reading, Window};
 use netsplit_scenario::model::Lock;
-use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
 use super::why::Why;
@@ -33,15 +32,18 @@ const LEAD_IN: Span = Span::from_s(1);
 const RESULT_MS: f64 = 15_000.0;
 /// A smaller relative change of latency is noise.
 const NOISE: f64 = 0.1;
+/// So is a change that the network's jitter can explain.
+const NOISE_MS: f64 = 0.3;
 
 /// The results of a run up to some moment.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 struct Results {
     /// In the order of [`COUNTED`].
     counts: [usize; 4],
     write_latency_ms: Option<f64>,
-    /// The leader at the time of the first fault.
-    leader: Option<NodeId>,
+    read_latency_ms: Option<f64>,
+    /// The leader at the time of the first fault, by name because a switch can reorder the nodes.
+    leader: Option<String>,
     is_scripted: bool,
 }
 
@@ -273,8 +275,8 @@ fn comparison(run: &mut Run, before: &Results, from: Time) -> String {
         after.counts[..2].fill(0);
     }
     // The same fault is a different test if it hits a follower instead of the leader.
-    let other_leader = before.leader.zip(after.leader).filter(|(old, new)| old != new);
-    let note = other_leader.map(|(_, new)| texts::other_leader(run.place_name(new.into())));
+    let other_leader = before.leader.as_ref().zip(after.leader.as_ref()).filter(|(old, new)| old != new);
+    let note = other_leader.map(|(_, new)| texts::other_leader(new));
     compare(before, &after, protocol_name(run), note)
 }
 
@@ -298,13 +300,16 @@ fn results(run: &mut Run, from: Time) -> Results {
     let window = Window { from: from.min(Time(window.to.0 / 2)), ..window };
     // A mean that leaves out a blocked client would look too good.
     let reading = Reading::of(&requests, run.names.clients.len(), window);
-    let latency = reading.latency_ms(true, &|_| true).filter(|_| reading.unserved_clients(true) == 0);
-    let write_latency_ms = latency.map(|latency| latency.value);
+    let latency = |of_writes| {
+        let mean = reading.latency_ms(of_writes, &|_| true)?;
+        (reading.unserved_clients(of_writes) == 0).then_some(mean.value)
+    };
     let leader = run.session.scenario().script.first().and_then(|step| run.leader_at(step.at));
     Results {
         counts: [lost + doomed, overwritten, stale, unserved],
-        write_latency_ms,
-        leader,
+        write_latency_ms: latency(true),
+        read_latency_ms: latency(false),
+        leader: leader.map(|node| run.place_name(node.into()).to_owned()),
         is_scripted: run.is_scripted(),
     }
 }
@@ -322,10 +327,14 @@ fn compare(before: &Results, after: &Results, protocol: &str, note: Option<Strin
             changes.push((new < old, change));
         }
     }
-    if let Some((old, new)) = before.write_latency_ms.zip(after.write_latency_ms)
-        && (new - old).abs() > NOISE * old
-    {
-        changes.push((new < old, texts::change(texts::latency(units::ms(old)), units::ms(new))));
+    let latencies = [
+        (texts::WRITE, before.write_latency_ms.zip(after.write_latency_ms)),
+        (texts::READ, before.read_latency_ms.zip(after.read_latency_ms)),
+    ];
+    for (kind, both) in latencies {
+        if let Some((old, new)) = both.filter(|(old, new)| (new - old).abs() > (NOISE * old).max(NOISE_MS)) {
+            changes.push((new < old, texts::change(texts::latency(kind, units::ms(old)), units::ms(new))));
+        }
     }
     let mut take = |is_better: Option<bool>| {
         let next = changes.iter().position(|(better, _)| is_better.is_none_or(|wanted| wanted == *better));

@@ -13,7 +13,9 @@ texts! {
     now(count) = "now «{count}»";
     optional(change) = "⟦; {change}⟧";
     other_leader(node) = "this time {node} was leading";
-    latency(before) = "write latency {before}";
+    latency(kind, before) = "{kind} latency {before}";
+    READ = "read";
+    WRITE = "write";
     LOST_WRITE = "lost write";
     OVERWRITTEN_WRITE = "overwritten write";
     STALE_READ = "stale read";

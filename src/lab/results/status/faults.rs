@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use netsplit_scenario::metrics::lost_writes::is_acknowledged;
+use netsplit_scenario::request_trace::Spent;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Status as NodeStatus;
 use netsplit_sim::history::Operation;
@@ -13,12 +14,14 @@ use super::service::Service;
 use super::{Status, Tone, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
-use crate::run::causes::faults::Faults;
+use crate::run::causes::faults::{Fault, Faults};
+use crate::units;
 
 /// A client's label shows a failure for this long, so the status line mustn't deny it before then.
 const FAILURE_LASTS: Span = Span::from_s(3);
 /// How many stale reads are examined, and how many operations before each.
 const EXAMINED: (usize, usize) = (8, 500);
+const TRACED_WRITES: usize = 16;
 
 /// `stale` are the recent stale reads, in order. Returns `None` if there is no fault.
 pub(super) fn under_fault(
@@ -98,11 +101,37 @@ pub(super) fn under_fault(
             Status::new(Tone::Plain, texts::link_is_unused(name, role))
         }
         _ if is_partitioned => Status::new(Tone::Plain, texts::PARTITIONED),
-        _ => Status::new(Tone::Plain, texts::fault_without_harm(name)),
+        _ => cost_of_slow_node(run, &fault)
+            .unwrap_or_else(|| Status::new(Tone::Plain, texts::fault_without_harm(name))),
     };
     status.text += &more;
     status.why = status.why.or(service.example().map(|request| request.id).or(harmed).map(Subject::Unserved));
     Some(status)
+}
+
+/// Says how many of the latest writes had to wait for a slow node, and for how long.
+fn cost_of_slow_node(run: &Run, fault: &Fault) -> Option<Status> {
+    let [place, _] = fault.place.filter(|_| !fault.is_cut())?;
+    run.frame
+        .nodes
+        .get(place.node()?.index())
+        .filter(|node| node.slow > 1 || node.disk_delay > Span::ZERO)?;
+    let latest = run.session.cluster().history().operations.iter().rev().take(EXAMINED.1);
+    let writes = latest.filter(|one| one.invoked >= fault.from && is_acknowledged(one)).take(TRACED_WRITES);
+    let wait = |write: &Operation| {
+        let trace = run.request_trace(write.id)?;
+        let there = trace.parts.iter().filter(|part| {
+            part.place == place && !matches!(part.kind.spent(), Spent::Network | Spent::Waiting)
+        });
+        Some(there.map(|part| part.duration().0).sum::<u64>())
+    };
+    let waits: Vec<u64> = writes.filter_map(wait).collect();
+    let delayed = waits.iter().filter(|wait| **wait > 0).count();
+    let Some(mean) = waits.iter().sum::<u64>().checked_div(delayed as u64) else {
+        return (!waits.is_empty()).then(|| Status::new(Tone::Plain, texts::slow_without_cost(&fault.text)));
+    };
+    let which = if delayed == waits.len() { texts::WRITES_WAIT } else { texts::SOME_WRITES_WAIT };
+    Some(Status::new(Tone::Latency, texts::slow_with_cost(&fault.text, which, units::span(Span(mean)))))
 }
 
 /// The current leader and its role, if it replaced another node during one of these faults.

@@ -79,6 +79,10 @@ texts! {
     failed_over(fault, node, role) = "{fault}. «{node} has taken over»⟦ as {role}, and writes succeed again⟧.";
     fault_and_past_failures(fault) = "«{fault}». Some ⟦earlier ⟧requests failed or were late.";
     fault_and_stalled(fault) = "«{fault}», and a request⟦ that lost a message⟧ is still waiting.";
+    slow_with_cost(fault, writes_wait, time) = "{fault}, so «{writes_wait} {time} for it».";
+    WRITES_WAIT = "writes wait";
+    SOME_WRITES_WAIT = "some writes wait";
+    slow_without_cost(fault) = "«{fault}», but writes don’t wait for it.";
     fault_without_harm(fault) = "«{fault}», but no request is failing⟦ so far⟧.";
 
     // A node joins or leaves

@@ -1,6 +1,7 @@
 //! Chooses a protocol that avoids the anomaly that the “Why?” panel shows. Its contract has to rule out a violation, and a
 //! replay has to show that it serves an unserved request.
 
+use netsplit_experiments::first_leader;
 use netsplit_experiments::replication_modes::{self, ReplicationMode};
 use netsplit_gradebook::assignment::Permission;
 use netsplit_protocols::profile::Coordinator;
@@ -52,7 +53,9 @@ fn find(run: &Run, (subject, until, _): Question, explanation: &Explanation) -> 
     candidates.rotate_left(first);
     let mut budget = EVENTS / 2;
     let mut serves = |rule: &ReplicationMode| {
-        let (scenario, _) = rule.over(run.session.scenario());
+        let mut old = run.session.scenario().clone();
+        first_leader::move_to_front(&mut old);
+        let (scenario, _) = rule.led_by_first_node(&old);
         !explanation.necessity.blamed().is_empty()
             && Symptom::of(run, subject).appears_in(scenario, until, &mut budget) == Some(false)
     };
@@ -84,7 +87,7 @@ fn elects_leader(rule: &ReplicationMode) -> bool {
 /// The run under another protocol, with all its faults applied at time zero. That is enough to read the contract,
 /// which a wiped disk or a forced promotion weakens. `None` if the protocol lacks an operation that the clients use.
 fn after_same_faults(run: &Run, rule: &ReplicationMode) -> Option<Session> {
-    let (mut scenario, _) = rule.over(run.session.scenario());
+    let (mut scenario, _) = rule.led_by_first_node(run.session.scenario());
     scenario.script.iter_mut().for_each(|step| step.at = Time::ZERO);
     let mut session = Session::new(scenario).ok()?;
     session.advance(Time::ZERO, u64::MAX);

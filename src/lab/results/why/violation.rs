@@ -66,7 +66,9 @@ fn as_witnessed(run: &Run, witness: &Witness) -> Story {
     let shown = &all[all.len().saturating_sub(WITNESSED)..];
     // Of reads that end together, the wrong one is the one that saw none of these writes.
     let is_explained = |read: &Operation| source_of(run, read).is_some_and(|write| all.contains(&write));
-    let last = shown.iter().max_by_key(|one| (one.returned, !is_explained(one)));
+    // A query can see half of a pair of writes before they are acknowledged.
+    let is_queried = |one: &Operation| one.query.is_some() && one.call.kind() == CallKind::Read;
+    let last = shown.iter().max_by_key(|one| (is_queried(one), one.returned, !is_explained(one)));
     let bar = |one: &&Operation| {
         let is_wrong = Some(one) == last && one.call.kind() == CallKind::Read;
         Bar::of_operation(run, one, if is_wrong { Look::Stale } else { Look::Plain })

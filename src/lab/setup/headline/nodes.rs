@@ -68,7 +68,7 @@ pub(crate) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize
         workspace.page.assignment().is_none() && !workspace.runs[side].is_locked(Lock::Workload);
     if may_change_clients && !scenario.sites.is_empty() && count > scenario.sites.len() {
         let without = scenario.clients.iter_mut().filter(|client| client.failover == Failover::Off);
-        without.for_each(|client| client.failover = Failover::OwnSite);
+        without.for_each(|client| client.failover = Failover::AnySite);
     }
     sharding::follow_growth(workspace, side, &mut scenario);
     keep_mode(&workspace.runs[side], &mut scenario);

@@ -5,10 +5,12 @@ use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, Partitioning};
 use netsplit_sim::ids::SiteId;
+use netsplit_sim::setup::Failover;
 
 use super::{Change, Choice, keep_mode, listed, texts};
 use crate::run::Run;
 use crate::run::side::Side;
+use crate::setup::timeouts::{self, Timeouts};
 use crate::units;
 use crate::workspace::Workspace;
 
@@ -146,12 +148,15 @@ pub(super) fn move_to(workspace: &mut Workspace, side: Side, cities: &[&str]) {
     if let Some(client) = old.clients.first().filter(|_| old.protocol.script.is_some()) {
         new.clients.iter_mut().for_each(|new| new.mix = client.mix);
     }
+    new.clients.iter_mut().for_each(|client| client.failover = Failover::AnySite);
     new.clamp_counts();
     keep_mode(&workspace.runs[side], &mut new);
     templates::fit_to_distances(&mut new);
+    let old_timeouts = Timeouts::of(&workspace.runs[side].session);
     if workspace.allows(side, Lock::Protocol) && workspace.allows(side, Lock::Move) && workspace.load(new) {
         workspace.example = None;
         workspace.warm_up();
         workspace.push_address();
+        timeouts::report_refit(workspace, old_timeouts);
     }
 }

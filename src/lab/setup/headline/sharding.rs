@@ -9,6 +9,7 @@ use netsplit_shards::moves::VIRTUAL_NODES;
 use super::{Change, Choice, keep_mode, nodes, texts};
 use crate::run::Run;
 use crate::run::side::Side;
+use crate::setup::rising_keys::fit_ranges_to_rising_keys;
 use crate::setup::sharding::change_scheme;
 use crate::workspace::Workspace;
 
@@ -115,6 +116,9 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
                 scale_up(&mut scenario);
             }
         }
+    }
+    if workspace.page.assignment().is_none() {
+        fit_ranges_to_rising_keys(&mut scenario);
     }
     scenario.clamp_counts();
     keep_mode(&workspace.runs[side], &mut scenario);

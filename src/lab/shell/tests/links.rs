@@ -144,14 +144,14 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
     println!("presets: {presets:?}\nreal systems: {real:?}\nconsistency: {watched:?}\nbuilt: {built:?}");
     // The link prefixes are frozen, so a new or reworded preset has a longer link. That is not a bug.
     assert!(
-        presets[presets.len() / 2] <= 130
-            && presets[presets.len() - 3] <= 200
-            && presets[presets.len() - 1] <= 230,
+        presets[presets.len() / 2] <= 135
+            && presets[presets.len() - 3] <= 210
+            && presets[presets.len() - 1] <= 235,
         "{presets:?}"
     );
     // Their advanced parameters are newer than the prefixes, so each name is spelled out.
     assert!(real.iter().all(|length| *length <= 240), "{real:?}");
     // The notes and the steps of these are newer than the prefixes too.
     assert!(watched.iter().all(|length| *length <= 300), "{watched:?}");
-    assert!(built[15] <= 205 && built[26] <= 245, "{built:?}");
+    assert!(built[15] <= 220 && built[26] <= 255, "{built:?}");
 }

@@ -25,6 +25,7 @@ use crate::shell::{Lab, Preferences};
 mod band;
 mod controls;
 pub(crate) mod driver;
+mod experiments;
 pub(crate) mod faulty_runs;
 mod flaws;
 mod gestures;

@@ -65,7 +65,8 @@ fn a_restart_keeps_the_past_restores_service_and_is_one_step_of_undo() {
 #[test]
 fn failover_restores_service_says_that_it_replayed_and_can_be_undone() {
     for protocol in [RAFT, ONE] {
-        for (node, label) in [(0, "Let Ada use London"), (1, "Let Bo use Tokyo"), (2, "Let Chie use Ashburn")]
+        for (node, label) in
+            [(0, "Let Ada use London"), (1, "Let Bo use Ashburn"), (2, "Let Chie use London")]
         {
             let mut lab = crashed(three_cities(protocol), &[node]);
             assert_eq!(offers(&mut lab)[1], label, "{protocol}");

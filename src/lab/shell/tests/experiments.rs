@@ -1,0 +1,177 @@
+//! A gesture runs the experiment that its name suggests.
+
+use netsplit_scenario::metrics::meters::{Reading, Window};
+use netsplit_scenario::model::ParameterValue;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{ClientId, NodeId};
+use netsplit_sim::time::{Span, Time};
+
+use super::driver::Driver;
+use super::{lab, play_on, press_item, settle};
+use crate::map::picture::shown_links;
+use crate::page::emphasis::plain;
+use crate::page::outbox::Offer;
+use crate::results::status::status;
+use crate::run::selection::Target;
+use crate::run::side::Side;
+use crate::setup::controls::Entry;
+use crate::setup::headline::Phrase;
+use crate::{Lab, examples, load};
+
+const ASHBURN: NodeId = NodeId(0);
+const TOKYO: NodeId = NodeId(2);
+
+fn example(id: &str) -> Lab {
+    let mut lab = lab();
+    lab.workspace.page.reduced_motion = true;
+    assert!(lab.load(examples::ALL[examples::place_of(id)].scenario()));
+    lab
+}
+
+fn first_screen(mode: &str) -> Lab {
+    let mut lab = example(examples::WELCOME);
+    lab.switch_mode(Side::A, mode);
+    play_on(&mut lab, 4_000);
+    lab
+}
+
+fn use_menu(lab: &mut Lab, node: NodeId, item: &str) {
+    lab.open_menu(Target::Endpoint(node.into()));
+    press_item(lab, item, 0);
+    play_on(lab, 6_000);
+}
+
+fn last_seconds(lab: &mut Lab) -> Reading {
+    let session = &mut lab.workspace.runs[Side::A].session;
+    let window = Window { from: Time(session.now().0 - Span::from_s(3).0), to: session.now() };
+    Reading::of(&session.requests(window), session.scenario().clients.len(), window)
+}
+
+fn caption(lab: &mut Lab) -> String {
+    plain(&status(&mut lab.workspace, Side::A, &lab.maps[Side::A], &lab.replay).unwrap().text)
+}
+
+#[test]
+fn isolating_a_primary_with_its_clients_causes_a_split_brain() {
+    for (nodes, has_earlier_cut) in [("3", false), ("5", false), ("5", true)] {
+        let mut lab = first_screen("failover");
+        lab.apply(|lab| lab.choose_entry(Side::A, Phrase::Nodes, nodes));
+        settle(&mut lab);
+        let earlier = [TOKYO.into(), NodeId(3).into()];
+        assert!(!has_earlier_cut || lab.act(Action::Cut(earlier[0], earlier[1])));
+        use_menu(&mut lab, ASHBURN, "isolate");
+        assert_eq!(lab.run(Side::A).frame.nodes.iter().filter(|node| node.replica.leads).count(), 2);
+        use_menu(&mut lab, ASHBURN, "reconnect");
+        assert_eq!(lab.run(Side::A).cut_links().count(), usize::from(has_earlier_cut));
+        assert!(lab.run(Side::A).session.cluster().losses().len() > 10);
+    }
+}
+
+#[test]
+fn a_slow_leader_delays_writes_and_the_caption_says_so() {
+    let mut lab = first_screen("raft");
+    let write_ms = |lab: &mut Lab| last_seconds(lab).latency_ms(true, &|_| true).unwrap().value;
+    let before = write_ms(&mut lab);
+    use_menu(&mut lab, ASHBURN, "slow");
+    assert!((1.15..2.0).contains(&(write_ms(&mut lab) / before)), "{before} and {} ms", write_ms(&mut lab));
+    assert!(caption(&mut lab).contains("so writes wait"), "{}", caption(&mut lab));
+
+    let mut lab = first_screen("raft");
+    use_menu(&mut lab, TOKYO, "slow");
+    assert!(write_ms(&mut lab) < 1.1 * before);
+}
+
+#[test]
+fn the_map_shows_the_node_that_a_client_has_moved_to() {
+    let mut lab = first_screen("raft");
+    let detour = |lab: &Lab| {
+        let link = shown_links(lab.map(Side::A)).into_iter().find(|link| link.b == ClientId(2).into());
+        (link.and_then(|link| link.a.node()), lab.map(Side::A).picture(&[]).clients[2].label.clone())
+    };
+    use_menu(&mut lab, TOKYO, "crash");
+    assert_eq!(detour(&lab), (Some(NodeId(1)), "now uses London".to_owned()));
+    use_menu(&mut lab, TOKYO, "restart");
+    assert_eq!(detour(&lab), (None, String::new()));
+}
+
+#[test]
+fn the_caption_names_a_missing_link_to_the_node_that_responds() {
+    let mut lab = first_screen("raft");
+    assert!(lab.act(Action::Cut(ASHBURN.into(), ClientId(2).into())));
+    play_on(&mut lab, 5_000);
+    assert_eq!(caption(&mut lab), "Chie isn’t being served, because Ashburn’s responses can’t reach Chie.");
+}
+
+#[test]
+fn another_mode_keeps_the_leader_in_its_place() {
+    let mut lab = first_screen("raft");
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
+    scenario.protocol.parameters.insert("first_leader".to_owned(), ParameterValue::Count(3));
+    assert!(lab.load(scenario));
+    play_on(&mut lab, 4_000);
+    for mode in ["semisynchronous", "quorum", "raft"] {
+        lab.switch_mode(Side::A, mode);
+        settle(&mut lab);
+        let run = lab.run(Side::A);
+        assert_eq!(run.leader().map(|node| run.names.node(node)), (mode != "quorum").then_some("n3"));
+    }
+}
+
+#[test]
+fn the_caption_of_a_switch_reports_reads_and_writes() {
+    let mut lab = first_screen("synchronous");
+    lab.workspace.clock.playing = false;
+    lab.switch_mode(Side::A, "raft");
+    settle(&mut lab);
+    lab.tick(16.0, &mut || true);
+    let caption = caption(&mut lab);
+    assert!(caption.contains("write latency") && caption.contains("read latency"), "{caption}");
+}
+
+#[test]
+fn another_data_type_gets_a_load_that_it_serves() {
+    let mut lab = first_screen("gossip");
+    let assert_served = |lab: &mut Lab| {
+        settle(lab);
+        assert_eq!(last_seconds(lab).availability(Some(true)).map(|served| served.value), Some(1.0));
+    };
+    for data in ["or-set", "counter"] {
+        lab.enter("data", &Entry::Choice(data.to_owned()), true);
+        assert_eq!(lab.run(Side::A).session.scenario().clients[0].mix.write, 0);
+        assert_served(&mut lab);
+    }
+    lab.switch_mode(Side::A, "quorum");
+    assert_served(&mut lab);
+}
+
+#[test]
+fn nearly_all_rising_keys_fall_into_the_last_range() {
+    let mut lab = example("range-or-hash");
+    let before = lab.run(Side::A).session.scenario().clone();
+    let in_last_shard = |lab: &Lab| lab.run(Side::A).shard_map().unwrap().shards.last().unwrap().keys.len();
+    lab.apply(|lab| load::keys::choose(&mut lab.workspace, Side::A, "rising"));
+    assert!(in_last_shard(&lab) > 980);
+    lab.apply(|lab| load::keys::choose(&mut lab.workspace, Side::A, "uniform"));
+    let after = lab.run(Side::A).session.scenario();
+    assert_eq!((after.keys, &after.partitioning), (before.keys, &before.partitioning));
+    lab.shard_by(Side::A, "ring");
+    lab.apply(|lab| load::keys::choose(&mut lab.workspace, Side::A, "rising"));
+    lab.shard_by(Side::A, "range");
+    assert!(in_last_shard(&lab) > 980);
+}
+
+#[test]
+fn a_refitted_timeout_is_reported_and_can_be_kept() {
+    let mut lab = first_screen("raft");
+    let before = lab.run(Side::A).session.scenario().protocol.clone();
+    let notice = |lab: &Lab| {
+        lab.workspace.out.notices().iter().find(|one| one.offer == Some(Offer::KeepTimeouts)).cloned()
+    };
+    lab.apply(|lab| lab.choose_entry(Side::A, Phrase::Placement, "city"));
+    assert!(notice(&lab).unwrap().text.contains("instead of 550"));
+    lab.apply(|lab| lab.accept(Offer::KeepTimeouts));
+    assert_eq!(lab.run(Side::A).session.scenario().protocol, before);
+    lab.apply(|lab| lab.choose_entry(Side::A, Phrase::Placement, "europe"));
+    lab.switch_mode(Side::A, "quorum");
+    assert_eq!(notice(&lab), None);
+}
