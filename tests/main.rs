@@ -8,3 +8,4 @@ mod protocols;
 mod repo;
 mod scripting;
 mod sharding;
+mod textbook;

@@ -6,7 +6,7 @@
 //! `membership_trials.rs`. The check of liveness gets a hundredth of each number, because it runs a seed once for each node.
 //!
 //! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs that many seeds (ten thousand if not given) of one protocol or of
-//! all, from the first seed on.
+//! all, from the first seed on. With `textbook` as the protocol, it only compares generated runs with the textbook.
 
 use std::collections::BTreeMap;
 use std::process::ExitCode;
@@ -17,7 +17,9 @@ use netsplit_sim::protocol::Joining;
 use netsplit_sim::revision::Revision;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::trials::{Subject, Trial};
-use netsplit_tests::{join_trials, leadership, liveness, membership_trials, session_trials, sharded_trials};
+use netsplit_tests::{
+    join_trials, leadership, liveness, membership_trials, session_trials, sharded_trials, textbook,
+};
 
 /// How many broken trials are printed for a protocol.
 const SHOWN: usize = 5;
@@ -136,6 +138,12 @@ fn main() -> ExitCode {
         let told = needed.map_or("NOT CAUGHT".to_owned(), |seeds| seeds.to_string());
         println!("{:<18}{:<64}{told:>12}", (bug.subject.about)().id, bug.name);
         failed |= needed.is_none();
+    }
+    if only.is_none_or(|id| id == "textbook") {
+        let failures = textbook::failures(first..first + seeds);
+        println!("\n{} of {seeds} generated cases disagree with the textbook", failures.len());
+        failures.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
+        failed |= !failures.is_empty();
     }
     ExitCode::from(u8::from(failed))
 }

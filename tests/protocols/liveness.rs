@@ -72,3 +72,11 @@ fn the_checks_allow_for_an_aborted_handover_and_a_late_split() {
     let quorum = named("range of quorum");
     assert_eq!(Trial::new(&quorum, 680).report(&quorum).broken, []);
 }
+
+#[test]
+#[ignore = "slow"]
+fn sharded_gossip_serves_again_with_seed_200000() {
+    let subjects = sharded_trials::subjects().into_iter().filter(|(name, _)| name.ends_with("gossip"));
+    let all: Vec<String> = subjects.flat_map(|(_, subject)| failures(&subject, 200_000..200_001).0).collect();
+    assert!(all.is_empty(), "{all:#?}");
+}

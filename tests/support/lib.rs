@@ -17,6 +17,7 @@ pub mod quorum_model;
 pub mod scripted;
 pub mod session_trials;
 pub mod sharded_trials;
+pub mod textbook;
 pub mod toy_protocol;
 mod trial_coverage;
 pub mod trials;

@@ -1,6 +1,7 @@
 //! Checks liveness, as TigerBeetle's simulator does. After a trial's random faults have ended, some nodes stay down for good, and
 //! every key whose replicas still have their quorum must be served again. After a full heal, every move must finish.
 
+use netsplit_scenario::metrics::meters::is_served;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
@@ -8,6 +9,7 @@ use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::protocol::{Contract, Needs};
 use netsplit_sim::random::{Purpose, stream};
+use netsplit_sim::reasons;
 use netsplit_sim::setup::{Home, Pace};
 use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::Span;
@@ -119,10 +121,12 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
             (Call::Read { .. }, _) => can_serve(reads, victims),
             _ => can_serve(writes, victims),
         };
-        // A client keeps a key's route for reads, and another for writes, until a request on that route times out.
+        // A client keeps a key's route for reads, and another for writes, until a request on that route times out. A query
+        // always starts at the client's home, so its parts try no route.
         let route = |of: &Operation| (of.client, of.call.key(), matches!(of.call, Call::Read { .. }));
         let has_tried_route = |other: &Operation| {
             route(other) == route(operation)
+                && other.query.is_none()
                 && other.invoked > crashed
                 && other.returned.is_some_and(|at| at <= operation.invoked)
         };
@@ -130,19 +134,18 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
             && !cluster.history().operations.iter().any(has_tried_route);
         operation.invoked > recovered
             && !has_old_route
+            // A local quorum can never be reached at a site without a replica, even if every node is up.
+            && operation.outcome != Outcome::Refused(reasons::NO_LOCAL_REPLICA)
             && operation.returned.is_some()
             && (operation.query.is_none() || about.transactions)
             && has_nodes
     };
     let required: Vec<&Operation> = cluster.history().operations.iter().filter(is_required).collect();
-    let has_failed = |operation: &&&Operation| match operation.outcome {
-        Outcome::Refused(why) => netsplit_protocols::wording::is_timeout(why),
-        outcome => matches!(outcome, Outcome::Unknown(_)),
-    };
-    if let Some(operation) = required.iter().find(has_failed) {
+    // A refusal because of what the request asks for, such as removing a missing element, says nothing about liveness.
+    if let Some(operation) = required.iter().find(|operation| reasons::is_unavailable(operation.outcome)) {
         return Err(format!("{operation:?} wasn't served; {:?}, {:?}", trial.parameters, trial.layout));
     }
-    let served = required.len();
+    let served = required.iter().filter(|operation| is_served(operation.outcome)).count();
     all.for_each(|node| cluster.act(&Action::Restart(node)));
     (0..trial.setup.clients.len() as u16)
         .for_each(|client| cluster.act(&Action::SetPace(ClientId(client), Pace::Silent)));

@@ -1,0 +1,34 @@
+//! Compares the simulator's numbers with a textbook's predictions, on generated classroom clusters.
+//!
+//! The other tests check that a number comes from the run. These check that it is the right number. The predictions use only
+//! reachability, quorum sizes and distances, and neither a protocol's `Contract` nor the simulator's routing.
+
+mod case;
+mod prediction;
+pub mod relations;
+pub mod runs;
+pub mod tables;
+mod world;
+
+pub use case::Case;
+
+use netsplit_sim::revision::Revision;
+
+/// One seed in this many also gets a table, and one table in this many is compared with its variants.
+const ONE_IN: u64 = 20;
+
+/// Every disagreement on these seeds.
+pub fn failures(seeds: impl Iterator<Item = u64>) -> Vec<String> {
+    let mut failures = Vec::new();
+    for seed in seeds {
+        let mut results = vec![runs::check(&Case::new(seed), Revision::CURRENT)];
+        if seed.is_multiple_of(ONE_IN) {
+            results.push(tables::check(&Case::for_table(seed)));
+        }
+        if seed.is_multiple_of(ONE_IN * ONE_IN) {
+            results.push(relations::check(seed));
+        }
+        failures.extend(results.into_iter().filter_map(Result::err).map(|why| format!("seed {seed}: {why}")));
+    }
+    failures
+}

@@ -1,0 +1,55 @@
+//! The simulator's numbers agree with a textbook's predictions. `support/textbook` has the generator and the rules.
+
+mod regressions;
+
+use std::path::Path;
+
+use netsplit_experiments::all_modes::Comparison;
+use netsplit_scenario::Scenario;
+use netsplit_scenario::format::text;
+use netsplit_sim::revision::Revision;
+use netsplit_test_seeds::{runs_all_seeds, scaled};
+use netsplit_tests::textbook::{Case, failures, runs, tables};
+
+fn scenario_at(path: &Path) -> Scenario {
+    text::parse(&std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap()).unwrap()
+}
+
+fn assert_none(failures: &[String]) {
+    assert!(failures.is_empty(), "{} disagreements:\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn a_few_generated_runs_agree_with_the_textbook() {
+    assert_none(&failures(1..9));
+}
+
+#[test]
+#[ignore = "slow"]
+fn generated_runs_and_tables_agree_with_the_textbook() {
+    assert_none(&failures(0..scaled(5_000)));
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_clients_of_revision_12_disagree_with_the_textbook() {
+    let wrong = (0..100).filter(|seed| runs::check(&Case::new(*seed), Revision(12)).is_err()).count();
+    assert!(wrong >= 5, "only {wrong} of 100 cases notice");
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_tables_of_the_examples_are_plausible() {
+    let list = |folder: &Path| std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let folders = list(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/runs"));
+    let mut paths: Vec<_> = folders.flat_map(|folder| list(&folder)).collect();
+    paths.sort();
+    assert!(paths.len() > 100);
+    let mut failures = Vec::new();
+    for path in paths.iter().step_by(if runs_all_seeds() { 1 } else { 5 }) {
+        let table = Comparison::new(&scenario_at(path), false).finish();
+        failures
+            .extend(tables::check_plausible(&table).err().map(|why| format!("{}: {why}", path.display())));
+    }
+    assert_none(&failures);
+}
