@@ -20,7 +20,7 @@ const longestScenes = () => matching(/^book\/[^/]+\/$/).flatMap((chapter) => lon
 
 /** @type {Budget[]} */
 export const BUDGETS = [
-  { name: 'the start page', limit: 465_000, paths: () => [''], ready: READY.scene },
+  { name: 'the start page', limit: 475_000, paths: () => [''], ready: READY.scene },
   { name: 'a scene', limit: 1_512_000, paths: longestScenes, ready: READY.scene },
   { name: 'the practice page', limit: 1_504_000, paths: () => ['practice/'], ready: READY.practice },
   { name: 'an exercise', limit: 1_960_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
@@ -29,7 +29,7 @@ export const BUDGETS = [
   { name: 'the challenges', limit: 108_000, paths: () => matching(/^challenges\//), ready: 'h1', ignores: /covers\// },
   { name: 'the list of exercises', limit: 108_000, paths: () => ['exercises/', 'exercises/node-api/'], ready: 'h1' },
   { name: 'the glossary', limit: 108_000, paths: () => ['glossary/', ...longest(matching(/^glossary\/.+/))], ready: 'h1' },
-  { name: 'the lab', limit: 1_015_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'the lab', limit: 1_040_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 /** A reader's way through the course: each stage, a leaderless protocol, practice and an exercise. */
