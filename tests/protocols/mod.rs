@@ -13,6 +13,7 @@ mod joining;
 mod liveness;
 mod lock;
 mod lost_controller;
+mod manual_systems;
 mod masking;
 mod membership;
 mod no_leader;

@@ -16,7 +16,7 @@ texts! {
     in_progress(client, kind) = "{client}’s {kind} is in progress.";
     not_acknowledged(client) = "«{client}’s write wasn’t acknowledged.» It may or may not take effect.";
     not_swapped(client) = "«{client}’s compare-and-set found another value,» so it wrote nothing.";
-    OVERLAPPED = "The read began while the write was in progress, so it can return either value.";
+    OVERLAPPED = "The read began while the write was in progress, so neither value counts as stale.";
     read_failed(client) = "«{client}’s read failed,» so it returned no value.";
     refused(client, kind, reason) = "«{client}’s {kind} was refused:» {reason}.";
     acknowledged(client, time) = "«{client}’s write was acknowledged after {time}.»";

@@ -25,7 +25,7 @@ pub(crate) static PROFILE: Profile = Profile {
         Preset {
             id: MULTI_LEADER[0],
             phrase: "multi-leader (last write wins)",
-            explanation: "Every node leads, and they exchange state rather than logs. In a conflict, the later timestamp wins.",
+            explanation: "Every node accepts writes, and passes them on later. In a conflict, the later timestamp wins.",
             system: "DynamoDB global tables",
             settings: &[EVERY_PEER, ANTI_ENTROPY, ("data", PresetValue::Exactly(0))],
             offered: Offered::FromThreeNodes,
@@ -35,7 +35,7 @@ pub(crate) static PROFILE: Profile = Profile {
         Preset {
             id: MULTI_LEADER[1],
             phrase: "multi-leader (siblings)",
-            explanation: "Every node leads, and they exchange state rather than logs. In a conflict, both values are kept.",
+            explanation: "Every node accepts writes, and passes them on later. In a conflict, both values are kept.",
             system: "CouchDB",
             settings: &[EVERY_PEER, ANTI_ENTROPY, ("data", PresetValue::Exactly(1))],
             offered: Offered::FromThreeNodes,

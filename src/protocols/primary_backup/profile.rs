@@ -56,7 +56,7 @@ pub(crate) static PROFILE: Profile = Profile {
             id: "session-tokens",
             phrase: "read replicas with session tokens",
             explanation: "A backup serves a read only if it has every write that the client has made or seen.",
-            system: "Azure Cosmos DB, session consistency",
+            system: "Cosmos DB’s regions, session consistency",
             settings: &[("acks", OFF), ("failover", OFF), ("reads", SESSION)],
             ..Preset::DEFAULT
         },
@@ -85,7 +85,7 @@ pub(crate) static PROFILE: Profile = Profile {
             id: "semisynchronous",
             phrase: "semisynchronous replication",
             explanation: "The primary waits for one backup, whichever is fastest.",
-            system: "MySQL, semisynchronous",
+            system: "MySQL, semisynchronous without its timeout",
             settings: &[("acks", ONE)],
             offered: Offered::FromThreeNodes,
             min_replicas: 3,
@@ -95,7 +95,7 @@ pub(crate) static PROFILE: Profile = Profile {
             id: "some-backups",
             phrase: "semisynchronous replication",
             explanation: "The primary waits for some of the backups, but not for all of them.",
-            system: "MySQL, semisynchronous",
+            system: "MySQL, semisynchronous without its timeout",
             offered: Offered::Never,
             ..Preset::DEFAULT
         },

@@ -207,7 +207,7 @@ fn a_read_during_a_write_is_not_explained_by_an_overlap() {
     let mut lab = example("overlapping-quorums");
     click(&mut lab, ADA, false);
     read(&mut lab, CHIE);
-    assert!(caption(&mut lab).ends_with("it can return either value."));
+    assert!(caption(&mut lab).ends_with("neither value counts as stale."));
     assert_eq!(quorum_legend(lab.run(Side::A)), [("read-set", "read set, R = 2".to_owned())]);
 }
 
