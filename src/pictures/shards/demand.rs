@@ -22,7 +22,9 @@ const SIGNIFICANT: f64 = 5.0;
 const LEAST_SAMPLE: usize = 40;
 
 /// The requests per second that clients have recently sent. A query is one request to each shard that it
-/// contacts, divided among its keys there.
+/// contacts, divided among its keys there./// If a third of the writes go to some keys, the chance that this many in a row miss them is below 1 in 10,000.
+const LATEST_WRITES: usize = 24;
+
 #[derive(Default)]
 pub struct Demand {
     pub by_key: Vec<f64>,
@@ -34,6 +36,8 @@ pub struct Demand {
     sample: usize,
     /// By shard: the rate that the halves of a split add up to, if that is not the one in `by_shard`.
     quoted: Vec<f64>,
+    /// The lowest key of the latest writes, if there are enough of them to tell.
+    lowest_new_key: Option<Key>,
 }
 
 /// The split that divides a shard's requests most evenly.
@@ -89,7 +93,10 @@ impl Demand {
             by_shard[usize::from(*owner)] += rate;
         }
         let most = by_shard.iter().copied().fold(0.0, f64::max);
-        Self { by_key, by_shard, most, sample, quoted: Vec::new() }
+        let written = recent.iter().rev().filter(|one| one.call.writes().is_some()).map(|one| one.call.key());
+        let written = written.take(LATEST_WRITES);
+        let lowest_new_key = written.clone().min().filter(|_| written.count() == LATEST_WRITES);
+        Self { by_key, by_shard, most, sample, quoted: Vec::new(), lowest_new_key }
     }
 
     /// The rate of a range of keys.
@@ -121,6 +128,10 @@ impl Demand {
             }
         }
         let (at, before) = best?;
+        // With rising keys, the first half's requests are all in the past, so a split would leave the load on the second half.
+        if before > rate / 3.0 && self.lowest_new_key.is_some_and(|key| key.0 >= at) {
+            return None;
+        }
         let scale =
             self.quoted.get(shard.place).filter(|quoted| **quoted > 0.0).map_or(1.0, |quoted| quoted / rate);
         let halves = [before, (rate - before).max(0.0)].map(|half| half * scale);
