@@ -20,7 +20,7 @@ use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::model::{Home, Scenario};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::random::Jitter;
-use netsplit_sim::setup::{FIBRE_KM_PER_MS, Pace};
+use netsplit_sim::setup::{FIBRE_KM_PER_MS, PaceKind};
 use netsplit_sim::time::Span;
 
 use crate::texts;
@@ -122,8 +122,11 @@ fn load(scenario: &Scenario) -> Option<f64> {
     let rates: Option<Vec<f64>> = scenario
         .clients
         .iter()
-        .map(|client| match client.pace {
-            Pace::Open { per_second } if client.batch == 1 && client.operations.is_none() => Some(per_second),
+        .map(|client| match client.pace.kind() {
+            PaceKind::Absent => Some(0.0),
+            PaceKind::Open { per_second } if client.batch == 1 && client.operations.is_none() => {
+                Some(per_second)
+            }
             _ => None,
         })
         .collect();
@@ -141,14 +144,7 @@ fn response_ms(scenario: &Scenario) -> Option<Prediction> {
         return None;
     }
     let jitter = mean_ms(scenario.network.jitter)?;
-    let rates: Vec<f64> = scenario
-        .clients
-        .iter()
-        .filter_map(|client| match client.pace {
-            Pace::Open { per_second } => Some(per_second),
-            _ => None,
-        })
-        .collect();
+    let rates: Vec<f64> = scenario.clients.iter().map(|client| client.pace.rate().unwrap_or(0.0)).collect();
     let all: f64 = rates.iter().sum();
     let trips = (0..).map(ClientId).zip(&rates).map(|(client, rate)| {
         rate / all * 2.0 * (one_way_ms(scenario, client.into(), NodeId(0).into()) + jitter)

@@ -252,6 +252,7 @@ impl Protocol for PrimaryBackup {
             settings,
             disk,
         };
+        replica.watch(replica.leader(), Time::ZERO);
         replica.rebuild(replica.disk.end());
         if replica.was_primary() {
             replica.role = Role::Primary;
@@ -270,6 +271,7 @@ impl Protocol for PrimaryBackup {
             self.resume_leading(context);
         } else if self.settings.epochs
             && !self.settings.is_supervised
+            && !self.is_read_replica()
             && self.leader() == self.me
             && !self.disk.resigned.get()
         {
@@ -344,7 +346,8 @@ impl Protocol for PrimaryBackup {
         let same_detector = (before.rule, before.heartbeat, before.automatic)
             == (self.settings.rule, self.settings.heartbeat, self.settings.automatic);
         // Switching the flaw `wall-clock-timers` can give the detector a clock with a different reading.
-        if !same_detector || now != self.now(context) {
+        let starts_heartbeats = self.is_watched_reader() && self.heartbeat_timer.is_none();
+        if !same_detector || starts_heartbeats || now != self.now(context) {
             self.begin_heartbeats(context);
         }
         if before.demote_after != self.settings.demote_after {
@@ -359,7 +362,7 @@ impl Protocol for PrimaryBackup {
 
     fn on_command(&mut self, command: u8, _target: Option<NodeId>, context: &mut Context<'_, Self>) {
         match command {
-            _ if self.is_read_replica() => context.explain(crate::texts::IS_READ_REPLICA),
+            _ if self.is_read_replica() => self.command_read_replica(command, context),
             about::command::PROMOTE | about::command::FORCE if self.settings.is_supervised => {
                 self.ask_to_lead(command == about::command::FORCE, context);
             }

@@ -22,6 +22,7 @@
 //! there is [`crate::two_phase_commit`].
 
 mod about;
+mod commands;
 mod contract;
 mod controller;
 mod controller_group;
@@ -380,6 +381,7 @@ impl Sharded {
                 }
                 Control::Leader(term) => self.on_leader(from, term, context),
                 Control::Ping => self.send_control(from, Control::Pong, context),
+                Control::Forced(shard) => self.on_forced(from, shard, context),
                 Control::Pong => {}
                 Control::Heartbeat(standings) => self.on_heartbeat(from, standings, context),
                 Control::WantData(shard) => self.on_want_data(from, shard, context),
@@ -587,25 +589,7 @@ impl Protocol for Sharded {
     }
 
     fn on_command(&mut self, command: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        if !(self.family.allows)(command) {
-            // The members of a shard are changed by replacing the shard.
-            context.note(note::REFUSED);
-            return;
-        }
-        let serving: Vec<ShardId> = self.disk.members.keys().copied().filter(|&id| self.serves(id)).collect();
-        for id in serving {
-            let Some(copy) = self.disk.records.copies.get(&id) else { continue };
-            let place = |node| copy.shard.members.iter().position(|&member| member == node);
-            let place = target.map(|node| place(node).map(|place| NodeId(place as u16)));
-            // A shard ignores a command whose target isn't one of its members.
-            let Some(target) = place.map_or(Some(None), |place| place.map(Some)) else { continue };
-            if self.would_escape_seal(command, id, context) {
-                context.explain(crate::texts::IS_HANDED_OVER);
-                continue;
-            }
-            self.with_member(id, context, |member, around| member.command(command, target, around));
-        }
-        self.finish_handler(context);
+        self.pass_on_command(command, target, context);
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {

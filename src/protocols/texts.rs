@@ -105,6 +105,9 @@ texts! {
     NEEDS_CONTROLLER = "the controller has to agree first";
     NOT_IN_SYNC = "it isn’t in the in-sync set";
     IS_READ_REPLICA = "a read replica can’t be promoted or demoted";
+    NEEDS_FORCE = "a read replica has no vote, so it can be promoted only by force";
+    IS_NOT_PRIMARY = "it isn’t the primary";
+    PRIMARY_CANT_LEAVE = "it is the primary, so promote another node first";
     IS_REMOVED = "it has been removed from the cluster";
     IS_HANDED_OVER = "its shard is being handed over";
     NEEDS_VOTES = "a majority has to vote for it first";

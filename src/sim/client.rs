@@ -14,7 +14,7 @@ use crate::network::Network;
 use crate::protocol::{Answer, SessionToken, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
 use crate::revision::{Fix, Revision};
-use crate::setup::{ClientSetup, Home, KeyPick, Pace, keys_of_tenant, tenant_of_key};
+use crate::setup::{ClientSetup, Home, KeyPick, Pace, PaceKind, keys_of_tenant, tenant_of_key};
 use crate::time::{Span, Time};
 
 /// How often one operation may be sent on to another node before its client just waits.
@@ -145,19 +145,19 @@ impl Client {
         if self.setup.operations.is_some_and(|most| self.started >= most) {
             return None;
         }
-        let gap = match self.pace {
-            Pace::Silent => None,
-            Pace::Closed { think } => Some(think),
-            Pace::Open { per_second } if per_second > 0.0 => {
+        let gap = match self.pace.kind() {
+            PaceKind::Silent | PaceKind::Absent => None,
+            PaceKind::Closed { think } => Some(think),
+            PaceKind::Open { per_second } if per_second > 0.0 => {
                 Some(Span::from_ms_f64(self.random.exponential(1_000.0 / per_second)))
             }
-            Pace::Open { .. } => None,
+            PaceKind::Open { .. } => None,
             // It computes between two rounds. Within a round it goes on at once.
-            Pace::Job { accesses, compute } if self.in_round >= accesses => {
+            PaceKind::Job { accesses, compute } if self.in_round >= accesses => {
                 self.in_round = 0;
                 Some(compute)
             }
-            Pace::Job { .. } => Some(Span::ZERO),
+            PaceKind::Job { .. } => Some(Span::ZERO),
         };
         // An answer from the cache takes no time, so a client that never paused would stop the clock.
         let least = if self.setup.cache > Span::ZERO { Span::from_us(1) } else { Span::ZERO };

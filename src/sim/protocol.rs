@@ -109,7 +109,7 @@ pub trait Protocol: Clone + Sized + 'static {
         false
     }
 
-    /// What this replica would do with the request that a client's health check asks about. By default a running node passes
+    /// Says how this replica would handle the request that a client's health check asks about. By default a running node passes
     /// every check, so a client needs more failed requests to find out that the node can't serve it.
     fn readiness(&self, _check: &HealthCheck) -> Readiness {
         Readiness::Serves

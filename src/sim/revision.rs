@@ -91,12 +91,19 @@ pub enum LaterFix {
     /// A shard's replica forwards its part of a query to the leader in one message. Without this fix, it forwards each key
     /// separately, and the leader pays the service time for each.
     QueryIsForwardedWhole,
+    /// A read replica's join ends once it has applied its first copy. Without this fix, it ends when the replica has the log,
+    /// so the first reads can find it empty.
+    JoinWaitsForApply,
+    /// An operator can promote a read replica by force. Without this fix, the command changes nothing.
+    ReadReplicaCanBeForced,
+    /// A shard's forced primary tells every node. Without this fix, they keep routing to the old primary until it times out.
+    ForcedPrimaryAnnouncesItself,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(13);
+    pub const CURRENT: Self = Self(14);
 
     pub fn includes(self, fix: LaterFix) -> bool {
         let since = match fix {
@@ -106,6 +113,9 @@ impl Revision {
             LaterFix::AcceptorProbesProposers | LaterFix::CacheComparesAllResponses => Self(11),
             LaterFix::SpareStartsWhenItJoins => Self(12),
             LaterFix::ClientFindsServingNode | LaterFix::QueryIsForwardedWhole => Self(13),
+            LaterFix::JoinWaitsForApply
+            | LaterFix::ReadReplicaCanBeForced
+            | LaterFix::ForcedPrimaryAnnouncesItself => Self(14),
         };
         self >= since
     }

@@ -320,7 +320,7 @@ pub enum Home {
 }
 
 /// When a client starts operations.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug)]
 pub enum Pace {
     /// Only when an action says so.
     Silent,
@@ -340,13 +340,47 @@ pub enum Pace {
     },
 }
 
+/// A [`Pace`] for matching on, in which an absent client is a case of its own.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum PaceKind {
+    Absent,
+    Silent,
+    Closed { think: Span },
+    Open { per_second: f64 },
+    Job { accesses: u32, compute: Span },
+}
+
+impl PartialEq for Pace {
+    fn eq(&self, other: &Self) -> bool {
+        self.kind() == other.kind()
+    }
+}
+
 impl Pace {
     /// The pace of a client that hasn't joined yet, or has left. A new variant would break other programs, so this is a rate of
-    /// zero that differs only in its sign. Test for it with [`Self::is_absent`].
+    /// zero that differs only in its sign. Only [`Self::kind`] relies on that, so match on its result.
     pub const ABSENT: Self = Self::Open { per_second: -0.0 };
 
+    pub fn kind(self) -> PaceKind {
+        match self {
+            Self::Open { per_second } if per_second == 0.0 && per_second.is_sign_negative() => {
+                PaceKind::Absent
+            }
+            Self::Open { per_second } => PaceKind::Open { per_second },
+            Self::Silent => PaceKind::Silent,
+            Self::Closed { think } => PaceKind::Closed { think },
+            Self::Job { accesses, compute } => PaceKind::Job { accesses, compute },
+        }
+    }
+
+    /// The requests per second of a client that sends at a fixed rate.
+    pub fn rate(self) -> Option<f64> {
+        if let PaceKind::Open { per_second } = self.kind() { Some(per_second) } else { None }
+    }
+
     pub fn is_absent(self) -> bool {
-        matches!(self, Self::Open { per_second } if per_second == 0.0 && per_second.is_sign_negative())
+        self.kind() == PaceKind::Absent
     }
 
     /// Whether the client is silent or absent.

@@ -5,9 +5,10 @@ use netsplit_scenario::format::text;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{NodeId, Value};
 use netsplit_sim::protocol::{Joining, Needs};
+use netsplit_sim::setup::Pace;
 use netsplit_test_seeds::scaled;
 use netsplit_tests::join_trials;
-use netsplit_tests::scripted::{fault, outcomes, seek};
+use netsplit_tests::scripted::{fault, notes, outcomes, seek};
 
 /// The client uses n3 whenever it can. `steps` are inline tables without their braces.
 fn source(protocol: &str, steps: &[&str]) -> String {
@@ -111,6 +112,103 @@ fn a_fixed_group_and_a_misplaced_spare_node_are_rejected() {
     );
     let first_is_spare = source("name = 'raft'", &[READ]).replace("'n1'", "'n1', spare = true");
     assert!(problem(&first_is_spare).contains("must be listed after all the other nodes"));
+}
+
+const FORCE: &str = "at_ms = 4000, action = 'command', command = 'force', node = 'n3'";
+
+#[test]
+fn a_read_replica_serves_no_read_before_it_has_applied_its_first_copy() {
+    let text = source(
+        "name = 'primary-backup', reads = 'any', apply_delay = '400ms'",
+        &[WRITE, &fault(8_800, "join", 3), READ],
+    );
+    for (revision, read) in [(13, None), (14, Some(Value(1)))] {
+        let mut session =
+            Session::new(text::parse(&format!("revision = {revision}\n{text}")).unwrap()).unwrap();
+        seek(&mut session, 10_000);
+        assert_eq!(outcomes(&session)[1], Outcome::Read(read));
+        assert_eq!(session.cluster().member_changes().count(), 0);
+    }
+}
+
+#[test]
+fn a_read_replica_can_be_promoted_by_force_which_ends_the_guarantees() {
+    let write = "at_ms = 8000, action = 'write', client = 'c1', value = 2";
+    for settings in ["acks = 0", "acks = 1", "acks = 1, failover = 'automatic'", "acks = 1, epochs = 'off'"] {
+        let steps = [&fault(0, "join", 3), WRITE, &fault(3_000, "crash", 1), FORCE, write, READ];
+        let session = play(&format!("name = 'primary-backup', {settings}"), &steps, 10_000);
+        assert_eq!(outcomes(&session)[1..], [Outcome::Written, Outcome::Read(Some(Value(2)))], "{settings}");
+        assert_eq!(session.guarantees(), []);
+        assert!(session.contract().durability.contains("may be missing acknowledged"));
+    }
+}
+
+#[test]
+fn the_voters_replace_a_promoted_read_replica_only_when_it_fails() {
+    let steps = [&fault(0, "join", 3), FORCE, &fault(8_000, "crash", 3)];
+    let mut session = play("name = 'primary-backup', failover = 'automatic'", &steps, 7_900);
+    assert_eq!(notes(&session, "became primary"), 1);
+    seek(&mut session, 12_000);
+    assert_eq!(notes(&session, "became primary"), 2);
+}
+
+#[test]
+fn a_single_primary_gets_a_read_replica_and_loses_linearizability() {
+    let text = source("name = 'primary-backup', reads = 'any'", &[WRITE, &fault(3_000, "join", 3), READ]);
+    let mut session =
+        Session::new(text::parse(&text.replace("{ name = 'n2', x_km = 500 }, ", "")).unwrap()).unwrap();
+    seek(&mut session, 10_000);
+    assert_eq!(outcomes(&session), WRITTEN_AND_READ);
+    assert_eq!(session.cluster().history().operations[1].node, Some(NodeId(1)));
+    assert!(session.expectation("linearizable").contains("backups serve reads"));
+}
+
+#[test]
+fn a_shards_forced_primary_tells_the_nodes_that_route_to_it() {
+    let text = "keys = 8
+        protocol = { name = 'primary-backup', acks = 0, reads = 'unconfirmed', failover = 'controller' }
+        nodes = [{ name = 'a' }, { name = 'b' }, { name = 'c' }, { name = 'd' }, { name = 'e' }]
+        clients = [{ name = 'shop', home = 'a', timeout = '500ms', pace = { kind = 'silent' } }]
+        script = [
+            { at = '1s', action = 'write', client = 'shop', value = 1 },
+            { at = '2s', action = 'crash', node = 'c' },
+            { at = '2s', action = 'crash', node = 'b' },
+            { at = '4s', action = 'command', command = 'force', node = 'e' },
+            { at = '4010ms', action = 'read', client = 'shop' },
+        ]
+        [partitioning]
+        scheme = 'directory'
+        replicas = 2
+        routing = 'redirect'
+        blocks = [{ first = 1, owners = ['c', 'e'] }, { first = 5, owners = ['a', 'd'] }]";
+    for (revision, is_served) in [(13, false), (14, true)] {
+        let mut session =
+            Session::new(text::parse(&format!("revision = {revision}\n{text}")).unwrap()).unwrap();
+        seek(&mut session, 5_000);
+        assert_eq!(outcomes(&session) == WRITTEN_AND_READ, is_served);
+    }
+}
+
+#[test]
+fn each_mistake_in_a_join_or_a_departure_has_its_own_error() {
+    for (protocol, steps, advice) in [
+        ("gossip", &["join"][..], "give it spare = true"),
+        ("raft", &["leave", "join"], "n2 has left, and can't return"),
+        ("primary-backup", &["leave"], "n2 is a voting member"),
+        ("raft", &["remove-node"], "use the action \"leave\""),
+    ] {
+        let steps: Vec<_> = steps.iter().map(|action| fault(1_000, action, 2)).collect();
+        let steps: Vec<_> = steps.iter().map(String::as_str).collect();
+        let problems = text::parse(&source(&format!("name = '{protocol}'"), &steps)).unwrap_err();
+        assert!(problems[0].message.contains(advice), "{problems:?}");
+    }
+}
+
+#[test]
+fn an_absent_client_differs_from_one_with_a_rate_of_zero() {
+    let idle = Pace::Open { per_second: 0.0 };
+    assert_ne!(Pace::ABSENT, idle);
+    assert_eq!([Pace::ABSENT, idle].map(Pace::rate), [None, Some(0.0)]);
 }
 
 #[test]

@@ -89,7 +89,7 @@ impl Measured {
         let is_linearizable = has(Promise::Linearizable);
         let is_violated =
             is_linearizable && fresh.is_some_and(|fresh| fresh < 1.0) || !can_lose && lost > Some(0.0);
-        // Without failover a primary needn't confirm its reads, which is why they are faster than Raft's.
+        // Without failover a primary doesn't confirm its reads, so they are faster than Raft's.
         let lacks_failover = is_linearizable && matches!(contract.writes, Needs::Primary(_));
         let guarantee: Vec<&str> =
             [reads, writes].into_iter().chain(lacks_failover.then_some(texts::NO_FAILOVER)).collect();

@@ -89,6 +89,10 @@ fn open(lab: &Lab, words: String, mark: &Mark, handle: &Handle) -> Html {
     }
 }
 
+/// The values of the two lists' options.
+const COUNTED: [&str; 2] = ["last", "best"];
+const KEEP_OR_REPLACE: [&str; 2] = ["keep", "replace"];
+
 fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
     let (site, chosen) = (lab.assignments.class().site(), lab.assignments.options());
     let set = |set: fn(&mut Options, String)| {
@@ -98,9 +102,8 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
         handle.press(move |lab, _| lab.assignments.save_grades(&mut lab.workspace.out, is_report))
     };
     let [button, steps] = texts::IMPORTS[site as usize];
-    let count = set(|options, words| {
-        options.counted = if words == texts::COUNTED[1] { Counted::Best } else { Counted::Last }
-    });
+    let count =
+        set(|options, id| options.counted = if id == COUNTED[1] { Counted::Best } else { Counted::Last });
     html! {
         <div class="task">
             <p class="exports">
@@ -113,12 +116,12 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
                     <input type="number" min="0" step="any" data-control="marks-points" value={book.points.to_string()} onchange={set(|options, text| options.points = Options::points(&text))} />
                 }) }</label>
                 <label>{ texts::WHICH_ATTEMPT }
-                    <select data-control="marks-attempt" onchange={count}>{ options(texts::COUNTED.map(|words| (words, words)), texts::COUNTED[chosen.counted as usize]) }</select>
+                    <select data-control="marks-attempt" onchange={count}>{ options(COUNTED.into_iter().zip(texts::COUNTED), COUNTED[chosen.counted as usize]) }</select>
                 </label>
                 if book.rows.iter().any(|row| row.has_other_grade) {
                     <label>{ texts::EXISTING_GRADES }
-                        <select data-control="marks-existing" onchange={set(|options, words| options.replaces_grades = words == texts::KEEP_OR_REPLACE[1])}>
-                            { options(texts::KEEP_OR_REPLACE.map(|words| (words, words)), texts::KEEP_OR_REPLACE[usize::from(chosen.replaces_grades)]) }
+                        <select data-control="marks-existing" onchange={set(|options, id| options.replaces_grades = id == KEEP_OR_REPLACE[1])}>
+                            { options(KEEP_OR_REPLACE.into_iter().zip(texts::KEEP_OR_REPLACE), KEEP_OR_REPLACE[usize::from(chosen.replaces_grades)]) }
                         </select>
                     </label>
                 }

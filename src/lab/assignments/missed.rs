@@ -43,7 +43,7 @@ impl Miss {
     }
 
     pub fn is_about_lost_writes(&self) -> bool {
-        self.number.as_ref().is_some_and(|(_, unit)| *unit == texts::LOST)
+        self.meter == Some(Kind::Consistency) && self.number.is_some()
     }
 
     fn new(meter: Option<Kind>, harm: String) -> Self {

@@ -43,6 +43,8 @@ pub struct MetricComparison {
     pub text: String,
     pub trend: Trend,
     pub word: &'static str,
+    /// False for a latency whose runs served too different a set of requests.
+    pub is_comparable: bool,
     /// Whether it is among the important ones at the top.
     pub first: bool,
 }
@@ -66,10 +68,7 @@ impl CompareTable {
     /// The most important metric that differs, and its trade-off: the most important one that goes the other way.
     pub fn gist(&self) -> Vec<&MetricComparison> {
         let mut differ = SUMMARY_METRICS.iter().filter_map(|(name, least)| {
-            let row = self
-                .metrics
-                .iter()
-                .find(|row| row.figure.metric.name == *name && row.word != texts::CANT_TELL)?;
+            let row = self.metrics.iter().find(|row| row.figure.metric.name == *name && row.is_comparable)?;
             (row.difference?.abs() > least * row.values[0]?.max(row.values[1]?)).then_some(row)
         });
         let Some(first) = differ.next() else { return Vec::new() };
@@ -134,7 +133,7 @@ fn withhold_unfair_trends(rows: &mut [MetricComparison], readings: [&Reading; 2]
             // The latency of a single client has that client's name as a further part.
             let statistic = row.figure.metric.name.strip_prefix(prefix);
             if statistic.is_some_and(|statistic| statistic.ends_with("_ms") && !statistic.contains('.')) {
-                (row.trend, row.word) = (Trend::Same, texts::CANT_TELL);
+                (row.trend, row.word, row.is_comparable) = (Trend::Same, texts::CANT_TELL, false);
             }
         }
     }
@@ -193,6 +192,7 @@ fn metric_rows(a: &[MetricRow], b: &[MetricRow]) -> Vec<MetricComparison> {
             difference,
             trend,
             word,
+            is_comparable: true,
             first: figure.first || ALSO_FIRST.contains(&name),
             values,
             texts,

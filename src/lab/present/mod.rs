@@ -50,6 +50,7 @@ pub struct Present {
     stored: String,
     /// The older list that the browser still has, while it refuses to store the current one.
     last_saved: Option<String>,
+    not_saved_notice: Option<usize>,
     /// The index of the slide whose stops and answers are open in the editor.
     expanded: Option<usize>,
     draft: Option<Draft>,
@@ -234,9 +235,10 @@ impl Present {
     pub fn check_saved(&mut self, out: &mut Outbox, saved: String) {
         if saved == self.stored {
             self.last_saved = None;
-            out.dismiss(&|notice| notice.text == texts::NOT_SAVED);
+            out.dismiss(&|notice| Some(notice.number) == self.not_saved_notice);
         } else if self.last_saved.replace(saved).is_none() {
             out.notify(Tone::Bad, texts::NOT_SAVED);
+            self.not_saved_notice = out.notices().last().map(|notice| notice.number);
         }
     }
 

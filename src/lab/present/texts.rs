@@ -16,7 +16,6 @@ texts! {
     slide_updated(title) = "Saved the run to “{title}”.";
     CANT_BE_TIMED = "this slide has no run whose start or stops can be changed";
     cant_be_changed(problem) = "The slide wasn’t changed: {problem}.";
-    DEFAULT_CAPTION = "Here is what happened.";
     cant_be_shared(problem) = "This run can’t be shared: {problem}.";
 
     too_many_runs(most) = "expected at most {most} runs, so the rest were skipped";

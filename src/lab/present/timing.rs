@@ -9,7 +9,6 @@ use netsplit_scenario::link::{self, SharedRun};
 use netsplit_scenario::model::{Bookmark, limits};
 use netsplit_sim::time::Time;
 
-use super::texts;
 use crate::run::script;
 
 /// The most events that are simulated to compute the hash at a new start. A longer run gets a link without a hash.
@@ -110,13 +109,13 @@ impl Timing {
             }
             Change::Caption(stop, ref caption) if stop < times.len() => {
                 // A bookmark can't be without a caption.
-                let caption = if caption.trim().is_empty() { texts::DEFAULT_CAPTION } else { caption };
+                let caption = if caption.trim().is_empty() { DEFAULT_CAPTION } else { caption };
                 bookmarks[first + stop].caption = caption.chars().take(limits::CAPTION).collect();
             }
             Change::AddStop => {
                 let last = times.last().copied().unwrap_or(start);
                 let at = Time((last.0.midpoint(end.0) + 1).next_multiple_of(tick));
-                bookmarks.push(Bookmark { at, caption: texts::DEFAULT_CAPTION.to_owned() });
+                bookmarks.push(Bookmark { at, caption: DEFAULT_CAPTION.to_owned() });
                 return Some(at);
             }
             Change::RemoveStop(stop) if stop < times.len() => _ = bookmarks.remove(first + stop),
@@ -156,9 +155,12 @@ impl Timing {
     }
 }
 
+/// Stored lists mark a stop without a caption of its own this way, so it is part of their format and must not change.
+const DEFAULT_CAPTION: &str = "Here is what happened.";
+
 /// The caption as the user has written it, which is empty if they haven't.
 pub fn own_caption(stop: &Bookmark) -> &str {
-    if stop.caption == texts::DEFAULT_CAPTION { "" } else { &stop.caption }
+    if stop.caption == DEFAULT_CAPTION { "" } else { &stop.caption }
 }
 
 /// A run that is added after it has played out would show its answer. This makes it start shortly before its first
@@ -176,7 +178,7 @@ pub(super) fn rewound(code: &str, is_exact: bool) -> Option<String> {
     timing.set_start(Time(first.0.saturating_sub(lead) / tick(lead * 10) * tick(lead * 10)));
     if timing.stops().last().is_none_or(|last| is_exact && last.at < now) {
         let at = if is_exact { now } else { Time(now.0.next_multiple_of(tick(now.0))) };
-        timing.runs[0].scenario.bookmarks.push(Bookmark { at, caption: texts::DEFAULT_CAPTION.to_owned() });
+        timing.runs[0].scenario.bookmarks.push(Bookmark { at, caption: DEFAULT_CAPTION.to_owned() });
     }
     timing.code().ok()
 }

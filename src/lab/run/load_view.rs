@@ -48,7 +48,7 @@ pub(crate) struct Earlier {
 }
 
 fn sets_rate(scenario: &Scenario, step: &Step) -> bool {
-    matches!(step.action, StepAction::Do(Action::SetPace(_, Pace::Open { .. })))
+    matches!(step.action, StepAction::Do(Action::SetPace(_, pace)) if pace.rate().is_some())
         && scenario.client_change(step).is_none()
 }
 
@@ -127,9 +127,5 @@ impl Run {
 
 /// `None` if a client waits for responses, because its rate then depends on the cluster.
 pub(crate) fn total_rate(paces: &[Pace]) -> Option<f64> {
-    paces.iter().try_fold(0.0, |sum, pace| match pace {
-        Pace::Silent => Some(sum),
-        Pace::Open { per_second } => Some(sum + per_second),
-        Pace::Closed { .. } | Pace::Job { .. } => None,
-    })
+    paces.iter().filter(|pace| !pace.sends_nothing()).try_fold(0.0, |sum, pace| Some(sum + pace.rate()?))
 }

@@ -1,7 +1,7 @@
 //! The nodes and clients that haven't joined yet or have left, which the map doesn't show.
 
 use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::protocol::{Joining, MemberChange};
+use netsplit_sim::protocol::MemberChange;
 
 use super::Run;
 
@@ -28,11 +28,8 @@ impl Run {
 
     /// The nodes that count for a quorum.
     pub(crate) fn voters(&self) -> Vec<NodeId> {
-        let scenario = self.session.scenario();
-        let only_reads =
-            |node: NodeId| scenario.nodes[node.index()].spare && scenario.joining() == Joining::ReadReplicas;
         let mut voters = self.members();
-        voters.retain(|node| !self.is_joining(*node) && !only_reads(*node));
+        voters.retain(|node| !self.is_joining(*node) && !self.session.is_read_replica(*node));
         voters
     }
 }

@@ -6,7 +6,7 @@ use netsplit_scenario::model::{Block, StepAction, limits};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::setup::KeyPick;
 
-/// With rising keys, each range but the last has this many, which stand for the keys from before the run.
+/// With rising keys, each range but the last has this many: the keys from before the run.
 const OLD_KEYS_PER_RANGE: u32 = 3;
 /// Split points that the user has chosen are moved into this many keys instead.
 const OLD_KEYS: u32 = 100;

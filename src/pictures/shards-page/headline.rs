@@ -8,9 +8,8 @@ const SIZE_CLASSES: [&str; 6] = ["size-0", "size-1", "size-2", "size-3", "size-4
 
 /// `room` is the width for the title. If the title is a route such as “k25 → shard C → n2”, its shard gets `colour`.
 pub fn view(headline: &Headline, room: f64, colour: Option<Colour>) -> Html {
-    let is_route = headline.title.contains(" → ");
     let part = |(index, words): (usize, &str)| {
-        let is_shard = is_route && (words.starts_with("shard ") || words.starts_with("Shard "));
+        let is_shard = headline.shard_part == Some(index);
         let class = colour.filter(|_| is_shard).map(|colour| classes!("its-shard", colour.class()));
         html! { <>if index > 0 { <span class="arrow">{ " → " }</span> }<span {class}>{ words.to_owned() }</span></> }
     };

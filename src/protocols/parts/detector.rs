@@ -63,6 +63,12 @@ struct Watched {
     suspected: bool,
 }
 
+impl Watched {
+    fn new(heartbeat: Span, now: Time) -> Self {
+        Self { last: now, window: Window::estimate(heartbeat), suspected: false }
+    }
+}
+
 /// The latest intervals, in microseconds, with their sum and sum of squares. The sums are integers, so they
 /// accumulate no rounding errors.
 #[derive(Clone, Debug, Default)]
@@ -76,9 +82,21 @@ struct Window {
 impl Detector {
     /// Starts as if every node had just sent a heartbeat.
     pub fn new(nodes: u16, rule: Rule, heartbeat: Span, now: Time, revision: Revision) -> Self {
-        let watched = Watched { last: now, window: Window::estimate(heartbeat), suspected: false };
+        let watched = Watched::new(heartbeat, now);
         let shortest = Span(if revision.has(Fix::DetectorIgnoresBacklog) { heartbeat.0 / 10 } else { 0 });
         Self { rule, heartbeat, watched: vec![watched; usize::from(nodes)], last_checked: now, shortest }
+    }
+
+    /// Starts to watch a node beyond those given to [`Self::new`], as if it had just sent a heartbeat.
+    pub(crate) fn include(&mut self, node: NodeId, now: Time) {
+        while self.watched.len() <= node.index() {
+            self.watched.push(Watched::new(self.heartbeat, now));
+        }
+    }
+
+    /// Forgets a node's history.
+    pub(crate) fn restart(&mut self, node: NodeId, now: Time) {
+        self.watched[node.index()] = Watched::new(self.heartbeat, now);
     }
 
     /// Records a heartbeat, and returns whether the node was suspected until now.

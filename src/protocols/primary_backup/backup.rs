@@ -7,6 +7,7 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Context, TimerId};
+use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::{Span, Time};
 
 use super::about::note;
@@ -25,6 +26,8 @@ pub(super) struct Following {
     pub(super) has_match: bool,
     /// Its log is known to match the primary's up to this index.
     pub(super) verified: u64,
+    /// The value of `verified` when it first caught up with this primary.
+    pub(super) first_copy: Option<u64>,
     /// Whether it is catching up.
     behind: bool,
     /// The value of `verified` when an empty `Append` last showed that entries are missing. If the next one
@@ -71,7 +74,13 @@ impl PrimaryBackup {
         self.disk.resigned.set(false);
         context.sync();
         self.become_backup(context);
-        self.following.since = self.now(context);
+        let now = self.now(context);
+        self.following.since = now;
+        if epoch.node.0 >= self.nodes {
+            // A read replica sent no heartbeats before its promotion, so its silence until now means nothing.
+            self.watch(epoch.node, now);
+            self.detector.restart(epoch.node, now);
+        }
     }
 
     /// Stops being a primary or a candidate, and resets the backup's state.
@@ -245,6 +254,9 @@ impl PrimaryBackup {
             self.following.behind = false;
             context.note(note::CAUGHT_UP);
         }
+        if self.following.has_caught_up() {
+            self.following.first_copy.get_or_insert(verified);
+        }
         if answer || next != Next::Nothing {
             let have = if next == Next::Shorter { end } else { self.following.verified };
             context.send(from, self.ack(epoch, have, next));
@@ -324,6 +336,9 @@ impl PrimaryBackup {
     pub(super) fn repeat_hello(&mut self, context: &mut Context<'_, Self>) {
         if !self.following.has_match && self.disk.end() == 0 && !self.settings.automatic {
             self.to_all(&Message::Hello, context);
+            if self.revision.includes(LaterFix::ReadReplicaCanBeForced) {
+                self.other_readers(context).iter().for_each(|reader| context.send(reader, Message::Hello));
+            }
             self.takeover.ask_after(self.settings.resend, context);
         }
     }

@@ -12,7 +12,9 @@ pub(super) fn why(
     nodes: &[Option<&PrimaryBackup>],
     carries: &dyn Fn(NodeId, NodeId) -> bool,
 ) -> Option<Leaderless> {
-    let working = || nodes.iter().copied().flatten().filter(|node| !node.is_read_replica());
+    let working = || {
+        nodes.iter().copied().flatten().filter(|node| !node.is_read_replica() || node.role == Role::Primary)
+    };
     if let Some(newest) = working()
         .max_by_key(|node| (node.membership.leader_since, node.membership.epoch))
         .filter(|node| node.settings.is_supervised)

@@ -69,26 +69,34 @@ impl PrimaryBackup {
     pub(super) fn begin_heartbeats(&mut self, context: &mut Context<'_, Self>) {
         let (rule, heartbeat) = (self.settings.rule, self.settings.heartbeat);
         self.detector = Detector::new(self.nodes, rule, heartbeat, self.now(context), self.revision);
+        self.watch(self.leader(), self.now(context));
         if let Some(timer) = self.heartbeat_timer.take() {
             context.cancel_timer(timer);
         }
-        if (self.settings.automatic || self.settings.has_in_sync_set) && self.nodes > 1 {
+        if (self.settings.automatic || self.settings.has_in_sync_set) && self.nodes > 1
+            || self.is_watched_reader()
+        {
             self.heartbeat_timer = Some(context.set_timer(heartbeat, Timer::Heartbeat));
         }
     }
 
     /// Checks which nodes' heartbeats are late, and sends a heartbeat to every other node.
     pub(super) fn on_heartbeat_timer(&mut self, context: &mut Context<'_, Self>) {
+        if self.is_read_replica() && !self.is_watched_reader() {
+            self.heartbeat_timer = None;
+            return;
+        }
         self.heartbeat_timer = Some(context.set_timer(self.settings.heartbeat, Timer::Heartbeat));
         let now = self.now(context);
-        for node in self.others() {
-            if self.detector.look(node, now) {
+        let promoted_reader = Some(self.leader()).filter(|primary| primary.0 >= self.nodes);
+        for node in self.others().chain(promoted_reader) {
+            if !self.is_read_replica() && self.detector.look(node, now) {
                 context.note(note::SUSPECTS);
             }
         }
         self.step_down_without_majority(context);
         self.to_all(&self.heartbeat(), context);
-        for reader in context.roster().added.iter().filter(|_| self.role == Role::Primary) {
+        for reader in self.other_readers(context).iter().filter(|_| self.role == Role::Primary) {
             context.send(reader, self.heartbeat());
         }
         self.consider_failover(context);
@@ -117,6 +125,7 @@ impl PrimaryBackup {
     }
 
     pub(super) fn on_heartbeat(&mut self, from: NodeId, stands: bool, context: &mut Context<'_, Self>) {
+        self.watch(from, self.now(context));
         self.stands[from.index()] = stands;
         self.lost_primary[from.index()] = None;
         if self.detector.heard(from, self.now(context)) {

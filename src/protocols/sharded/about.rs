@@ -148,7 +148,7 @@ const LATER_MESSAGES: &[(&str, &str)] = &[
     ("Controller", "The controller’s members elect a leader, or replicate its decisions."),
     ("Controller leader", "The controller’s leader tells a node where to send its reports."),
     ("Ping", "A node checks whether a replica is responding."),
-    ("Pong", "A node responds to a ping."),
+    ("Pong", "A node responds to a ping, or announces that it was promoted by force."),
     ("Want data", "A member that missed its shard’s handover asks the others for the initial data."),
     (
         "Controller heartbeat",

@@ -39,6 +39,10 @@ impl Health {
         self.silent.or_default(node);
     }
 
+    pub(super) fn avoid(&mut self, node: NodeId) {
+        self.silent.insert(node, UNRESPONSIVE);
+    }
+
     pub(super) fn heard(&mut self, node: NodeId) {
         self.silent.remove(&node);
     }
@@ -145,7 +149,7 @@ impl Sharded {
     pub(super) fn learn_health(&mut self, up: Rc<[NodeId]>) {
         if self.up != up {
             for &node in self.up.iter().filter(|node| **node != self.me && up.binary_search(node).is_err()) {
-                self.health.silent.insert(node, UNRESPONSIVE);
+                self.health.avoid(node);
             }
             self.up = up;
         }

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Context, Promotion};
+use netsplit_sim::protocol::Context;
 use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sharding::{Membership, Shard, ShardId, ShardMap};
 use netsplit_watch_macro::watched;
@@ -157,16 +157,6 @@ impl Sharded {
                 }
             }
         }
-    }
-
-    /// Whether a command would make a primary that a handover doesn't seal, and whose writes it would lose.
-    pub(super) fn would_escape_seal(&self, command: u8, id: ShardId, context: &Context<'_, Self>) -> bool {
-        let promotion =
-            (self.family.about)().commands.get(usize::from(command)).and_then(|one| one.promotion);
-        promotion == Some(Promotion::Forced)
-            && self.supervision().is_some()
-            && context.revision().includes(LaterFix::ForceNeedsNoController)
-            && self.disk.records.map.moves.iter().any(|moved| moved.sealing && moved.from.contains(&id))
     }
 
     /// Gives a supervised replica the membership in this node's map.

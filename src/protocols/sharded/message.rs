@@ -135,6 +135,8 @@ pub enum Control {
     WantData(ShardId),
     /// The sender is alive, and serves these supervised shards.
     Heartbeat(Vec<ReplicaReport>),
+    /// The sender was promoted by force in this shard. It travels as an unrequested pong, as in Redis Cluster.
+    Forced(ShardId),
 }
 
 /// One replica's part of a heartbeat.
@@ -159,7 +161,7 @@ impl Control {
             Self::Raft(_) => 0,
             Self::Leader(_) => 1,
             Self::Ping => 2,
-            Self::Pong => 3,
+            Self::Pong | Self::Forced(_) => 3,
             Self::WantData(_) => 4,
             Self::Heartbeat(_) => 5,
         }

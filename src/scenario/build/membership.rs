@@ -2,6 +2,7 @@
 
 use netsplit_protocols::Entry;
 use netsplit_sim::action::Reshape;
+use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Joining;
 
 use crate::build::validate::Validator;
@@ -18,12 +19,7 @@ pub(crate) struct MembershipRules {
 impl MembershipRules {
     pub(crate) fn of(scenario: &Scenario, entry: &Entry) -> Self {
         let initial = scenario.initial_size();
-        let joining = match entry.joining() {
-            _ if scenario.has_controller_with(entry) => Joining::Controller,
-            // A single node has stronger guarantees, which a read replica would violate.
-            Joining::ReadReplicas if initial < 2 => Joining::Never,
-            joining => joining,
-        };
+        let joining = if scenario.has_controller_with(entry) { Joining::Controller } else { entry.joining() };
         Self { joining, initial }
     }
 
@@ -39,6 +35,28 @@ impl MembershipRules {
             }
             _ => false,
         }
+    }
+
+    /// The reason why a cluster that takes spare nodes doesn't allow this change, with the field to correct.
+    pub(crate) fn mistake(
+        self,
+        change: &Reshape,
+        departed: &[NodeId],
+        check: &Validator,
+    ) -> Option<(&'static str, String)> {
+        Some(match *change {
+            _ if !self.allows_spares() => return None,
+            Reshape::Remove(_) => ("action", texts::REMOVAL_NEEDS_CONTROLLER.to_owned()),
+            Reshape::Join(node) | Reshape::Leave(node) if Role::of(node.into()).is_some() => {
+                ("node", texts::NEEDS_A_SPARE.to_owned())
+            }
+            Reshape::Join(node) if departed.contains(&node) => {
+                ("node", texts::cant_return(check.names.node(node)))
+            }
+            Reshape::Join(node) => ("node", texts::is_no_spare(check.names.node(node))),
+            Reshape::Leave(node) => ("node", texts::voter_cant_leave(check.names.node(node))),
+            _ => return None,
+        })
     }
 }
 

@@ -166,6 +166,12 @@ texts! {
     CANT_SHARD = "this protocol doesn't support sharding";
     SPLITS_ITSELF = "this protocol shards the keys itself";
     SPARE_NEEDS_SHARDING = "no node can join this cluster, so a standby node needs sharded data: give the scenario a [partitioning]";
+    is_no_spare(node) = "{node} is a member from the start; to let it join later, give it spare = true";
+    cant_return(node) = "{node} has left, and can't return; add another node with spare = true, and let that one join";
+    voter_cant_leave(node) = "{node} is a voting member, and only a read replica (a node with spare = true) can leave; to take {node} out of service, crash it";
+    NEEDS_A_SPARE = "expected the name of a node with spare = true, but found a role";
+    REMOVAL_NEEDS_CONTROLLER = "only a controller can remove a failed node, and this cluster has none; use the action \"leave\"";
+    value_is_reserved(problem) = "{problem}. The lower numbers are reserved for generated values, because a client has a load or a step has no value. Leave the value out to get a unique one";
     SPARES_COME_LAST = "without sharding, the standby nodes must be listed after all the other nodes";
     FIRST_IS_NO_SPARE = "the first node starts as a controller, so it can't be a standby";
     keeps_shard_map(node) = "{node} is the only controller, so it can't leave";

@@ -2,6 +2,7 @@
 
 use netsplit_checkers::Witness;
 use netsplit_sim::action::Action;
+use netsplit_sim::history::CallKind;
 use netsplit_sim::observe::lost_writes::LossKind;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
@@ -42,6 +43,13 @@ impl Session {
         is_cleared: &dyn Fn(usize) -> bool,
     ) -> String {
         let (known, operations) = (witness.at.unwrap_or(Time::MAX), &self.cluster().history().operations);
+        let involved = witness.operations.iter().filter_map(|op| operations.get(op.index()));
+        let last_read =
+            involved.filter(|one| one.call.kind() == CallKind::Read).max_by_key(|one| one.invoked);
+        // That read reached no node, so the protocol's settings don't explain it.
+        if checker == Promise::Linearizable.checker() && last_read.is_some_and(|read| read.is_from_cache()) {
+            return texts::expected(mid_sentence(texts::CACHED));
+        }
         let calls = witness.operations.iter().filter_map(|op| Some(operations.get(op.index())?.invoked));
         let began = calls.filter(|at| *at <= known && checker != Promise::Converges.checker()).max();
         self.expectation_during(checker, (began.unwrap_or(known), known), is_cleared)

@@ -5,7 +5,8 @@ use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Choice, Consistency, Contract, Joining, Level, Promise};
+use netsplit_sim::protocol::{Choice, Consistency, Contract, Joining, Level, Promise, Promotion};
+use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::{Span, Time};
 
 use super::Session;
@@ -66,6 +67,11 @@ impl Session {
     ) -> (Contract, Vec<(Promise, &'static str)>) {
         let script_state = &self.runner.script_state;
         let mut contract = self.contract_of(parameters, script_state.group_size());
+        if self.is_single_with_readers() {
+            let pair = self.contract_of(parameters, 2);
+            (contract.consistency, contract.promises) = (pair.consistency, pair.promises);
+            (contract.durability, contract.by_hand) = (texts::ONLY_ON_PRIMARY, pair.by_hand);
+        }
         self.count_crashes_as_wipes(&mut contract);
         let mut ended = Vec::new();
         // Clients that read from a cache learn late of what others write.
@@ -96,7 +102,14 @@ impl Session {
             );
         }
         for timed in applied {
-            if let Action::Command(_, command, _) = timed.action {
+            if let Action::Command(node, command, _) = timed.action {
+                if self.forces_read_replica(node, command) {
+                    (contract.consistency, contract.durability) =
+                        (Consistency::Eventual, texts::FORCED_READ_REPLICA);
+                    ended.extend(
+                        contract.promises.drain(..).map(|promise| (promise, texts::FORCED_READ_REPLICA)),
+                    );
+                }
                 let before = contract.promises.clone();
                 if let Some(why) = contract.after(command) {
                     let gone = before.into_iter().filter(|promise| !contract.promises.contains(promise));
@@ -105,6 +118,29 @@ impl Session {
             }
         }
         (contract, ended)
+    }
+
+    /// Whether this node is a spare that gets the data when it joins, but no vote.
+    pub fn is_read_replica(&self, node: NodeId) -> bool {
+        let built = &self.runner.built;
+        built.entry.joining() == Joining::ReadReplicas
+            && !built.has_controller
+            && built.setup.nodes.get(node.index()).is_some_and(|node| node.spare)
+    }
+
+    /// A single primary with read replicas has the guarantees of an asynchronous pair, and not those of a single node.
+    fn is_single_with_readers(&self) -> bool {
+        self.is_read_replica(NodeId(1))
+    }
+
+    fn forces_read_replica(&self, node: NodeId, command: u8) -> bool {
+        self.is_read_replica(node)
+            && self.scenario().revision.includes(LaterFix::ReadReplicaCanBeForced)
+            && self
+                .about()
+                .commands
+                .get(usize::from(command))
+                .is_some_and(|one| one.promotion == Some(Promotion::Forced))
     }
 
     /// Whether these actions switch session tokens on or off after the start.
@@ -210,7 +246,7 @@ impl Session {
     /// The guarantees that the protocol lacks with the parameters of some node, each with the protocol's reason.
     fn missing_guarantees(&self, parameters: &[Vec<u64>]) -> Vec<(Promise, &'static str)> {
         let (entry, script_state) = (self.runner.built.entry, &self.runner.script_state);
-        let members = script_state.group_size();
+        let members = if self.is_single_with_readers() { 2 } else { script_state.group_size() };
         let own = self.placed_parameters(parameters, members);
         let at_default_levels = weakest(&own, |values| (entry.contract)(values, members)).promises;
         let mut missing = Vec::new();

@@ -43,6 +43,9 @@ texts! {
     LAST_WRITE_WINS = "Last-write-wins keeps only the write with the higher timestamp, even if the other one was acknowledged.";
     SESSIONS_SWITCHED = "Session tokens were switched on or off during the run, so a read can miss what its client saw before.";
     SETTINGS_CHANGED = "The settings changed during the run, so nodes may have applied the same writes differently.";
+    ONLY_ON_PRIMARY = "An acknowledged write is on the primary’s disk. The read replicas get it a little later.";
+    FORCED_READ_REPLICA = "A read replica was promoted by force. Writes never waited for it, so it may be missing acknowledged \
+        ones, and the old primary may keep serving requests.";
     CACHED = "A client serves reads from its cache, which can be stale.";
     CHANGES_SITES = "LOCAL_QUORUM covers only one site, and some clients may send requests to more than one.";
 

@@ -60,7 +60,7 @@ impl Results {
     }
 }
 
-/// What the client knows about a scope in which a request has been overdue or has failed.
+/// The client's record of a scope in which a request has been overdue or has failed.
 #[derive(Clone, Debug)]
 struct Record {
     scope: Scope,

@@ -15,7 +15,7 @@ use crate::protocol::{Answer, Ask, Ballot, Label, Request, Token, Told, Weighed}
 use crate::queue::Due;
 use crate::reasons;
 use crate::revision::Fix;
-use crate::setup::Pace;
+use crate::setup::{Pace, PaceKind};
 use crate::time::Span;
 use crate::trace::{EventKind, REQUEST};
 
@@ -27,9 +27,10 @@ impl Cluster {
             return;
         }
         // A closed-loop client starts immediately. An open-loop client first waits for one random interval.
-        let gap = match client.pace {
-            Pace::Open { .. } => client.gap(),
-            Pace::Closed { .. } | Pace::Job { .. } | Pace::Silent => Some(Span::ZERO),
+        let gap = match client.pace.kind() {
+            PaceKind::Absent => None,
+            PaceKind::Open { .. } => client.gap(),
+            PaceKind::Closed { .. } | PaceKind::Job { .. } | PaceKind::Silent => Some(Span::ZERO),
         };
         if let Some(gap) = gap {
             let at = client.setup.starts.max(self.state.now) + gap;
@@ -104,7 +105,7 @@ impl Cluster {
         {
             self.state.queue.push(self.state.now + client.setup.hedge, Due::Hedge { op });
         }
-        if own && client.setup.batch > 1 && matches!(client.pace, Pace::Open { .. }) {
+        if own && client.setup.batch > 1 && client.pace.rate().is_some() {
             for node in self.recipients(node) {
                 self.add_to_batch(invoked_event, id, op, node);
             }

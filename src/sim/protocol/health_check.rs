@@ -28,7 +28,7 @@ impl HealthCheck {
     }
 }
 
-/// What a replica would do with a request, judging by its own state.
+/// The way in which a replica would handle a request, judging by its own state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Readiness {

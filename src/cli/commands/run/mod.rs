@@ -8,6 +8,7 @@
 //! skipped. If a script failed, `script_error` has its `node`, `line` and `message`. With `--window`, also `window`: `from_ns`, `to_ns` and its `metrics`. With `--explain`, see [`explain`].
 
 mod explain;
+mod membership;
 pub(crate) mod options;
 
 pub(crate) mod window;
@@ -228,6 +229,11 @@ impl Played {
         let or_none =
             |(at, who): &(Time, String)| (*at, if who.is_empty() { "none" } else { who }.to_owned());
         out.push_str(&moments("Leaders", &self.leaders.iter().map(or_none).collect::<Vec<_>>()));
+        let notes = membership::notes(&self.session);
+        if !notes.is_empty() {
+            out.push_str(&heading("Membership"));
+            notes.iter().for_each(|note| out.push_str(&wrapped(note, 2)));
+        }
         out.push_str(&heading("Guarantees"));
         let overwritten = self.session.lost_writes().overwritten.len() as u64;
         let results = self.session.check_results().to_vec();

@@ -388,3 +388,35 @@ fn a_synchronous_backup_that_is_ahead_of_the_primary_is_not_said_to_be_behind() 
     let printed = reply.out.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(printed.contains("a backup can show a write before the other replicas do"), "{printed}");
 }
+
+#[test]
+fn the_summary_names_an_unfinished_departure_and_a_node_without_a_vote() {
+    let summary = |protocol: &str, steps: &str| {
+        let nodes = "[{ name = 'a' }, { name = 'b' }, { name = 'c', spare = true }]";
+        let text = format!("protocol = {{ name = '{protocol}' }}\nnodes = {nodes}\nscript = [{steps}]");
+        with_files(&["run", "a.toml"], &[("a.toml", &text)]).out
+    };
+    let join = "{ at = '1s', action = 'join', node = 'c' }";
+    assert!(summary("primary-backup", join).contains("c joined as a read replica, so it has no vote."));
+    assert!(!summary("raft", join).contains("Membership"));
+    let leave =
+        "{ at = '1s', action = 'cut', between = ['a', 'b'] }, { at = '3s', action = 'leave', node = 'b' }";
+    assert!(summary("raft", leave).contains("b hasn’t finished leaving"));
+}
+
+#[test]
+fn a_stale_read_from_a_cache_is_blamed_on_the_cache() {
+    let text = "protocol = { name = 'primary-backup', acks = 1 }
+        nodes = [{ name = 'a' }, { name = 'b' }]
+        clients = [{ name = 'shop', pace = { kind = 'silent' } }, { name = 'depot', cache = '8s', pace = { kind = 'silent' } }]
+        script = [
+            { at = '1s', action = 'write', client = 'shop' },
+            { at = '2s', action = 'read', client = 'depot' },
+            { at = '3s', action = 'write', client = 'shop' },
+            { at = '7s', action = 'read', client = 'depot' },
+        ]";
+    for reads in ["reads=any", "reads=session", "reads=primary"] {
+        let out = with_files(&["run", "a.toml", "--set", reads], &[("a.toml", text)]).out;
+        assert!(out.contains("This is expected: a client serves reads from its cache"), "{out}");
+    }
+}

@@ -160,7 +160,8 @@ pub(crate) fn marked(text: &str, names: &Names) -> Html {
         };
         html! { <@{if is_strong { "b" } else { "span" }} {class}>{ for split_at_names(text, names).into_iter().map(part) }</@> }
     };
-    pieces(text).into_iter().map(piece).collect()
+    // The key replaces the whole sentence when it changes, because Firefox would translate each changed piece by itself.
+    html! { <><span key={text}>{ for pieces(text).into_iter().map(piece) }</span></> }
 }
 
 /// Its content is loaded with the tools, so that the first screen doesn't wait for it.

@@ -2,7 +2,6 @@
 
 use netsplit_scenario::model::{Client, Home, settings};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
 use super::{Form, texts};
@@ -24,7 +23,7 @@ pub fn workload(client: &mut Client, nodes: &[String], is_sharded: bool, form: &
             _ => node.map_or(Home::Nearest, |node| Home::Node(NodeId(node as u16))),
         };
     }
-    let can_batch = matches!(client.pace, Pace::Open { .. });
+    let can_batch = client.pace.rate().is_some();
     let (retries, backs_off, has_breaker) =
         (client.retries > 0, client.backoff > Span::ZERO, client.breaker > 0);
     let resends = retries || client.hedge > Span::ZERO;

@@ -7,7 +7,6 @@ use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Coordinates, Role, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
-use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
@@ -80,7 +79,7 @@ impl Outage {
         let Some(entry) = netsplit_protocols::find(&self.0.protocol.name) else { return Vec::new() };
         let (names, about) = (Names::of(&self.0), (entry.about)());
         let words = |step: &Step| match step.action {
-            StepAction::Do(Action::SetPace(client, Pace::Open { per_second })) => {
+            StepAction::Do(Action::SetPace(client, pace)) if let Some(per_second) = pace.rate() => {
                 texts::sends(names.client(client), per_second)
             }
             _ => describe::step(&names, &about, &step.action, Phrasing::Past),

@@ -40,8 +40,7 @@ pub struct Tested {
 impl Mark {
     /// Whether the solution passes its assignment's tests, but would fail those of a new assignment.
     pub fn fails_newer_tests(&self) -> bool {
-        self.is_solved()
-            && self.tested.as_ref().is_some_and(|tested| tested.details.contains(texts::NEWER_TESTS_FAIL))
+        self.is_solved() && self.tested.as_ref().is_some_and(|tested| !tested.failing_run.is_empty())
     }
 }
 

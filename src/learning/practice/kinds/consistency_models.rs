@@ -16,6 +16,7 @@ use crate::texts;
 const CLIENTS: [&str; 3] = ["Ada", "Bo", "Chie"];
 const KEYS: [&str; 2] = ["x", "y"];
 const MODELS: [&str; 3] = [texts::LINEARIZABLE, texts::SEQUENTIAL, texts::CAUSAL];
+const CAUSAL: usize = 2;
 /// By model. They are copied at compile time, because a lookup would link all the other checkers too.
 static CHECKERS: [Checker; 3] = [ALL[0], ALL[6], ALL[9]];
 /// Textbooks define causal consistency in three ways, so a history is asked only if these two agree with the third.
@@ -75,7 +76,7 @@ fn question(history: &Observations, checkers: &[Checker], violated: usize, revis
                 (texts::violated(witness.sentence.trim_end_matches('.')), Some(model))
             }
             _ if model > violated => (texts::IMPLIED.to_owned(), None),
-            _ if MODELS[model] == texts::CAUSAL => (texts::CAUSAL_HOLDS.to_owned(), None),
+            _ if model == CAUSAL => (texts::CAUSAL_HOLDS.to_owned(), None),
             _ => (legal_order(history, model == 0), None),
         };
         choices.push(Choice { label: MODELS[model].to_owned(), is_right: model == violated, reason, run });

@@ -32,6 +32,8 @@ pub struct Headline {
     /// A short sentence beside the title, such as “The other 48 still work.” It may be empty.
     pub aside: String,
     pub aside_tone: Tone,
+    /// If the title is a route with a shard in it: the number of arrows before that shard.
+    pub shard_part: Option<usize>,
 }
 
 /// How the picture below the headline shows the keys.
@@ -87,7 +89,8 @@ pub fn location(shards: &Shards<'_>, names: &Names, form: Form, names_leader: bo
     let has = keys.map(|keys| texts::shard_has(&shard.label, keys));
     let sentences: Vec<String> =
         has.into_iter().chain(leader.map(|node| texts::is_leader(names.node(node)))).collect();
-    Some(Headline { title, aside: sentences.join(" "), ..Headline::default() })
+    let shard_part = (form != Form::Ring).then_some(usize::from(!is_shard));
+    Some(Headline { title, shard_part, aside: sentences.join(" "), ..Headline::default() })
 }
 
 /// A replica that is cut off may still believe that it leads, so the latest term counts.

@@ -35,7 +35,13 @@ pub fn headline(shards: &Shards<'_>, health: &Health, names: &Names) -> Option<H
             (rest, _) if rest == working => (texts::others_work(grouped(rest)), Tone::Good),
             _ => (texts::some_work_fully(grouped(working)), Tone::Good),
         };
-        (keys > 0).then(|| Headline { title: title(some(keys)), tone: Tone::Bad, aside, aside_tone })
+        (keys > 0).then(|| Headline {
+            title: title(some(keys)),
+            tone: Tone::Bad,
+            aside,
+            aside_tone,
+            shard_part: None,
+        })
     };
     let is_erratic =
         |shard: &ShardHealth| shard.condition == Condition::Partial && shard.state.cause != Cause::CutOff;
@@ -56,7 +62,7 @@ pub fn headline(shards: &Shards<'_>, health: &Health, names: &Names) -> Option<H
     } else {
         (texts::are_affected(some(all - working)), Tone::Plain)
     };
-    Some(Headline { title, tone: Tone::Bad, aside, aside_tone })
+    Some(Headline { title, tone: Tone::Bad, aside, aside_tone, shard_part: None })
 }
 
 /// `None` unless a lost replica is being replaced. It assumes that [`headline`] has found no failure.
@@ -77,5 +83,5 @@ fn warning(shards: &Shards<'_>, health: &Health, title: String) -> Headline {
         1 => texts::THE_KEY_WORKS.to_owned(),
         keys => texts::all_work(grouped(keys as u32)),
     };
-    Headline { title, tone: Tone::AtRisk, aside, aside_tone: Tone::Good }
+    Headline { title, tone: Tone::AtRisk, aside, aside_tone: Tone::Good, shard_part: None }
 }

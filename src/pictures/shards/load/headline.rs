@@ -29,5 +29,5 @@ pub fn headline(load: &Load, names: &Names) -> Option<Headline> {
         }
         _ => bottleneck.without_shard.map(|node| texts::has_no_shard(names.node(node))).unwrap_or_default(),
     };
-    Some(Headline { title, tone: Tone::Bad, aside, aside_tone: Tone::Plain })
+    Some(Headline { title, tone: Tone::Bad, aside, aside_tone: Tone::Plain, shard_part: None })
 }

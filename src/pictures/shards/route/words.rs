@@ -26,7 +26,13 @@ impl Route {
                 texts::route(shard, first_few(&replicas.collect::<Vec<_>>(), MOST_NAMES + 1))
             });
             let aside = if trace.stop.is_some() && !trace.is_pending() { texts::DID_NOT_SUCCEED } else { "" };
-            return Headline { title, aside: aside.to_owned(), aside_tone: Tone::Bad, ..Headline::default() };
+            return Headline {
+                title,
+                shard_part: has_letters.then_some(1),
+                aside: aside.to_owned(),
+                aside_tone: Tone::Bad,
+                ..Headline::default()
+            };
         };
         let keys = units::count(query.parts.into(), texts::KEY);
         let shards = units::count(labels(self.branches.iter()).len() as u64, texts::SHARD);

@@ -15,7 +15,7 @@ use netsplit_protocols::Entry;
 use netsplit_protocols::partitioning::Layout;
 use netsplit_protocols::parts::regions;
 use netsplit_protocols::sharded::with_layer;
-use netsplit_sim::action::Action;
+use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::{Endpoint, Key, NodeId};
 use netsplit_sim::protocol::{About, Parameter};
@@ -50,6 +50,8 @@ pub struct ScriptState {
     has_leader: bool,
     has_controller: bool,
     membership: MembershipRules,
+    /// The nodes that have been asked to leave.
+    departed: Vec<NodeId>,
     /// See [`Scenario::quiet_key`].
     quiet_key: Key,
     /// See [`Entry::controller_choices`].
@@ -77,6 +79,7 @@ impl ScriptState {
             has_leader: entry.has_leader(),
             has_controller: scenario.has_controller_with(entry),
             membership: MembershipRules::of(scenario, entry),
+            departed: Vec::new(),
             quiet_key: scenario.quiet_key(),
             controller_choices: entry.controller_choices(),
             revision: scenario.revision,
@@ -93,6 +96,7 @@ impl ScriptState {
                 Action::SetLink(a, b, quality) => {
                     self.links.insert(ordered(*a, *b), *quality);
                 }
+                Action::Reshape(Reshape::Leave(node)) => self.departed.push(*node),
                 Action::SetNetwork(quality) => {
                     self.network = *quality;
                     self.links.clear();

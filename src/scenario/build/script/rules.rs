@@ -184,7 +184,12 @@ pub(crate) fn check_values(check: &mut Validator, scenario: &Scenario) {
         let Some((name, value, set)) = named_value(step) else { continue };
         let value = value.0;
         let field = format!("script[{}].{name}", index + 1);
-        check.integer(&field, value, least, limits::VALUE);
+        if (1..least).contains(&value) {
+            let problem = texts::expected(texts::whole_between(least, limits::VALUE), value);
+            check.add(&field, texts::value_is_reserved(problem));
+        } else {
+            check.integer(&field, value, least, limits::VALUE);
+        }
         // The same element may be inserted into a set again, to demonstrate sets that can't re-add it.
         if let Some((other, other_set)) = written.insert(value, (index, set))
             && (set.is_none() || set != other_set)

@@ -20,6 +20,11 @@ impl ScriptState {
             return;
         }
         let at = |name: &str| format!("{field}.{name}");
+        if let Action::Reshape(change) = action
+            && let Some((name, message)) = self.membership.mistake(change, &self.departed, check)
+        {
+            return check.add(at(name), message);
+        }
         let asks = matches!(action, Action::Ask(..));
         let is_about_a_node =
             matches!(action, Action::Reshape(Reshape::Join(_) | Reshape::Leave(_) | Reshape::Remove(_)));

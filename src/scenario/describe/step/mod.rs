@@ -115,10 +115,8 @@ impl Describer<'_> {
                 let past = known.map_or(texts::GAVE_A_COMMAND, |known| known.done);
                 let promotes = known.is_some_and(|known| known.promotion.is_some());
                 let past = past.replace("{node}", node).replace("{target}", target);
-                // “Asked” stays true if nothing happened, but “made n3 primary” doesn't.
-                let claimed = known.filter(|_| !past.starts_with("asked "));
                 let attempt =
-                    claimed.map_or_else(|| past.clone(), |known| texts::gave_command(node, known.title));
+                    known.map_or_else(|| past.clone(), |known| texts::gave_command(node, known.title));
                 let label = if promotes { label::promote(node) } else { label::command(node) };
                 phrase!(self, past, label, texts::without_effect(attempt))
             }

@@ -1,5 +1,7 @@
 //! Declares a client's settings: its pace, its mix of operations, its choice of keys, and its timeouts and retries.
 
+use std::mem::discriminant;
+
 use netsplit_sim::level::Level;
 use netsplit_sim::setup::{Failover, KeyPick, Mix, Pace};
 use netsplit_sim::time::Span;
@@ -130,7 +132,8 @@ const EXPONENT: super::Scale = ("", 0.0, limits::SHAPE, 0.1, 2.0);
 pub fn pace(pace: &mut Pace, is_there: bool, each: &mut dyn Visitor) -> bool {
     each.table("pace", is_there, &mut |each| {
         let setting = Setting::choice("pace", texts::PACE, texts::PACE_HELP);
-        let old = if pace.is_absent() { PACES.len() - 1 } else { super::variant(&PACES, pace) };
+        let is_same = |(.., other): &Kind<Pace>| discriminant(&other.kind()) == discriminant(&pace.kind());
+        let old = PACES.iter().position(is_same).unwrap_or(0);
         if !super::choose(each, &setting, &PACES, old, pace) || pace.is_absent() {
             return;
         }

@@ -18,6 +18,7 @@ pub(crate) static DRAWING: Drawing = Drawing {
 };
 
 const NAMES: [&str; 4] = [texts::MACHINE, texts::DISK, texts::LINE, texts::DISTANCE];
+const DISTANCE: usize = 3;
 
 /// In front of each bar: a computer, a disk, a funnel, the globe.
 const SIGNS: [&str; 4] = [
@@ -58,7 +59,7 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
                 format!("{:.0}", ms.round()),
             ),
         ];
-        if NAMES[index] == texts::DISTANCE {
+        if index == DISTANCE {
             bar.push(path("road-line", format!("M{start:.0} {middle:.0}h{width:.0}")));
         }
         let knob = stage.scene.knobs.iter().position(|knob| knob.at == Some(index));

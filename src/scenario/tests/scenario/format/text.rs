@@ -56,7 +56,7 @@ fn the_short_form_is_short() {
         text::write(&Scenario::default()),
         "\
 version = 1
-revision = 13
+revision = 14
 
 [protocol]
 name = \"primary-backup\"
@@ -259,7 +259,9 @@ fn problems_name_line_field_and_what_was_expected() {
             "[[clients]]\nname = \"c1\"\n[[script]]\nat_ms = 1\naction = \"write\"\nclient = \"c1\"\nvalue = 7\n\
              [[script]]\nat_ms = 2\naction = \"write\"\nclient = \"c1\"\nvalue = 2000000\n\
              [[script]]\nat_ms = 2\naction = \"write\"\nclient = \"c1\"\nvalue = 2000000",
-            "line 13: script[1].value: expected a whole number from 1000001 to 4503599627370495, but found 7\n\
+            "line 13: script[1].value: expected a whole number from 1000001 to 4503599627370495, but found 7. \
+             The lower numbers are reserved for generated values, because a client has a load or a step has no value. \
+             Leave the value out to get a unique one\n\
              line 23: script[3].value: script[2] already writes 2000000; leave the value out to get a unique one",
         ),
     ];
