@@ -10,11 +10,14 @@
 //!   only because the history never tests it, the sentence says so.
 //! - A failed compare-and-set may have been recorded as if it had found another value. If a violation depends
 //!   on that assumption alone, the sentence says so.
+//! - The sums that additions returned aren't checked, so a [`Recording`] that has them can violate a model, but
+//!   can't be shown to satisfy it.
 
 use std::borrow::Cow;
 
 use netsplit_sim::ids::OpId;
 
+use crate::formats::{self, FileProblem, Format, Problem, Reading};
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::history::{final_reads, untested};
 use crate::linearizability;
@@ -23,7 +26,67 @@ use crate::models::by_clock;
 use crate::models::converges;
 use crate::models::no_lost_writes;
 use crate::models::read_atomic;
-use crate::{ALL, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts};
+use crate::{ALL, Bounds, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts};
+
+/// A history from a file. Unlike this module's functions, its methods account for evidence in the file that
+/// [`Observations`] can't express.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Recording {
+    pub observations: Observations,
+    /// Whether an acknowledged addition returned a number.
+    pub(crate) has_sums: bool,
+}
+
+type Explained = (&'static Checker, Verdict, String);
+
+impl Recording {
+    /// Parses a history, like [`formats::open`].
+    pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Self), Problem> {
+        formats::recording(text, reading)
+    }
+
+    /// Parses one history from several files, like [`formats::open_all`].
+    pub fn open_all(files: &[(String, String)], reading: Reading<'_>) -> Result<(Format, Self), FileProblem> {
+        formats::recording_of_all(files, reading)
+    }
+
+    /// See [`judge`].
+    pub fn judge(&self, checker: &Checker, bounds: Bounds, budget: u64) -> Verdict {
+        let verdict = judge(checker, &self.input(bounds), budget);
+        self.unproven(checker, &verdict).unwrap_or(verdict)
+    }
+
+    /// See [`explain_each`].
+    pub fn explain_each(&self, checkers: &[&'static Checker], bounds: Bounds, budget: u64) -> Vec<Explained> {
+        self.qualified(explain_each(checkers, &self.input(bounds), budget))
+    }
+
+    /// See [`explain_all`].
+    pub fn explain_all(&self, bounds: Bounds, budget: u64) -> Vec<Explained> {
+        self.qualified(explain_all(&self.input(bounds), budget))
+    }
+
+    fn input(&self, bounds: Bounds) -> Input<'_> {
+        Input { bounds, ..Input::of(&self.observations) }
+    }
+
+    fn unproven(&self, checker: &Checker, verdict: &Verdict) -> Option<Verdict> {
+        // Convergence depends only on the final reads.
+        let is_unproven =
+            self.has_sums && *verdict == Verdict::Holds && checker.name != converges::CHECKER.name;
+        is_unproven.then(|| Verdict::unknown(texts::files::UNCHECKED_SUMS))
+    }
+
+    fn qualified(&self, mut results: Vec<Explained>) -> Vec<Explained> {
+        for (checker, verdict, sentence) in &mut results {
+            if let Some(unknown) = self.unproven(checker, verdict) {
+                (*sentence, *verdict) = (unknown.sentence().to_owned(), unknown);
+            }
+        }
+        results
+    }
+}
 
 /// The checkers that apply to every recording.
 pub fn checkers() -> impl Iterator<Item = &'static Checker> {

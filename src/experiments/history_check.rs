@@ -6,7 +6,8 @@ use netsplit_checkers::history::observation::{
     Call, Observation, Observations, Outcome, Session as SessionId,
 };
 use netsplit_checkers::linearizability;
-use netsplit_checkers::{Input, Verdict, VerdictKind, find, recording};
+use netsplit_checkers::recording::Recording;
+use netsplit_checkers::{Bounds, Verdict, VerdictKind, find, recording};
 use netsplit_scenario::Session;
 use netsplit_sim::ids::Value;
 use serde::{Deserialize, Serialize};
@@ -172,7 +173,7 @@ impl AmbiguousTable {
 /// whose names aren't recognised.
 pub fn open(name: &str, text: &str, initial: &str, columns: &str) -> Result<CheckedHistory, String> {
     let reading = Reading { initial, columns, ..Reading::default() };
-    let (format, seen) = formats::open(text, reading).map_err(|problem| format!("{name}: {problem}"))?;
+    let (format, seen) = Recording::open(text, reading).map_err(|problem| format!("{name}: {problem}"))?;
     Ok(check(name, format, &seen))
 }
 
@@ -192,7 +193,7 @@ pub fn open_all(
     columns: &str,
 ) -> Result<CheckedHistory, Unopened> {
     let reading = Reading { initial, columns, ..Reading::default() };
-    let (format, seen) = formats::open_all(files, reading).map_err(|error| Unopened {
+    let (format, seen) = Recording::open_all(files, reading).map_err(|error| Unopened {
         problem: error.to_string(),
         table: error.columns.map(|found| Box::new(AmbiguousTable::of_columns(&error.file, "", *found))),
     })?;
@@ -207,8 +208,9 @@ pub fn name_of(files: &[(String, String)]) -> String {
     }
 }
 
-fn check(name: &str, format: Format, seen: &Observations) -> CheckedHistory {
-    let judged = recording::explain_all(&Input::of(seen), recording::budget(seen));
+fn check(name: &str, format: Format, history: &Recording) -> CheckedHistory {
+    let seen = &history.observations;
+    let judged = history.explain_all(Bounds::default(), recording::budget(seen));
     let judged = judged.into_iter().map(|(checker, verdict, sentence)| CheckerResult {
         sentence,
         ..CheckerResult::of(checker.name, &verdict)

@@ -9,9 +9,11 @@ use netsplit_sim::time::Time;
 
 use super::instants::{Scale, Timing, Unit};
 use super::spelling::exact_number;
+use super::unchecked::Unchecked;
 use super::{absent, full_width, instants, limits, untimed};
 use crate::formats::jsonl::{OPERATIONS_LIMIT, Problem};
 use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 /// A value, key or session before it is numbered. The number 3 and the text “3” are different names.
@@ -48,6 +50,7 @@ pub(crate) struct Builder {
     twice: Option<(Value, usize, usize)>,
     /// Whether any key or value has a character that isn't ASCII.
     has_unicode: bool,
+    pub(super) unchecked: Unchecked,
 }
 
 impl Builder {
@@ -151,7 +154,7 @@ impl Builder {
     }
 
     /// The history of a file without times. See [`untimed::interleave`] for what the events of the calls mean.
-    pub(super) fn finish_untimed(mut self) -> Observations {
+    pub(super) fn finish_untimed(mut self) -> Recording {
         let all = &mut self.observations;
         if !all.operations.is_empty() {
             untimed::interleave(&mut all.operations);
@@ -162,7 +165,7 @@ impl Builder {
     }
 
     /// The finished history, with its events ordered by these times.
-    pub(super) fn finish_with(mut self, timing: &Timing) -> Observations {
+    pub(super) fn finish_with(mut self, timing: &Timing) -> Recording {
         let unit = match timing.scale {
             Scale::Untimed => return self.finish_untimed(),
             Scale::Unitless => Unit::Unknown,
@@ -173,7 +176,7 @@ impl Builder {
     }
 
     /// The finished history, in call order. `clock` says whether the parser found times for every operation.
-    pub(crate) fn finish(self, clock: bool) -> Observations {
+    pub(crate) fn finish(self, clock: bool) -> Recording {
         let mut all = self.observations;
         all.clock = clock && !all.operations.is_empty();
         if !all.clock && all.time_decimals.is_none() {
@@ -199,7 +202,9 @@ impl Builder {
                 _ => texts::shown_twice_and_more(line, shown, reads - 1),
             });
         }
-        all
+        let has_sums = self.unchecked.sum.is_some();
+        all.notes.extend(self.unchecked.sum.into_iter().chain(self.unchecked.other));
+        Recording { observations: all, has_sums }
     }
 }
 

@@ -19,6 +19,7 @@ use super::jepsen::{self, Event};
 use super::{Name, Spelling, Unsayable, log, unsayable};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 const KEY: &str = "r";
@@ -66,7 +67,7 @@ fn first_word(text: &str) -> Option<(&str, &str)> {
     (end > 0).then(|| text.split_at(end))
 }
 
-pub(super) fn read(text: &str) -> Result<Observations, Problem> {
+pub(super) fn read(text: &str) -> Result<Recording, Problem> {
     clojure::read(text, |text| {
         let (mut events, mut is_strict) = (Vec::new(), false);
         for (index, line) in text.lines().enumerate() {

@@ -14,11 +14,11 @@ use clojure_reader::error::{Code, Error};
 use super::jepsen::{self, Event};
 use super::{items, limits};
 use crate::formats::jsonl::Problem;
-use crate::history::observation::Observations;
+use crate::recording::Recording;
 use crate::texts::files as texts;
 pub(super) use writing::write;
 
-pub(super) fn read(text: &str) -> Result<Observations, Problem> {
+pub(super) fn read(text: &str) -> Result<Recording, Problem> {
     clojure::read(text, |text| jepsen::history(text, events(text)?, jepsen::ONLY_KEY))
 }
 

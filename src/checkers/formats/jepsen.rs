@@ -32,9 +32,11 @@ use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::time::{Span, Time};
 
 use super::log::Log;
+use super::table::names;
 use super::{Name, unsupported};
 use crate::formats::jsonl::{OPERATIONS_LIMIT, Problem};
-use crate::history::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Outcome};
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 /// The name of the key in a history that doesn't name its only key.
@@ -54,6 +56,8 @@ pub(super) struct Event<'a> {
     /// The value, without its EDN tag.
     value: Edn<'a>,
     is_tagged: bool,
+    /// Whether the value is a number that an addition returned in a field such as `:result`.
+    is_sum: bool,
     session: i64,
     index: Option<u64>,
     time: Option<Time>,
@@ -129,7 +133,7 @@ impl<'a> Event<'a> {
             Edn::Int(session) => session,
             _ => return expected(":session", texts::WHOLE_NUMBER),
         };
-        Ok(Some(Self {
+        let mut event = Self {
             line,
             process,
             kind,
@@ -137,13 +141,21 @@ impl<'a> Event<'a> {
             key_field: take("key"),
             key: Key(0),
             is_tagged: matches!(value, Edn::Tagged(..)),
+            is_sum: false,
             value: untagged(value),
             session,
             index: number(":index", take("index"))?,
             time: number(":time", take("time"))?.map(Time),
             found_another: word(&take("error")) == ANOTHER_VALUE,
             is_final: take("final?") == Edn::Bool(true),
-        }))
+        };
+        let is_response = |name| names::RESPONSES.contains(&word(name));
+        if (kind, f) == (Kind::Ok, Function::Add)
+            && let Some((_, &Edn::Int(sum))) = fields.iter().find(|(name, _)| is_response(name))
+        {
+            (event.value, event.is_sum) = (Edn::Int(sum), true);
+        }
+        Ok(Some(event))
     }
 }
 
@@ -193,17 +205,13 @@ pub(super) fn append<'a>(
 }
 
 /// Builds the history from the events that [`append`] has collected.
-pub(super) fn history_by_time(mut events: Vec<Event<'_>>) -> Result<Observations, Problem> {
+pub(super) fn history_by_time(mut events: Vec<Event<'_>>) -> Result<Recording, Problem> {
     events.put_in_order_by_key(|event| event.time);
     history("", events, ONLY_KEY)
 }
 
 /// Builds the history from a text's events. `only_key` is the name to use for an unnamed key.
-pub(super) fn history(
-    text: &str,
-    mut events: Vec<Event<'_>>,
-    only_key: &str,
-) -> Result<Observations, Problem> {
+pub(super) fn history(text: &str, mut events: Vec<Event<'_>>, only_key: &str) -> Result<Recording, Problem> {
     let mut log = Log::new(text)?;
     if events.iter().all(|event| event.index.is_some()) && !events.is_sorted_by_key(|event| event.index) {
         events.put_in_order_by_key(|event| event.index);
@@ -328,7 +336,10 @@ impl Reader {
         let call = self.log.open(event.process)?.call;
         let outcome = match event.kind {
             Kind::Ok if call == Call::Read => self.answer(event.key, &event.value)?,
-            Kind::Ok => Outcome::Done,
+            Kind::Ok => {
+                self.note_sum(call, event);
+                Outcome::Done
+            }
             Kind::Fail if matches!(call, Call::Cas { .. }) && event.found_another => Outcome::NotSwapped,
             Kind::Fail => Outcome::Refused,
             Kind::Info | Kind::Invoke => Outcome::Unknown,
@@ -337,6 +348,17 @@ impl Reader {
         operation.returned_at = at;
         operation.is_final |= event.is_final && call == Call::Read;
         Ok(())
+    }
+
+    /// A return normally repeats the amount of an addition, so only another number is a sum.
+    fn note_sum(&mut self, call: Call, event: &Event<'_>) {
+        let Call::Add(amount) = call else { return };
+        let value = keys::pair(&event.value).map_or(&event.value, |(_, value)| inner(value));
+        if let Edn::Int(sum) = value
+            && (*sum != amount || event.is_sum)
+        {
+            self.log.builder.update_returned(call, &sum.to_string());
+        }
     }
 
     fn call(&mut self, event: &Event<'_>) -> Result<Call, Problem> {

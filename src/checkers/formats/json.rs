@@ -12,7 +12,7 @@ use serde_json::{Map, Value as Json};
 use super::jepsen::{self, Event};
 use super::{items, limits};
 use crate::formats::jsonl::Problem;
-use crate::history::observation::Observations;
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 /// Parses the object at the start of a text, and returns it with the rest of the text.
@@ -71,8 +71,8 @@ pub(super) fn floats_to_integers(value: &mut Json) {
 /// Parses a text. If that fails, removes trailing commas before closing brackets and tries again.
 pub(crate) fn read_leniently(
     text: &str,
-    read: impl Fn(&str) -> Result<Observations, Problem>,
-) -> Result<Observations, Problem> {
+    read: impl Fn(&str) -> Result<Recording, Problem>,
+) -> Result<Recording, Problem> {
     read(text).or_else(|problem| match without_trailing_commas(text) {
         Cow::Borrowed(_) => Err(problem),
         Cow::Owned(plain) => read(&plain),
@@ -129,7 +129,7 @@ pub(super) fn has_own_fields(text: &str, mapping: &str) -> bool {
         .is_some_and(|object| !mapping.is_empty() || !standard.iter().all(|name| object.contains_key(*name)))
 }
 
-pub(super) fn read(text: &str) -> Result<Observations, Problem> {
+pub(super) fn read(text: &str) -> Result<Recording, Problem> {
     read_leniently(text, |text| jepsen::history(text, events(text)?, jepsen::ONLY_KEY))
 }
 

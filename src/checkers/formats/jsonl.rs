@@ -22,9 +22,10 @@
 //! - `query` is an integer that is the same for operations that were requested together.
 //! - `final` is `true` for a read made at the end of a test, after the system had time to settle.
 //!
-//! Other fields are ignored, and so are empty lines. The parser is total: every text gives either a history
+//! Other fields are ignored, and a note lists them. The parser is total: every text gives either a history
 //! or the first [`Problem`], with its line, its field and what was expected there.
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
 use netsplit_sim::ids::Value;
@@ -34,8 +35,10 @@ use serde_json::{Map, Value as Json, json};
 use crate::formats::decimal::{self, PARTS};
 use crate::formats::instants::{self, Interval, Scale, Timing, Unit};
 use crate::formats::spelling::exact_number;
+use crate::formats::table::fields::{self, FIELDS_LIMIT, cell};
 use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unsayable, unsupported};
 use crate::history::observation::{Call, Observation, Observations, Outcome};
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 pub const BYTES_LIMIT: usize = 1 << 30;
@@ -62,13 +65,17 @@ impl fmt::Display for Problem {
 impl std::error::Error for Problem {}
 
 pub fn read(text: &str) -> Result<Observations, Problem> {
+    parse(text).map(|seen| seen.observations)
+}
+
+pub(super) fn parse(text: &str) -> Result<Recording, Problem> {
     json::read_leniently(text, |text| Ok(Reader::read(Builder::new(text)?, text)?.finish()))
 }
 
 /// Adds the operations of one of several files. Times in nanoseconds take precedence, because `call` and
 /// `return` may then only count the events of this file.
 pub(super) fn add(builder: &mut Builder, text: &str) -> Result<Timing, Problem> {
-    let Reader { builder: filled, first, clock, mut intervals } =
+    let Reader { builder: filled, first, clock, mut intervals, .. } =
         Reader::read(std::mem::take(builder), text)?;
     *builder = filled;
     let (added, fixed) =
@@ -158,6 +165,8 @@ struct Reader {
     clock: bool,
     /// Each operation's times. It stays empty as long as all are whole numbers, which serve as event numbers.
     intervals: Vec<Interval>,
+    /// The names of the other fields, and whether each may hold the result of an update.
+    ignored: BTreeMap<String, bool>,
 }
 
 /// A time of 0 or more, as a [fixed-point number](decimal). It may be in quotes, because JavaScript's numbers
@@ -174,16 +183,44 @@ fn time(json: &Json) -> Option<i128> {
     time.filter(|time| *time >= 0)
 }
 
+/// Numbers the fields of the format.
+fn slot(name: &str) -> Option<usize> {
+    Some(match name {
+        "process" => 0,
+        "f" => 1,
+        "key" => 2,
+        "value" => 3,
+        "out" => 4,
+        "call" => 5,
+        "return" => 6,
+        "ok" => 7,
+        "query" => 8,
+        "final" => 9,
+        "call_ns" => 10,
+        "return_ns" => 11,
+        _ => return None,
+    })
+}
+
+fn update_returned(builder: &mut Builder, call: Call, result: &Json) {
+    builder.update_returned(call, &cell(result.get("value").unwrap_or(result)));
+}
+
 impl Reader {
     fn read(builder: Builder, text: &str) -> Field<Self> {
         let first = builder.observations.operations.len();
-        let mut reader = Self { builder, first, clock: true, intervals: Vec::new() };
+        let mut reader =
+            Self { builder, first, clock: true, intervals: Vec::new(), ignored: BTreeMap::new() };
         items::each(text, |line, rest| {
             let (object, after) = json::object(line, rest)?;
             reader.builder.line = line;
             reader.operation(&object)?;
             Ok(after)
         })?;
+        if !reader.ignored.is_empty() {
+            let names: Vec<String> = reader.ignored.keys().map(|name| format!("`{name}`")).collect();
+            reader.builder.observations.notes.push(texts::ignored(texts::FIELD, names.join(", ")));
+        }
         Ok(reader)
     }
 
@@ -191,7 +228,7 @@ impl Reader {
         self.builder.expected(field, expected)
     }
 
-    fn finish(mut self) -> Observations {
+    fn finish(mut self) -> Recording {
         let all = &mut self.builder.observations;
         if !self.intervals.is_empty() {
             instants::number_events(
@@ -233,11 +270,20 @@ impl Reader {
     }
 
     fn operation(&mut self, object: &Map<String, Json>) -> Field<()> {
-        let field = |name: &'static str| match object.get(name) {
+        // One pass over the object is cheaper than a search for each field, and finds the unknown ones too.
+        let (mut known, mut has_others) = ([None; 12], false);
+        for (name, value) in object {
+            match slot(name) {
+                Some(slot) => known[slot] = Some(value),
+                None => has_others = true,
+            }
+        }
+        let get = |name: &str| known[slot(name)?];
+        let field = |name: &'static str| match get(name) {
             Some(value) => Ok(value),
             None => self.expected(name, texts::MISSING_FIELD),
         };
-        let optional = |name: &str| object.get(name).unwrap_or(&Json::Null);
+        let optional = |name: &str| get(name).unwrap_or(&Json::Null);
         self.refuse_other_kinds(object)?;
         let process = match field("process")? {
             Json::String(name) if !name.is_empty() => {
@@ -266,14 +312,14 @@ impl Reader {
         let mut operation = *self.builder.call(process, key, call, invoked)?;
         operation.outcome = self.outcome(call, returned, ok, out)?;
         operation.returned = returned;
-        operation.query = match object.get("query") {
+        operation.query = match get("query") {
             None | Some(Json::Null) => None,
             Some(query) => match query.as_u64().and_then(|query| u32::try_from(query).ok()) {
                 None => return self.expected("query", texts::WHOLE_FROM_0),
                 query => query,
             },
         };
-        operation.is_final = match object.get("final") {
+        operation.is_final = match get("final") {
             None | Some(Json::Null) => false,
             Some(Json::Bool(is_final)) => *is_final && is_read,
             Some(_) => return self.expected("final", texts::OK_VALUES),
@@ -290,7 +336,28 @@ impl Reader {
         operation.invoked_at = called_at.unwrap_or_default();
         operation.returned_at = returned_at.filter(|_| returned.is_some()).unwrap_or_default();
         self.builder.observations.operations[operation.id.index()] = operation;
+        if operation.is_acknowledged_update() {
+            update_returned(&mut self.builder, call, optional("out"));
+        }
+        if has_others {
+            self.note_other_fields(object, &operation);
+        }
         Ok(())
+    }
+
+    fn note_other_fields(&mut self, object: &Map<String, Json>, operation: &Observation) {
+        for (name, value) in object.iter().filter(|(name, value)| slot(name).is_none() && !value.is_null()) {
+            let is_result = self.ignored.get(name).copied().unwrap_or_else(|| {
+                let is_result = fields::Field::new(name).may_hold_a_sum();
+                if self.ignored.len() < FIELDS_LIMIT {
+                    self.ignored.insert(name.clone(), is_result);
+                }
+                is_result
+            });
+            if is_result && operation.is_acknowledged_update() {
+                update_returned(&mut self.builder, operation.call, value);
+            }
+        }
     }
 
     /// A missing field would be a misleading complaint about an object that is something else altogether.

@@ -5,8 +5,8 @@
 //!   `history.edn` of a Jepsen test, in JSON, or in its console log or `history.txt`, which have no times.
 //!   Porcupine's tests include such logs of etcd.
 //! - **Porcupine's key-value logs** (`kv`): get, put and append on texts, without times or unknown outcomes.
-//! - **Tables** with a header (`table`): one operation per row, with or without times. JSON with its own
-//!   field names is read in the same way.
+//! - **Tables** with a header (`table`): one operation or event per row, with or without times. JSON with
+//!   its own field names is read in the same way.
 //! - **Textbook notation** (`textbook`): `P1: W(x)a R(y)NIL`, without times.
 //!
 //! The parsers are total: every text gives either a history or the first [`Problem`], with its line, its
@@ -36,6 +36,7 @@ mod spelling;
 mod table;
 mod textbook;
 mod tidy;
+mod unchecked;
 pub(crate) mod unsupported;
 mod untimed;
 
@@ -44,11 +45,13 @@ use std::fmt;
 
 pub use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
+use crate::recording::Recording;
 use crate::texts::files as texts;
 pub(crate) use builder::{Builder, Name};
 pub use fit::{Fitted, fit};
 pub use invisible::hidden_character;
 pub use json::json_mistake;
+pub(crate) use several::recording_of_all;
 pub use several::{FileProblem, open_all};
 pub(crate) use spelling::Spelling;
 pub use table::{Columns, Sought};
@@ -146,8 +149,13 @@ pub struct Reading<'a> {
     pub initial: &'a str,
 }
 
-/// Parses a history in any of the formats.
+/// Parses a history in any of the formats. To check it, prefer [`Recording::open`], which also accounts for
+/// the sums that additions returned.
 pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
+    recording(text, reading).map(|(format, seen)| (format, seen.observations))
+}
+
+pub(crate) fn recording(text: &str, reading: Reading<'_>) -> Result<(Format, Recording), Problem> {
     limits::check(text)?;
     let (text, note) = contents(text);
     let text = &*text;
@@ -157,14 +165,14 @@ pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), 
         Format::JsonLines if json::has_own_fields(text, reading.columns) => {
             table::read_objects(text, reading.columns)
         }
-        _ => read(format, text),
+        _ => parse(format, text),
     };
     let mut seen = seen.map_err(|problem| match format {
         Format::JsonLines | Format::JepsenJson | Format::JepsenEdn => with_hidden_character(problem, text),
         _ => problem,
     })?;
-    seen.notes.extend(note);
-    set_initial_value(&mut seen, format, reading.initial);
+    seen.observations.notes.extend(note);
+    set_initial_value(&mut seen.observations, format, reading.initial);
     Ok((format, seen))
 }
 
@@ -270,9 +278,13 @@ pub fn detect(text: &str) -> Option<Format> {
 }
 
 pub fn read(format: Format, text: &str) -> Result<Observations, Problem> {
+    parse(format, text).map(|seen| seen.observations)
+}
+
+fn parse(format: Format, text: &str) -> Result<Recording, Problem> {
     let text = &*tidy(text);
     match format {
-        Format::JsonLines => crate::formats::jsonl::read(text),
+        Format::JsonLines => jsonl::parse(text),
         Format::JepsenEdn | Format::PorcupineKv => edn::read(text),
         Format::PorcupineEtcd => console::read(text),
         Format::JepsenJson => json::read(text),

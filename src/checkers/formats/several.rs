@@ -15,6 +15,7 @@ use super::jsonl::{self, BYTES_LIMIT};
 use super::table::{self, Columns, Fields, objects};
 use super::{Builder, Format, Problem, Reading, absent, edn, jepsen, json, limits, textbook};
 use crate::history::observation::Observations;
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 /// A [`Problem`] in one of several files.
@@ -88,8 +89,15 @@ pub fn open_all(
     files: &[(String, String)],
     reading: Reading<'_>,
 ) -> Result<(Format, Observations), FileProblem> {
+    recording_of_all(files, reading).map(|(format, seen)| (format, seen.observations))
+}
+
+pub(crate) fn recording_of_all(
+    files: &[(String, String)],
+    reading: Reading<'_>,
+) -> Result<(Format, Recording), FileProblem> {
     if let [(name, text)] = files {
-        return super::open(text, reading).map_err(|problem| {
+        return super::recording(text, reading).map_err(|problem| {
             let columns = super::columns(text, reading.columns).filter(|columns| columns.missing().is_some());
             FileProblem { columns: columns.map(Box::new), ..in_file(name)(problem) }
         });
@@ -114,12 +122,12 @@ pub fn open_all(
     } else {
         of_operations(&parsed, reading.columns)?
     };
-    seen.notes.append(&mut notes);
-    super::set_initial_value(&mut seen, format, reading.initial);
+    seen.observations.notes.append(&mut notes);
+    super::set_initial_value(&mut seen.observations, format, reading.initial);
     Ok((format, seen))
 }
 
-fn of_operations(files: &[File<'_>], mapping: &str) -> Result<Observations, FileProblem> {
+fn of_operations(files: &[File<'_>], mapping: &str) -> Result<Recording, FileProblem> {
     // A reader's file and a writer's have different fields, so one mapping can only fit them together.
     let mut fields = Fields::default();
     for file in files.iter().filter(|file| file.has_own_fields) {
@@ -167,8 +175,8 @@ fn of_operations(files: &[File<'_>], mapping: &str) -> Result<Observations, File
     }
     let mut seen =
         builder.finish_with(&Timing { scale: first.map_or(Scale::Untimed, |(_, scale)| scale), intervals });
-    if has_table && !seen.texts.is_empty() {
-        seen.notes.push(texts::QUOTED_NUMBERS.to_owned());
+    if has_table && !seen.observations.texts.is_empty() {
+        seen.observations.notes.push(texts::QUOTED_NUMBERS.to_owned());
     }
     Ok(seen)
 }
@@ -205,7 +213,7 @@ fn add(
     Ok((timing.map_err(locate)?, has_keys))
 }
 
-fn of_events(files: &[File<'_>]) -> Result<Observations, FileProblem> {
+fn of_events(files: &[File<'_>]) -> Result<Recording, FileProblem> {
     // The lines are numbered through all files, so that a problem can be traced to its file.
     let (mut all, mut starts, mut lines) = (Vec::new(), Vec::new(), 0);
     for file in files {
@@ -226,11 +234,12 @@ fn of_events(files: &[File<'_>]) -> Result<Observations, FileProblem> {
     // Events with the same time must not be ordered by the order of their files.
     let fixed = |time: Time| i128::from(time.0) * PARTS;
     let intervals: Vec<Interval> = seen
+        .observations
         .operations
         .iter()
         .map(|one| (fixed(one.invoked_at), one.returned.map(|_| fixed(one.returned_at))))
         .collect();
-    instants::number_events(&mut seen, &intervals, Unit::Ignored);
-    instants::put_in_order(&mut seen);
+    instants::number_events(&mut seen.observations, &intervals, Unit::Ignored);
+    instants::put_in_order(&mut seen.observations);
     Ok(seen)
 }

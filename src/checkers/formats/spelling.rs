@@ -90,12 +90,17 @@ pub(crate) fn plain_value(observations: &Observations, value: Value) -> String {
 
 /// Parses an integer, but only if printing it gives exactly the same text.
 pub(crate) fn exact_number(text: &str) -> Option<i64> {
-    text.parse().ok().filter(|number: &i64| number.to_string() == text)
+    let is_padded = matches!(text.as_bytes(), [b'+', ..] | [b'-', b'0', ..] | [b'0', _, ..]);
+    text.parse().ok().filter(|_| !is_padded)
 }
 
 /// Lowercases a text and keeps only its letters and digits, so that `timed out`, `Timed-Out` and `timedOut`
 /// are equal.
 pub(super) fn letters(text: &str) -> String {
+    // This runs several times per operation, nearly always on a plain word.
+    if text.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+        return text.to_ascii_lowercase();
+    }
     text.chars().filter(|c| c.is_alphanumeric()).collect::<String>().to_lowercase()
 }
 

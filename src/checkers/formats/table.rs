@@ -1,4 +1,5 @@
-//! Tables with a header, as exported by a spreadsheet or a database, with one operation per row.
+//! Tables with a header, as exported by a spreadsheet or a database, with one operation per row, or with one
+//! row for each call and one for each return ([`entries`]).
 //!
 //! - The columns may be in any order. They are recognised by their usual names ([`columns()`]), or the user
 //!   assigns them.
@@ -11,19 +12,30 @@
 //! JSON with its own field names is treated as a table too: see [`fields`] and [`objects`].
 
 mod columns;
-mod fields;
+mod entries;
+pub(super) mod fields;
+mod ignored;
+pub(super) mod names;
 pub(super) mod objects;
+mod outcomes;
 mod rows;
 mod separators;
+mod survey;
 mod times;
-mod words;
+pub(super) mod words;
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
 
 use netsplit_sim::ids::{Key, Value};
 
 use self::columns::Column;
 pub use self::columns::{Columns, Sought};
+use self::entries::{Entry, OpenCalls};
 pub(super) use self::fields::Fields;
-use self::rows::{Row, rows};
+use self::ignored::Ignored;
+use self::outcomes::Response;
+use self::rows::{Row, rows, rows_and_comments};
 use self::separators::Separators;
 use self::times::Clock;
 use self::words::Status;
@@ -31,7 +43,8 @@ use super::instants::{Interval, Timing};
 use super::spelling::{exact_number, letters};
 use super::{Builder, Name, absent, json, unsupported};
 use crate::formats::jsonl::Problem;
-use crate::history::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Outcome};
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 /// How many rows are searched for the header, since a title may precede it.
@@ -72,13 +85,16 @@ pub(super) fn columns(text: &str, mapping: &str) -> Result<Option<Columns>, Prob
     });
     let mut columns = header.map(|(_, columns)| columns).transpose()?;
     if let Some(columns) = &mut columns {
-        let first = rows(text).find(|row| row.line > columns.line);
-        columns.look_for_times(first.as_ref());
+        survey::settle(columns, text);
     }
     Ok(columns)
 }
 
-pub(super) fn read(text: &str, mapping: &str) -> Result<Observations, Problem> {
+fn body(text: &str, header: usize) -> impl Iterator<Item = Row<'_>> {
+    rows(text).skip_while(move |row| row.line <= header)
+}
+
+pub(super) fn read(text: &str, mapping: &str) -> Result<Recording, Problem> {
     let mut builder = Builder::new(text)?;
     let Some(columns) = columns(text, mapping)? else { return Ok(builder.finish(false)) };
     let timing = add(&mut builder, text, columns)?;
@@ -93,7 +109,7 @@ pub(super) fn survey(text: &str) -> Result<Fields, Problem> {
     Ok(fields)
 }
 
-pub(super) fn read_objects(text: &str, mapping: &str) -> Result<Observations, Problem> {
+pub(super) fn read_objects(text: &str, mapping: &str) -> Result<Recording, Problem> {
     json::read_leniently(text, |text| {
         let (mut builder, mut fields) = (Builder::new(text)?, survey(text)?);
         let columns = fields.columns(mapping)?.whole()?;
@@ -104,46 +120,58 @@ pub(super) fn read_objects(text: &str, mapping: &str) -> Result<Observations, Pr
 
 pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result<Timing, Problem> {
     let header = columns.line;
-    let body = || rows(text).skip_while(|row| row.line <= header);
     // This is checked first, because such tables usually lack a column too.
-    if let Some((line, expected)) =
-        body().take(HEADER_ROWS).find_map(|row| Some((row.line, other_kind(&columns, &row)?)))
-    {
-        return Err(Problem { line, field: "", expected: expected.to_owned() });
+    let is_transaction = |row: &Row<'_>| unsupported::is_transaction(columns.cell(row, Column::Op));
+    if let Some(row) = body(text, header).take(HEADER_ROWS).find(is_transaction) {
+        return Err(Problem { line: row.line, field: "", expected: texts::NO_TRANSACTIONS.to_owned() });
     }
     let columns = columns.whole()?;
-    builder.observations.notes.extend(columns.of_transactions().map(texts::transactions_ignored));
-    let mut table = Table { clock: None, columns, separators: Separators::of(text), intervals: Vec::new() };
-    for row in body() {
+    let (mut open, mut ignored) = (OpenCalls::default(), Ignored::new(&columns));
+    let mut table = Table {
+        text,
+        clock: None,
+        columns,
+        separators: Separators::of(text),
+        intervals: Vec::new(),
+        written_errors: OnceCell::new(),
+    };
+    for row in rows_and_comments(text).skip_while(|row| row.line <= header) {
+        ignored.add(&table.columns, &row);
+        if row.is_comment() {
+            continue;
+        }
         builder.line = row.line;
-        table.operation(builder, &row)?;
+        if let Some(cell) = row.cells.iter().find(|cell| is_error(cell)) {
+            return builder.expected("", texts::spreadsheet_error(cell));
+        }
+        if let Some(entry) = open.add(&table.columns, row)? {
+            table.operation(builder, &entry)?;
+        }
     }
+    for entry in open.unanswered() {
+        table.operation(builder, &entry)?;
+    }
+    builder.observations.notes.extend(ignored.notes(&table.columns));
     Ok(Timing { scale: Clock::scale(table.clock), intervals: table.intervals })
 }
 
-/// The error message for a row that is a transaction, or just one of an operation's two events.
-fn other_kind(columns: &Columns, row: &Row<'_>) -> Option<&'static str> {
-    if unsupported::is_transaction(columns.cell(row, Column::Op)) {
-        return Some(texts::NO_TRANSACTIONS);
-    }
-    let is_event = !columns.has(Column::End)
-        && columns.unused().any(|place| row.cells.get(place).is_some_and(|cell| letters(cell) == "invoke"));
-    is_event.then_some(texts::ROW_PER_OPERATION)
-}
-
 struct Table<'t> {
+    text: &'t str,
     columns: Columns,
     /// The format of the times, which the first row determines.
     clock: Option<Clock>,
     separators: Separators<'t>,
     intervals: Vec<Interval>,
+    /// The written values that look like errors. Finding them takes another pass, which few tables need.
+    written_errors: OnceCell<BTreeSet<String>>,
 }
 
 impl Table<'_> {
-    fn times(&mut self, builder: &mut Builder, row: &Row<'_>) -> Result<Interval, Problem> {
-        let cell = |column| self.columns.cell(row, column);
-        let clock = *self.clock.get_or_insert_with(|| Clock::of(cell(Column::Start), self.columns.unit));
-        let mut instant = |field, text: &str| {
+    fn times(&mut self, builder: &mut Builder, entry: &Entry<'_>) -> Result<Interval, Problem> {
+        let start = self.columns.cell(entry.call(), Column::Start);
+        let clock = *self.clock.get_or_insert_with(|| Clock::of(start, self.columns.unit));
+        let mut instant = |field, line, text: &str| {
+            builder.line = line;
             let plain = match clock {
                 Clock::Dates => None,
                 Clock::Numbers(_) => self.separators.remove(builder, &self.columns, field, text)?,
@@ -154,34 +182,25 @@ impl Table<'_> {
                 None => builder.expected(field, texts::and_found(clock.expected(), text)),
             }
         };
-        let called = instant("start", cell(Column::Start))?;
-        let ended = Some(cell(Column::End)).filter(|end| !end.is_empty());
-        let ended = ended.map(|end| instant("end", end)).transpose()?;
+        let called = instant("start", entry.call().line, start)?;
+        let end = entry.response().map(|row| (row.line, self.columns.cell(row, Column::End)));
+        let end = end.filter(|(_, end)| !end.is_empty() || matches!(entry, Entry::Pair(..)));
+        let ended = end.map(|(line, end)| instant("end", line, end)).transpose()?;
         if ended.is_some_and(|ended| ended < called) {
             return builder.expected("end", texts::NOT_BEFORE_START);
         }
         Ok((called, ended))
     }
 
-    fn operation(&mut self, builder: &mut Builder, row: &Row<'_>) -> Result<(), Problem> {
-        if let Some(cell) = row.cells.iter().find(|cell| is_error(cell)) {
-            return builder.expected("", texts::spreadsheet_error(cell));
-        }
-        let has_times = self.columns.has(Column::Start);
-        let (called, ended) = if has_times { self.times(builder, row)? } else { (0, Some(0)) };
-        let cell = |column| self.columns.cell(row, column);
-        let value = cell(Column::Value);
-        let has_client = self.columns.has(Column::Client);
-        if has_client && cell(Column::Client).is_empty() {
-            return builder.expected("client", texts::NAME_IN_EVERY_ROW);
-        }
-        let word = letters(cell(Column::Op));
-        let call = match words::operation(&word).unwrap_or(&word) {
+    fn call(&self, builder: &mut Builder, row: &Row<'_>) -> Result<Call, Problem> {
+        let value = self.columns.cell(row, Column::Value);
+        let word = letters(self.columns.cell(row, Column::Op));
+        Ok(match words::operation(&word).unwrap_or(&word) {
             "read" => Call::Read,
             "write" => Call::Write(parse_value(builder, value)?),
             "delete" => Call::Write(None),
             "remove" if value.is_empty() => Call::Write(None),
-            "cas" => match cas_values(value) {
+            "cas" => match self.cas_arguments(row) {
                 Some((from, to)) => {
                     Call::Cas { from: parse_value(builder, from)?, to: parse_value(builder, to)? }
                 }
@@ -192,35 +211,142 @@ impl Table<'_> {
                 Err(_) => return builder.expected("value", texts::NUMBER_FOR_ADD),
             },
             other => return builder.expected("op", unsupported::instead_of(other, texts::TABLE_CALLS)),
+        })
+    }
+
+    fn cas_arguments<'r>(&self, row: &'r Row<'_>) -> Option<(&'r str, &'r str)> {
+        let (extras, value) = (&self.columns.extras, self.columns.cell(row, Column::Value));
+        let to = Some(row.cell(extras.new)).filter(|new| !new.is_empty()).unwrap_or(value);
+        cas_values(value).or_else(|| extras.expected.map(|_| (row.cell(extras.expected), to)))
+    }
+
+    fn is_written(&self, error: &str) -> bool {
+        let written = self.written_errors.get_or_init(|| {
+            let word = |row: &Row<'_>, column| letters(self.columns.cell(row, column));
+            let calls = body(self.text, self.columns.line).filter(|row| {
+                words::phase(&letters(row.cell(self.columns.extras.phase))) != Some(words::Phase::Return)
+            });
+            let values = calls.filter_map(|row| match words::operation(&word(&row, Column::Op))? {
+                "write" => Some(word(&row, Column::Value)),
+                "cas" => Some(letters(self.cas_arguments(&row)?.1)),
+                _ => None,
+            });
+            values.filter(|value| words::mentions_error(value)).collect()
+        });
+        written.contains(error)
+    }
+
+    /// `returned` is the value in the row of a return, unless it only repeats the call's.
+    fn status(
+        &self,
+        builder: &Builder,
+        call: Call,
+        row: &Row<'_>,
+        returned: &str,
+    ) -> Result<Status, Problem> {
+        let extras = &self.columns.extras;
+        let errors: Vec<String> =
+            extras.errors.iter().filter_map(|&place| outcomes::error_word(row.cell(Some(place)))).collect();
+        if words::flag(row.cell(extras.timeout)) == Some(true) {
+            return Ok(Status::Unknown);
+        }
+        if let Some(status) = outcomes::of_errors(&errors) {
+            return Ok(status);
+        }
+        let of_phase = extras.phase.and_then(|_| words::status(&letters(row.cell(extras.phase))));
+        let recorded = match words::status(&letters(self.columns.cell(row, Column::Result))) {
+            Some(Status::Succeeded) => of_phase.unwrap_or(Status::Succeeded),
+            Some(other) => other,
+            None => return builder.expected("result", texts::RESULTS),
         };
-        let found = if self.columns.has(Column::Found) { cell(Column::Found) } else { value };
-        let result = letters(cell(Column::Result));
-        let Some(status) = words::status(&result) else { return builder.expected("result", texts::RESULTS) };
-        let is_not_found = status == Status::NotFound;
-        // Whether the operation succeeded, or `None` if that is unknown.
-        let done = match status {
-            Status::NotFound => Some(matches!(call, Call::Read | Call::Write(None))),
-            Status::Succeeded => Some(true),
-            Status::Failed => Some(false),
-            Status::Unknown => None,
+        let mut others = self.columns.unused().chain(extras.response).map(|place| row.cell(Some(place)));
+        Ok(match recorded {
+            Status::Succeeded if errors.is_empty() => {
+                let swapped = row.cell(extras.swapped.filter(|_| matches!(call, Call::Cas { .. })));
+                let text = [swapped, row.cell(extras.response)]
+                    .into_iter()
+                    .find(|text| !text.is_empty())
+                    .unwrap_or(returned);
+                let response = Response {
+                    text,
+                    is_false: text.eq_ignore_ascii_case("false") || words::flag(swapped) == Some(false),
+                    is_absent: words::flag(row.cell(extras.exists)) == Some(false),
+                    has_outcome: self.columns.has(Column::Result) || of_phase.is_some(),
+                };
+                response.status(call, |word| self.is_written(word))
+            }
+            Status::Succeeded => Status::Unknown,
+            Status::Failed if others.any(|cell| words::mentions_timeout(&letters(cell))) => Status::Unknown,
+            other => other,
+        })
+    }
+
+    fn outcome(
+        &self,
+        builder: &mut Builder,
+        call: Call,
+        entry: &Entry<'_>,
+        has_ended: bool,
+    ) -> Result<Outcome, Problem> {
+        let Some(row) = entry.response() else { return Ok(Outcome::Pending) };
+        builder.line = row.line;
+        let (extras, cell) = (&self.columns.extras, |column| self.columns.cell(row, column));
+        let value = cell(Column::Value);
+        let returned = match entry {
+            Entry::Pair(called, _) if name(self.columns.cell(called, Column::Value)) != name(value) => value,
+            _ => "",
         };
-        let outcome = match (done, ended) {
-            (None, Some(_)) => Outcome::Unknown,
-            (None, None) => Outcome::Pending,
-            (_, None) if result.is_empty() => Outcome::Pending,
-            (_, None) => return builder.expected("end", texts::TIME_IF_ANSWERED),
-            (Some(false), _) => Outcome::Refused,
-            (Some(true), _) if call == Call::Read && is_not_found => Outcome::Read(None),
-            (Some(true), _) if call == Call::Read => Outcome::Read(parse_value(builder, found)?),
-            (Some(true), _) => Outcome::Done,
-        };
+        Ok(match (self.status(builder, call, row, returned)?, call) {
+            (status, _) if !has_ended => {
+                let is_answered = !letters(cell(Column::Result)).is_empty();
+                if is_answered && status != Status::Unknown {
+                    return builder.expected("end", texts::TIME_IF_ANSWERED);
+                }
+                Outcome::Pending
+            }
+            (Status::Unknown, _) => Outcome::Unknown,
+            (Status::NotFound, Call::Read) => Outcome::Read(None),
+            (Status::Succeeded, Call::Read) => {
+                let found = if self.columns.has(Column::Found) { cell(Column::Found) } else { value };
+                Outcome::Read(parse_value(builder, found)?)
+            }
+            (Status::Succeeded, _) | (Status::NotFound, Call::Write(None)) => {
+                let is_argument = |place| {
+                    matches!(call, Call::Cas { .. }) && [extras.expected, extras.new].contains(&Some(place))
+                };
+                for &place in extras.results.iter().filter(|&&place| !is_argument(place)) {
+                    builder.update_returned(call, row.cell(Some(place)));
+                }
+                builder.update_returned(call, returned);
+                Outcome::Done
+            }
+            (Status::Failed | Status::NotFound, _) => Outcome::Refused,
+        })
+    }
+
+    fn operation(&mut self, builder: &mut Builder, entry: &Entry<'_>) -> Result<(), Problem> {
+        let has_times = self.columns.has(Column::Start);
+        let (called, ended) = if has_times { self.times(builder, entry)? } else { (0, Some(0)) };
+        let row = entry.call();
+        builder.line = row.line;
+        let cell = |column| self.columns.cell(row, column);
+        let has_client = self.columns.has(Column::Client);
+        if has_client && cell(Column::Client).is_empty() {
+            return builder.expected("client", texts::NAME_IN_EVERY_ROW);
+        }
+        let call = self.call(builder, row)?;
+        let outcome = self.outcome(builder, call, entry, ended.is_some())?;
         let client = name(if has_client { cell(Column::Client) } else { &builder.file });
         let key = match cell(Column::Key) {
             "" => super::jepsen::ONLY_KEY,
             key => key,
         };
         let key: Key = builder.key(Name::Text(key.to_owned()));
-        builder.call(client, key, call, row.line as u64)?.outcome = outcome;
+        let operation = builder.call(client, key, call, row.line as u64)?;
+        let is_final = |row: &Row<'_>| words::flag(row.cell(self.columns.extras.is_final)) == Some(true);
+        operation.outcome = outcome;
+        operation.is_final = call == Call::Read && (is_final(row) || entry.response().is_some_and(is_final));
+        operation.query = row.cell(self.columns.extras.query).parse().ok();
         self.intervals.push((called, ended));
         Ok(())
     }

@@ -10,6 +10,7 @@ use super::spelling::{exact_number, letters};
 use super::{Builder, Name, absent, full_width, jepsen};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
+use crate::recording::Recording;
 use crate::texts::files as texts;
 
 /// How many lines are searched for an operation, since the wording of an exercise may come first.
@@ -20,7 +21,7 @@ pub(super) fn is_textbook(text: &str) -> bool {
     lines.any(|line| has_operations(&plain(line)))
 }
 
-pub(super) fn read(text: &str) -> Result<Observations, Problem> {
+pub(super) fn read(text: &str) -> Result<Recording, Problem> {
     let mut builder = Builder::new(text)?;
     add(&mut builder, text)?;
     Ok(builder.finish_untimed())

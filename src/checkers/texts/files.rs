@@ -16,6 +16,8 @@ texts! {
     if_it_compared(sentence) = "{sentence}; this counts only if the compare-and-set failed because it found another value";
 
     NEEDS_TIMES = "This model needs times: it depends on when each operation started and ended, and this history doesn't say";
+    UNCHECKED_SUMS = "No violation was found, but the sums that additions returned aren't checked, and they could \
+        show one. To check them, record each addition as a cas from the old sum to the new one";
     DELETE = "delete";
     TOMBSTONE = "a tombstone";
 
@@ -160,8 +162,15 @@ texts! {
     column_called(name, all) = "a column called `{name}`; the columns are {all}";
     column_for(name, all) = "a column for the {name}; the columns are {all}. Choose one with `--columns {name}=NAME`";
     columns_for_times(name, all) = "a column for the {name}; the columns are {all}. Choose the time columns with `--columns \
-        start=NAME,end=NAME`, or check the table without times with `--columns start=none,end=none`";
-    ROW_PER_OPERATION = "one row per operation, but found separate rows for calls and returns. Save Jepsen's events as EDN or JSON instead";
+        start=NAME,end=NAME`, or check the table without times with `--columns start=none,end=none`. If calls and \
+        returns have separate rows, a column must say `call` or `return` in each";
+    PHASES = "`call`, `return` or an outcome such as `ok`, because calls and returns have separate rows";
+    CALL_FIRST = "a call before this return, but this client has no matching call in progress. Sort the rows by time";
+    return_before_call(line) = "a return for the call in line {line} before this client's next call. If that call \
+        timed out, add a return that says `timeout`. If a client's calls overlap, add a `request_id` column";
+    same_as_call(line) = "the same operation and key as in the call in line {line}";
+    column_for_reads(all) = "one column for the result of a read; the columns are {all}. Choose one with \
+        `--columns found=NAME`, or use `--columns found=none` if the results are in the value column";
     and_found(expected, found) = "{expected}, and found `{found}`";
     spreadsheet_error(cell) = "a value, and found `{cell}`, which is a spreadsheet error";
     rounded(cell) = "a value, and found `{cell}`: a spreadsheet has rounded it, so store this column as text";
@@ -192,10 +201,21 @@ texts! {
     at_most_fields(count, bytes) = "at most {count} different fields, with names of at most {bytes} bytes";
     object_per_operation(example) = "one object per operation, but found separate objects for calls and \
         returns. Such events need Jepsen's field names, as in {example}";
-    no_key_field(ignored) = "No field was recognised as the key, so all operations are taken to use one key. \
-        If it is among the ignored fields ({ignored}), pass `--columns key=NAME`";
-    no_outcome_field(ignored) = "No field was recognised as the outcome, so operations are taken to have \
-        succeeded. If it is among the ignored fields ({ignored}), pass `--columns result=NAME`";
+
+    // Parts of a file that aren't checked.
+    FIELD = "field";
+    COLUMN = "column";
+    ignored(noun, names) = "These {noun}s were ignored: {names}";
+    no_key(noun, ignored) = "No {noun} was recognised as the key, so all operations are taken to use one key. \
+        If it is among the ignored {noun}s ({ignored}), pass `--columns key=NAME`";
+    no_outcome(noun, ignored) = "No {noun} was recognised as the outcome, so operations are taken to have \
+        succeeded. If it is among the ignored {noun}s ({ignored}), pass `--columns result=NAME`";
+    cells_ignored(line) = "Cells beyond the header's last column were ignored, starting in line {line}";
+    comments_ignored(line) = "Rows that start with # were skipped as comments, but line {line} looks like an operation";
+    line_number(line) = "line {line}";
+    line_of_file(line, file) = "line {line} of {file}";
+    sums_ignored(sum, place) = "The sums that additions returned aren't checked, such as `{sum}` in {place}";
+    results_ignored(result, place) = "The values that updates returned aren't checked, such as `{result}` in {place}";
 
     // One history in several files.
     at_most_mb_in_all(megabytes) = "at most {megabytes} MB in all files together";

@@ -7,13 +7,13 @@
 use std::borrow::Cow;
 
 use crate::formats::jsonl::Problem;
-use crate::history::observation::Observations;
+use crate::recording::Recording;
 
 /// Parses a text. If that fails, rewrites the unsupported literals and tries again.
 pub(in crate::formats) fn read(
     text: &str,
-    read: impl Fn(&str) -> Result<Observations, Problem>,
-) -> Result<Observations, Problem> {
+    read: impl Fn(&str) -> Result<Recording, Problem>,
+) -> Result<Recording, Problem> {
     read(text).or_else(|problem| match plain(text) {
         Cow::Borrowed(_) => Err(problem),
         Cow::Owned(text) => read(&text),

@@ -1,7 +1,10 @@
 //! Recognises the meaning of a table's columns.
 
+use super::fields::Field;
 use super::letters;
+use super::names::{self, USUAL};
 use super::rows::Row;
+use super::survey::Extras;
 use super::times::Clock;
 use crate::formats::jsonl::Problem;
 use crate::texts::files as texts;
@@ -18,30 +21,6 @@ pub(super) enum Column {
     Found,
 }
 
-/// Each column, with its description and its usual names. `--columns` uses the first name. A name may have a
-/// suffix such as `time` or `id`.
-pub(super) const USUAL: [(Column, &str, &[&str]); 8] = [
-    (Column::Client, texts::WHO, &["client", "process", "session", "thread", "worker", "user"]),
-    (
-        Column::Start,
-        texts::CALLED,
-        &["start", "call", "begin", "invoke", "invoked", "called", "started", "request"],
-    ),
-    (
-        Column::End,
-        texts::RETURNED,
-        &["end", "return", "finish", "returned", "ended", "finished", "completed", "response"],
-    ),
-    (
-        Column::Op,
-        texts::OPERATION,
-        &["op", "operation", "f", "function", "type", "kind", "action", "method", "command"],
-    ),
-    (Column::Key, texts::KEY, &["key", "register", "object", "item"]),
-    (Column::Value, texts::VALUE, &["value", "val", "argument", "arg", "input"]),
-    (Column::Result, texts::RESULT, &["result", "status", "outcome", "ok", "state"]),
-    (Column::Found, texts::FOUND, &["found", "out", "output", "read"]),
-];
 /// The columns that every table needs.
 const NEEDED: [Column; 3] = [Column::Client, Column::Op, Column::Value];
 /// A table has both or neither.
@@ -64,6 +43,8 @@ pub struct Columns {
     candidates: Option<Box<[Vec<usize>; 8]>>,
     /// Whether there seem to be times in columns with unknown names. Ignoring them would silently check less.
     has_unnamed_times: bool,
+    /// Only for tables.
+    pub(super) extras: Extras,
 }
 
 /// A column that the parser looks for.
@@ -90,7 +71,15 @@ impl Columns {
         let offered = row.cells.iter().map(|cell| cell.clone().into_owned()).collect();
         let mut columns = Self { places, ..Self::new(offered, row.line) };
         columns.map(mapping)?;
-        columns.unit = columns.places[Column::Start as usize].and_then(|start| names[start].1);
+        // A table that was made from JSON has names such as `startMs` and `request.key`.
+        let fields: Vec<Field> = row.cells.iter().map(|cell| Field::new(cell)).collect();
+        for (column, ..) in USUAL {
+            if !columns.has(column) && !columns.is_mapped(column) {
+                let place = columns.unused().find(|&place| fields[place].fits(column));
+                columns.set(column, place);
+            }
+        }
+        columns.unit = columns.place(Column::Start).and_then(|start| names[start].1.or(fields[start].unit));
         Ok(columns)
     }
 
@@ -104,6 +93,7 @@ impl Columns {
             mapped: [false; 8],
             candidates: None,
             has_unnamed_times: false,
+            extras: Extras::default(),
         }
     }
 
@@ -175,8 +165,7 @@ impl Columns {
     /// Looks for times in the columns that have no meaning yet, by their names and by the first row.
     pub(super) fn look_for_times(&mut self, first: Option<&Row<'_>>) {
         let cells = || self.unused().filter_map(|place| first?.cells.get(place));
-        let is_named =
-            |place: usize| ["time", "ts", "t", "date", "when"].contains(&&*plain(&self.offered[place]).0);
+        let is_named = |place: usize| names::INSTANTS.contains(&&*plain(&self.offered[place]).0);
         // A single number is more likely a row number.
         let has_times = self.unused().any(is_named)
             || cells().any(|cell| Clock::of(cell, None) == Clock::Dates)
@@ -190,11 +179,45 @@ impl Columns {
     }
 
     pub(super) fn is_unused(&self, place: usize) -> bool {
-        !self.places.contains(&Some(place))
+        !self.places.contains(&Some(place)) && !self.extras.uses(place)
+    }
+
+    /// Whether a column has the user's own names or values, among which `start` or `sent` means nothing special.
+    pub(super) fn holds_data(&self, place: usize) -> bool {
+        [Column::Client, Column::Key, Column::Value, Column::Found]
+            .iter()
+            .any(|&column| self.place(column) == Some(place))
+            || Field::new(&self.offered[place]).may_hold_a_sum()
+    }
+
+    /// With `found=value`, the cell of an update is its argument and not its result.
+    pub(super) fn has_separate_results(&self) -> bool {
+        self.has(Column::Found) && self.place(Column::Found) != self.place(Column::Value)
+    }
+
+    pub(super) fn set(&mut self, column: Column, place: Option<usize>) {
+        self.places[column as usize] = place;
+    }
+
+    /// The notes about the columns that have values but no meaning. `shows_errors` says whether a column other
+    /// than the outcome would show a failure.
+    pub(super) fn notes(&self, ignored: &[usize], shows_errors: bool) -> Vec<String> {
+        let noun = if self.candidates.is_some() { texts::FIELD } else { texts::COLUMN };
+        let is_assumed = |column| !self.has(column) && !self.is_mapped(column);
+        let (lacks_key, lacks_outcome) =
+            (is_assumed(Column::Key), is_assumed(Column::Result) && !shows_errors);
+        let mut notes = Vec::from_iter(self.of_transactions().map(texts::transactions_ignored));
+        if !ignored.is_empty() {
+            let names = &self.names(ignored);
+            notes.extend(lacks_key.then(|| texts::no_key(noun, names)));
+            notes.extend(lacks_outcome.then(|| texts::no_outcome(noun, names)));
+            notes.extend((!lacks_key && !lacks_outcome).then(|| texts::ignored(noun, names)));
+        }
+        notes
     }
 
     /// The name of a column that groups the rows into transactions.
-    pub(super) fn of_transactions(&self) -> Option<&str> {
+    fn of_transactions(&self) -> Option<&str> {
         let mut names = self.unused().map(|place| self.offered[place].as_str());
         names.find(|name| ["txn", "tx", "transaction"].contains(&&*plain(name).0))
     }
@@ -236,6 +259,7 @@ impl Columns {
         self.expected(match name {
             _ if self.candidates.is_some() => self.missing_field(name),
             "start" | "end" => texts::columns_for_times(name, self.all()),
+            "found" => texts::column_for_reads(self.all()),
             _ => texts::column_for(name, self.all()),
         })
     }
@@ -269,7 +293,7 @@ impl Columns {
     }
 
     pub(super) fn cell<'r>(&self, row: &'r Row<'_>, column: Column) -> &'r str {
-        self.places[column as usize].and_then(|place| row.cells.get(place)).map_or("", |cell| cell)
+        row.cell(self.place(column))
     }
 }
 

@@ -10,25 +10,22 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value as Json};
 
-use super::columns::{Column, Columns, USUAL, plain};
+use super::columns::{Column, Columns, plain};
+use super::letters;
+use super::names::{self, ERRORS, GENERIC, RESPONSES, USUAL};
 use super::rows::Row;
 use super::times::Clock;
-use super::{letters, words};
+use super::words::{self, Phase};
 use crate::formats::jsonl::{self, Problem};
 use crate::formats::{Format, items, json};
 use crate::texts::files as texts;
 
 /// Objects with more fields than this use data as field names.
-const FIELDS_LIMIT: usize = 500;
+pub(in crate::formats) const FIELDS_LIMIT: usize = 500;
 const PATH_LIMIT: usize = 1_000;
-pub(super) const RESPONSES: [&str; 9] =
-    ["response", "resp", "res", "reply", "result", "output", "out", "return", "returned"];
-const ERRORS: [&str; 7] = ["error", "err", "errmsg", "errormsg", "exception", "errormessage", "errorcode"];
-/// Names that mean something only together with their parent's, as in `client.id` or `request.time`.
-const GENERIC: [&str; 7] = ["id", "name", "time", "at", "ns", "us", "ms"];
 
 #[derive(Default)]
-pub(super) struct Field {
+pub(in crate::formats) struct Field {
     pub(super) path: String,
     /// The last part of the path, without punctuation and suffixes.
     pub(super) name: String,
@@ -48,6 +45,10 @@ pub(super) struct Field {
     is_ok_in_a_read: bool,
     /// Whether it has a value that isn't an outcome such as `ok`.
     has_data: bool,
+    /// Whether its first value is a word such as `sent`.
+    starts_with_call: bool,
+    /// Whether a word such as `received` follows that.
+    has_returns: bool,
 }
 
 #[derive(Default)]
@@ -62,7 +63,7 @@ pub(in crate::formats) struct Fields {
 }
 
 /// A value as a table would have it in a cell.
-pub(super) fn cell(value: &Json) -> Cow<'_, str> {
+pub(in crate::formats) fn cell(value: &Json) -> Cow<'_, str> {
     match value {
         Json::Null => Cow::Borrowed(""),
         Json::String(text) => Cow::Borrowed(text.trim()),
@@ -84,7 +85,7 @@ fn snake_case(name: &str) -> String {
 }
 
 impl Field {
-    fn new(path: &str) -> Self {
+    pub(in crate::formats) fn new(path: &str) -> Self {
         let mut parts = path.rsplit('.').map(snake_case);
         let (mut last, parent) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
         if last == "ts" || last.ends_with("_ts") {
@@ -107,6 +108,29 @@ impl Field {
         RESPONSES.contains(&&*self.name) && self.suffix.is_empty() && self.unit.is_none()
     }
 
+    pub(super) fn names_a_result(&self) -> bool {
+        let name = &*self.name;
+        self.suffix.is_empty()
+            && (USUAL[Column::Found as usize].2.contains(&name)
+                || RESPONSES.contains(&name)
+                || self.is_in_response() && matches!(name, "value" | "val" | "data"))
+    }
+
+    pub(in crate::formats) fn may_hold_a_sum(&self) -> bool {
+        self.names_a_result() || self.suffix.is_empty() && names::SUMS.contains(&&*self.name)
+    }
+
+    pub(super) fn is_request_id(&self) -> bool {
+        self.suffix == "id" && names::REQUESTS.contains(&&*self.name)
+    }
+
+    /// Whether it has no column, but only says how operations ended, which is taken into account.
+    pub(super) fn is_extra_outcome(&self) -> bool {
+        let name = &&*self.name;
+        self.is_response() && !self.has_data
+            || self.is_flag() && (names::SWAPPED.contains(name) || names::EXISTS.contains(name))
+    }
+
     pub(super) fn is_inside(&self, other: &Self) -> bool {
         self.path.strip_prefix(&other.path).is_some_and(|rest| rest.starts_with('.'))
     }
@@ -121,10 +145,10 @@ impl Field {
     }
 
     pub(super) fn is_timeout(&self) -> bool {
-        matches!(&*self.name, "timeout" | "timedout") && self.is_flag()
+        names::TIMEOUTS.contains(&&*self.name) && self.is_flag()
     }
 
-    fn fits(&self, column: Column) -> bool {
+    pub(super) fn fits(&self, column: Column) -> bool {
         let name = &*self.name;
         let is_usual = USUAL[column as usize].2.contains(&name);
         let is_in_response = self.is_in_response();
@@ -132,12 +156,9 @@ impl Field {
         let is_outcome = self.is_in_reads && !self.has_data;
         match column {
             _ if self.is_error() => false,
-            Column::Client => is_usual && !is_in_response,
-            Column::Key => (is_usual || name == "k") && !is_in_response,
-            Column::Op => {
-                (is_usual || matches!(name, "cmd" | "optype")) && !is_in_response && self.suffix != "id"
-            }
-            Column::Value => (is_usual || name == "v") && !is_in_response && is_bare,
+            Column::Client | Column::Key => is_usual && !is_in_response,
+            Column::Op => is_usual && !is_in_response && self.suffix != "id",
+            Column::Value => is_usual && !is_in_response && is_bare,
             Column::Start | Column::End => {
                 let is_time = |text: Cow<'_, str>| Clock::of(&text, None).instant(&text).is_some();
                 let is_message = is_bare && matches!(name, "request" | "response");
@@ -148,13 +169,9 @@ impl Field {
             }
             Column::Result if RESPONSES.contains(&name) && self.is_ok_in_a_read => true,
             Column::Result if name == "result" => is_outcome,
-            Column::Result => is_usual || matches!(name, "success" | "succeeded" | "statuscode"),
+            Column::Result => is_usual,
             Column::Found => {
-                let is_named = is_usual
-                    || RESPONSES.contains(&name)
-                    || is_in_response && matches!(name, "value" | "val" | "data");
-                is_named
-                    && is_bare
+                self.names_a_result()
                     && self.is_in_reads
                     && !self.is_flag()
                     && !self.fits(Column::Result)
@@ -210,6 +227,9 @@ impl Fields {
                 || value.is_number()
                 || value.is_array()
                 || words::status(&letters(&cell(&value))).is_none();
+            let phase = || words::phase(&letters(value.as_str()?));
+            field.starts_with_call |= field.sample.is_none() && phase() == Some(Phase::Call);
+            field.has_returns |= field.starts_with_call && phase() == Some(Phase::Return);
             field.sample.get_or_insert(value);
         }
     }
@@ -279,7 +299,13 @@ impl Fields {
         let mut columns = Columns::of_fields(paths, line, candidates, mapping)?;
         let samples = self.all.iter().map(|field| field.sample.as_ref().map(cell).unwrap_or_default());
         let samples = Row { line, cells: samples.collect() };
-        if !columns.has(Column::End) && samples.cells.iter().any(|cell| letters(cell) == "invoke") {
+        let is_phase = |place: usize| {
+            (self.all[place].has_returns || letters(&samples.cells[place]) == "invoke")
+                && !columns.holds_data(place)
+        };
+        let has_intervals =
+            columns.has(Column::End) && columns.place(Column::End) != columns.place(Column::Start);
+        if !has_intervals && (0..self.all.len()).any(is_phase) {
             let expected = texts::object_per_operation(Format::JepsenJson.example());
             return Err(Problem { line, field: "", expected });
         }

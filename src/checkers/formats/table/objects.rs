@@ -8,12 +8,13 @@ use serde_json::Value as Json;
 
 use super::columns::{Column, Columns};
 use super::fields::{Field, Fields, cell};
+use super::outcomes::{self, Response};
 use super::times::Clock;
 use super::words::{self, Status};
-use super::{letters, name};
+use super::{letters, name, names};
 use crate::formats::instants::{Interval, Timing};
 use crate::formats::jsonl::{Problem, Values};
-use crate::formats::{Builder, Name, absent, items, jepsen, json};
+use crate::formats::{Builder, Name, items, jepsen, json};
 use crate::history::observation::{Call, Outcome};
 use crate::texts::files as texts;
 
@@ -36,16 +37,11 @@ pub(in crate::formats) fn add(
         intervals.push(interval);
         Ok(after)
     })?;
-    let notes = &mut builder.observations.notes;
-    notes.extend(columns.of_transactions().map(texts::transactions_ignored));
-    let ignored: Vec<usize> = fields.ignored(columns).collect();
-    let is_assumed = |column| !columns.has(column) && !columns.is_mapped(column) && !ignored.is_empty();
-    if is_assumed(Column::Key) {
-        notes.push(texts::no_key_field(columns.names(&ignored)));
-    }
-    if is_assumed(Column::Result) && !fields.all.iter().any(Field::is_error) {
-        notes.push(texts::no_outcome_field(columns.names(&ignored)));
-    }
+    let ignored: Vec<usize> =
+        fields.ignored(columns).filter(|&place| !fields.all[place].is_extra_outcome()).collect();
+    let shows_errors = columns.has_separate_results()
+        || columns.unused().any(|place| fields.all[place].is_error() || fields.all[place].is_response());
+    builder.observations.notes.extend(columns.notes(&ignored, shows_errors));
     Ok(Timing { scale: Clock::scale(clock), intervals })
 }
 
@@ -130,8 +126,8 @@ impl Object<'_> {
             Some("delete") => return Ok(Call::Write(None)),
             Some("remove") if argument.is_none() => return Ok(Call::Write(None)),
             Some("cas")
-                if let Some(from) = self.argument("expected").or_else(|| self.argument("old"))
-                    && let Some(to) = self.argument("new").or(argument) =>
+                if let Some(from) = names::EXPECTED.iter().find_map(|name| self.argument(name))
+                    && let Some(to) = names::NEW.iter().find_map(|name| self.argument(name)).or(argument) =>
             {
                 pair = Json::Array(vec![from.clone(), to.clone()]);
                 ("cas", &pair)
@@ -151,20 +147,15 @@ impl Object<'_> {
             _ if !self.fields[*place].is_error() => None,
             Json::Bool(true) if self.fields[*place].is_timeout() => Some("timeout".to_owned()),
             Json::Object(_) => Some("error".to_owned()),
-            _ => Some(letters(&cell(value)))
-                .filter(|word| !["", "ok", "false", "0", "nil", "none"].contains(&&**word)),
+            _ => outcomes::error_word(&cell(value)),
         };
         self.values.iter().filter_map(word).collect()
     }
 
     fn status(&self, builder: &Builder, call: Call) -> Result<Status, Problem> {
         let errors = self.errors();
-        // Harnesses often record a timeout as a failure, even though the operation may have taken effect.
-        if errors.iter().any(|error| words::mentions_timeout(error)) {
-            return Ok(Status::Unknown);
-        }
-        if errors.iter().any(|error| words::status(error) == Some(Status::NotFound)) {
-            return Ok(Status::NotFound);
+        if let Some(status) = outcomes::of_errors(&errors) {
+            return Ok(status);
         }
         let recorded = match self.get(Column::Result) {
             Some(Json::Null) => Status::Unknown,
@@ -196,37 +187,20 @@ impl Object<'_> {
         values.filter_map(Json::as_str).any(|text| words::mentions_timeout(&letters(text)))
     }
 
-    /// One field may hold both the values of reads and the outcomes of updates.
     fn status_of_response(&self, call: Call) -> Status {
         let is_cas = matches!(call, Call::Cas { .. });
         let response = self
-            .named(&["swapped", "applied"])
+            .named(&names::SWAPPED)
             .filter(|_| is_cas)
             .or_else(|| self.get(Column::Found))
             .or_else(|| self.others().find(|(field, _)| field.is_response()).map(|(_, value)| value));
-        let word = letters(&response.filter(|value| !value.is_array()).map(cell).unwrap_or_default());
-        let is_error = || {
-            words::mentions_error(&word)
-                && !absent::is_not_found(&word)
-                && !self.written_words.contains(&word)
+        let response = Response {
+            text: &response.filter(|value| !value.is_array()).map(cell).unwrap_or_default(),
+            is_false: response == Some(&Json::Bool(false)),
+            is_absent: call == Call::Read && self.named(&names::EXISTS) == Some(&Json::Bool(false)),
+            has_outcome: self.columns.has(Column::Result),
         };
-        match (call, words::status(&word)) {
-            (Call::Cas { .. }, _) if response == Some(&Json::Bool(false)) => Status::Failed,
-            (Call::Read, _)
-                if self.named(&["found", "exists"]) == Some(&Json::Bool(false)) && !is_error() =>
-            {
-                Status::NotFound
-            }
-            _ if self.columns.has(Column::Result) => Status::Succeeded,
-            // Only a whole word counts for a read, because discarding a real value could hide a violation.
-            (Call::Read, Some(_)) if is_error() => Status::Unknown,
-            (Call::Read, _) => Status::Succeeded,
-            // The response might be the key's previous value, so it doesn't prove that the update had no effect.
-            (_, Some(Status::Failed | Status::Unknown))
-            | (Call::Cas { .. }, None | Some(Status::NotFound)) => Status::Unknown,
-            _ if is_error() => Status::Unknown,
-            _ => Status::Succeeded,
-        }
+        response.status(call, |word| self.written_words.contains(word))
     }
 
     /// Whether a read lacks the field for its result, and seems to have the result in another one.
@@ -269,14 +243,28 @@ impl Object<'_> {
         if !has_ended && has_result() && self.status(builder, call) == Ok(Status::Succeeded) {
             return Err(self.problem(builder, Column::End, texts::TIME_IF_ANSWERED));
         }
+        if outcome == Outcome::Done {
+            // The `old` and `new` of a compare-and-set are its arguments.
+            let is_result =
+                if matches!(call, Call::Cas { .. }) { Field::names_a_result } else { Field::may_hold_a_sum };
+            let others = self.others().filter(|(field, _)| is_result(field)).map(|(_, value)| value);
+            for result in self
+                .get(Column::Found)
+                .filter(|_| self.columns.has_separate_results())
+                .into_iter()
+                .chain(others)
+            {
+                builder.update_returned(call, &cell(result));
+            }
+        }
         let client = name(self.identifier(builder, Column::Client)?.as_deref().unwrap_or(&builder.file));
         let key = self.identifier(builder, Column::Key)?.unwrap_or_else(|| jepsen::ONLY_KEY.to_owned());
         let key = builder.key(Name::Text(key));
         let position = builder.observations.operations.len() as u64;
         let operation = builder.call(client, key, call, position)?;
         operation.outcome = outcome;
-        operation.is_final = call == Call::Read && self.named(&["final"]) == Some(&Json::Bool(true));
-        operation.query = self.named(&["query"]).and_then(|query| query.as_u64()?.try_into().ok());
+        operation.is_final = call == Call::Read && self.named(&names::FINAL) == Some(&Json::Bool(true));
+        operation.query = self.named(&names::QUERY).and_then(|query| query.as_u64()?.try_into().ok());
         Ok(())
     }
 }

@@ -5,16 +5,33 @@ use std::borrow::Cow;
 use crate::formats::full_width;
 use crate::formats::invisible::has_no_width;
 
-/// A row that is neither empty nor a comment.
+/// Enough cells for most rows, so that each needs only one allocation.
+const USUAL_WIDTH: usize = 12;
+
+/// A row that isn't empty.
 pub(super) struct Row<'t> {
     /// The line on which it begins, from 1.
     pub(super) line: usize,
     pub(super) cells: Vec<Cow<'t, str>>,
 }
 
+impl Row<'_> {
+    pub(super) fn cell(&self, place: Option<usize>) -> &str {
+        place.and_then(|place| self.cells.get(place)).map_or("", |cell| cell)
+    }
+
+    pub(super) fn is_comment(&self) -> bool {
+        self.cells[0].starts_with('#') && !super::is_error(&self.cells[0])
+    }
+}
+
 pub(super) fn rows(text: &str) -> impl Iterator<Item = Row<'_>> {
+    rows_and_comments(text).filter(|row| !row.is_comment())
+}
+
+pub(super) fn rows_and_comments(text: &str) -> impl Iterator<Item = Row<'_>> {
     let all = Rows { rest: text, line: 1, separator: separator(text) };
-    all.filter(|row| row.cells.iter().any(|cell| !cell.is_empty()) && !row.cells[0].starts_with('#'))
+    all.filter(|row| row.cells.iter().any(|cell| !cell.is_empty()))
 }
 
 /// The column separator: whichever candidate is most frequent in the first lines.
@@ -38,7 +55,7 @@ impl<'t> Iterator for Rows<'t> {
         if self.rest.is_empty() {
             return None;
         }
-        let (line, mut cells) = (self.line, Vec::new());
+        let (line, mut cells) = (self.line, Vec::with_capacity(USUAL_WIDTH));
         loop {
             let cell = self.cell();
             cells.push(full_width::numbers(&cell).map_or(cell, Cow::Owned));

@@ -1,5 +1,7 @@
-//! The usual words for operations and their outcomes. Each function takes a word in lowercase letters.
+//! The usual words for operations and their outcomes. A `word` is in lowercase letters, and a `cell` is as
+//! in the file.
 
+use super::letters;
 use crate::formats::absent;
 
 /// The name that JSON lines has for an operation.
@@ -18,7 +20,7 @@ pub(super) fn operation(word: &str) -> Option<&'static str> {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Status {
+pub(in crate::formats) enum Status {
     Succeeded,
     /// For a read or a delete, this is a proper response: the key has no value.
     NotFound,
@@ -26,7 +28,7 @@ pub(super) enum Status {
     Unknown,
 }
 
-pub(super) fn status(word: &str) -> Option<Status> {
+pub(in crate::formats) fn status(word: &str) -> Option<Status> {
     Some(match word {
         "" | "ok" | "success" | "succeeded" | "done" | "true" | "yes" | "200" | "201" | "204" => {
             Status::Succeeded
@@ -47,4 +49,45 @@ pub(super) fn mentions_error(word: &str) -> bool {
     let parts =
         ["error", "exception", "fail", "refused", "rejected", "unavailable", "connreset", "connectionreset"];
     word.starts_with("err") || mentions_timeout(word) || parts.iter().any(|part| word.contains(part))
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Phase {
+    Call,
+    Return,
+}
+
+pub(super) fn phase(word: &str) -> Option<Phase> {
+    match word {
+        "" => None,
+        "call" | "called" | "invoke" | "invoked" | "invocation" | "send" | "sent" | "request" | "req"
+        | "start" | "started" | "begin" => Some(Phase::Call),
+        "return" | "returned" | "ret" | "receive" | "received" | "recv" | "response" | "resp" | "res"
+        | "reply" | "end" | "ended" | "finish" | "finished" | "complete" | "completed" | "ack" => {
+            Some(Phase::Return)
+        }
+        _ => status(word).map(|_| Phase::Return),
+    }
+}
+
+pub(super) fn flag(cell: &str) -> Option<bool> {
+    let is_any = |words: [&str; 2]| words.iter().any(|word| cell.eq_ignore_ascii_case(word));
+    if is_any(["true", "yes"]) { Some(true) } else { is_any(["false", "no"]).then_some(false) }
+}
+
+pub(in crate::formats) fn is_blank(cell: &str) -> bool {
+    cell.is_empty() || cell.eq_ignore_ascii_case("nan") || absent::is_spelling(cell)
+}
+
+/// Whether a response is a value, as opposed to an outcome or an error.
+pub(super) fn is_data(cell: &str) -> bool {
+    let word = letters(cell);
+    status(&word).is_none() && !mentions_error(&word) && !is_blank(cell)
+}
+
+/// Accepts any separators, and Redis's `(integer) 2`.
+pub(in crate::formats) fn is_number(cell: &str) -> bool {
+    let cell = cell.strip_prefix("(integer)").unwrap_or(cell);
+    cell.contains(|c: char| c.is_ascii_digit())
+        && !cell.contains(|c: char| c.is_alphabetic() && !matches!(c, 'e' | 'E'))
 }

@@ -1,5 +1,6 @@
 //! Tests how recorded histories are read, written and checked.
 
+mod evidence;
 mod files;
 mod final_reads;
 mod foreign;

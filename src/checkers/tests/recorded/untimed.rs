@@ -127,5 +127,5 @@ fn times_in_columns_with_unknown_names_are_not_ignored() {
         assert!(seen.untimed);
     }
     assert!(refused("client,start,op,value\na,1,write,3\n").contains("a column for the end"));
-    assert!(refused("process,type,f,value\n0,invoke,read,\n0,ok,read,3\n").contains("one row per operation"));
+    assert_eq!(spelt("process,type,f,value\n0,invoke,read,\n0,ok,read,3\n"), ["0 R x 3"]);
 }

@@ -10,7 +10,8 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_checkers::{Checker, Observations, Verdict, find, formats};
+use netsplit_checkers::recording::Recording;
+use netsplit_checkers::{Checker, Verdict, find, formats};
 use netsplit_scenario::problem::one_of;
 use serde_json::{Value, json};
 
@@ -28,7 +29,7 @@ const BESIDE_HISTORY: [&str; 4] = ["results.edn", "history.txt", "jepsen.log", "
 
 struct Case {
     name: String,
-    observations: Observations,
+    history: Recording,
     /// The checkers to ask, each with whether its promise is said to hold.
     expected: Vec<(&'static Checker, bool)>,
 }
@@ -48,14 +49,14 @@ pub(super) fn check(options: &CheckOptions, verdicts: &str, read: ReadFile<'_>) 
     for case in &cases {
         for &(checker, expected) in &case.expected {
             compared += 1;
-            let found = super::check_model(checker, &case.observations, options);
+            let found = super::check_model(checker, &case.history, options);
             if found.name() != state(expected) {
                 differences.push(Difference { case, model: checker.name, expected, found });
             }
         }
     }
     let seconds = seconds_used() - start;
-    let operations: usize = cases.iter().map(|case| case.observations.operations.len()).sum();
+    let operations: usize = cases.iter().map(|case| case.history.observations.operations.len()).sum();
     let (histories, differing) = (cases.len(), differences.len());
     let agreeing = compared - differing;
     let out = if options.json {
@@ -93,7 +94,7 @@ pub(super) fn check(options: &CheckOptions, verdicts: &str, read: ReadFile<'_>) 
 impl Difference<'_> {
     fn json(&self) -> Value {
         let mut verdict =
-            verdict::json(self.model, &self.found, self.found.sentence(), &self.case.observations);
+            verdict::json(self.model, &self.found, self.found.sentence(), &self.case.history.observations);
         verdict["history"] = self.case.name.clone().into();
         verdict["expected"] = state(self.expected).into();
         verdict
@@ -107,17 +108,17 @@ pub(super) fn check_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Re
     for file in listing(folder, read) {
         let path = format!("{folder}/{file}");
         let text = read(&path).and_then(|text| text.ok_or_else(|| missing(&path, "")));
-        let observations = match text.and_then(|text| super::history(&path, &text, options)) {
-            Ok(observations) => observations,
+        let history = match text.and_then(|text| super::history(&path, &text, options)) {
+            Ok(history) => history,
             Err(problem) => {
                 problems.push(problem.trim_end().to_owned());
                 continue;
             }
         };
-        notes.push_str(&super::notes(&path, &observations));
-        let found = super::check_models(&observations, options);
+        notes.push_str(&super::notes(&path, &history.observations));
+        let found = super::check_models(&history, options);
         if options.json {
-            let mut one = super::json_of(&found, &observations);
+            let mut one = super::json_of(&found, &history.observations);
             one["history"] = file.into();
             list.push(one);
         } else if let [(_, only, why)] = &found[..] {
@@ -172,7 +173,7 @@ fn cases(
             Some(text.and_then(|text| super::history(&path, &text, options)))
         });
         match found {
-            Some(Ok(observations)) => cases.push(Case { name, observations, expected }),
+            Some(Ok(history)) => cases.push(Case { name, history, expected }),
             Some(Err(problem)) => problems.push(problem.trim_end().to_owned()),
             None => problems.push(format!("{folder}: there is no history {name}")),
         }

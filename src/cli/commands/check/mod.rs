@@ -8,8 +8,9 @@ pub(crate) mod options;
 use std::path::Path;
 
 use netsplit_checkers::formats::jsonl::BYTES_LIMIT;
-use netsplit_checkers::formats::{self, Format, Reading};
-use netsplit_checkers::{Checker, Input, Observations, Verdict, VerdictKind, find, recording};
+use netsplit_checkers::formats::{Format, Reading};
+use netsplit_checkers::recording::Recording;
+use netsplit_checkers::{Checker, Observations, Verdict, VerdictKind, find, recording};
 use serde_json::{Value, json};
 
 use self::options::CheckOptions;
@@ -26,15 +27,15 @@ pub(crate) fn check(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply,
     if options.more.is_empty() && Path::new(&options.file).is_dir() {
         return folder::check_all(options, read);
     }
-    let opened = formats::open_all(&read_all(options, read)?, reading(options));
-    let (_, observations) = opened.map_err(|problem| format!("{problem}\n"))?;
+    let opened = Recording::open_all(&read_all(options, read)?, reading(options));
+    let (_, history) = opened.map_err(|problem| format!("{problem}\n"))?;
     let source = if options.more.is_empty() { &options.file } else { "note" };
-    let verdicts = check_models(&observations, options);
+    let verdicts = check_models(&history, options);
     let (out, error) = if options.json {
-        (json::print(json_of(&verdicts, &observations)), String::new())
+        (json::print(json_of(&verdicts, &history.observations)), String::new())
     } else {
         let verdicts = verdicts.iter().map(|(checker, found, why)| verdict::text(checker.name, found, why));
-        (verdicts.collect(), notes(source, &observations))
+        (verdicts.collect(), notes(source, &history.observations))
     };
     Ok(Reply { code: code(deciding(&verdicts, options)), out, error })
 }
@@ -82,9 +83,9 @@ fn reading(options: &CheckOptions) -> Reading<'_> {
     }
 }
 
-fn history(file: &str, text: &str, options: &CheckOptions) -> Result<Observations, String> {
-    let opened = formats::open(text, reading(options));
-    opened.map(|(_, observations)| observations).map_err(|problem| format!("{file}: {problem}\n"))
+fn history(file: &str, text: &str, options: &CheckOptions) -> Result<Recording, String> {
+    let opened = Recording::open(text, reading(options));
+    opened.map(|(_, history)| history).map_err(|problem| format!("{file}: {problem}\n"))
 }
 
 /// Warnings about a file.
@@ -92,17 +93,17 @@ fn notes(file: &str, observations: &Observations) -> String {
     observations.notes.iter().map(|note| format!("{file}: {note}\n")).collect()
 }
 
-fn check_models(observations: &Observations, options: &CheckOptions) -> Vec<Checked> {
-    let (input, budget) = (input(observations, options), budget(observations, options));
+fn check_models(history: &Recording, options: &CheckOptions) -> Vec<Checked> {
+    let (bounds, budget) = (options.bounds(), budget(&history.observations, options));
     if options.model() == "all" {
-        return recording::explain_all(&input, budget);
+        return history.explain_all(bounds, budget);
     }
     let chosen = if options.names_no_model() {
-        recording::usual_checkers(observations)
+        recording::usual_checkers(&history.observations)
     } else {
         checkers(options.model())
     };
-    recording::explain_each(&chosen, &input, budget)
+    history.explain_each(&chosen, bounds, budget)
 }
 
 /// The results that decide the exit code. Models that the user didn't ask for are only for information, except the strongest.
@@ -110,12 +111,8 @@ fn deciding<'a>(verdicts: &'a [Checked], options: &CheckOptions) -> &'a [Checked
     if options.names_no_model() { &verdicts[..1] } else { verdicts }
 }
 
-fn check_model(checker: &Checker, observations: &Observations, options: &CheckOptions) -> Verdict {
-    recording::judge(checker, &input(observations, options), budget(observations, options))
-}
-
-fn input<'a>(observations: &'a Observations, options: &CheckOptions) -> Input<'a> {
-    Input { bounds: options.bounds(), ..Input::of(observations) }
+fn check_model(checker: &Checker, history: &Recording, options: &CheckOptions) -> Verdict {
+    history.judge(checker, options.bounds(), budget(&history.observations, options))
 }
 
 fn budget(observations: &Observations, options: &CheckOptions) -> u64 {

@@ -184,3 +184,15 @@ fn several_files_are_one_history() {
     assert_eq!(check(&["reader.csv"]).error, "reader.csv: this file is given twice\n");
     assert_eq!(check(&["."]).error, ".: this is a folder, not a file\n");
 }
+
+#[test]
+fn unchecked_sums_are_unknown_here_and_in_the_lab() {
+    let text = "client,start,end,op,key,value,reply,node\na,1,2,add,x,1,1,n1\nb,3,4,add,x,1,1,n2\n";
+    let lab = netsplit_experiments::history_check::open("h", text, "", "").expect("a history");
+    assert_eq!(lab.notes.len(), 2);
+    for model in ["linearizable", "all"] {
+        let reply = with_files(&["check", "h", "--json", "--model", model], &[("h", text)]);
+        assert_eq!((reply.code, &json(&reply)["notes"]), (2, &lab.notes.clone().into()));
+        assert_eq!(json(&reply)["verdicts"][0]["sentence"], lab.verdicts[0].sentence);
+    }
+}

@@ -1,0 +1,53 @@
+//! The usual names of a table's columns and of JSON's fields. Both use these lists, so that a history means
+//! the same in either format.
+
+use super::columns::Column;
+use crate::texts::files as texts;
+
+/// Each column, with its description and its usual names. `--columns` uses the first name. A name may have a
+/// suffix such as `time` or `id`.
+pub(super) const USUAL: [(Column, &str, &[&str]); 8] = [
+    (Column::Client, texts::WHO, &["client", "process", "session", "thread", "worker", "user"]),
+    (
+        Column::Start,
+        texts::CALLED,
+        &["start", "call", "begin", "invoke", "invoked", "called", "started", "request"],
+    ),
+    (
+        Column::End,
+        texts::RETURNED,
+        &["end", "return", "finish", "returned", "ended", "finished", "completed", "response"],
+    ),
+    (
+        Column::Op,
+        texts::OPERATION,
+        &["op", "operation", "f", "function", "type", "kind", "action", "method", "command", "cmd", "optype"],
+    ),
+    (Column::Key, texts::KEY, &["key", "register", "object", "item", "k"]),
+    (Column::Value, texts::VALUE, &["value", "val", "argument", "arg", "input", "v"]),
+    (
+        Column::Result,
+        texts::RESULT,
+        &["result", "status", "outcome", "ok", "state", "success", "succeeded", "statuscode"],
+    ),
+    (Column::Found, texts::FOUND, &["found", "out", "output", "read"]),
+];
+/// These may hold an outcome or a returned value, so their contents decide.
+pub(in crate::formats) const RESPONSES: [&str; 9] =
+    ["response", "resp", "res", "reply", "result", "output", "out", "return", "returned"];
+pub(super) const ERRORS: [&str; 7] =
+    ["error", "err", "errmsg", "errormsg", "exception", "errormessage", "errorcode"];
+pub(super) const TIMEOUTS: [&str; 2] = ["timeout", "timedout"];
+/// A counter's value before or after an addition.
+pub(super) const SUMS: [&str; 6] = ["sum", "total", "old", "new", "oldvalue", "newvalue"];
+pub(super) const EXPECTED: [&str; 2] = ["expected", "old"];
+pub(super) const NEW: [&str; 1] = ["new"];
+pub(super) const SWAPPED: [&str; 2] = ["swapped", "applied"];
+pub(super) const EXISTS: [&str; 2] = ["found", "exists"];
+pub(super) const FINAL: [&str; 1] = ["final"];
+pub(super) const QUERY: [&str; 1] = ["query"];
+pub(super) const INSTANTS: [&str; 5] = ["time", "ts", "t", "date", "when"];
+/// With the suffix `id`, these connect a return to its call.
+pub(super) const REQUESTS: [&str; 6] = ["request", "req", "op", "operation", "call", "correlation"];
+/// Names that mean something only together with their parent's, as in `client.id` or `request.time`.
+pub(super) const GENERIC: [&str; 7] = ["id", "name", "time", "at", "ns", "us", "ms"];

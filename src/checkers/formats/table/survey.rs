@@ -1,0 +1,250 @@
+//! Settles the meaning of the columns whose names aren't enough, by looking at a table's rows.
+//!
+//! It stops as soon as it has seen enough, so that a long table isn't parsed twice.
+
+use std::collections::BTreeSet;
+
+use super::columns::{Column, Columns};
+use super::entries::OpenCalls;
+use super::fields::Field;
+use super::rows::Row;
+use super::times::Clock;
+use super::words::{self, Phase};
+use super::{body, letters, names};
+
+const SAMPLE_ROWS: usize = 1_000;
+const SAMPLE_READS: usize = 100;
+
+/// The positions of the columns that have a meaning, but no name in `--columns`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Extras {
+    /// Says whether a row is a call or a return.
+    pub(super) phase: Option<usize>,
+    pub(super) request: Option<usize>,
+    pub(super) errors: Vec<usize>,
+    pub(super) timeout: Option<usize>,
+    pub(super) expected: Option<usize>,
+    pub(super) new: Option<usize>,
+    pub(super) swapped: Option<usize>,
+    pub(super) exists: Option<usize>,
+    pub(super) is_final: Option<usize>,
+    pub(super) query: Option<usize>,
+    /// A column such as `reply`, which may show an error.
+    pub(super) response: Option<usize>,
+    /// Every column that may hold the result of an update.
+    pub(super) results: Vec<usize>,
+}
+
+impl Extras {
+    /// Whether a column counts in every row. The others may also have cells that are ignored.
+    pub(super) fn uses(&self, place: usize) -> bool {
+        [self.phase, self.request, self.timeout, self.swapped, self.exists, self.is_final]
+            .contains(&Some(place))
+            || self.errors.contains(&place)
+    }
+}
+
+pub(super) fn settle(columns: &mut Columns, text: &str) {
+    let sample: Vec<Row<'_>> = body(text, columns.line).take(SAMPLE_ROWS).collect();
+    let fields = columns.offered.iter().map(|name| Field::new(name)).collect();
+    let mut survey = Survey { columns, fields, sample };
+    survey.find_end();
+    survey.find_events();
+    survey.find_flags();
+    survey.find_read_results(text);
+    survey.find_update_results();
+    survey.columns.look_for_times(survey.sample.first());
+}
+
+struct Survey<'a> {
+    columns: &'a mut Columns,
+    fields: Vec<Field>,
+    sample: Vec<Row<'a>>,
+}
+
+/// Evidence for whether a column holds the results of reads.
+#[derive(Default)]
+struct Candidate {
+    place: usize,
+    has_read_data: bool,
+    has_write_data: bool,
+    has_sum: bool,
+    has_written_value: bool,
+    differs_from_value: bool,
+}
+
+impl Survey<'_> {
+    fn cells(&self, place: usize) -> impl Iterator<Item = &str> {
+        self.sample.iter().map(move |row| row.cell(Some(place))).filter(|cell| !cell.is_empty())
+    }
+
+    fn unused(&self, fits: impl Fn(&Field) -> bool) -> Option<usize> {
+        self.columns.unused().find(|&place| fits(&self.fields[place]))
+    }
+
+    fn named(&self, names: &[&str]) -> Option<usize> {
+        self.unused(|field| names.contains(&&*field.name))
+    }
+
+    /// Looks for another column with this meaning, if it was given to `place` only because of its name.
+    fn release(&mut self, column: Column, place: Option<usize>) {
+        if place.is_some() && self.columns.place(column) == place && !self.columns.is_mapped(column) {
+            self.columns.set(column, self.unused(|field| field.fits(column)));
+        }
+    }
+
+    /// `response` and `return` may be the end time or the result.
+    fn find_end(&mut self) {
+        let is_time = |cell: &str| Clock::of(cell, None) == Clock::Dates || words::is_number(cell);
+        let result = self.columns.place(Column::End).filter(|&place| {
+            let first = self.sample.first().map_or("", |row| row.cell(Some(place)));
+            let is_pending = first.is_empty() && self.columns.has(Column::Start);
+            self.fields[place].is_response() && !is_time(first) && !is_pending
+        });
+        self.release(Column::End, result);
+        self.release(Column::End, self.columns.place(Column::Found));
+    }
+
+    fn find_events(&mut self) {
+        let request = self.fields.iter().position(Field::is_request_id);
+        let times = [Column::Start, Column::End]
+            .map(|time| self.columns.place(time).filter(|&at| Some(at) != request));
+        if matches!(times, [Some(start), Some(end)] if start != end) {
+            return;
+        }
+        let phase = (0..self.fields.len()).filter(|&place| !self.columns.holds_data(place)).find(|&place| {
+            let has = |phase| self.cells(place).any(|cell| words::phase(&letters(cell)) == Some(phase));
+            self.cells(place).any(|cell| letters(cell) == "invoke") || has(Phase::Call) && has(Phase::Return)
+        });
+        if phase.is_none() {
+            return;
+        }
+        (self.columns.extras.phase, self.columns.extras.request) = (phase, request);
+        for column in [Column::Op, Column::Result, Column::Start] {
+            self.release(column, phase);
+            self.release(column, request);
+        }
+        let mut time = self.columns.place(Column::Start);
+        if !self.columns.is_mapped(Column::Start) {
+            time = time.or_else(|| names::INSTANTS.iter().find_map(|name| self.named(&[name])));
+        }
+        self.columns.set(Column::Start, time);
+        self.columns.set(Column::End, time);
+        self.columns.unit = time.and_then(|time| self.fields[time].unit);
+    }
+
+    fn find_flags(&mut self) {
+        // `found` may only say whether the key exists, unless the values are true and false themselves.
+        let has_flag = |place| self.cells(place).any(|cell| words::flag(cell).is_some());
+        let exists = self.columns.place(Column::Found).filter(|&place| {
+            names::EXISTS.contains(&&*self.fields[place].name)
+                && has_flag(place)
+                && self.cells(place).all(|cell| words::flag(cell).is_some())
+                && !self.columns.place(Column::Value).is_some_and(has_flag)
+        });
+        self.release(Column::Found, exists);
+        let flag = |names: &[&str]| {
+            self.named(names).filter(|&place| self.cells(place).all(|cell| words::flag(cell).is_some()))
+        };
+        self.columns.extras = Extras {
+            errors: self.columns.unused().filter(|&place| self.fields[place].is_error()).collect(),
+            timeout: flag(&names::TIMEOUTS),
+            swapped: flag(&names::SWAPPED),
+            exists: flag(&names::EXISTS),
+            is_final: flag(&names::FINAL),
+            expected: self.named(&names::EXPECTED),
+            new: self.named(&names::NEW),
+            query: self.named(&names::QUERY),
+            ..self.columns.extras.clone()
+        };
+    }
+
+    fn find_read_results(&mut self, text: &str) {
+        if !self.columns.has(Column::Found) && !self.columns.is_mapped(Column::Found) {
+            let (candidates, is_in_value) = self.candidates(text);
+            let (mut fitting, mut is_unclear) = (Vec::new(), false);
+            for one in candidates {
+                let is_named = self.fields[one.place].names_a_result();
+                let is_outcome = self.columns.place(Column::Result) == Some(one.place);
+                // An unknown outcome, such as 503, must not turn the outcomes into values.
+                let has_values = if is_outcome {
+                    one.has_read_data && one.has_written_value || one.has_sum && !is_in_value
+                } else {
+                    one.has_read_data
+                };
+                if is_named && one.differs_from_value {
+                    is_unclear |= one.has_read_data && !is_outcome;
+                } else if is_named && has_values {
+                    fitting.push(one.place);
+                } else {
+                    // Otherwise, every read would seem to have found nothing.
+                    is_unclear |= !is_in_value && one.has_written_value && (is_named || !one.has_write_data);
+                }
+            }
+            match fitting[..] {
+                [place] => self.columns.set(Column::Found, Some(place)),
+                _ => self.columns.require(Column::Found, is_unclear || !fitting.is_empty()),
+            }
+        }
+        self.release(Column::Result, self.columns.place(Column::Found));
+    }
+
+    /// Also returns whether any read has a result in the value column.
+    fn candidates(&self, text: &str) -> (Vec<Candidate>, bool) {
+        let columns = &*self.columns;
+        let outcome = columns
+            .place(Column::Result)
+            .filter(|&place| self.fields[place].is_response() && !columns.is_mapped(Column::Result));
+        let mut candidates: Vec<Candidate> = columns
+            .unused()
+            .chain(outcome)
+            .map(|place| Candidate { place, ..Candidate::default() })
+            .collect();
+        // A late value among the outcomes is rejected rather than ignored, so the sample is enough for them.
+        let limit = if columns.unused().next().is_some() { usize::MAX } else { SAMPLE_ROWS };
+        let (mut open, mut written, mut reads, mut is_in_value) =
+            (OpenCalls::default(), BTreeSet::new(), 0, false);
+        let entries =
+            body(text, columns.line).take(limit).map_while(|row| open.add(columns, row).ok()).flatten();
+        for (count, entry) in entries.enumerate() {
+            let Some(row) = entry.response() else { continue };
+            let operation = words::operation(&letters(columns.cell(entry.call(), Column::Op)));
+            if operation == Some("read") {
+                let value = columns.cell(row, Column::Value);
+                // Go fills an unused argument with zero.
+                let has_value =
+                    written.contains(value) && !value.is_empty() || value != "0" && !words::is_blank(value);
+                let mut has_result = has_value;
+                for one in &mut candidates {
+                    let cell = row.cell(Some(one.place));
+                    let is_data = words::is_data(cell);
+                    one.has_read_data |= is_data;
+                    one.has_written_value |= !cell.is_empty() && written.contains(cell);
+                    one.differs_from_value |= has_value && cell != value;
+                    has_result |= is_data && self.fields[one.place].names_a_result();
+                }
+                is_in_value |= has_value;
+                reads += usize::from(has_result);
+            } else if count < SAMPLE_ROWS {
+                let value = columns.cell(entry.call(), Column::Value);
+                written.insert(value.to_owned());
+                for one in &mut candidates {
+                    let cell = row.cell(Some(one.place));
+                    one.has_write_data |= words::is_data(cell);
+                    one.has_sum |= operation == Some("add") && words::is_data(cell) && words::is_number(cell);
+                }
+            }
+            if reads == SAMPLE_READS {
+                break;
+            }
+        }
+        (candidates, is_in_value)
+    }
+
+    fn find_update_results(&mut self) {
+        let others = self.columns.unused().filter(|&place| self.fields[place].may_hold_a_sum());
+        let found = self.columns.place(Column::Found).filter(|_| self.columns.has_separate_results());
+        self.columns.extras.results = found.into_iter().chain(others).collect();
+        self.columns.extras.response = found.or_else(|| self.unused(Field::is_response));
+    }
+}
