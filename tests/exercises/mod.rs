@@ -4,6 +4,7 @@
 mod files;
 mod grading;
 mod headlines;
+mod returning_shard;
 mod safety_checks;
 
 use std::fs;

@@ -3,7 +3,7 @@
 use netsplit_protocols::scripted::SOURCE_BYTES;
 use netsplit_scenario::describe::{Names, units};
 use netsplit_scenario::link::{self, SharedRun};
-use netsplit_scenario::model::{Bookmark, StepAction, limits};
+use netsplit_scenario::model::{Bookmark, Step, StepAction, limits};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_scripting::journal::Journal;
 use netsplit_sim::action::Action;
@@ -13,8 +13,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::checks::{Checks, Expectations};
 use crate::driver::{Driver, MAX_EVENTS};
+use crate::late_messages::{self, returning_shard};
 use crate::schedule::RunKind;
-use crate::{Cause, Cost, Exercise, Finding, late_messages, search, texts};
+use crate::{Cause, Cost, Exercise, Finding, Search, search, texts};
 
 /// A solution to an exercise. Its tests and runs are independent, so threads or workers can share them.
 ///
@@ -96,14 +97,19 @@ impl<'a> Grader<'a> {
                 search::play(&self.exercise.search, number, &mut driver);
                 self.finish_random_run(driver)
             }
-            RunKind::LateMessages(number) => self.deliver_late_messages(number),
+            RunKind::LateMessages(number) => self.deliver_late_messages(number, late_messages::play),
+            RunKind::ReturningShard(number) => self.deliver_late_messages(number, returning_shard::play),
         }
     }
 
-    fn deliver_late_messages(&self, number: u32) -> Result<Option<Failure>, String> {
+    fn deliver_late_messages(
+        &self,
+        number: u32,
+        play: fn(&Search, u32, &mut Driver) -> Vec<Step>,
+    ) -> Result<Option<Failure>, String> {
         let seed = u64::from(number) + 1;
         let mut driver = self.driver(seed)?;
-        let steps = late_messages::play(&self.exercise.search, number, &mut driver);
+        let steps = play(&self.exercise.search, number, &mut driver);
         let end = driver.now();
         let Some(failure) = self.finish_random_run(driver)? else { return Ok(None) };
         let mut driver = self.driver(seed)?;

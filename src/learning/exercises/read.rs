@@ -65,7 +65,7 @@ impl Exercise {
             random_runs: 0,
         };
         exercise.random_runs = exercise.search.runs;
-        exercise.search.runs += exercise.late_message_runs();
+        exercise.search.runs = exercise.second_edition_runs() + exercise.returning_shard_runs();
         fields.finish();
         let problems = reader.problems();
         if problems.is_empty() { Ok(exercise) } else { Err(problems) }

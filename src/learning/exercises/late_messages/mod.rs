@@ -13,6 +13,7 @@ mod cases;
 mod causes;
 mod delays;
 mod network;
+pub(crate) mod returning_shard;
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Step, StepAction};
@@ -46,17 +47,10 @@ pub(crate) fn applies(search: &Search, cluster: &Scenario) -> bool {
 
 /// Plays the run with this number. Returns its steps in a form that can be shrunk and edited.
 pub(crate) fn play(search: &Search, number: u32, driver: &mut Driver) -> Vec<Step> {
-    let random = stream(2, Purpose::Hunt, (number >> 16) as u16, number as u16);
-    let (nodes, keys) = (driver.scenario().nodes.len() as u32, driver.scenario().keys);
-    let coordinator = NodeId((number % nodes) as u16);
-    let peers = (0..nodes as u16).map(NodeId).filter(|node| *node != coordinator).collect();
-    // With shards, the coordinator is this key's first owner.
-    let key = Key(u32::from(coordinator.0) % keys);
-    let case = Case::of_run(number);
+    let (nodes, keys) = (driver.scenario().nodes.len(), driver.scenario().keys);
+    let mut plan = Plan::begin(search, number, driver);
+    let (case, key) = (plan.case, plan.own_key());
     let later_key = if case.changes_key { Key((key.0 + 1) % keys) } else { key };
-    let network = Network::new(coordinator, &search.faults, driver);
-    let mut plan = Plan { case, search, driver, random, network, coordinator, peers };
-    plan.wait(PAUSE);
     if search.faults.contains(&FaultKind::Move) && plan.random.chance(0.85) {
         plan.move_twice(key, later_key);
     } else if case.is_forwarded {
@@ -80,7 +74,24 @@ struct Plan<'a> {
     peers: Vec<NodeId>,
 }
 
-impl Plan<'_> {
+impl<'a> Plan<'a> {
+    fn begin(search: &'a Search, number: u32, driver: &'a mut Driver) -> Self {
+        let random = stream(2, Purpose::Hunt, (number >> 16) as u16, number as u16);
+        let nodes = driver.scenario().nodes.len() as u32;
+        let coordinator = NodeId((number % nodes) as u16);
+        let peers = (0..nodes as u16).map(NodeId).filter(|node| *node != coordinator).collect();
+        let network = Network::new(coordinator, &search.faults, driver);
+        let mut plan =
+            Self { case: Case::of_run(number), search, driver, random, network, coordinator, peers };
+        plan.wait(PAUSE);
+        plan
+    }
+
+    /// With shards, the coordinator is this key's first owner.
+    fn own_key(&self) -> Key {
+        Key(u32::from(self.coordinator.0) % self.driver.scenario().keys)
+    }
+
     fn request_twice(&mut self, key: Key, later_key: Key) {
         let (coordinator, peer) = (self.coordinator, pick(&mut self.random, &self.peers));
         // The chances that the earlier request is an update, that a peer updates, and that the later one

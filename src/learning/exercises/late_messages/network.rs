@@ -31,6 +31,20 @@ pub(super) enum Rule {
         phase: usize,
         replies: Replies,
     },
+    /// Holds the first message of each kind to and from this peer, so that only retries arrive in time.
+    HoldFirstOfEachKind {
+        peer: NodeId,
+    },
+    /// Delivers the first few kinds of message from this peer, and holds all others.
+    HoldFrom {
+        peer: NodeId,
+        after_kinds: usize,
+    },
+    /// Delivers the first few kinds of message to this peer, and loses all others.
+    LoseTo {
+        peer: NodeId,
+        after_kinds: usize,
+    },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -48,6 +62,7 @@ struct Message {
     id: MessageId,
     from: NodeId,
     to: NodeId,
+    label: u8,
     /// The request that it is, or that it replies to.
     request: Option<Request>,
     /// The same from the rival's point of view.
@@ -63,6 +78,8 @@ pub(super) struct Network {
     /// One of the first nodes that the coordinator sends to.
     slow_peer: Option<NodeId>,
     held: Vec<Message>,
+    /// The sender and the label of each kind of message that the current move's rule has seen, in order.
+    kinds: Vec<(NodeId, u8)>,
     /// The number of events that have been examined.
     seen: usize,
 }
@@ -76,8 +93,27 @@ impl Network {
             may_lose: faults.contains(&FaultKind::Loss),
             slow_peer: None,
             held: Vec::new(),
+            kinds: Vec::new(),
             seen: driver.cluster().trace().len(),
         }
+    }
+
+    pub(super) fn begin_move(&mut self, rule: Rule) {
+        self.rule = rule;
+        self.kinds.clear();
+    }
+
+    pub(super) fn kinds_seen(&self) -> usize {
+        self.kinds.len()
+    }
+
+    /// Records the message's kind, and returns the number of kinds that appeared before it.
+    fn record_kind(&mut self, message: Message) -> usize {
+        let kind = (message.from, message.label);
+        self.kinds.iter().position(|known| *known == kind).unwrap_or_else(|| {
+            self.kinds.push(kind);
+            self.kinds.len() - 1
+        })
     }
 
     pub(super) fn is_holding_a_reply(&self) -> bool {
@@ -140,6 +176,24 @@ impl Network {
                         self.release_replies(driver, replaced, replies);
                     }
                 }
+                Rule::HoldFirstOfEachKind { peer } if involves(peer) => {
+                    let known = self.kinds_seen();
+                    if self.record_kind(message) == known {
+                        self.hold(driver, message);
+                    }
+                }
+                Rule::HoldFrom { peer, after_kinds } if message.from == peer => {
+                    let earlier_kinds = self.record_kind(message);
+                    if earlier_kinds >= after_kinds {
+                        self.hold(driver, message);
+                    }
+                }
+                Rule::LoseTo { peer, after_kinds } if message.to == peer => {
+                    let earlier_kinds = self.record_kind(message);
+                    if earlier_kinds >= after_kinds {
+                        self.lose(driver, message);
+                    }
+                }
                 _ => {}
             }
         }
@@ -155,12 +209,13 @@ impl Network {
     fn new_messages(&mut self, driver: &Driver) -> Vec<Message> {
         let (trace, coordinator, rival) = (driver.cluster().trace(), self.coordinator, self.rival);
         let message = |event: &Event| {
-            let EventKind::Sent { message: id, from, to, .. } = event.kind else { return None };
+            let EventKind::Sent { message: id, from, to, label } = event.kind else { return None };
             let (from, to) = (from.node()?, to.node()?);
             [from, to].into_iter().any(|end| end == coordinator || Some(end) == rival).then(|| Message {
                 id,
                 from,
                 to,
+                label,
                 request: last_request(trace, event, coordinator),
                 rival_request: rival.and_then(|rival| last_request(trace, event, rival)),
             })

@@ -11,15 +11,37 @@ pub const FRAGMENT: &str = "assignment";
 pub const FIRST: &str = "survive-a-crash";
 /// The edition of the tests, which a new assignment has before its exercise's id. The first edition has no
 /// mark.
-pub(super) const EDITION: &str = "2.";
+pub(super) const EDITION: &str = "3.";
+const SECOND_EDITION: &str = "2.";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Edition {
+    First,
+    Second,
+    Current,
+}
+
+impl Edition {
+    pub(super) fn runs(self, exercise: &Exercise) -> u32 {
+        match self {
+            Self::First => exercise.first_edition_runs(),
+            Self::Second => exercise.second_edition_runs(),
+            Self::Current => exercise.search.runs,
+        }
+    }
+}
 
 /// The runs of the fault search that count for a grade. An assignment keeps those that it was set with.
 pub fn graded_runs(assignment: &Assignment, exercise: &Exercise) -> u32 {
-    if is_first_edition(assignment) { exercise.first_edition_runs() } else { exercise.search.runs }
+    edition_and_id(assignment).map_or(Edition::Current, |(edition, _)| edition).runs(exercise)
 }
 
-pub(super) fn is_first_edition(assignment: &Assignment) -> bool {
-    assignment.start.strip_prefix(EXERCISE).is_some_and(|rest| !rest.starts_with(EDITION))
+/// `None` unless the assignment is an exercise.
+pub(super) fn edition_and_id(assignment: &Assignment) -> Option<(Edition, &str)> {
+    let rest = assignment.start.strip_prefix(EXERCISE)?;
+    [(Edition::Current, EDITION), (Edition::Second, SECOND_EDITION), (Edition::First, "")]
+        .into_iter()
+        .find_map(|(edition, mark)| Some((edition, rest.strip_prefix(mark)?)))
 }
 
 /// The address for students, from the site's root. `None` unless the assignment is an exercise.

@@ -137,8 +137,7 @@ impl Assignment {
 
     /// The id of its exercise, if it is one.
     pub fn exercise(&self) -> Option<&str> {
-        let rest = self.start.strip_prefix(EXERCISE)?;
-        Some(rest.strip_prefix(exercises::EDITION).unwrap_or(rest))
+        exercises::edition_and_id(self).map(|(_, id)| id)
     }
 
     /// Whether students change a cluster, as opposed to solving a puzzle or an exercise.

@@ -6,6 +6,7 @@
 use netsplit_exercises::{Cause, Exercise, Failure, Finding, Grader, address, catalogue};
 use serde::{Deserialize, Serialize};
 
+use super::exercises::Edition;
 use super::judge::Reached;
 use super::marks::Mark;
 use super::token::Token;
@@ -23,6 +24,8 @@ pub struct Solution {
     link: String,
     #[serde(default)]
     is_first_edition: bool,
+    #[serde(default)]
+    is_second_edition: bool,
 }
 
 /// The part of a mark that only a tested solution has.
@@ -47,10 +50,11 @@ impl Mark {
 impl Solution {
     /// Each token's solution, in order. It is empty unless the assignment is an exercise.
     pub fn all_in(assignment: &Assignment, tokens: &[Token]) -> Vec<Self> {
-        let Some(exercise) = assignment.exercise() else { return Vec::new() };
+        let Some((edition, exercise)) = exercises::edition_and_id(assignment) else { return Vec::new() };
         let solution = |token: &Token| Self {
             exercise: exercise.to_owned(),
-            is_first_edition: exercises::is_first_edition(assignment),
+            is_first_edition: edition == Edition::First,
+            is_second_edition: edition == Edition::Second,
             link: if token.is_edited(assignment.wants_check) {
                 String::new()
             } else {
@@ -58,6 +62,14 @@ impl Solution {
             },
         };
         tokens.iter().map(solution).collect()
+    }
+
+    fn edition(&self) -> Edition {
+        match self {
+            Self { is_first_edition: true, .. } => Edition::First,
+            Self { is_second_edition: true, .. } => Edition::Second,
+            _ => Edition::Current,
+        }
     }
 }
 
@@ -136,8 +148,7 @@ impl Testing {
             }
             None => refuse(String::new(), texts::EDITED),
         };
-        let graded_runs =
-            if solution.is_first_edition { exercise.first_edition_runs() } else { exercise.search.runs };
+        let graded_runs = solution.edition().runs(&exercise);
         Ok(Self { exercise, source, tests: Vec::new(), runs: 0, graded_runs, first_failure: None })
     }
 

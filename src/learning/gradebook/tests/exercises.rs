@@ -106,14 +106,32 @@ fn first_edition(id: &str) -> Assignment {
     Assignment::read(&link.replace(FIRST, id)).expect("an old link opens")
 }
 
+fn second_edition(id: &str) -> Assignment {
+    first_edition(&format!("2.{id}"))
+}
+
 #[test]
 fn an_assignment_keeps_its_edition_of_the_tests() {
-    let exercise = solutions::open("paxos").expect("it is built in");
-    for (assignment, runs) in [(first_edition("paxos"), 200), (Assignment::of_exercise("paxos"), 300)] {
-        let reopened = exercises::read(&assignment.code(), "paxos").expect("it is this exercise");
-        assert_eq!(exercises::graded_runs(&reopened, &exercise), runs);
+    for (id, expected) in [("paxos", [200, 300, 300]), ("move-a-shard", [200, 300, 350])] {
+        let exercise = solutions::open(id).expect("it is built in");
+        let runs = [first_edition(id), second_edition(id), Assignment::of_exercise(id)].map(|assignment| {
+            let reopened = exercises::read(&assignment.code(), id).expect("it is this exercise");
+            exercises::graded_runs(&reopened, &exercise)
+        });
+        assert_eq!(runs, expected);
     }
-    assert!(exercises::read(&first_edition("3.paxos").code(), "paxos").is_err());
+    assert!(exercises::read(&first_edition("4.paxos").code(), "paxos").is_err());
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_returning_shard_does_not_change_a_grade_of_the_second_edition() {
+    let id = "move-a-shard";
+    let source =
+        include_str!("../../../../tests/exercises/move-a-shard/mistakes/pull-deletes-a-later-copy.js");
+    let row = &grade_class(&second_edition(id), &[Token::new("Ana", &solution_link(id, source))]).0[0];
+    assert_eq!((row.status, row.grade), (Status::Solved, Some(10.0)));
+    assert!(row.remarks.contains("added after"), "{row:?}");
 }
 
 #[test]

@@ -1,0 +1,83 @@
+// The old owner keeps a copy for each move. The new owner fetches it, and then confirms.
+const load = (shard) =>
+  node.disk.get(`shard ${shard}`) ??
+  { owner: node.all[shard], epoch: 0 };
+
+function save(shard, state) {
+  node.disk.set(`shard ${shard}`, state);
+  node.sync();
+}
+
+function serveOwn(kind, handler) {
+  node.serve(kind, (request) => {
+    const { owner } = load(node.shardOf(request.key));
+    if (owner === node.id) handler(request);
+    else request.redirect(owner);
+  });
+}
+
+serveOwn("write", (request) => {
+  node.store.set(request.key, { value: request.value });
+  node.sync();
+  request.reply();
+});
+
+serveOwn("read", (request) => {
+  request.reply(node.store.get(request.key)?.value ?? null);
+});
+
+const nameOf = ({ shard, epoch }) => `copy ${shard} ${epoch}`;
+const copies = node.disk.get("copies") ?? {};
+
+function saveCopies() {
+  node.disk.set("copies", copies);
+  node.sync();
+}
+
+node.onMove(({ shard, to }) => {
+  if (load(shard).owner !== node.id || to === node.id) return;
+  const epoch = load(shard).epoch + 1;
+  const entries = node.store.keys()
+    .filter((key) => node.shardOf(key) === shard)
+    .map((key) => [key, node.store.get(key)]);
+  const copy = { shard, epoch, to, entries };
+  copies[nameOf(copy)] = copy;
+  saveCopies();
+  save(shard, { owner: to, epoch });
+  handOver(copy);
+});
+
+function install({ shard, epoch, entries }) {
+  if (epoch <= load(shard).epoch) return;
+  for (const [key, entry] of entries) node.store.set(key, entry);
+  save(shard, { owner: node.id, epoch });
+}
+
+function handOver(copy) {
+  const { shard, epoch, to } = copy;
+  if (copies[nameOf(copy)] !== copy) return;
+  node.send(to, "offer", { shard, epoch });
+  node.after(150, () => handOver(copy));
+}
+
+node.on("offer", ({ from, body }) => {
+  const isNew = body.epoch > load(body.shard).epoch;
+  node.send(from, isNew ? "pull" : "done", body);
+});
+
+node.on("pull", ({ from, body }) => {
+  const copy = copies[nameOf(body)];
+  if (copy) node.send(from, "data", copy);
+});
+
+node.on("data", ({ from, body }) => {
+  install(body);
+  node.send(from, "done", { shard: body.shard, epoch: body.epoch });
+});
+
+node.on("done", ({ body }) => {
+  delete copies[nameOf(body)];
+  saveCopies();
+});
+
+Object.values(copies).forEach(handOver);
