@@ -86,7 +86,7 @@
   }
 
   async function start() {
-    // The page's head names the two files, so that they are on their way before this runs.
+    // The page's head names the two files (src/site/frame/document.rs).
     const glue = document.querySelector('link[rel="modulepreload"]');
     if (!glue || page.dataset.leaving) return;
     if (needsServer) {
@@ -108,6 +108,8 @@
         explain('This browser is too old for Netsplit, or has WebAssembly turned off. Netsplit needs at least Safari 16.4, Chrome 99 or Firefox 102.');
         return;
       }
+      // The host may have replaced the site since this page arrived, and reload.js checks that after an error in the head.
+      module.dispatchEvent(new Event('error'));
       const again = document.createElement('button');
       again.type = 'button';
       again.textContent = 'Reload the page';

@@ -54,10 +54,11 @@ impl Page<String> {
         let root = self.root();
         let sheet = |file: &String| format!(r#"<link rel="stylesheet" href="{root}{}">"#, attribute(file));
         let styles: String = self.styles.iter().map(sheet).collect();
+        // The second link only names the file for `boot.js`. With a preload, Safari would download it twice.
         let module = self.module.map_or_else(String::new, |module| {
             format!(
                 r#"<link rel="modulepreload" href="{root}{module}.js">
-                <link rel="preload" href="{root}{module}_bg.wasm" as="fetch" type="application/wasm" crossorigin="anonymous">"#
+                <link rel="netsplit-module" href="{root}{module}_bg.wasm" type="application/wasm">"#
             )
         });
         on_one_line(&format!(

@@ -22,6 +22,7 @@ fn the_labs_page_lacks_only_its_module_and_a_second_run_keeps_unchanged_files() 
     let files = head.split("=\"../").skip(1).map(|rest| rest.split_once('"').unwrap().0);
     let missing: Vec<_> = files.filter(|file| !out.join(file).exists()).collect();
     assert_eq!(missing, ["netsplit-lab-page.js", "netsplit-lab-page_bg.wasm"]);
+    assert!(!head.contains(r#"as="fetch""#), "Safari would download a preloaded module twice");
 
     let styles = out.join("style.css");
     File::options().write(true).open(&styles).unwrap().set_modified(UNIX_EPOCH).unwrap();

@@ -14,7 +14,7 @@
   async function prefetchPage(path) {
     const address = new URL(path, location.href).href;
     const page = new DOMParser().parseFromString(await netsplitDownloads.prefetch(address, (response) => response.text()), 'text/html');
-    const files = [...page.querySelectorAll('link[rel$=preload], link[rel=stylesheet]')].map((link) => new URL(link.getAttribute('href'), address).href);
+    const files = [...page.querySelectorAll('link[rel$=preload], link[rel=netsplit-module], link[rel=stylesheet]')].map((link) => new URL(link.getAttribute('href'), address).href);
     await Promise.all(files.map((file) => netsplitDownloads.prefetch(file, (response) => response.blob())));
   }
 

@@ -7,6 +7,7 @@ import { linkOf, netsplit } from '../support/lab.mjs';
 import { randomScenario } from '../support/scenarios.mjs';
 import { STARTED, drawn } from '../support/scenes.mjs';
 import { KEYS, NARROW } from './page.mjs';
+import { startSite } from './servers.mjs';
 import { until } from './waiting.mjs';
 
 export class HashMismatch extends Error {}
@@ -52,6 +53,20 @@ export const JOURNEYS = {
     await page.click('.stage:not(.wide, .tall) .scissors');
     await page.waitFor('.say', 'The cable is cut.');
     await assertBothLayouts(page, 'start');
+  },
+
+  async 'a page downloads its program once'(page) {
+    const requested = [];
+    // A server of its own has a new origin, so nothing is cached, and the other browser's requests aren't counted.
+    const site = await startSite((path) => requested.push(path));
+    try {
+      await page.driver.navigate(site.url);
+      await page.waitFor(STARTED);
+      assert.equal(requested.filter((path) => path.endsWith('_bg.wasm')).length, 1);
+      await page.open('blank.html');
+    } finally {
+      await site.close();
+    }
   },
 
   async 'a drawn scene takes a prediction'(page) {

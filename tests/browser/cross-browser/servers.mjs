@@ -28,10 +28,11 @@ async function withInitScript(path) {
 }
 
 /** Classic WebDriver has no init scripts and can't read the console, so the server adds a script to each page. */
-export const startSite = () => startServer({
+export const startSite = (onRequest = () => {}) => startServer({
   maxAge: 600,
   async answers({ url }, response) {
     const { pathname } = new URL(url, 'http://127.0.0.1');
+    onRequest(pathname);
     const file = OWN_FILES[pathname] ?? (await withInitScript(pathname));
     if (file) response.writeHead(200, { 'Content-Type': contentTypes[file[0]] }).end(file[1]);
     return Boolean(file);

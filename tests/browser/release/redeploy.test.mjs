@@ -152,12 +152,14 @@ test('a cached page that reloads itself still opens at the section that its addr
   await closePage(page);
 });
 
-test('a page that arrives just before the redeploy starts the new build', async (t) => {
-  const site = await host(t, (path) => path.includes(filesOf(deployed)) && site.redeploy());
-  const page = await open('about:blank');
-  await comeBack(page, `${site.url}lab/`);
-  await runsNextBuild(page, READY.lab);
-  await closePage(page);
+test('a page that arrives just before the redeploy starts the new build, even if only its module is missing', async (t) => {
+  for (const firstMissing of ['', 'netsplit-lab-page_bg.wasm']) {
+    const site = await host(t, (path) => path.includes(filesOf(deployed) + firstMissing) && site.redeploy());
+    const page = await open('about:blank');
+    await comeBack(page, `${site.url}lab/`);
+    await runsNextBuild(page, READY.lab);
+    await closePage(page);
+  }
 });
 
 test('a page that stays open during the redeploy keeps its run, asks for a reload, and works after it', async (t) => {
