@@ -127,9 +127,14 @@
     wrap(Element.prototype, ['before', 'after', 'remove', 'replaceWith'], parentOf);
   }
 
-  // Firefox changes the page's language first, and Chrome adds <font>. Any other translator shows itself by changing the header's links.
+  // Safari translates only rendered text, and an embed or a presentation hides the header. These words are always rendered, but clipped.
+  const sentinel = Object.assign(document.createElement('div'), { className: 'translation-sentinel', textContent: 'Distributed systems' });
+  sentinel.setAttribute('aria-hidden', 'true');
+  document.body.prepend(sentinel);
+
+  // Firefox changes the page's language first, and Chrome adds <font>. Any other translator shows itself by changing those words or the header's links.
   const [fonts, links] = [document.getElementsByTagName('font'), document.querySelector('.site-header nav')];
-  const isSign = (/** @type {MutationRecord} */ { target, addedNodes }) => isFont(addedNodes[0]) || links.contains(target);
+  const isSign = (/** @type {MutationRecord} */ { target, addedNodes }) => isFont(addedNodes[0]) || sentinel.contains(target) || links.contains(target);
   const observer = new MutationObserver((records) => {
     if ('translated' in page.dataset) return remember(records);
     if (page.lang === 'en' && !records.some(isSign)) return;

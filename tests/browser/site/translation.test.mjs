@@ -78,6 +78,25 @@ for (const [turn, translator] of TRANSLATORS.entries()) {
   }
 }
 
+for (const { name, path, ready, steps } of PAGE_KINDS.filter(({ name }) => ['a drawn scene', 'a cluster scene'].includes(name))) {
+  test(`${name} in an embed, which has no header, stays current while Safari translates it`, async (t) => {
+    const page = await openPage(site.browser, site.url + path.replace(/#|$/, '?embed$&'), { newcomer: true });
+    t.after(() => closePage(page));
+    await page.waitForSelector(ready);
+    await hurry(page, 4);
+    await page.evaluate(recordTexts);
+    await startTranslator(page, 'Safari');
+    assert.doesNotMatch(await page.textContent('.site-header'), /ç/);
+    await expect(page.locator('html')).toHaveAttribute('data-translated');
+    for (const step of steps) {
+      await take(page, step);
+      await translateNow(page);
+      assert.deepEqual(await page.evaluate(() => globalThis.lostTexts()), []);
+    }
+    assertClean(page);
+  });
+}
+
 test('the DOM is left alone until a translator acts, and a sentence then survives reordered and copied elements', async () => {
   const page = await openPage(site.browser, `${site.url}teach/`);
   const nodes = await page.evaluateHandle(() => {

@@ -1,6 +1,7 @@
-// Imitates how Chrome's and Firefox's translators change the DOM. docs/develop/site.md#page-translation names the sources.
+// Imitates how Chrome's, Firefox's and Safari's translators change the DOM. docs/develop/site.md#page-translation names the sources.
 // The “language” is English with 40% more letters, all of them ç, so a test can still read it.
 
+/** These get every kind of page. Safari differs mainly in how a page detects it, so it has one test of its own. */
 export const TRANSLATORS = ['Chrome', 'Firefox'];
 export const inEnglish = (text) => text.replaceAll('ç', '');
 
@@ -47,13 +48,19 @@ function imitate(name) {
     else for (const node of [...element.childNodes].filter(isText)) node.data = longer(node.data);
   }
 
+  function safari(element) {
+    if (element.getClientRects().length === 0) return;
+    for (const node of [...element.childNodes].filter((node) => isText(node) && needsWork(node.data))) node.replaceWith(longer(node.data));
+  }
+
+  const rewrite = { Chrome: chrome, Firefox: firefox, Safari: safari }[name];
   let timer;
   const observer = new MutationObserver(() => { timer ??= setTimeout(translate, 50); });
   function translate() {
     timer = undefined;
     for (const element of document.body.querySelectorAll('*')) {
       const hasWork = [...element.childNodes].some((node) => isText(node) && needsWork(node.data));
-      if (hasWork && !element.closest(EXCLUDED)) (name === 'Chrome' ? chrome : firefox)(element);
+      if (hasWork && !element.closest(EXCLUDED)) rewrite(element);
     }
     observer.takeRecords();
   }
