@@ -11,7 +11,7 @@
 //! - A failed compare-and-set may have been recorded as if it had found another value. If a violation depends
 //!   on that assumption alone, the sentence says so.
 //! - The sums that additions returned aren't checked, so a [`Recording`] that has them can violate a model, but
-//!   can't be shown to satisfy it.
+//!   can't be shown to satisfy it. The same goes for responses that may be either a value or an outcome.
 
 use std::borrow::Cow;
 
@@ -34,8 +34,8 @@ use crate::{ALL, Bounds, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts}
 #[non_exhaustive]
 pub struct Recording {
     pub observations: Observations,
-    /// Whether an acknowledged addition returned a number.
-    pub(crate) has_sums: bool,
+    /// Why no model can be shown to hold, if the file has evidence that wasn't checked.
+    pub(crate) unproven: Option<&'static str>,
 }
 
 type Explained = (&'static Checker, Verdict, String);
@@ -73,9 +73,8 @@ impl Recording {
 
     fn unproven(&self, checker: &Checker, verdict: &Verdict) -> Option<Verdict> {
         // Convergence depends only on the final reads.
-        let is_unproven =
-            self.has_sums && *verdict == Verdict::Holds && checker.name != converges::CHECKER.name;
-        is_unproven.then(|| Verdict::unknown(texts::files::UNCHECKED_SUMS))
+        let applies = *verdict == Verdict::Holds && checker.name != converges::CHECKER.name;
+        self.unproven.filter(|_| applies).map(Verdict::unknown)
     }
 
     fn qualified(&self, mut results: Vec<Explained>) -> Vec<Explained> {

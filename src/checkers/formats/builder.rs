@@ -128,6 +128,11 @@ impl Builder {
         Some(value)
     }
 
+    /// Whether a text such as `pending` or `false` has occurred as a value so far.
+    pub(super) fn has_word(&self, text: &str) -> bool {
+        self.values.contains_key(&Name::Text(text.to_owned()))
+    }
+
     pub(crate) fn key(&mut self, name: Name) -> Key {
         if let Some(&key) = self.keys.get(&name) {
             return key;
@@ -177,6 +182,7 @@ impl Builder {
 
     /// The finished history, in call order. `clock` says whether the parser found times for every operation.
     pub(crate) fn finish(self, clock: bool) -> Recording {
+        let unproven = self.unproven();
         let mut all = self.observations;
         all.clock = clock && !all.operations.is_empty();
         if !all.clock && all.time_decimals.is_none() {
@@ -202,9 +208,8 @@ impl Builder {
                 _ => texts::shown_twice_and_more(line, shown, reads - 1),
             });
         }
-        let has_sums = self.unchecked.sum.is_some();
-        all.notes.extend(self.unchecked.sum.into_iter().chain(self.unchecked.other));
-        Recording { observations: all, has_sums }
+        all.notes.extend(self.unchecked.notes());
+        Recording { observations: all, unproven }
     }
 }
 

@@ -33,6 +33,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::log::Log;
 use super::table::names;
+use super::unchecked::Doubt;
 use super::{Name, unsupported};
 use crate::formats::jsonl::{OPERATIONS_LIMIT, Problem};
 use crate::history::observation::{Call, Outcome};
@@ -58,6 +59,8 @@ pub(super) struct Event<'a> {
     is_tagged: bool,
     /// Whether the value is a number that an addition returned in a field such as `:result`.
     is_sum: bool,
+    /// The position in [`names::RESPONSES`] of a field in which a read has another result than its value.
+    other_result: Option<u8>,
     session: i64,
     index: Option<u64>,
     time: Option<Time>,
@@ -142,6 +145,7 @@ impl<'a> Event<'a> {
             key: Key(0),
             is_tagged: matches!(value, Edn::Tagged(..)),
             is_sum: false,
+            other_result: None,
             value: untagged(value),
             session,
             index: number(":index", take("index"))?,
@@ -149,13 +153,36 @@ impl<'a> Event<'a> {
             found_another: word(&take("error")) == ANOTHER_VALUE,
             is_final: take("final?") == Edn::Bool(true),
         };
-        let is_response = |name| names::RESPONSES.contains(&word(name));
-        if (kind, f) == (Kind::Ok, Function::Add)
-            && let Some((_, &Edn::Int(sum))) = fields.iter().find(|(name, _)| is_response(name))
-        {
-            (event.value, event.is_sum) = (Edn::Int(sum), true);
+        match (kind, f) {
+            (Kind::Ok, Function::Add) => {
+                if let Some(sum) = fields.iter().find_map(|(name, value)| sum(word(name), value)) {
+                    (event.value, event.is_sum) = (Edn::Int(sum), true);
+                }
+            }
+            (Kind::Ok, Function::Read) => {
+                event.other_result = fields.iter().find_map(|(name, value)| {
+                    let place = names::RESPONSES.iter().position(|response| *response == word(name))?;
+                    (*value != Edn::Nil && *value != event.value && word(value) != "ok")
+                        .then_some(place as u8)
+                });
+            }
+            _ => {}
         }
         Ok(Some(event))
+    }
+}
+
+/// The sum in a field of an addition's return, such as `:sum 2` or `:result {:count 2}`.
+fn sum(name: &str, value: &Edn<'_>) -> Option<i64> {
+    let is_response = names::RESPONSES.contains(&name);
+    let is_spelt = |usual: &&str| name.bytes().filter(u8::is_ascii_alphabetic).eq(usual.bytes());
+    match value {
+        Edn::Int(sum) if is_response || names::SUMS.iter().any(is_spelt) => Some(*sum),
+        Edn::Map(fields) if is_response => fields.iter().find_map(|(name, value)| match value {
+            Edn::Int(sum) if names::nested_sums().any(|usual| usual == word(name)) => Some(*sum),
+            _ => None,
+        }),
+        _ => None,
     }
 }
 
@@ -335,7 +362,12 @@ impl Reader {
         }
         let call = self.log.open(event.process)?.call;
         let outcome = match event.kind {
-            Kind::Ok if call == Call::Read => self.answer(event.key, &event.value)?,
+            Kind::Ok if call == Call::Read => {
+                if let Some(place) = event.other_result {
+                    self.log.builder.doubt(Doubt::ResultElsewhere, names::RESPONSES[usize::from(place)]);
+                }
+                self.answer(event.key, &event.value)?
+            }
             Kind::Ok => {
                 self.note_sum(call, event);
                 Outcome::Done

@@ -36,6 +36,7 @@ use crate::formats::decimal::{self, PARTS};
 use crate::formats::instants::{self, Interval, Scale, Timing, Unit};
 use crate::formats::spelling::exact_number;
 use crate::formats::table::fields::{self, FIELDS_LIMIT, cell};
+use crate::formats::table::names;
 use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unsayable, unsupported};
 use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::recording::Recording;
@@ -203,7 +204,8 @@ fn slot(name: &str) -> Option<usize> {
 }
 
 fn update_returned(builder: &mut Builder, call: Call, result: &Json) {
-    builder.update_returned(call, &cell(result.get("value").unwrap_or(result)));
+    let nested = result.as_object().and_then(|fields| names::nested_sums().find_map(|name| fields.get(name)));
+    builder.update_returned(call, &cell(nested.unwrap_or(result)));
 }
 
 impl Reader {

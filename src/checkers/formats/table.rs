@@ -41,6 +41,7 @@ use self::times::Clock;
 use self::words::Status;
 use super::instants::{Interval, Timing};
 use super::spelling::{exact_number, letters};
+use super::unchecked::Doubt;
 use super::{Builder, Name, absent, json, unsupported};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Outcome};
@@ -239,22 +240,41 @@ impl Table<'_> {
     /// `returned` is the value in the row of a return, unless it only repeats the call's.
     fn status(
         &self,
-        builder: &Builder,
+        builder: &mut Builder,
         call: Call,
         row: &Row<'_>,
         returned: &str,
     ) -> Result<Status, Problem> {
         let extras = &self.columns.extras;
-        let errors: Vec<String> =
+        let mut errors: Vec<String> =
             extras.errors.iter().filter_map(|&place| outcomes::error_word(row.cell(Some(place)))).collect();
-        if words::flag(row.cell(extras.timeout)) == Some(true) {
-            return Ok(Status::Unknown);
-        }
-        if let Some(status) = outcomes::of_errors(&errors) {
-            return Ok(status);
+        if words::bit(row.cell(extras.timeout)) == Some(true) {
+            errors.push("timeout".to_owned());
         }
         let of_phase = extras.phase.and_then(|_| words::status(&letters(row.cell(extras.phase))));
-        let recorded = match words::status(&letters(self.columns.cell(row, Column::Result))) {
+        let result = letters(self.columns.cell(row, Column::Result));
+        if let Some(error) = errors.first() {
+            let explicit = if result.is_empty() { of_phase } else { words::status(&result) };
+            match outcomes::of_errors(&errors) {
+                Some(Status::NotFound) if matches!(call, Call::Read | Call::Write(None)) => {
+                    return Ok(Status::NotFound);
+                }
+                // The error may be from an earlier attempt.
+                _ if explicit == Some(Status::Succeeded)
+                    && of_phase.is_none_or(|of| of == Status::Succeeded) =>
+                {
+                    let mut cells = extras.errors.iter().map(|&place| row.cell(Some(place)));
+                    builder.doubt(
+                        Doubt::ErrorIgnored,
+                        cells.find(|cell| letters(cell) == *error).unwrap_or(error),
+                    );
+                    errors.clear();
+                }
+                Some(status) => return Ok(status),
+                None => {}
+            }
+        }
+        let recorded = match words::status(&result) {
             Some(Status::Succeeded) => of_phase.unwrap_or(Status::Succeeded),
             Some(other) => other,
             None => return builder.expected("result", texts::RESULTS),
@@ -269,16 +289,32 @@ impl Table<'_> {
                     .unwrap_or(returned);
                 let response = Response {
                     text,
-                    is_false: text.eq_ignore_ascii_case("false") || words::flag(swapped) == Some(false),
+                    is_false: text.eq_ignore_ascii_case("false") || words::bit(swapped) == Some(false),
                     is_absent: words::flag(row.cell(extras.exists)) == Some(false),
-                    has_outcome: self.columns.has(Column::Result) || of_phase.is_some(),
+                    has_outcome: self.columns.has(Column::Result) || of_phase.is_some() || swapped == "1",
                 };
-                response.status(call, |word| self.is_written(word))
+                response.status(builder, call, |word| self.is_written(word))
             }
             Status::Succeeded => Status::Unknown,
             Status::Failed if others.any(|cell| words::mentions_timeout(&letters(cell))) => Status::Unknown,
             other => other,
         })
+    }
+
+    fn read(&self, builder: &mut Builder, row: &Row<'_>) -> Result<Outcome, Problem> {
+        let value = self.columns.cell(row, Column::Value);
+        let (found, other) = match self.columns.place(Column::Found) {
+            None => (value, row.cell(self.columns.extras.response)),
+            place => (row.cell(place), value),
+        };
+        // Go fills an unused argument with zero.
+        if found.is_empty() && !words::is_blank(other) && other != "0" && !other.eq_ignore_ascii_case("ok") {
+            builder.doubt(Doubt::ResultElsewhere, other);
+        }
+        let known = builder.observations.values.len();
+        let value = parse_value(builder, found)?;
+        builder.read_returned(known, |word| self.is_written(word));
+        Ok(Outcome::Read(value))
     }
 
     fn outcome(
@@ -306,10 +342,7 @@ impl Table<'_> {
             }
             (Status::Unknown, _) => Outcome::Unknown,
             (Status::NotFound, Call::Read) => Outcome::Read(None),
-            (Status::Succeeded, Call::Read) => {
-                let found = if self.columns.has(Column::Found) { cell(Column::Found) } else { value };
-                Outcome::Read(parse_value(builder, found)?)
-            }
+            (Status::Succeeded, Call::Read) => self.read(builder, row)?,
             (Status::Succeeded, _) | (Status::NotFound, Call::Write(None)) => {
                 let is_argument = |place| {
                     matches!(call, Call::Cas { .. }) && [extras.expected, extras.new].contains(&Some(place))
@@ -318,6 +351,12 @@ impl Table<'_> {
                     builder.update_returned(call, row.cell(Some(place)));
                 }
                 builder.update_returned(call, returned);
+                if matches!((call, entry), (Call::Add(_), Entry::Pair(..)))
+                    && returned.is_empty()
+                    && !value.is_empty()
+                {
+                    builder.doubt(Doubt::RepeatedAmount, value);
+                }
                 Outcome::Done
             }
             (Status::Failed | Status::NotFound, _) => Outcome::Refused,

@@ -1,4 +1,6 @@
-//! Keeps track of the values that updates returned, because a history has no place for them.
+//! Keeps track of the evidence that a history has no place for, such as the values that updates returned.
+
+use std::collections::BTreeSet;
 
 use super::Builder;
 use super::spelling::letters;
@@ -6,23 +8,103 @@ use super::table::words::{self, Status};
 use crate::history::observation::Call;
 use crate::texts::files as texts;
 
+/// A part of a file that could also be read in another way, so a note says how it was read.
+#[derive(Clone, Copy)]
+pub(super) enum Doubt {
+    ErrorResponse,
+    CasResponse,
+    ErrorIgnored,
+    SuccessIgnored,
+    ResultElsewhere,
+    ErrorAsValue,
+    RepeatedAmount,
+}
+
+/// The first occurrence of a [`Doubt`], and how many there are.
+struct Occurrences {
+    doubt: Doubt,
+    text: String,
+    place: String,
+    count: usize,
+}
+
+impl Occurrences {
+    fn note(self) -> String {
+        let what = match self.doubt {
+            Doubt::ErrorResponse => texts::ERROR_RESPONSE,
+            Doubt::CasResponse => texts::CAS_RESPONSE,
+            Doubt::ErrorIgnored => texts::ERROR_IGNORED,
+            Doubt::SuccessIgnored => texts::SUCCESS_IGNORED,
+            Doubt::ResultElsewhere => texts::RESULT_ELSEWHERE,
+            Doubt::ErrorAsValue => texts::ERROR_AS_VALUE,
+            Doubt::RepeatedAmount => texts::REPEATED_AMOUNT,
+        };
+        texts::occurrences(what, self.count, self.text, self.place)
+    }
+}
+
 /// A note about the first result of each kind.
 #[derive(Default)]
 pub(super) struct Unchecked {
-    pub(super) sum: Option<String>,
-    pub(super) other: Option<String>,
+    sum: Option<String>,
+    other: Option<String>,
+    doubts: [Option<Occurrences>; 7],
+    /// The responses to writes that were taken as outcomes, such as `pending`. A later line may write one.
+    pub(super) outcomes: BTreeSet<String>,
+}
+
+impl Unchecked {
+    pub(super) fn notes(self) -> impl Iterator<Item = String> {
+        let doubts = self.doubts.into_iter().flatten().map(Occurrences::note);
+        self.sum.into_iter().chain(self.other).chain(doubts)
+    }
+}
+
+fn place(file: &str, line: usize) -> String {
+    if file.is_empty() { texts::line_number(line) } else { texts::line_of_file(line, file) }
+}
+
+fn excerpt(text: &str) -> String {
+    text.chars().take(40).collect()
 }
 
 impl Builder {
+    /// Counts a doubt about a text in the current line.
+    pub(super) fn doubt(&mut self, doubt: Doubt, text: &str) {
+        let first =
+            || Occurrences { doubt, text: excerpt(text), place: place(&self.file, self.line), count: 0 };
+        self.unchecked.doubts[doubt as usize].get_or_insert_with(first).count += 1;
+    }
+
+    /// Why the history can't be shown to satisfy a model, if it can't.
+    pub(super) fn unproven(&self) -> Option<&'static str> {
+        let Unchecked { sum, doubts, outcomes, .. } = &self.unchecked;
+        let is_unclear =
+            doubts[Doubt::CasResponse as usize].is_some() || outcomes.iter().any(|text| self.has_word(text));
+        if sum.is_some() {
+            Some(texts::UNCHECKED_SUMS)
+        } else {
+            is_unclear.then_some(texts::UNCLEAR_OUTCOMES)
+        }
+    }
+
+    /// Notes a read's value that looks like an error, unless it is among the first `known` values.
+    pub(super) fn read_returned(&mut self, known: usize, is_written: impl Fn(&str) -> bool) {
+        let Some(text) = self.observations.values.get(known).filter(|text| !words::is_number(text)) else {
+            return;
+        };
+        let word = letters(text);
+        if words::mentions_error(&word) && !words::is_blank(text) && !is_written(&word) {
+            self.doubt(Doubt::ErrorAsValue, &excerpt(text));
+        }
+    }
+
     /// Records the result of an acknowledged update in the current line.
     pub(super) fn update_returned(&mut self, call: Call, result: &str) {
         if result.is_empty() || result.eq_ignore_ascii_case("ok") {
             return;
         }
-        let place = || match &*self.file {
-            "" => texts::line_number(self.line),
-            file => texts::line_of_file(self.line, file),
-        };
+        let place = || place(&self.file, self.line);
         if matches!(call, Call::Add(_)) && words::is_number(result) {
             self.unchecked.sum.get_or_insert_with(|| texts::sums_ignored(result, place()));
         } else if self.unchecked.other.is_none()
@@ -30,8 +112,7 @@ impl Builder {
             && words::status(&letters(result)) != Some(Status::Succeeded)
             && !words::is_blank(result)
         {
-            let start: String = result.chars().take(40).collect();
-            self.unchecked.other = Some(texts::results_ignored(start, place()));
+            self.unchecked.other = Some(texts::results_ignored(excerpt(result), place()));
         }
     }
 }

@@ -17,7 +17,10 @@ texts! {
 
     NEEDS_TIMES = "This model needs times: it depends on when each operation started and ended, and this history doesn't say";
     UNCHECKED_SUMS = "No violation was found, but the sums that additions returned aren't checked, and they could \
-        show one. To check them, record each addition as a cas from the old sum to the new one";
+        show one. To check them, record each addition as a cas from the old sum to the new one, and either \
+        drop the sums or add an outcome column";
+    UNCLEAR_OUTCOMES = "No violation was found, but some responses don't say whether their update succeeded, and \
+        that could hide one. Add an outcome column that says `ok` or `failed`";
     DELETE = "delete";
     TOMBSTONE = "a tombstone";
 
@@ -165,7 +168,10 @@ texts! {
         start=NAME,end=NAME`, or check the table without times with `--columns start=none,end=none`. If calls and \
         returns have separate rows, a column must say `call` or `return` in each";
     PHASES = "`call`, `return` or an outcome such as `ok`, because calls and returns have separate rows";
-    CALL_FIRST = "a call before this return, but this client has no matching call in progress. Sort the rows by time";
+    CALL_FIRST = "a call before this return, but this client has no matching call in progress. Sort the rows by time, \
+        or remove this row if it isn't part of an operation";
+    times_for_overlap(line) = "a time column, because this call overlaps the same client's call in line {line}. If \
+        the rows are in time order, number them and pass `--columns start=NAME`";
     return_before_call(line) = "a return for the call in line {line} before this client's next call. If that call \
         timed out, add a return that says `timeout`. If a client's calls overlap, add a `request_id` column";
     same_as_call(line) = "the same operation and key as in the call in line {line}";
@@ -214,6 +220,14 @@ texts! {
     comments_ignored(line) = "Rows that start with # were skipped as comments, but line {line} looks like an operation";
     line_number(line) = "line {line}";
     line_of_file(line, file) = "line {line} of {file}";
+    occurrences(what, count, text, place) = "{what} ({count} in all, starting with `{text}` in {place})";
+    ERROR_RESPONSE = "Operations whose response looks like an error are taken to have an unknown outcome";
+    CAS_RESPONSE = "A cas has an unknown outcome if its response doesn't say whether it succeeded";
+    ERROR_IGNORED = "Errors were ignored in operations that are recorded as successful";
+    SUCCESS_IGNORED = "Operations that have an error don't count as successful, even though they are recorded that way";
+    RESULT_ELSEWHERE = "Reads may have their result in a column or field that was ignored";
+    ERROR_AS_VALUE = "Reads returned values that look like errors. If those reads failed, record their outcome as `failed`";
+    REPEATED_AMOUNT = "Returns that repeat the amount of their addition aren't treated as sums, so they aren't checked";
     sums_ignored(sum, place) = "The sums that additions returned aren't checked, such as `{sum}` in {place}";
     results_ignored(result, place) = "The values that updates returned aren't checked, such as `{result}` in {place}";
 

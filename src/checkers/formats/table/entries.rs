@@ -40,6 +40,12 @@ impl<'t> OpenCalls<'t> {
     /// Returns the operation that this row completes, if any.
     pub(super) fn add(&mut self, columns: &Columns, row: Row<'t>) -> Result<Option<Entry<'t>>, Problem> {
         let Some(phase) = columns.extras.phase else { return Ok(Some(Entry::Whole(row))) };
+        // Jepsen logs its faults among the operations.
+        if matches!(columns.cell(&row, Column::Client), "nemesis" | ":nemesis")
+            && words::operation(&letters(columns.cell(&row, Column::Op))).is_none()
+        {
+            return Ok(None);
+        }
         let line = row.line;
         let expected = |expected| Err(Problem { line, field: "", expected });
         let caller = (name(columns.cell(&row, Column::Client)), name(row.cell(columns.extras.request)));
@@ -47,6 +53,14 @@ impl<'t> OpenCalls<'t> {
         match words::phase(&letters(word)) {
             None => {
                 expected(texts::in_own_field(&columns.offered[phase], texts::and_found(texts::PHASES, word)))
+            }
+            // Without times, a client's operations are taken to follow each other.
+            Some(Phase::Call)
+                if !columns.has(Column::Start)
+                    && columns.extras.request.is_some()
+                    && let Some(earlier) = self.of_client(&caller.0) =>
+            {
+                expected(texts::times_for_overlap(earlier.line))
             }
             // The earlier call may be lost or still in flight, and a wrong guess could change the result.
             Some(Phase::Call) => match self.0.insert(caller, row) {
@@ -66,6 +80,11 @@ impl<'t> OpenCalls<'t> {
                 Ok(Some(Entry::Pair(call, row)))
             }
         }
+    }
+
+    fn of_client(&self, client: &Name) -> Option<&Row<'t>> {
+        let ((next, _), row) = self.0.range((client.clone(), Name::Number(i64::MIN))..).next()?;
+        (next == client).then_some(row)
     }
 
     pub(super) fn unanswered(self) -> impl Iterator<Item = Entry<'t>> {

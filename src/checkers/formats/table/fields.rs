@@ -117,7 +117,10 @@ impl Field {
     }
 
     pub(in crate::formats) fn may_hold_a_sum(&self) -> bool {
-        self.names_a_result() || self.suffix.is_empty() && names::SUMS.contains(&&*self.name)
+        self.names_a_result()
+            || self.suffix.is_empty()
+                && (names::SUMS.contains(&&*self.name)
+                    || names::COUNTS.contains(&&*self.name) && self.is_in_response())
     }
 
     pub(super) fn is_request_id(&self) -> bool {
@@ -128,7 +131,8 @@ impl Field {
     pub(super) fn is_extra_outcome(&self) -> bool {
         let name = &&*self.name;
         self.is_response() && !self.has_data
-            || self.is_flag() && (names::SWAPPED.contains(name) || names::EXISTS.contains(name))
+            || self.is_bit() && names::SWAPPED.contains(name)
+            || self.is_flag() && names::EXISTS.contains(name)
     }
 
     pub(super) fn is_inside(&self, other: &Self) -> bool {
@@ -139,13 +143,18 @@ impl Field {
         self.sample.as_ref().is_some_and(Json::is_boolean)
     }
 
+    fn is_bit(&self) -> bool {
+        self.is_flag() || matches!(self.sample.as_ref().and_then(Json::as_u64), Some(0 | 1))
+    }
+
     /// Whether it says that an operation went wrong. A `timeout` that is a number is only a setting.
     pub(super) fn is_error(&self) -> bool {
         ERRORS.contains(&&*self.name) || ERRORS.contains(&&*self.parent) || self.is_timeout()
     }
 
     pub(super) fn is_timeout(&self) -> bool {
-        names::TIMEOUTS.contains(&&*self.name) && self.is_flag()
+        names::TIMEOUTS.contains(&&*self.name)
+            && (self.is_flag() || self.name == names::TIMED_OUT && self.is_bit())
     }
 
     pub(super) fn fits(&self, column: Column) -> bool {

@@ -37,9 +37,13 @@ pub(in crate::formats) const RESPONSES: [&str; 9] =
     ["response", "resp", "res", "reply", "result", "output", "out", "return", "returned"];
 pub(super) const ERRORS: [&str; 7] =
     ["error", "err", "errmsg", "errormsg", "exception", "errormessage", "errorcode"];
-pub(super) const TIMEOUTS: [&str; 2] = ["timeout", "timedout"];
+pub(super) const TIMEOUTS: [&str; 2] = ["timeout", TIMED_OUT];
+/// This may also be 0 or 1, whereas a `timeout` of 1 is a setting.
+pub(super) const TIMED_OUT: &str = "timedout";
 /// A counter's value before or after an addition.
-pub(super) const SUMS: [&str; 6] = ["sum", "total", "old", "new", "oldvalue", "newvalue"];
+pub(in crate::formats) const SUMS: [&str; 6] = ["sum", "total", "old", "new", "oldvalue", "newvalue"];
+/// These are sums only inside a response.
+pub(super) const COUNTS: [&str; 4] = ["count", "counter", "balance", "current"];
 pub(super) const EXPECTED: [&str; 2] = ["expected", "old"];
 pub(super) const NEW: [&str; 1] = ["new"];
 pub(super) const SWAPPED: [&str; 2] = ["swapped", "applied"];
@@ -51,3 +55,8 @@ pub(super) const INSTANTS: [&str; 5] = ["time", "ts", "t", "date", "when"];
 pub(super) const REQUESTS: [&str; 6] = ["request", "req", "op", "operation", "call", "correlation"];
 /// Names that mean something only together with their parent's, as in `client.id` or `request.time`.
 pub(super) const GENERIC: [&str; 7] = ["id", "name", "time", "at", "ns", "us", "ms"];
+
+/// The names that a sum may have inside a response.
+pub(in crate::formats) fn nested_sums() -> impl Iterator<Item = &'static str> {
+    ["value"].into_iter().chain(SUMS).chain(COUNTS)
+}

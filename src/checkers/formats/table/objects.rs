@@ -14,6 +14,7 @@ use super::words::{self, Status};
 use super::{letters, name, names};
 use crate::formats::instants::{Interval, Timing};
 use crate::formats::jsonl::{Problem, Values};
+use crate::formats::unchecked::Doubt;
 use crate::formats::{Builder, Name, items, jepsen, json};
 use crate::history::observation::{Call, Outcome};
 use crate::texts::files as texts;
@@ -145,16 +146,30 @@ impl Object<'_> {
     fn errors(&self) -> Vec<String> {
         let word = |(place, value): &(usize, Json)| match value {
             _ if !self.fields[*place].is_error() => None,
-            Json::Bool(true) if self.fields[*place].is_timeout() => Some("timeout".to_owned()),
+            _ if self.fields[*place].is_timeout() && (*value == true || *value == 1) => {
+                Some("timeout".to_owned())
+            }
             Json::Object(_) => Some("error".to_owned()),
             _ => outcomes::error_word(&cell(value)),
         };
         self.values.iter().filter_map(word).collect()
     }
 
-    fn status(&self, builder: &Builder, call: Call) -> Result<Status, Problem> {
+    fn status(&self, builder: &mut Builder, call: Call) -> Result<Status, Problem> {
         let errors = self.errors();
-        if let Some(status) = outcomes::of_errors(&errors) {
+        let implied = outcomes::of_errors(&errors);
+        if let Some(error) = errors.first()
+            && !matches!((implied, call), (Some(Status::NotFound), Call::Read | Call::Write(None)))
+            && let Some(result) = self.get(Column::Result).map(cell).filter(|result| !result.is_empty())
+            && words::status(&letters(&result)) == Some(Status::Succeeded)
+        {
+            let mut cells = self.values.iter().map(|(_, value)| cell(value));
+            builder.doubt(
+                Doubt::SuccessIgnored,
+                cells.find(|cell| letters(cell) == *error).as_deref().unwrap_or(error),
+            );
+        }
+        if let Some(status) = implied {
             return Ok(status);
         }
         let recorded = match self.get(Column::Result) {
@@ -168,7 +183,7 @@ impl Object<'_> {
             None => Status::Succeeded,
         };
         Ok(match recorded {
-            Status::Succeeded if errors.is_empty() => self.status_of_response(call),
+            Status::Succeeded if errors.is_empty() => self.status_of_response(builder, call),
             Status::Succeeded => Status::Unknown,
             Status::Failed if self.mentions_timeout() => Status::Unknown,
             other => other,
@@ -187,20 +202,20 @@ impl Object<'_> {
         values.filter_map(Json::as_str).any(|text| words::mentions_timeout(&letters(text)))
     }
 
-    fn status_of_response(&self, call: Call) -> Status {
+    fn status_of_response(&self, builder: &mut Builder, call: Call) -> Status {
         let is_cas = matches!(call, Call::Cas { .. });
-        let response = self
-            .named(&names::SWAPPED)
-            .filter(|_| is_cas)
+        let swapped = self.named(&names::SWAPPED).filter(|_| is_cas);
+        let bit = swapped.and_then(Json::as_u64);
+        let response = swapped
             .or_else(|| self.get(Column::Found))
             .or_else(|| self.others().find(|(field, _)| field.is_response()).map(|(_, value)| value));
         let response = Response {
             text: &response.filter(|value| !value.is_array()).map(cell).unwrap_or_default(),
-            is_false: response == Some(&Json::Bool(false)),
+            is_false: response == Some(&Json::Bool(false)) || bit == Some(0),
             is_absent: call == Call::Read && self.named(&names::EXISTS) == Some(&Json::Bool(false)),
-            has_outcome: self.columns.has(Column::Result),
+            has_outcome: self.columns.has(Column::Result) || bit == Some(1),
         };
-        response.status(call, |word| self.written_words.contains(word))
+        response.status(builder, call, |word| self.written_words.contains(word))
     }
 
     /// Whether a read lacks the field for its result, and seems to have the result in another one.
@@ -223,7 +238,9 @@ impl Object<'_> {
             }
             (Status::Succeeded, Call::Read) => {
                 let column = if self.columns.has(Column::Found) { Column::Found } else { Column::Value };
+                let known = builder.observations.values.len();
                 let outcome = Values(builder).read(self.get(column).unwrap_or(&Json::Null));
+                builder.read_returned(known, |word| self.written_words.contains(word));
                 outcome.map_err(|problem| self.problem(builder, column, &problem.expected))?
             }
             (Status::Succeeded, _) | (Status::NotFound, Call::Write(None)) => Outcome::Done,

@@ -2,7 +2,7 @@
 //!
 //! It stops as soon as it has seen enough, so that a long table isn't parsed twice.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::columns::{Column, Columns};
 use super::entries::OpenCalls;
@@ -69,6 +69,9 @@ struct Candidate {
     has_read_data: bool,
     has_write_data: bool,
     has_sum: bool,
+    /// Whether a read has a number that may also be a status code for success.
+    has_read_code: bool,
+    has_write_ok: bool,
     has_written_value: bool,
     differs_from_value: bool,
 }
@@ -109,10 +112,11 @@ impl Survey<'_> {
         let request = self.fields.iter().position(Field::is_request_id);
         let times = [Column::Start, Column::End]
             .map(|time| self.columns.place(time).filter(|&at| Some(at) != request));
-        if matches!(times, [Some(start), Some(end)] if start != end) {
-            return;
-        }
+        let has_intervals = matches!(times, [Some(start), Some(end)] if start != end);
         let phase = (0..self.fields.len()).filter(|&place| !self.columns.holds_data(place)).find(|&place| {
+            if has_intervals {
+                return self.repeats_a_call(place);
+            }
             let has = |phase| self.cells(place).any(|cell| words::phase(&letters(cell)) == Some(phase));
             self.cells(place).any(|cell| letters(cell) == "invoke") || has(Phase::Call) && has(Phase::Return)
         });
@@ -124,6 +128,9 @@ impl Survey<'_> {
             self.release(column, phase);
             self.release(column, request);
         }
+        if has_intervals {
+            return;
+        }
         let mut time = self.columns.place(Column::Start);
         if !self.columns.is_mapped(Column::Start) {
             time = time.or_else(|| names::INSTANTS.iter().find_map(|name| self.named(&[name])));
@@ -131,6 +138,26 @@ impl Survey<'_> {
         self.columns.set(Column::Start, time);
         self.columns.set(Column::End, time);
         self.columns.unit = time.and_then(|time| self.fields[time].unit);
+    }
+
+    /// Whether a return continues an earlier row's call. If it has a start time of its own, it is a whole
+    /// operation, and a word such as `started` means something else.
+    fn repeats_a_call(&self, place: usize) -> bool {
+        let mut starts: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        self.sample.iter().any(|row| {
+            let [client, start] =
+                [Column::Client, Column::Start].map(|column| self.columns.cell(row, column));
+            match words::phase(&letters(row.cell(Some(place)))) {
+                Some(Phase::Call) => {
+                    starts.entry(client).or_default().push(start);
+                    false
+                }
+                Some(Phase::Return) => {
+                    starts.get(client).is_some_and(|all| start.is_empty() || all.contains(&start))
+                }
+                None => false,
+            }
+        })
     }
 
     fn find_flags(&mut self) {
@@ -146,10 +173,13 @@ impl Survey<'_> {
         let flag = |names: &[&str]| {
             self.named(names).filter(|&place| self.cells(place).all(|cell| words::flag(cell).is_some()))
         };
+        let bit = |names: &[&str]| {
+            self.named(names).filter(|&place| self.cells(place).all(|cell| words::bit(cell).is_some()))
+        };
         self.columns.extras = Extras {
             errors: self.columns.unused().filter(|&place| self.fields[place].is_error()).collect(),
-            timeout: flag(&names::TIMEOUTS),
-            swapped: flag(&names::SWAPPED),
+            timeout: flag(&names::TIMEOUTS).or_else(|| bit(&[names::TIMED_OUT])),
+            swapped: bit(&names::SWAPPED),
             exists: flag(&names::EXISTS),
             is_final: flag(&names::FINAL),
             expected: self.named(&names::EXPECTED),
@@ -170,7 +200,8 @@ impl Survey<'_> {
                 let has_values = if is_outcome {
                     one.has_read_data && one.has_written_value || one.has_sum && !is_in_value
                 } else {
-                    one.has_read_data
+                    // If updates say `OK`, a read's 200 isn't a status code.
+                    one.has_read_data || one.has_read_code && one.has_write_ok && !is_in_value
                 };
                 if is_named && one.differs_from_value {
                     is_unclear |= one.has_read_data && !is_outcome;
@@ -219,6 +250,7 @@ impl Survey<'_> {
                     let cell = row.cell(Some(one.place));
                     let is_data = words::is_data(cell);
                     one.has_read_data |= is_data;
+                    one.has_read_code |= matches!(cell, "200" | "201" | "204");
                     one.has_written_value |= !cell.is_empty() && written.contains(cell);
                     one.differs_from_value |= has_value && cell != value;
                     has_result |= is_data && self.fields[one.place].names_a_result();
@@ -230,6 +262,7 @@ impl Survey<'_> {
                 written.insert(value.to_owned());
                 for one in &mut candidates {
                     let cell = row.cell(Some(one.place));
+                    one.has_write_ok |= cell.eq_ignore_ascii_case("ok");
                     one.has_write_data |= words::is_data(cell);
                     one.has_sum |= operation == Some("add") && words::is_data(cell) && words::is_number(cell);
                 }

@@ -45,7 +45,7 @@ pub(super) fn mentions_timeout(word: &str) -> bool {
 }
 
 /// Whether a response looks like an error message, such as `ERR no leader` or `connection refused`.
-pub(super) fn mentions_error(word: &str) -> bool {
+pub(in crate::formats) fn mentions_error(word: &str) -> bool {
     let parts =
         ["error", "exception", "fail", "refused", "rejected", "unavailable", "connreset", "connectionreset"];
     word.starts_with("err") || mentions_timeout(word) || parts.iter().any(|part| word.contains(part))
@@ -73,6 +73,15 @@ pub(super) fn phase(word: &str) -> Option<Phase> {
 pub(super) fn flag(cell: &str) -> Option<bool> {
     let is_any = |words: [&str; 2]| words.iter().any(|word| cell.eq_ignore_ascii_case(word));
     if is_any(["true", "yes"]) { Some(true) } else { is_any(["false", "no"]).then_some(false) }
+}
+
+/// Like [`flag`], but also accepts 0 and 1.
+pub(super) fn bit(cell: &str) -> Option<bool> {
+    match cell {
+        "0" => Some(false),
+        "1" => Some(true),
+        _ => flag(cell),
+    }
 }
 
 pub(in crate::formats) fn is_blank(cell: &str) -> bool {

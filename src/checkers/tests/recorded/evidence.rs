@@ -76,6 +76,10 @@ fn sums_are_noticed_in_every_format() {
         (edn("0 invoke add 1; 0 ok add SUM", ""), "1"),
         (edn("0 invoke add [7 1]; 0 ok add [7 SUM]", ""), "1"),
         (edn("0 invoke add 1; 0 ok add 1 :result SUM", ""), ":ok"),
+        (edn("0 invoke add 1; 0 ok add 1 :sum SUM", ""), "nil"),
+        (edn("0 invoke add 1; 0 ok add 1 :result {:count SUM}", ""), "nil"),
+        (line.replace("SUM", r#"{"count":SUM}"#), "null"),
+        (both("op,value,response.count", "add,1,SUM")[1].clone(), "OK"),
         ("time,client,event,op,value\n1,a,call,add,1\n2,a,return,add,SUM".to_owned(), "1"),
     ] {
         assert_result(&text.replace("SUM", no_sum), "holds");
@@ -106,7 +110,8 @@ fn tables_and_json_know_the_same_names_for_a_result() {
         ] {
             for text in both(&format!("op,value,{name}"), rows) {
                 assert_result(&text, expected);
-                assert_eq!(opened(&text).notes, [""; 0], "{text}");
+                let has_error = rows.contains("ERR") || rows.contains("timeout get");
+                assert_eq!(opened(&text).notes.len(), usize::from(has_error), "{text}");
             }
         }
     }
@@ -118,6 +123,9 @@ fn tables_and_json_know_the_same_other_names() {
         ("cmd,v,success", "set,1,true set,2,false get,1,true"),
         ("request.op,request.value,error", "set,1, set,2,reset get,1,"),
         ("op,value,timedOut", "set,1,false set,2,true get,1,false"),
+        ("op,value,timed_out", "set,1,0 set,2,1 get,1,0"),
+        ("op,value,expected,applied", "set,1,, cas,2,1,1 cas,6,5,0 get,2,,"),
+        ("op,value,reply", "add,100,OK add,100,OK get,,200"),
         ("op,value,reply", "set,1,OK get,1,OK"),
         ("op,value,result,status", "set,1,,ok set,2,,failed get,,1,ok"),
         ("op,value,expected,swapped", "set,1,, cas,2,1,true cas,3,1,false get,2,,"),
@@ -214,4 +222,70 @@ fn events_that_cannot_be_paired_are_rejected_with_the_reason() {
     }
     let call = r#"{"time":1,"worker":1,"phase":"sent","op":"set","value":1}"#;
     assert!(refused(&format!("{call}\n{}", call.replace("sent", "received"))).contains("separate objects"));
+}
+
+#[test]
+fn values_and_successes_are_not_taken_for_errors() {
+    for (header, rows) in [
+        ("op,value,out", "set,new,new set,pending,pending get,,new"),
+        ("op,value,out", "set,new,new set,False,False get,,new"),
+        ("op,value,out", "set,pending, set,paid,pending get,,pending"),
+        ("op,value,status,error_code", "set,1,ok,200 get,2,ok,200"),
+        ("op,value,timeout", "set,1,1 set,2,1 get,1,1"),
+        ("op,value,old,out,status", "set,1,,,ok cas,2,1,2,ok get,,,1,ok"),
+    ] {
+        for text in both(header, rows) {
+            assert_result(&text, "broken");
+        }
+    }
+}
+
+#[test]
+fn doubtful_responses_are_reported() {
+    for (rows, expected, note) in [
+        ("set,1, set,2,pending get,,1", "holds", "1 in all, starting with `pending`"),
+        ("set,1, set,2,pending get,,1 set,pending,", "unknown", "`pending`"),
+        ("set,0, cas,1,1,0 cas,1,1,0 get,,1", "unknown", "2 in all, starting with `1`"),
+        ("set,0, cas,1,timeout,0 get,,1", "holds", "`timeout`"),
+        ("set,1,OK get,,ERR-no-leader get,,1", "broken", "If those reads failed"),
+    ] {
+        for text in both("op,value,out,old", rows) {
+            assert_result(&text, expected);
+            assert_noted(&text, note);
+        }
+    }
+    let texts = both("op,value,status,error", "set,1,ok, set,2,ok,first-timeout get,1,ok,");
+    for (text, expected) in texts.iter().zip(["broken", "holds"]) {
+        assert_result(text, expected);
+        assert_noted(text, "`first-timeout`");
+    }
+    for text in [
+        &both("op,value,out", "set,1, get,1,")[0],
+        &both("op,value,reply", "add,200,200 add,1,200 get,,201")[0],
+        &edn("0 invoke read nil; 0 ok read nil :result 1", ""),
+    ] {
+        assert_noted(text, "Reads may have their result");
+    }
+    assert_noted("time,client,phase,op,value\n1,a,call,add,1\n2,a,return,add,1", "repeat the amount");
+    assert_result(
+        "time,client,phase,op,value\n1,a,call,set,1\n2,a,ok\n3,a,call,cas,1 2\n4,a,return,cas,2",
+        "unknown",
+    );
+}
+
+#[test]
+fn events_may_have_two_time_columns_or_a_nemesis() {
+    let text = "client,phase,start,end,op,value\na,call,1,,set,1\na,return,1,2,set,1";
+    assert_eq!(opened(text), opened("client,start,end,op,value\na,1,2,set,1"));
+    let stages = "client,phase,start,end,op,value\na,start,1,2,set,1\na,end,3,4,set,1";
+    assert_eq!(opened(stages).operations.len(), 2);
+    assert_eq!(opened(&format!("{EVENTS}24,nemesis,info,start")), opened(EVENTS));
+}
+
+#[test]
+fn overlapping_calls_of_one_client_need_times() {
+    let text =
+        "client,request_id,phase,op,value\na,1,call,set,1\na,2,call,get,\na,2,return,get,1\na,1,return";
+    assert!(refused(text).starts_with("line 3: expected a time column"));
+    assert_eq!(opened(&text.replace("a,2", "b,2")).operations.len(), 2);
 }
