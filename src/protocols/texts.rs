@@ -113,3 +113,12 @@ texts! {
     NEEDS_VOTES = "a majority has to vote for it first";
     NO_HEARTBEAT_YET = "it hasn’t received a heartbeat from its primary yet";
 }
+
+// Why a node refuses its vote. These fit on an arrow of the map.
+texts! {
+    HAS_A_LEADER = "it still has a leader";
+    HAS_NEWER_LOG = "its log is newer";
+    HAS_VOTED = "it has already voted";
+    HAS_NEWER_TERM = "its term is newer";
+    HAS_NEWER_EPOCH = "its epoch is newer";
+}

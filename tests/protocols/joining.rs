@@ -146,10 +146,32 @@ fn a_read_replica_can_be_promoted_by_force_which_ends_the_guarantees() {
 #[test]
 fn the_voters_replace_a_promoted_read_replica_only_when_it_fails() {
     let steps = [&fault(0, "join", 3), FORCE, &fault(8_000, "crash", 3)];
-    let mut session = play("name = 'primary-backup', failover = 'automatic'", &steps, 7_900);
-    assert_eq!(notes(&session, "became primary"), 1);
-    seek(&mut session, 12_000);
-    assert_eq!(notes(&session, "became primary"), 2);
+    let pair = source("name = 'primary-backup', acks = 0, failover = 'automatic'", &steps);
+    for text in [pair.replace("{ name = 'n2', x_km = 500 }, ", ""), pair] {
+        let mut session = Session::new(text::parse(&text).unwrap()).unwrap();
+        seek(&mut session, 7_900);
+        assert_eq!(notes(&session, "became primary"), 1);
+        seek(&mut session, 12_000);
+        assert_eq!(notes(&session, "became primary"), 2);
+    }
+}
+
+#[test]
+fn forcing_a_node_that_never_joined_ends_no_guarantee() {
+    let [forced, plain] =
+        [&[FORCE], &[WRITE]].map(|steps| play("name = 'primary-backup'", steps, 5_000).guarantees());
+    assert!(forced == plain && !plain.is_empty());
+}
+
+#[test]
+fn without_epochs_a_promoted_read_replica_stands_down_for_another() {
+    let second = FORCE.replace("4000", "5000").replace("n3", "n2");
+    let steps = [&fault(0, "join", 2), &fault(0, "join", 3), FORCE, &second];
+    let text = source("name = 'primary-backup', acks = 0, epochs = 'off'", &steps)
+        .replace("name = 'n2',", "name = 'n2', spare = true,");
+    let mut session = Session::new(text::parse(&text).unwrap()).unwrap();
+    seek(&mut session, 8_000);
+    assert_eq!([0, 1, 2].map(|node| session.cluster().view(NodeId(node)).leads), [false, true, false]);
 }
 
 #[test]
@@ -195,6 +217,7 @@ fn each_mistake_in_a_join_or_a_departure_has_its_own_error() {
         ("gossip", &["join"][..], "give it spare = true"),
         ("raft", &["leave", "join"], "n2 has left, and can't return"),
         ("primary-backup", &["leave"], "n2 is a voting member"),
+        ("primary-backup", &["remove-node"], "n2 is a voting member"),
         ("raft", &["remove-node"], "use the action \"leave\""),
     ] {
         let steps: Vec<_> = steps.iter().map(|action| fault(1_000, action, 2)).collect();

@@ -80,6 +80,10 @@ impl PrimaryBackup {
             // A read replica sent no heartbeats before its promotion, so its silence until now means nothing.
             self.watch(epoch.node, now);
             self.detector.restart(epoch.node, now);
+            // A single voter has had no node to watch so far.
+            if self.heartbeat_timer.is_none() && self.settings.automatic {
+                self.begin_heartbeats(context);
+            }
         }
     }
 

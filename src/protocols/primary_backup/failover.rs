@@ -6,7 +6,7 @@ use netsplit_watch_macro::watched;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Context, Request, TimerId};
-use netsplit_sim::revision::Fix;
+use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_sim::time::Span;
 
 use super::about::note;
@@ -73,8 +73,8 @@ impl PrimaryBackup {
         if let Some(timer) = self.heartbeat_timer.take() {
             context.cancel_timer(timer);
         }
-        if (self.settings.automatic || self.settings.has_in_sync_set) && self.nodes > 1
-            || self.is_watched_reader()
+        let has_peer = self.nodes > 1 || self.leader().0 >= self.nodes;
+        if (self.settings.automatic || self.settings.has_in_sync_set) && has_peer || self.is_watched_reader()
         {
             self.heartbeat_timer = Some(context.set_timer(heartbeat, Timer::Heartbeat));
         }
@@ -154,7 +154,7 @@ impl PrimaryBackup {
     }
 
     /// Whether this node is a backup whose primary is suspected or has stepped down.
-    fn has_lost_primary(&self) -> bool {
+    pub(super) fn has_lost_primary(&self) -> bool {
         self.role == Role::Backup && (self.leader() == self.me || !self.is_fit(self.leader()))
     }
 
@@ -218,6 +218,11 @@ impl PrimaryBackup {
             }
             (false, false) => {
                 self.to_all(&Message::StandDown, context);
+                if self.revision.includes(LaterFix::ReadReplicaCanBeForced) {
+                    self.other_readers(context)
+                        .iter()
+                        .for_each(|reader| context.send(reader, Message::StandDown));
+                }
                 self.take_over(context);
             }
         }
@@ -289,6 +294,9 @@ impl PrimaryBackup {
     }
 
     pub(super) fn on_prepare(&mut self, from: NodeId, epoch: Epoch, context: &mut Context<'_, Self>) {
+        if self.settings.epochs && epoch < self.disk.epoch.get() {
+            context.explain(texts::HAS_NEWER_EPOCH);
+        }
         if !self.settings.epochs || self.rejects_old_epoch(from, epoch, context) {
             return;
         }

@@ -46,6 +46,9 @@ impl MembershipRules {
     ) -> Option<(&'static str, String)> {
         Some(match *change {
             _ if !self.allows_spares() => return None,
+            Reshape::Remove(node) if node.0 < self.initial && self.joining == Joining::ReadReplicas => {
+                ("node", texts::voter_cant_leave(check.names.node(node)))
+            }
             Reshape::Remove(_) => ("action", texts::REMOVAL_NEEDS_CONTROLLER.to_owned()),
             Reshape::Join(node) | Reshape::Leave(node) if Role::of(node.into()).is_some() => {
                 ("node", texts::NEEDS_A_SPARE.to_owned())

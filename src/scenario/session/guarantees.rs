@@ -101,8 +101,10 @@ impl Session {
                 contract.promises.extract_if(.., is_session).map(|one| (one, texts::SESSIONS_SWITCHED)),
             );
         }
-        for timed in applied {
-            if let Action::Command(node, command, _) = timed.action {
+        for (index, timed) in (0..).zip(applied) {
+            if let Action::Command(node, command, _) = timed.action
+                && self.no_op_steps().all(|step| Some(step) != self.step_of(index))
+            {
                 if self.forces_read_replica(node, command) {
                     (contract.consistency, contract.durability) =
                         (Consistency::Eventual, texts::FORCED_READ_REPLICA);

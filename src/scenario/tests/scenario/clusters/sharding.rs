@@ -327,7 +327,7 @@ fn without_a_split_all_of_it_is_refused() {
     // Gestures are refused as well.
     let mut session = Session::new(Scenario::default()).expect("valid");
     let refused = |session: &mut Session, action| session.act(action).expect_err("not sharded").message;
-    assert!(refused(&mut session, Action::Reshape(Reshape::Join(NodeId(2)))).contains(needs));
+    assert!(refused(&mut session, Action::Reshape(Reshape::Join(NodeId(2)))).contains("spare = true"));
     assert!(refused(&mut session, Action::Ask(ClientId(0), Many::All)).ends_with(needs));
     assert!(session.scenario().script.is_empty());
     assert_eq!((session.sharding(), session.layout(), session.partitioning()), (None, None, Vec::new()));

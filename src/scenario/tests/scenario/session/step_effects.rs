@@ -73,7 +73,7 @@ fn what_a_protocol_ignores_is_said_and_forgotten_with_its_moment() {
         assert_eq!(
             session.describe_step(0),
             if idle {
-                "asked n1 to take over as primary, which changed nothing"
+                "gave n1 the command “Promote”, which changed nothing"
             } else {
                 "asked n2 to take over as primary"
             }
