@@ -23,6 +23,9 @@ texts! {
     AVAILABLE_MEANS = "The fraction of requests that succeeded within a second, averaged over the clients";
     RECOVERED = "Availability after recovery";
     RECOVERED_MEANS = "The availability without earlier requests of the clients that are served again";
+    WEIGHTED_FRESH = "Fresh reads, every client weighted equally";
+    weighted(kind) = "{kind} sent in the window that succeed within 1 s";
+    WEIGHTED_MEANS = "Every client has the same weight, and its reads and writes have their configured shares";
     REQUESTS = "Requests";
     WRITES = "Writes";
     READS = "Reads";
@@ -77,6 +80,14 @@ pub fn list(reading: &Reading, scenario: &Scenario) -> Vec<Metric> {
             reading.availability_part(of_writes),
             PART_MEANS,
         );
+    }
+    let fresh = value(reading.weighted_fresh_reads());
+    add("weighted_fresh_reads".to_owned(), WEIGHTED_FRESH.to_owned(), "share", fresh, FRESH_MEANS);
+    for (suffix, title, kind) in
+        [("", REQUESTS, None), (".writes", WRITES, Some(true)), (".reads", READS, Some(false))]
+    {
+        let share = value(reading.weighted_availability(&scenario.clients, kind));
+        add(format!("weighted_availability{suffix}"), weighted(title), "share", share, WEIGHTED_MEANS);
     }
     if let Some(recovered) = reading.after_recovery() {
         let share = value(recovered.availability(None));
