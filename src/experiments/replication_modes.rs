@@ -3,7 +3,7 @@
 
 use std::sync::LazyLock;
 
-use netsplit_protocols::profile::{Offered, ParameterLookup, Preset, PresetValue};
+use netsplit_protocols::profile::{DATA_TYPES, Offered, ParameterLookup, Preset, PresetValue};
 use netsplit_protocols::{Entry, SINGLE_COPY};
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{ParameterValue, Step};
@@ -226,7 +226,9 @@ pub fn current_among(session: &Session, nodes: u16) -> Option<&'static Replicati
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);
         parameter.map(|parameter| value(*to, parameter, nodes, replicas)) == setting(session, id)
     };
-    MODES.iter().find(|mode| mode.protocol == about.id && mode.settings.iter().all(is_set))
+    // A data type says more than the way in which its state spreads.
+    let matching = MODES.iter().filter(|mode| mode.protocol == about.id && mode.settings.iter().all(is_set));
+    matching.min_by_key(|mode| !DATA_TYPES.contains(&mode.id))
 }
 
 /// The phrase for a run's mode, and the nearest real system. If no mode matches, both are the protocol's title.

@@ -5,6 +5,7 @@
 //! and the start page and the scenes page must not download the lab's texts.
 
 pub mod alternatives;
+pub mod recovery;
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Level, Promise};
@@ -143,6 +144,9 @@ impl Purpose {
 pub const COMPARED_PRESETS: &[&str] =
     &["synchronous", "semisynchronous", "raft", "quorum", "failover", "read-replicas", "one", "multi-leader"];
 
+/// The ids of the presets that change the kind of data. They need other requests, so they are no alternative to a register's mode.
+pub const DATA_TYPES: [&str; 2] = ["counter", "set"];
+
 /// An entry of the lab's replication menu: parameter values that are known by a name, such as synchronous replication.
 #[derive(Debug)]
 pub struct Preset {
@@ -182,6 +186,7 @@ impl Preset {
         match self.id {
             // A Redis master serves reads by itself.
             "failover" => &[("reads", "unconfirmed")],
+            "gossip" => &[("data", "lww-register")],
             _ => &[],
         }
     }

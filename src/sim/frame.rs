@@ -281,7 +281,7 @@ impl Column {
 pub struct Fact {
     /// If set, the fact is shown only with this key.
     pub key: Option<Key>,
-    /// The write that it describes, in [`Inspection::versions`].
+    /// The write that it describes, in [`Inspection::versions`] or in a hint.
     pub op: Option<OpId>,
     pub text: String,
     pub shape: Shape,

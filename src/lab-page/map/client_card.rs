@@ -5,7 +5,7 @@ use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::layout::watching::{CACHE_ROW, client_card};
 use netsplit_lab::map::picture::ClientMark;
-use netsplit_lab::map::picture::values::{CacheMark, ClientValues};
+use netsplit_lab::map::picture::values::{CacheMark, ClientValues, send_hook};
 use netsplit_lab::run::values::Look;
 use netsplit_sim::history::Call;
 
@@ -13,7 +13,7 @@ use super::client::PERSON;
 use super::{menu_button, texts};
 use crate::browser::platform::element_id;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{rect, symbol, text, translate};
+use crate::widgets::shapes::{fitted, rect, symbol, text, translate};
 use crate::widgets::value_tile::{side_by_side, width};
 
 const TILE: f64 = 28.0;
@@ -41,16 +41,17 @@ pub(super) fn card(
         endpoint.moving.then_some("moving")
     );
     let (inner, name) = (body.grown(-MARGIN), shortened(&values.name, 16.0, 60.0));
-    let step = (inner.width + MARGIN) / values.buttons.len().max(1) as f64;
+    let gap = if values.buttons.len() > 2 { 3.0 } else { MARGIN };
+    let step = (inner.width + gap) / values.buttons.len().max(1) as f64;
     let button = |(index, (label, call)): (usize, &(String, Call))| {
-        let area = Rect::new(inner.x + index as f64 * step, inner.bottom() - 29.0, step - MARGIN, 30.0);
+        let area = Rect::new(inner.x + index as f64 * step, inner.bottom() - 29.0, step - gap, 30.0);
         let (client, call) = (mark.client, *call);
         let (onclick, onkeydown) = handle
             .map(|handle| handle.to(To::A).press_or_key(move |lab, _| lab.send_watched(client, call)))
             .unzip();
         html! {
-            <g class="send" role="button" tabindex="0" data-send={call.kind().name()} aria-label={texts::send(label, &values.name)} {onclick} {onkeydown}>
-                { rect("", area, 15.0) }{ text("", area.centre().x, area.centre().y + 5.5, label) }
+            <g class="send" role="button" tabindex="0" data-send={send_hook(call)} aria-label={texts::send(label, &values.name)} {onclick} {onkeydown}>
+                { rect("", area, 15.0) }<g transform={translate(area.centre())}>{ fitted("", 5.0, label, 16.0, area.width - 5.0) }</g>
             </g>
         }
     };

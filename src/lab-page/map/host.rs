@@ -131,7 +131,7 @@ impl MapHost {
             lab.map(side).flights(flights);
             (lab.run(side).session.now(), lab.run(side).session.hash(), lab.maps[side].hovered().is_some())
         });
-        attached.brush.messages(picture.size, flights);
+        attached.brush.messages(picture.size, if picture.hides_messages { &[] } else { flights });
         let Some(element) = self.element.cast::<Element>() else { return };
         let lab = self.handle.read();
         let attributes = [

@@ -4,6 +4,7 @@ pub(crate) mod background;
 pub(crate) mod canvas;
 mod client;
 mod client_card;
+mod election;
 mod fault;
 pub(crate) mod host;
 pub(crate) mod input;
@@ -145,6 +146,7 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
             }) }
             { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
             { for picture.faults.iter().map(fault::tag) }
+            { election::layer(picture) }
             { for picture.tolerance.iter().map(summary::tolerance) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
             if picture.is_tiled { { for SHARDING.get().map(|code| (code.legend)(&picture.legend)) } }

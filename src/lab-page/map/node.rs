@@ -8,21 +8,21 @@ use netsplit_lab::map::picture::{Housing, MapPicture, NodeMark, joined};
 use netsplit_shards::tile::Tile;
 use netsplit_shards_page::load;
 
-use super::{menu_button, summary, texts, values};
+use super::{election, menu_button, summary, texts, values};
 use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::{circle, fitted, rect, symbol, text, translate};
 
-const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
-const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";
+pub(super) const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
+pub(super) const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";
 const CROSS: &str = "M-8-8l16 16m0-16l-16 16";
 const WAVE: &str = "M-11 2q5.5-10 11-2t11-2";
 const PAUSE: &str = "M-5-9v18M5-9v18";
 /// The awning below a shop's sign.
 const AWNING: &str = "M-53-1a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0z";
-const CENTRE: Point = Point { x: 0.0, y: 0.0 };
+pub(super) const CENTRE: Point = Point { x: 0.0, y: 0.0 };
 
 pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
     let (endpoint, radius) = (&mark.endpoint, picture.detail.radius());
@@ -71,6 +71,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
             if picture.detail != Detail::Dots && !picture.is_tiled {
                 <g aria-hidden="true">
                     if mark.shown.is_none() { { face(mark, picture.detail) } }
+                    { for mark.ring.iter().map(|ring| election::ring(ring, picture.detail)) }
                     { words(mark, picture) }
                     { summary::lines(mark, picture.detail) }
                     { rank(mark, picture.detail) }
@@ -101,6 +102,7 @@ fn face(mark: &NodeMark, detail: Detail) -> Html {
     };
     match mark.state {
         _ if mark.is_hidden => figure("?"),
+        _ if mark.ring.as_ref().is_some_and(|ring| ring.covers_state) => Html::default(),
         Some(ReplicaState::Paused) => sign(PAUSE),
         None => Html::default(),
         Some(ReplicaState::UpToDate) => sign(CHECK),
@@ -135,7 +137,7 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
             if let Some((label, look)) = mark.shown.as_ref().and_then(|shown| shown.label.as_ref()) {
                 <g class={classes!("value-label", look.id())}>{ fitted("", 42.0, label, 15.5, 2.0 * side - 8.0) }</g>
             } else { { fitted("state", 42.0, &mark.label, 14.5, 2.0 * side - 8.0) } }
-            { fitted("badge", 58.0, &role, 13.0, 2.0 * side - 8.0) }
+            { fitted("badge", if mark.label.is_empty() && mark.shown.is_none() { 50.0 } else { 58.0 }, &role, 13.0, 2.0 * side - 8.0) }
         </>
     }
 }

@@ -5,6 +5,8 @@ use netsplit_texts::texts;
 pub(crate) use crate::widgets::texts::{ZOOM_IN_WITH_KEY, ZOOM_OUT_WITH_KEY};
 
 texts! {
+    MS = "ms";
+    LOG = "log";
     TO_THE_MAP = "← Back to the map";
     is_fixed(node) = "{node} can’t be moved";
     inside(site) = "Inside {site}";

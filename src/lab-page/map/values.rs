@@ -4,6 +4,7 @@ use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::detail::Detail;
 use netsplit_lab::map::picture::NodeMark;
 use netsplit_lab::map::picture::values::{NodeValues, SetOutline, ValueArrow};
+use netsplit_lab::run::values::ValueTile;
 use netsplit_sim::frame::Status;
 
 use super::texts;
@@ -15,8 +16,9 @@ use crate::widgets::value_tile::{side_by_side, tile, width};
 
 pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Html {
     let (is_single, radius) = (shown.tiles.len() == 1, detail.radius());
-    let key =
-        mark.key.as_ref().filter(|_| is_single && detail == Detail::Cards && mark.cell.side > 2.0 * radius);
+    let key = mark.key.as_ref().filter(|_| {
+        is_single && shown.cells.is_empty() && detail == Detail::Cards && mark.cell.side > 2.0 * radius
+    });
     let area = match (&mark.tile, key) {
         (Some(tile), _) => {
             let height = tile.shape.height.min(28.0);
@@ -44,24 +46,53 @@ pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Ht
     let badges =
         [("set-badge write-set", texts::WRITE_SET, -1.0), ("set-badge read-set", texts::READ_SET, 1.0)];
     html! {
-        <g class="held" data-held={mark.endpoint.name.clone()} aria-hidden="true">
+        <g class="held" aria-hidden="true">
+            if !shown.cells.is_empty() { { cells(mark, shown, detail) } }
+            <g data-held={mark.endpoint.name.clone()}>
             if let Some(key) = key {
                 <g transform="translate(-32 0)">{ fitted("key", 6.0, &if key.contains(' ') { key.clone() } else { texts::key_is(key) }, 20.0, 36.0) }</g>
             }
-            { side_by_side(&shown.tiles, area) }
+            // Scripts find the value here, even if the cells take its place.
+            <g display={(!shown.cells.is_empty()).then_some("none")}>{ side_by_side(&shown.tiles, area) }</g>
             if mark.status == Status::Down { { symbol("down-cross", CROSS, area.centre(), area.height / 20.0) } }
             { for shown.sets.into_iter().zip(badges).filter_map(badge) }
+            </g>
         </g>
     }
 }
 
-pub(super) fn arrow(ValueArrow { kind, curve, is_lost, tile: value, note }: &ValueArrow) -> Html {
+fn cells(mark: &NodeMark, NodeValues { cells, joint, is_log, .. }: &NodeValues, detail: Detail) -> Html {
+    let (radius, count, has_words) = (detail.radius(), cells.len() as f64, detail == Detail::Cards);
+    let margin = if *is_log && has_words && mark.cell.side > 16.0 * count + 12.0 { 20.0 } else { 0.0 };
+    let step = ((2.0 * mark.cell.side - 6.0 - margin) / count).min(2.0 * radius);
+    let has_captions = has_words && cells.iter().any(|(_, caption)| !caption.is_empty());
+    let (left, height) =
+        ((margin - step * count) / 2.0, 2.0 * radius - if has_captions { 13.0 } else { 2.0 });
+    let (width, baseline) = (step - if joint.is_empty() { 3.0 } else { 13.0 }, height / 2.0 - radius + 5.0);
+    let cell = |(index, (value, caption)): (usize, &(ValueTile, String))| {
+        html! {
+            <g transform={translate(Point::new(left + step * (index as f64 + 0.5), 0.0))}>
+                { tile(value, Rect::new(-width / 2.0, -radius, width, height)) }
+                if index > 0 { { text("key", -step / 2.0, baseline, joint) } }
+                if has_captions { { fitted("key", radius, caption, 12.0, step + 1.0) } }
+            </g>
+        }
+    };
     html! {
-        <g class={classes!("value-arrow", kind.id())} data-arrow={kind.id()}>
+        <g class="cells" data-cells={mark.endpoint.name.clone()}>
+            if margin > 0.0 { { text("key", left - 10.0, baseline, texts::LOG) } }
+            { for cells.iter().enumerate().map(cell) }
+        </g>
+    }
+}
+
+pub(super) fn arrow(ValueArrow { kind, curve, is_lost, tile: value, note, is_repair }: &ValueArrow) -> Html {
+    html! {
+        <g class={classes!("value-arrow", kind.id())} data-arrow={kind.id()} data-repair={is_repair.then_some("")}>
             { path("shaft", shaft(*curve)) }
             if *is_lost { { symbol("cross", CROSS, curve.to, 0.8) } } else { { head(*curve, 12.0) } }
             if let Some((at, value)) = value { { tile(value, Rect::around(*at, width(std::slice::from_ref(value), 28.0) / 2.0, 14.0)) } }
-            if let Some((at, note)) = note { { text("arrival", at.x, at.y + 5.0, note) } }
+            if let Some((at, note)) = note { { text(if *is_repair { "arrival repair" } else { "arrival" }, at.x, at.y + 5.0, note) } }
         </g>
     }
 }

@@ -20,7 +20,6 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
             if lab.page().has_tools() {
                 { name_field("title", texts::NAME_THIS_RUN, &lab.shown_run().session.scenario().title, handle.to(To::Each).enter(|lab, side, title| topology::retitle(&mut lab.workspace, side, &title))) }
             }
-            { crate::story::banner(lab, handle) }
             <div class="tools">
                 { lazy::here().map(|tools| (tools.exit)(handle)).unwrap_or_default() }
                 if lab.page().has_tools() && lab.assignment().is_none() {

@@ -177,7 +177,7 @@ impl Component for Shell {
             lab.follow.is_open().then_some("following"),
             lab.workspace.is_watching().then_some("watching"),
             lab.story.has_room().then_some("from-link"),
-            lab.story.banner(&lab.workspace).map(|_| "with-story"),
+            lab.story.is_shown(&lab.workspace).then_some("with-story"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),
             lab.assignment().map(|_| "with-goals"),
@@ -194,6 +194,7 @@ impl Component for Shell {
         let time_bar = || html! { <TimeBar handle={handle.clone()} moving={self.moving.clone()} /> };
         let script_errors = || SCRIPTING.get().map(|code| (code.error_cards)(&page)).unwrap_or_default();
         let tools_for_help = if lab.page().help { lazy::wanted() } else { lazy::here() };
+        let steps = || html! { <story::StoryList handle={page.clone()} /> };
         let notices = || html! { <Notices handle={page.clone()} /> };
         html! {
             <>
@@ -221,14 +222,14 @@ impl Component for Shell {
                             }) }
                         </div>
                         if !embeds_diagram { <ClientRows handle={handle.clone()} /><ControlRow handle={page.clone()} /> }
-                        if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) }{ story::banner(&lab, &page) } }
+                        if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) }{ steps() } }
                         if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             <StatusLine handle={page.clone()} />
                             if lab.follow.is_open() { { follow::caption_frame(&page) } }
                             <Caption handle={handle.clone()} />
-                            // Outside an embed, the banner is in the header.
-                            if lab.page().is_embedded() && !embeds_diagram { { story::banner(&lab, &page) } }
+                            // Otherwise the list is above the meters.
+                            if !has_tools && !embeds_diagram { { steps() } }
                             if !route.is_page() && !has_tools { { notices() } }
                         </div>
                         if !has_tools { { script_errors() } }
@@ -243,7 +244,7 @@ impl Component for Shell {
                         if has_tools { { script_errors() } }
                         if has_tools { { revision::offer(&lab, &page) } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
-                        if has_tools && !lab.follow.is_open() { { for SHARDING.get().map(|code| (code.move_meters)(&page)) } }
+                        if has_tools && !lab.follow.is_open() { { steps() }{ for SHARDING.get().map(|code| (code.move_meters)(&page)) } }
                         if lab.follow.is_open() { { follow::waterfall_frame(&page) } } else if lab.shows_meters() { <Meters handle={page.clone()} /> }
                         // Here they don't move the map when they come and go.
                         if has_tools { { notices() } }

@@ -1,34 +1,47 @@
-//! The banner that says what the sender of a link did, and offers to play it.
+//! The list “What happened”. In an embed, the style sheet shows only its current step.
 
 mod texts;
 
-use netsplit_lab::story::Banner;
+use netsplit_lab::story::List;
+use netsplit_lab::story::step::Step;
 
-use crate::widgets::icons::{Icon, button, icon};
+use crate::results::status::marked;
+use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
 
-/// Once the banner is gone, an empty element reserves its space.
-pub(crate) fn banner(lab: &Lab, handle: &Handle) -> Html {
-    if !lab.story.has_room() {
-        return Html::default();
-    }
-    let Some(Banner { text, latest, can_watch }) = lab.story.banner(&lab.workspace) else {
-        return html! { <div class="story gone"></div> };
+#[component]
+pub(crate) fn StoryList(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
+    let Some(List { earlier, steps, played, can_go_back, offer }) = lab.story.list(&lab.workspace) else {
+        return html! { if lab.story.has_room() && lab.page().is_embedded() { <div class="story gone"></div> } };
     };
-    let watch = handle.press(|lab, _| lab.watch_story());
-    let dismiss = handle.press(|lab, _| lab.story.dismiss(&mut lab.workspace));
+    let row = |(index, (step, time)): (usize, &(&Step, String))| {
+        let is_current = index + 1 == played.max(1);
+        let is_marked = index + 1 == played && (played < steps.len() || step.event.is_none());
+        let onclick = handle.press(move |lab, _| lab.story.go_to(&mut lab.workspace, index));
+        html! {
+            <li class={classes!(is_current.then_some("current"), (index >= played).then_some("later"))} data-flag={step.flag.clone()}>
+                <button type="button" data-story-step={(index + 1).to_string()} aria-current={is_marked.then_some("step")} disabled={!can_go_back} {onclick}>
+                    <i class={classes!("number", step.is_fault.then_some("fault"))}>{ index + 1 }</i>{ " " }
+                    { marked(&step.text, lab.run(Side::A).session.names()) }{ " " }<small>{ time.clone() }</small>
+                </button>
+            </li>
+        }
+    };
     html! {
         <section class="story" data-story="" aria-label={texts::WHAT_HAPPENED}>
-            <p title={latest.as_ref().unwrap_or(&text).clone()}>
-                { text.clone() }
-                if let Some(latest) = latest.clone() { { " " }<mark>{ latest }</mark> }
-            </p>
-            if can_watch {
-                <button type="button" class="watch" data-control="watch" onclick={watch}>
-                    { icon(Icon::PLAY) }<span>{ texts::WATCH }</span>
+            <h2>{ texts::WHAT_HAPPENED }</h2>
+            if can_go_back {
+                <button type="button" class="watch" data-control="watch" onclick={handle.press(|lab, _| lab.watch_story())}>
+                    { if lab.page().reduced_motion { texts::REPLAY } else { texts::REPLAY_SLOWLY } }
                 </button>
             }
-            { button(Icon::CLOSE, texts::DISMISS, "story-close", false, dismiss) }
+            { button(Icon::CLOSE, texts::DISMISS, "story-close", false, handle.press(|lab, _| lab.story.dismiss(&mut lab.workspace))) }
+            if let Some(earlier) = earlier { <p>{ earlier }</p> }
+            <ol>{ for steps.iter().enumerate().map(row) }</ol>
+            if let Some(label) = offer {
+                <button type="button" class="story-offer" data-control="story-offer" onclick={handle.press(|lab, _| lab.accept_story_offer())}>{ label }</button>
+            }
         </section>
     }
 }

@@ -1,9 +1,10 @@
-//! The texts of a link's banner.
+//! The texts around the list of steps.
 
 use netsplit_texts::texts;
 
 texts! {
-    WHAT_HAPPENED = "What happened before this link was shared";
-    WATCH = "Watch what happened";
-    DISMISS = "Dismiss the summary";
+    WHAT_HAPPENED = "What happened";
+    REPLAY = "Replay";
+    REPLAY_SLOWLY = "Replay slowly";
+    DISMISS = "Hide the steps";
 }

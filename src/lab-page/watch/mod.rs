@@ -1,5 +1,6 @@
 //! The controls of “Watch one key”: the button that starts it, and the bar above the map. The map draws the values.
 
+pub(crate) mod merge;
 pub(crate) mod rows;
 pub(crate) mod strip;
 mod texts;

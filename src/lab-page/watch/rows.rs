@@ -1,7 +1,7 @@
 //! The clients' values and buttons in rows below the map, where the map has no room for their cards.
 
 use netsplit_lab::geometry::Rect;
-use netsplit_lab::map::picture::values::ClientValues;
+use netsplit_lab::map::picture::values::{ClientValues, send_hook};
 use netsplit_lab::run::values::{Look, ValueTile};
 use netsplit_sim::history::Call;
 
@@ -29,7 +29,7 @@ fn row(values: &ClientValues, handle: &Handle) -> Html {
     let button = |(label, call): &(String, Call)| {
         let (client, call) = (values.client, *call);
         html! {
-            <button type="button" class="pill" data-send={call.kind().name()} aria-label={texts::send(label, &values.name)}
+            <button type="button" class="pill" data-send={send_hook(call)} aria-label={texts::send(label, &values.name)}
                 onclick={handle.to(To::A).press(move |lab, _| lab.send_watched(client, call))}>{ label.clone() }</button>
         }
     };

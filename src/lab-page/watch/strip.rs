@@ -21,7 +21,7 @@ pub(crate) fn view(ValueStrip { key, rows, flags, cuts, ends: [from, to] }: &Val
     let height = 100.0 / rows.len().max(1) as f64;
     let row = |(index, Row { name, spans }): (usize, &Row)| {
         let (top, middle) = (percent((index as f64 + 0.1) * height), percent((index as f64 + 0.5) * height));
-        let span = |(start, end, ValueTile { text, look }): &(f64, f64, ValueTile)| {
+        let span = |(start, end, ValueTile { text, look, .. }): &(f64, f64, ValueTile)| {
             html! {
                 <g class={classes!("value-tile", look.id())} data-look={look.id()}>
                     <rect class="face" x={percent(*start)} y={top.clone()} width={percent(end - start)} height={percent(0.8 * height)} rx="3" />
@@ -48,7 +48,7 @@ pub(crate) fn view(ValueStrip { key, rows, flags, cuts, ends: [from, to] }: &Val
     };
     let cut = |(start, end): &(f64, f64)| html! { <rect x={percent(*start)} y="100%" width={percent(end - start)} height="3" /> };
     let legend = |(look, name): (Look, &'static str)| {
-        let sample = tile(&ValueTile { text: String::new(), look }, Rect::new(1.0, 1.0, 18.0, 18.0));
+        let sample = tile(&ValueTile::new("", look), Rect::new(1.0, 1.0, 18.0, 18.0));
         let is_used = rows.iter().flat_map(|row| &row.spans).any(|(.., tile)| tile.look == look);
         is_used.then(
             || html! { <span><svg viewBox="0 0 20 20" aria-hidden="true">{ sample }</svg>{ name }</span> },
@@ -57,6 +57,7 @@ pub(crate) fn view(ValueStrip { key, rows, flags, cuts, ends: [from, to] }: &Val
     let looks = [
         (Look::Old, texts::OLD),
         (Look::Uncommitted, texts::UNCOMMITTED),
+        (Look::Hint, texts::HINT),
         (Look::Conflicting, texts::CONCURRENT),
     ];
     let mut spoken = texts::strip(key);

@@ -16,7 +16,8 @@ texts! {
     strip(key) = "Copies of {key} over time";
     THEN = ", then ";
     OLD = "old";
-    UNCOMMITTED = "uncommitted";
+    UNCOMMITTED = "not known to be committed";
+    HINT = "hint";
     CONCURRENT = "concurrent";
     LINK_CUT = "a link is cut";
 }

@@ -5,12 +5,13 @@ use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::run::values::{Look, ValueTile};
 
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{fitted, line, path, px, rect, translate};
+use crate::widgets::shapes::{fitted, line, path, px, rect, symbol, translate};
 
 /// The distance between the lines of the hatching.
 const HATCH: f64 = 9.0;
+const TOMBSTONE: &str = "M-9 10v-3h2v-10a7 7 0 0 1 14 0v10h2v3zM-4-3v2h8v-2zM-4 1v2h8v-2z";
 
-pub(crate) fn tile(ValueTile { text, look }: &ValueTile, area: Rect) -> Html {
+pub(crate) fn tile(ValueTile { text, look, is_tombstone }: &ValueTile, area: Rect) -> Html {
     let own = area.centred_on(Point::default());
     let (corner, inner) = (own.height / 7.0, own.grown(-2.0));
     let size = (0.72 * own.height).min((own.width - 6.0) / text_width(text, 1.0));
@@ -19,7 +20,9 @@ pub(crate) fn tile(ValueTile { text, look }: &ValueTile, area: Rect) -> Html {
             { rect("face", own, corner) }
             if *look == Look::Old { { path("hatch", hatching(inner)) } }
             if *look == Look::Conflicting { { rect("inner", own.grown(-3.0), corner / 2.0) } }
-            { fitted("digits", 0.34 * size, text, size, f64::MAX) }
+            if *is_tombstone {
+                <title>{ text.clone() }</title>{ symbol("digits", TOMBSTONE, Point::default(), own.width.min(own.height) / 28.0) }
+            } else { { fitted("digits", 0.34 * size, text, size, f64::MAX) } }
             if *look == Look::Overwritten { { line("strike", Point::new(inner.x, inner.y), Point::new(inner.right(), inner.bottom())) } }
         </g>
     }
@@ -35,7 +38,11 @@ pub(crate) fn side_by_side(tiles: &[ValueTile], area: Rect) -> Html {
 
 /// The width that tiles of this height need.
 pub(crate) fn width(tiles: &[ValueTile], height: f64) -> f64 {
-    let widest = tiles.iter().map(|tile| text_width(&tile.text, height / 2.0) + 6.0).fold(height, f64::max);
+    let widest = tiles
+        .iter()
+        .filter(|tile| !tile.is_tombstone)
+        .map(|tile| text_width(&tile.text, height / 2.0) + 6.0)
+        .fold(height, f64::max);
     tiles.len() as f64 * widest
 }
 

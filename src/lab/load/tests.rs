@@ -82,13 +82,13 @@ fn a_drag_is_one_step_with_a_flag_and_numbers_from_before_and_after() {
     let flags: Vec<String> = lab.meters_view().flags.into_iter().map(|flag| flag.title).collect();
     assert_eq!(flags, ["Load 24 to 100"]);
     let headline = meter(&mut lab).headline;
-    let (before, label) = headline.other.expect("there is an earlier number");
+    let before = headline.other.expect("there is an earlier number");
     assert!(
         before.value() < Some(35.0) && headline.number.value() > Some(80.0),
         "{before:?} {:?}",
         headline.number
     );
-    assert_eq!((&*label, &*headline.warning), ("before Load", ""));
+    assert_eq!((headline.is_unchanged, &*headline.warning), (false, ""));
 
     lab.undo();
     assert!(lab.run(Side::A).session.scenario().script.is_empty());
@@ -188,7 +188,7 @@ fn chance_is_not_reported_as_the_effect_of_a_node() {
         play_on(&mut lab, 2_000);
         add_node(&mut lab);
         play_on(&mut lab, 2_000);
-        with_difference += u32::from(meter(&mut lab).headline.other.is_some());
+        with_difference += u32::from(!meter(&mut lab).headline.is_unchanged);
         assert!(said(&mut lab).starts_with("Adding n5 can’t raise throughput"), "{seed}: {}", said(&mut lab));
     }
     assert!(with_difference > 0, "no seed has rates that differ by chance");
@@ -233,7 +233,7 @@ fn a_comparison_loads_both_runs_and_shows_both_rates() {
     lab.dispatch(To::A, &|lab, side| lab.workspace.seek(side, Time(4_000_000_000)));
     settle(&mut lab);
     let headline = meter(&mut lab).headline;
-    let a = headline.other.expect("run A has a number").0.value();
+    let a = headline.other.expect("run A has a number").value();
     assert!(a < Some(680.0) && headline.number.value() > Some(740.0), "{a:?} {:?}", headline.number);
     assert!(headline.warning.starts_with("A: "), "{}", headline.warning);
 }

@@ -83,7 +83,7 @@ pub struct MapState {
 pub struct Map<'a> {
     pub run: &'a Run,
     state: &'a MapState,
-    workspace: &'a Workspace,
+    pub(crate) workspace: &'a Workspace,
 }
 
 impl Map<'_> {

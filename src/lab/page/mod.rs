@@ -46,7 +46,7 @@ pub struct Page {
     pub route: Route,
     pub theme: Theme,
     pub shortcuts: bool,
-    pub(crate) reduced_motion: bool,
+    pub reduced_motion: bool,
     /// Whether the help dialog is open.
     pub help: bool,
     /// Whether the user has asked for the controls that the first screen leaves out, such as single steps and zoom buttons.

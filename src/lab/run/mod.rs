@@ -6,6 +6,7 @@ pub mod causes;
 pub mod changes;
 pub(crate) mod events;
 mod exact;
+pub(crate) mod incident;
 pub mod large_cluster;
 pub(crate) mod load_view;
 pub mod markers;
@@ -15,6 +16,7 @@ mod presence;
 pub(crate) mod previous_protocol;
 pub(crate) mod projection;
 pub(crate) mod replicas;
+mod roles;
 pub(crate) mod script;
 pub mod selection;
 mod shard_view;
@@ -50,9 +52,11 @@ use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
 use crate::run::value_colours::{ValueColours, held_writes};
 use causes::traces::Traces;
+use incident::Incident;
 use load_view::LoadView;
 use markers::Markers;
 use previous_protocol::PreviousProtocol;
+use roles::Roles;
 use selection::Pointed;
 use sharding_code::SHARDING;
 
@@ -78,6 +82,8 @@ pub struct Run {
     pub(crate) sides: Partition,
     /// The events that are marked on the time bar.
     pub markers: Markers,
+    pub(crate) incident: Incident,
+    pub(crate) roles: Roles,
     traces: Traces,
     /// The time and the length of the trace at the last update. `None` before the first.
     updated: Option<(Time, usize)>,
@@ -124,6 +130,8 @@ impl Run {
             frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
             axis_span: time_scale::axis_span(session.scenario()),
             quiet_key: session.scenario().quiet_key(),
+            roles: Roles::of(&session),
+            incident: Incident::default(),
             values: None,
             is_watched: false,
             session: session.with_thinning(),
@@ -174,6 +182,7 @@ impl Run {
             self.versions.make_distinct(&held_writes(&self.frame, watched));
         }
         self.markers.follow(cluster.trace());
+        self.update_incident();
         self.update_values(watched);
     }
 
@@ -190,6 +199,7 @@ impl Run {
         self.versions = ValueColours::default();
         (self.values, self.quiet_key) = (None, self.session.scenario().quiet_key());
         self.markers = Markers::default();
+        (self.incident, self.roles) = (Incident::default(), Roles::of(&self.session));
         self.relocated = None;
         self.traces = Traces::default();
         self.load = Load::default();

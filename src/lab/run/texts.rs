@@ -51,3 +51,15 @@ texts! {
     added(client) = "added {client}";
     load_to(rate) = "Load to {rate}";
 }
+
+// The ways in which a replica catches up.
+texts! {
+    LEADERS_LOG = "the leader’s log";
+    PRIMARYS_LOG = "the primary’s log";
+    SNAPSHOT = "a snapshot";
+    READ_REPAIR = "read repair";
+    HINTED_HANDOFF = "hinted handoff";
+    ANTI_ENTROPY = "anti-entropy";
+    MERGE = "a merge";
+    slower(times) = "{times}× slower";
+}

@@ -2,6 +2,7 @@
 
 use netsplit_experiments::first_leader;
 use netsplit_experiments::replication_modes::ReplicationMode;
+use netsplit_protocols::profile::DATA_TYPES;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Step, StepAction};
@@ -73,7 +74,7 @@ pub(crate) fn switch_mode(
     let had = Had::of(session.scenario());
     let (before, (mut scenario, dropped)) = (session.about().clone(), convert(mode, &old));
     if is_free
-        && session.profile().merges_states
+        && (session.profile().merges_states || DATA_TYPES.contains(&mode.id))
         && let Ok(built) =
             netsplit_scenario::build(&Scenario { partitioning: None, script: Vec::new(), ..scenario.clone() })
     {

@@ -158,11 +158,20 @@ impl Lab {
         }
     }
 
-    /// Plays what the sender of the link did. A followed request would hide the meters, so it closes.
+    /// Plays the incident again, or what the sender of a link did. A followed request would hide the meters, so it closes.
     pub fn watch_story(&mut self) {
         self.why.dismiss();
         self.follow.dismiss();
-        self.story.watch(&mut self.workspace);
+        self.story.replay(&mut self.workspace);
+    }
+
+    /// Replays the incident without the setting that prevented a takeover.
+    pub fn accept_story_offer(&mut self) {
+        if let Some(period) = self.story.accept_offer(&mut self.workspace) {
+            // The features have to drop their state of the old run before the replay starts.
+            self.deliver_events();
+            self.story.replay_changed(&mut self.workspace, period);
+        }
     }
 
     /// Opens the failure that the search found, replays it, and ends with “Why?”.

@@ -77,6 +77,9 @@ impl Lab {
             picture.dimmed = self.follow.bystanders().to_vec();
         } else {
             self.watch.draw(side, self.map(side), !self.page().reduced_motion, &mut picture);
+            // “Why?” and the replay of a violation have numbers of their own.
+            let has_numbers = self.why.subject().is_none() && self.replay.subject().is_none();
+            self.story.draw(self.map(side), has_numbers, &mut picture);
             if let Some(tools) = self.goal_marks() {
                 (tools.mark_map)(self, side, &mut picture);
             }
@@ -118,8 +121,14 @@ impl Lab {
     }
 
     pub fn status(&mut self, side: Side) -> Option<Status> {
-        let mut status = watch::caption(self.run(side))
+        let mut status = self
+            .watch
+            .recovery_caption(side, self.run(side))
+            .or_else(|| watch::caption(self.run(side)))
             .or_else(|| status::status(&mut self.workspace, side, &self.maps[side], &self.replay))?;
+        if !self.is_comparing() && !self.run(side).is_guided && !self.run(side).is_watched {
+            self.story.tell(&mut self.workspace.runs[side], &mut status);
+        }
         if let Some(tools) = self.goal_marks() {
             (tools.mark_status)(self, &mut status);
         }
@@ -166,7 +175,7 @@ impl Lab {
             (tools.mark_meters)(self, &mut view);
         }
         if !self.clock().playing && self.page().has_free_playback() {
-            view.show_pause();
+            view.offer_play();
         }
         view
     }
@@ -182,7 +191,17 @@ impl Lab {
             problems[side] = MapProblems { unserved_clients, conflicts: self.map(side).conflicts() };
         }
         let shows_load = self.workspace.shows_load();
-        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms, &problems, shows_load)
+        let mut view = self.meters.view(
+            &mut self.workspace.runs,
+            &self.workspace.clock,
+            estimate_ms,
+            &problems,
+            shows_load,
+        );
+        view.number_steps(
+            self.story.numbered(&self.workspace).map(|(number, step)| (number, step.at, step.is_fault)),
+        );
+        view
     }
 
     /// A title for each run of a comparison. A guided scene has its own. `None` without a comparison.

@@ -64,8 +64,7 @@ impl Lab {
             playback::rebuild(&mut self.workspace, has_time);
         } else if self.workspace.clock.playing && !self.watch.play(&mut self.workspace, real_ms, has_time) {
             let now = self.run(Side::A).session.now();
-            let limits =
-                self.story.limits(&self.workspace).unwrap_or_else(|| self.replay.limits(now, self.clock()));
+            let limits = self.story.limits(&self.workspace, self.replay.limits(now, self.clock()));
             let bookmark = self.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
             let until = limits.until.min(self.guided.play_limit(&self.workspace)).min(bookmark);
             playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, has_time);

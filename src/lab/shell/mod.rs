@@ -278,6 +278,9 @@ impl Lab {
                     self.show_linked_view(&view);
                     continue;
                 }
+                if self.story.is_behind() && !self.clock().playing {
+                    self.update_story();
+                }
                 self.workspace.page.mode.view = self.open_view();
                 if !self.is_holding() {
                     self.later_changes.show(&mut self.workspace);
@@ -300,6 +303,9 @@ impl Lab {
                     let caption = self.caption(side);
                     self.workspace.out.announce(caption);
                 }
+            }
+            if events.iter().any(|event| matches!(event, Event::Updated(_) | Event::Navigated)) {
+                self.update_story();
             }
             for event in &events {
                 match event {
@@ -327,9 +333,14 @@ impl Lab {
         }
     }
 
+    fn update_story(&mut self) {
+        let repair = self.watch.next_repair(self.run(Side::A));
+        self.story.update(&mut self.workspace, &|run| self.watch.steps(run), repair);
+    }
+
     fn drop_stale_state(&mut self, event: &Event) {
         if matches!(event, Event::Replaced | Event::ComparisonStarted | Event::Navigated) {
-            self.story.forget();
+            self.story = Story::default();
             self.add_bar = AddBar::default();
             self.linked_why = None;
         }
@@ -359,6 +370,8 @@ impl Lab {
                 self.views.0.swap(0, 1);
                 self.setup.keep_b();
                 self.meters.keep_b();
+                self.story.invalidate();
+                self.watch.invalidate(Side::A, &self.workspace.runs[Side::A]);
             }
             Event::Rewritten(side) => self.invalidate(side),
             Event::Navigated => {
@@ -369,7 +382,10 @@ impl Lab {
                 self.maps[Side::A].forget_menu();
                 self.share.dismiss();
             }
-            Event::Acted(_) => self.watch.forget_future(&self.workspace.runs[Side::A]),
+            Event::Acted(_) => {
+                self.watch.forget_future(&self.workspace.runs[Side::A]);
+                self.story.on_gesture();
+            }
             Event::Updated(_)
             | Event::Refit(_)
             | Event::Stepped(_)
@@ -402,6 +418,7 @@ impl Lab {
         self.meters.invalidate(side);
         self.load_controls.cancel_drag();
         self.why.invalidate(side);
+        self.story.invalidate();
         self.watch.invalidate(side, run);
         self.follow.invalidate(&self.workspace.runs[Side::A]);
     }

@@ -63,7 +63,7 @@ impl Lab {
         self.deliver_events();
         self.show_linked_view(&Suffix::of(hash));
         if !is_return {
-            self.story.begin(&mut self.workspace);
+            self.story.open_link(&mut self.workspace);
         }
     }
 

@@ -1,4 +1,4 @@
-//! Decides how fast a story plays: slowly enough to follow around each change and before the end, and fast in between.
+//! Decides how fast a replay plays: slowly enough to follow around each change and before the end, and fast in between.
 
 use netsplit_sim::time::Time;
 
@@ -14,8 +14,6 @@ const AXIS_S: f64 = 10.0;
 /// How long the effects of one change are shown, and those of all changes together.
 const AFTER_CHANGE_S: f64 = 4.0;
 const AFTER_ALL_CHANGES_S: f64 = 24.0;
-/// How long a change is shown before the next one happens.
-const READING_S: f64 = 1.5;
 /// How long it takes to skip a stretch without changes.
 const SKIP_S: f64 = 1.0;
 
@@ -36,10 +34,6 @@ impl Pace {
             after_s: AFTER_CHANGE_S.min(AFTER_ALL_CHANGES_S / changes as f64),
             clock_speed: clock.speed,
         }
-    }
-
-    pub(super) fn reading_ms(&self) -> f64 {
-        1_000.0 * READING_S.min(self.after_s)
     }
 
     fn after_ns(&self) -> u64 {
@@ -65,7 +59,11 @@ impl Pace {
             let skipping = idle_to.since(idle_from).0 as f64 / SKIP_S;
             Limits { least_speed: speed.max(skipping), most_speed: f64::MAX, until: idle_to }
         } else {
-            Limits { least_speed: speed, most_speed: f64::MAX, until }
+            Limits {
+                least_speed: speed,
+                most_speed: f64::MAX,
+                until: coming.first().map_or(until, |next| next.from),
+            }
         }
     }
 }

@@ -1,30 +1,34 @@
-//! Puts the changes of a link into words, such as “Moved Tokyo to Delhi, then cut Ashburn–London.”
+//! Puts the changes of a link into words, including those that belong to no incident.
 
+use netsplit_sim::ids::EventId;
 use netsplit_sim::time::Time;
 use netsplit_texts::capitalised;
 
+use super::step::{Rank, Step};
 use super::texts;
 use crate::run::changes::Change;
 use crate::run::side::Side;
 use crate::units;
 use crate::workspace::runs::Runs;
 
-/// The most characters that the named changes may take, so that the summary fits a phone. The first is always named.
-const LONGEST: usize = 64;
-
 /// A change, and its description.
 pub(super) struct Told {
     pub(super) from: Time,
     pub(super) to: Time,
-    pub(super) text: String,
+    event: Option<EventId>,
+    text: String,
 }
 
 /// The changes up to a moment, in order. Later changes are left out, because the link may be asking for a prediction.
 pub(super) fn changes(runs: &Runs, until: Time) -> Vec<Told> {
     let of_side = |side: Side| -> Vec<Told> {
         let run = &runs[side];
-        let tell =
-            |change: Change| Told { from: change.from, to: change.to, text: run.describe_change(change) };
+        let tell = |change: Change| Told {
+            from: change.from,
+            to: change.to,
+            event: run.event_of(change),
+            text: run.describe_change(change),
+        };
         run.changes_until(until).into_iter().map(tell).collect()
     };
     let mut all = of_side(Side::A);
@@ -45,21 +49,26 @@ pub(super) fn changes(runs: &Runs, until: Time) -> Vec<Told> {
     all
 }
 
-/// One sentence that names the first changes, and counts the others.
-pub(super) fn summary(changes: &[Told]) -> String {
-    let mut text = String::new();
-    for (index, change) in changes.iter().enumerate() {
-        let longer = if index == 0 { change.text.clone() } else { texts::then(&text, &change.text) };
-        let left = changes.len() - index;
-        // Counting a short last change would take as much room as naming it.
-        let rest = texts::then(&text, texts::made(units::count(left as u64, texts::MORE_CHANGE)));
-        let room = if left == 1 { LONGEST.max(rest.chars().count() + 5) } else { LONGEST };
-        if index > 0 && longer.chars().count() > room {
-            text = rest;
-            break;
+/// Names the last of some changes, and counts the others.
+pub(super) fn earlier(changes: &[Told]) -> Option<String> {
+    let (last, others) = changes.split_last()?;
+    Some(match others.len() {
+        0 => texts::earlier(&last.text),
+        count => texts::earlier_and_more(&last.text, units::count(count as u64, texts::OTHER_CHANGE)),
+    })
+}
+
+impl Told {
+    pub(super) fn step(&self) -> Step {
+        let text = capitalised(&self.text);
+        Step {
+            at: self.from,
+            event: self.event,
+            text,
+            flag: None,
+            is_fault: false,
+            place: None,
+            rank: Rank::Other,
         }
-        text = longer;
     }
-    // Every description starts with a verb.
-    capitalised(&text) + "."
 }

@@ -1,13 +1,98 @@
-//! The texts of a link's story.
+//! The texts of “What happened”. Steps and captions have the markup of [`crate::page::emphasis`].
 
 use netsplit_texts::texts;
 
+// Steps. Each fits on one line of a phone.
 texts! {
-    then(earlier, later) = "{earlier}, then {later}";
-    made(changes) = "made {changes}";
-    MORE_CHANGE = "more change";
+    NOW = "now";
+    at(time) = "at {time}";
+    seconds(number) = "{number}\u{a0}s";
+    the_leader(node, role) = "{node}, the {role},";
+    CRASHED = "«crashed»";
+    LOST_ITS_DISK = "«lost its disk»";
+    WAS_PAUSED = "was «paused»";
+    WAS_CUT_OFF = "was «cut off»";
+    RESTARTED = "«restarted»";
+    HEALED = "The network «healed»";
+    timed_out(node) = "{node} «timed out»";
+    timed_out_after(node, time) = "{node} «timed out» after {time} of silence";
+    AN_ELECTION = "an election";
+    won(node, term, votes, voters) = "{node} «won {term}» with {votes} of {voters} votes";
+    won_after_split(node, term) = "{node} «won {term}» after a split vote";
+    became(node, role) = "{node} «became the {role}»";
+    took_over_shard(node, shard) = "{node} «took over» {shard}";
+    stepped_down(node) = "{node} «stepped down»";
+    became_head(node) = "{node} «became the head» of the chain";
+    DROPPED_REPLICA = "The controller «removed a replica»";
+    in_doubt(node) = "{node} had voted yes, and was «in doubt»";
+    keeps_hints(node) = "{node} began to «store hints»";
+    catches_up(node, mechanism) = "{node} got missed writes via «{mechanism}»";
+    RESUMED = "«Writes resumed»";
+    client_resumed(client) = "{client}’s «writes resumed»";
+    shard_resumed(shards) = "«Writes resumed» on {shards}";
+    switched(client, old, new) = "{client} «switched» from {old} to {new}";
+    LOST_ONE = "«1 acknowledged write was lost»";
+    lost(count) = "«{count} acknowledged writes were lost»";
+    shard(label) = "shard {label}";
+    OTHER = "other";
+    and(one, others) = "{one} and {others}";
+}
+
+// The last step, and its offer.
+texts! {
+    TIMERS_RUN = "The other nodes «haven’t timed out yet»";
+    collects_votes(node) = "{node} is «collecting votes»";
+    compete(one, other) = "{one} and {other} «compete for votes»";
+    no_majority(reached, voters) = "No node can win: «{reached} of {voters} is no majority»";
+    log_is_old(node) = "{node} can’t win, because «its log is too old»";
+    holds_on(node) = "{node} «doesn’t step down» without a majority";
+    yields(node, other) = "{node} «waits for {other}» to take over";
+    FAILOVER_IS_MANUAL = "No backup takes over: «failover is manual»";
+    BACKUP = "backup";
+    too_few_backups(needed, reached) = "The primary «needs {needed}», but reaches {reached}";
+    NO_CONTROLLER = "The controller «has no majority»";
+    WAITS_FOR_CONTROLLER = "Writes «wait for the controller»";
+    TOO_FEW_IN_SYNC = "«Too few replicas are in sync»";
+    waits_for_coordinator(node) = "Keys «stay locked» until {node} responds";
+    NO_WRITE_SUCCEEDS = "«No write has succeeded» since the fault";
+    shard_is_paused(shards) = "«Writes are paused» on {shards}";
+    pre_vote_prevents(node) = "«Pre-vote» kept {node} from starting an election";
+    keeps_majority(role, reached, voters) = "The {role} «keeps its majority»: {reached} of {voters} nodes";
+    WITH_FAILOVER = "Replay with automatic failover";
+    WITHOUT_PRE_VOTE = "Replay without pre-vote";
+}
+
+// Captions.
+texts! {
+    paused(time) = "«Writes paused for {time}».";
+    paused_longer_for(time, client, longer) = "«Writes paused for {time}»⟦, and {client}’s for {longer}⟧.";
+    client_paused(client, time) = "«{client}’s writes paused for {time}».";
+    shard_paused(shard, time) = "«Writes to {shard} paused for {time}».";
+    NOTHING_LOST = " No acknowledged write was lost.";
+    asks_for_pre_votes(node, votes, needed) = "«{node} ⟦timed out, and ⟧asks whether it could win»⟦ an election⟧. It has {votes} of the {needed} pre-votes that it needs.";
+    asks_for_votes(node, votes, needed) = "«{node} is asking for votes.» It has {votes}⟦, including its own⟧, and needs a majority of {needed}.";
+}
+
+// The map.
+texts! {
+    TIMER_RUNS = "timer running";
+    HAS_TIMED_OUT = "timed out";
+    voted(node) = "voted {node}";
+    VOTE = "vote";
+    PRE_VOTE = "pre-vote";
+    tally(votes, needed) = "{votes}, needs {needed}";
+    ASKS_VOTE = "vote?";
+    ASKS_PRE_VOTE = "pre-vote?";
+    YES = "yes";
+    no(reason) = "no: {reason}";
+}
+
+// Links and replays.
+texts! {
     in_run(change, letter) = "{change} in {letter}";
-    BEFORE_THE_FIRST_CHANGE = "This is the run before the first change.";
-    change_number(number, count) = "Change {number} of {count}:";
-    BACK_AT_THE_SHARED_MOMENT = "Paused at the moment that was shared.";
+    earlier(change) = "Earlier, the sender {change}.";
+    earlier_and_more(change, others) = "Earlier, the sender {change}, and made {others}.";
+    OTHER_CHANGE = "other change";
+    REPLAYING = "Replaying from before the first change.";
+    REPLAY_ENDED = "The replay has ended, and the run is paused.";
 }

@@ -5,6 +5,7 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::ids::Endpoint;
 
 use super::finding::{is_write, latest};
+use super::marks::{Mark, Repair};
 use super::spread::{Spread, Stage, Transfer};
 use super::{
     route::{self, is_own},
@@ -14,6 +15,7 @@ use crate::geometry::{Curve, Point, step};
 use crate::map::Map;
 use crate::map::picture::values::{ArrowKind, ValueArrow};
 use crate::run::Run;
+use crate::run::incident::ChangeKind;
 use crate::run::values::{ValueTile, Values};
 use crate::units;
 
@@ -25,7 +27,13 @@ const BEND: f64 = 46.0;
 const SHORTEST_WITH_TILE: f64 = 64.0;
 
 /// Unless `moves`, a message in flight stays in the middle of its link.
-pub(super) fn arrows(map: Map<'_>, values: &Values, spread: &Spread, moves: bool) -> Vec<ValueArrow> {
+pub(super) fn arrows(
+    map: Map<'_>,
+    values: &Values,
+    spread: &Spread,
+    repairs: &[(&Mark, &Repair)],
+    moves: bool,
+) -> Vec<ValueArrow> {
     let run = map.run;
     let [write, read] = latest(run, values);
     let tile_of = |request: &Operation| run.tiles(values, &run.result_of(values, request)).pop();
@@ -50,15 +58,53 @@ pub(super) fn arrows(map: Map<'_>, values: &Values, spread: &Spread, moves: bool
                 }
                 (_, false) => (ArrowKind::Request, None),
             };
-            messages.push((Transfer { message: hop.message, from: hop.from, to: hop.to, stage }, kind, tile));
+            messages.push((
+                Transfer { message: hop.message, from: hop.from, to: hop.to, stage, at: hop.sent },
+                kind,
+                tile,
+            ));
         }
     }
     // A cut link has a cross of its own.
     messages.retain(|(one, ..)| one.stage != Stage::Lost || run.carries(one.from, one.to));
+    // An arrow from before a cut, a crash or a heal would look current.
+    let changed = run
+        .incident
+        .changes
+        .iter()
+        .rfind(|(_, kind)| *kind != ChangeKind::Other)
+        .map(|(change, _)| change.from);
+    let is_current = |one: &Transfer| one.stage == Stage::InFlight || Some(one.at) >= changed;
+    let is_repaired = |one: &Transfer| repairs.iter().any(|(mark, _)| one.to == mark.node.into());
+    messages
+        .retain(|(one, kind, _)| is_current(one) && !(*kind == ArrowKind::Replication && is_repaired(one)));
     // One arrow represents all messages of its kind on a path, and a message in flight comes first.
     let (flying, landed): (Vec<_>, Vec<_>) =
         messages.into_iter().partition(|(one, ..)| one.stage == Stage::InFlight);
     let (mut paths, mut arrows) = (Vec::new(), Vec::new());
+    for (mark, repair) in repairs {
+        let stage = if mark.at > run.frame.now { Stage::InFlight } else { Stage::Arrived };
+        let one = Transfer {
+            message: repair.message,
+            from: repair.from.into(),
+            to: mark.node.into(),
+            stage,
+            at: mark.at,
+        };
+        let Some(path) = path(map, one.from, one.to, ArrowKind::Replication).filter(|_| is_current(&one))
+        else {
+            continue;
+        };
+        let tile = run.tiles(values, &repair.values[1]).pop().filter(|_| repair.values[1].len() == 1);
+        let note = arrows
+            .is_empty()
+            .then(|| (path.at(0.5) + (0.0, -26.0), run.mechanism_name(repair.mechanism).to_owned()));
+        arrows.push(ValueArrow {
+            note,
+            is_repair: true,
+            ..arrow(run, path, one, ArrowKind::Replication, tile, moves)
+        });
+    }
     for (message, kind, tile) in flying.into_iter().chain(landed) {
         if let Some(path) =
             path(map, message.from, message.to, kind).filter(|path| !paths.contains(&(*path, kind)))
@@ -166,5 +212,6 @@ fn arrow(
         is_lost: message.stage == Stage::Lost,
         tile: tile.filter(|_| has_room && !is_local).map(|tile| (at, tile)),
         note: waits.map(|flight| note(flight.arrives.since(now))),
+        is_repair: false,
     }
 }

@@ -1,9 +1,11 @@
 //! The sentences below the map while a key is watched.
 
 use netsplit_protocols::wording;
+use netsplit_sim::frame::Leaderless;
 use netsplit_sim::history::{Operation, Outcome};
-use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::ids::{Key, NodeId, OpId};
 
+use super::close_call::CloseCall;
 use super::finding::{Finding, finding, is_write, latest, old_replicas, read_overlaps_write, requests};
 use super::{quorums, route, texts, values};
 use crate::examples;
@@ -12,7 +14,7 @@ use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::causes::unserved::is_unserved;
 use crate::run::time_scale::milliseconds;
-use crate::run::values::copies::Held;
+use crate::run::values::copies::{Held, KeyCopy};
 use crate::run::values::{Look, Loss, Values};
 use crate::setup::headline::{listed, note};
 
@@ -65,6 +67,13 @@ pub(crate) fn caption(run: &Run) -> Option<Status> {
         }
         Some(Finding::Conflict) => (Tone::Lost, words.conflict()?, None),
         Some(Finding::Read(op)) => (Tone::Plain, words.read(run.operation(op)?), None),
+        Some(Finding::Survived(op)) => {
+            let crashed = CloseCall::of(run, words.values, run.operation(op)?)?.node;
+            (Tone::Plain, texts::survived_in_flight(words.whose(op)?, words.node(crashed)), None)
+        }
+        Some(Finding::Written(op)) if let Some((tone, text)) = words.after_takeover(op) => {
+            (tone, text, (tone == Tone::Lost).then_some(Subject::LostWrite(op)))
+        }
         Some(Finding::Written(op)) => (Tone::Plain, words.written(run.operation(op)?), None),
     };
     Some(Status { text: text.trim_end().to_owned(), tone, why, ..Status::default() })
@@ -96,7 +105,7 @@ impl Words<'_> {
         self.run.names.client(request.client)
     }
 
-    fn node(&self, node: NodeId) -> &str {
+    pub(super) fn node(&self, node: NodeId) -> &str {
         self.run.place_name(node.into())
     }
 
@@ -115,7 +124,12 @@ impl Words<'_> {
 
     fn failure(&self, request: &Operation) -> String {
         match request.outcome {
-            Outcome::Unknown(_) if is_write(&request) => texts::not_acknowledged(self.client(request)),
+            Outcome::Unknown(_) if is_write(&request) => match self.run.frame.leaderless {
+                Some(Leaderless::NoMajority { reached, members, .. }) => {
+                    texts::no_majority(self.client(request), reached, members)
+                }
+                _ => texts::not_acknowledged(self.client(request)),
+            },
             Outcome::NotSwapped => texts::not_swapped(self.client(request)),
             Outcome::Refused(why) => {
                 texts::refused(self.client(request), kind(request), wording::reason(why))
@@ -138,13 +152,33 @@ impl Words<'_> {
         cache.or(replica)
     }
 
+    /// The fate of an acknowledged write, if another node has taken over since.
+    fn after_takeover(&self, op: OpId) -> Option<(Tone, String)> {
+        let (run, leader) = (self.run, self.run.leader()?);
+        if run.last_takeover()? < run.operation(op)?.returned? || self.values.history.is_busy {
+            return None;
+        }
+        Some(if run.session.cluster().has_logged(leader, op) {
+            (Tone::Plain, texts::survived_takeover(self.node(leader), self.whose(op)?))
+        } else {
+            (Tone::Lost, texts::missing_after_takeover(self.node(leader), self.whose(op)?))
+        })
+    }
+
     fn written(&self, write: &Operation) -> String {
         let acknowledged = texts::acknowledged(self.client(write), latency(write));
         let has_spread = self.values.copies.iter().all(|copy| copy.op == Some(write.id));
+        let count =
+            |has: &dyn Fn(&KeyCopy) -> bool| self.values.copies.iter().filter(|copy| has(copy)).count();
+        let (applied, logged) = (
+            count(&|copy| copy.op == Some(write.id)),
+            count(&|copy| copy.logged.is_some_and(|(op, _)| op == write.id)),
+        );
         let rest = match self.old_copy() {
             _ if self.values.history.writes.last().is_some_and(|last| last.op != write.id) => {
                 texts::LATER_WRITES.to_owned()
             }
+            _ if logged > 0 => texts::stored_and_applied(applied + logged, self.values.copies.len(), applied),
             Some(old) => texts::try_a_read(old),
             None if has_spread => texts::HAS_SPREAD.to_owned(),
             None => String::new(),
@@ -157,6 +191,17 @@ impl Words<'_> {
             (self.client(read), self.result(read), quorums::sets(self.run, self.values));
         if read_overlaps_write(self.run, self.values) {
             return format!("{} {}", texts::read_in(client, &value, latency(read)), texts::OVERLAPPED);
+        }
+        let source = self
+            .run
+            .result_of(self.values, read)
+            .pop()
+            .and_then(|held| self.run.versions.writer(read.call.key(), held.value?));
+        if let Some(write) = source
+            .and_then(|op| self.run.operation(op))
+            .filter(|write| matches!(write.outcome, Outcome::Unknown(_)))
+        {
+            return texts::read_failed_write(client, &value, self.client(write));
         }
         let start = match self.old_copy().filter(|_| !self.values.history.is_busy) {
             Some(old) => texts::read_although(client, &value, old),

@@ -4,6 +4,7 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::OpId;
 
+use super::close_call::CloseCall;
 use super::values;
 use crate::run::Run;
 use crate::run::values::copies::KeyCopy;
@@ -21,6 +22,8 @@ pub(super) enum Finding {
     Conflict,
     Read(OpId),
     Written(OpId),
+    /// See [`CloseCall`].
+    Survived(OpId),
 }
 
 /// The user's requests for the watched key, in order.
@@ -88,6 +91,7 @@ pub(super) fn finding(run: &Run, values: &Values) -> Option<Finding> {
         _ if values.history.is_stale(last.id) => Finding::StaleRead(last.id),
         (_, Some(write)) if values.copies.iter().any(KeyCopy::has_siblings) => Finding::Siblings(write.id),
         (_, Some(_)) if has_conflict(values) => Finding::Conflict,
+        _ if CloseCall::of(run, values, last).is_some() => Finding::Survived(last.id),
         _ if is_write(&last) => Finding::Written(last.id),
         _ => Finding::Read(last.id),
     })

@@ -39,7 +39,18 @@ pub(super) fn avoid_arrows(map: Map<'_>, picture: &mut MapPicture) {
         .iter_mut()
         .filter(|link| link.delay.is_some())
         .for_each(|link| place(&mut link.label, &SHIFTS));
-    picture.value_arrows.iter_mut().for_each(|arrow| place(&mut arrow.note, &SHIFTS));
+    for arrow in &mut picture.value_arrows {
+        // A repair keeps its name even where there is no free place for it.
+        let name = arrow.note.clone().filter(|_| arrow.is_repair);
+        place(&mut arrow.note, &SHIFTS);
+        for aside in [-30.0, 30.0, -60.0, 60.0] {
+            if arrow.note.is_none() {
+                arrow.note = name.clone().map(|(at, text)| (at + (aside, 0.0), text));
+                place(&mut arrow.note, &SHIFTS);
+            }
+        }
+        arrow.note = arrow.note.take().or(name);
+    }
     picture
         .links
         .iter_mut()

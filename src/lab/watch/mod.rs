@@ -5,11 +5,17 @@
 
 mod arrows;
 mod caption;
+mod cards;
+mod close_call;
 mod finding;
 mod labels;
+mod logs;
+mod marks;
+pub mod merge;
 mod offer;
 mod pace;
 mod quorums;
+mod recovery;
 mod replay;
 mod route;
 mod spread;
@@ -25,6 +31,7 @@ use netsplit_sim::ids::{ClientId, Key};
 
 pub(crate) use self::caption::caption;
 use self::finding::{Finding, finding};
+use self::logs::Logs;
 use self::offer::Offers;
 use self::pace::Pace;
 pub use self::quorums::legend as quorum_legend;
@@ -45,6 +52,7 @@ pub struct Watch {
     pace: Option<Pace>,
     spread: PerSide<Spread>,
     tape: Option<Box<Tape>>,
+    logs: Logs,
     offers: Box<Offers>,
     announced: Option<Finding>,
 }
@@ -52,6 +60,14 @@ pub struct Watch {
 /// `None` unless the user is watching a key.
 fn values(run: &Run) -> Option<&Values> {
     run.values.as_ref().filter(|_| run.is_watched)
+}
+
+/// Whether logs, hints and repairs are shown. A key that the workload uses too changes too fast for them.
+fn has_details(run: &Run, values: &Values) -> bool {
+    !values.history.is_busy
+        && !run.is_from_scene()
+        && !run.session.is_replaying()
+        && !run.session.is_sharded()
 }
 
 /// The keys that can be watched.
@@ -86,6 +102,12 @@ impl Watch {
     pub(crate) fn update(&mut self, side: Side, run: &Run) {
         if let Some(values) = values(run) {
             self.spread[side].follow(run, values);
+            if side == Side::A && has_details(run, values) {
+                self.record(run, values);
+                if run.session.recovery().has_log {
+                    self.logs.follow(run, values);
+                }
+            }
         }
     }
 
@@ -113,7 +135,7 @@ impl Watch {
 
     /// Call it when a run's past has changed.
     pub(crate) fn invalidate(&mut self, side: Side, run: &Run) {
-        (self.spread[side], self.tape) = Default::default();
+        (self.spread[side], self.tape, self.logs) = Default::default();
         self.pace.take_if(|pace| pace.revision != run.session.edit_revision());
         self.offers.invalidate();
     }
@@ -121,7 +143,14 @@ impl Watch {
     /// Adds the arrows and the quorums of the user's latest requests.
     pub(crate) fn draw(&self, side: Side, map: Map<'_>, moves: bool, picture: &mut MapPicture) {
         if let Some(values) = values(map.run) {
-            picture.value_arrows = arrows::arrows(map, values, &self.spread[side], moves);
+            let is_alone = !map.workspace.runs.is_comparing() && map.workspace.shows_results(side);
+            let mut repairs = Vec::new();
+            if is_alone && has_details(map.run, values) {
+                self.fill_cards(map.run, values, picture);
+                repairs
+                    .extend(self.repairs(map.run).filter(|(_, repair)| repair.sent <= map.run.session.now()));
+            }
+            picture.value_arrows = arrows::arrows(map, values, &self.spread[side], &repairs, moves);
             labels::avoid_arrows(map, picture);
             quorums::draw(map, values, picture);
             let others = picture.nodes.iter().filter(|mark| mark.shown.is_none());

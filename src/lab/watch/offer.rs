@@ -10,6 +10,7 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::time::{Span, Time};
 
 use super::caption::{Words, is_untouched_example, latency};
+use super::close_call::CloseCall;
 use super::finding::{Finding, finding, has_old_copy};
 use super::pace::Pace;
 use super::replay::Replayed;
@@ -114,6 +115,7 @@ fn search(words: &Words<'_>, finding: Finding) -> Option<Offer> {
         Finding::Lost(loss) => (Aim::KeptWrite, loss.op()),
         Finding::Read(op) if has_old_copy(run) => (Aim::StaleRead, op),
         Finding::Siblings(op) => (Aim::OverwrittenWrite, op),
+        Finding::Survived(op) => return lose_in_flight(words, op),
         _ => return None,
     };
     let (request, number) = (run.operation(op)?, values.history.requests.binary_search(&op).ok()?);
@@ -138,6 +140,18 @@ fn search(words: &Words<'_>, finding: Finding) -> Option<Offer> {
     }
     let mut candidates = alternatives::of(run.session.about().id).iter().filter(|one| one.aim == aim);
     candidates.find_map(|one| attempt(one.label, one.phrase, changed(run, one)?))
+}
+
+fn lose_in_flight(words: &Words<'_>, op: OpId) -> Option<Offer> {
+    let close_call = CloseCall::of(words.run, words.values, words.run.operation(op)?)?;
+    Some(Offer {
+        label: texts::LOSE_IT,
+        phrase: texts::IF_MESSAGES_ARE_LOST,
+        price: texts::price_only_copy(words.node(close_call.node)),
+        scenario: close_call.without_messages(words.run),
+        at: words.run.session.now(),
+        read: None,
+    })
 }
 
 /// The run's scenario with other settings from start to end.

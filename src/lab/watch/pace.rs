@@ -5,16 +5,14 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::time::{Span, Time};
 
 use super::finding::has_old_copy;
-use super::{Watch, texts, values};
+use super::{Watch, values};
 use crate::run::Run;
-use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
-use crate::units::{self, SPEEDS};
+use crate::run::time_scale::slowdown;
+use crate::units::SPEEDS;
 use crate::workspace::Workspace;
 use crate::workspace::clock::SEEK;
 
-/// Virtual milliseconds per second. The fastest suits a cluster on several continents.
-const SLOW_MS: [f64; 7] = [0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0];
 /// The longest slow motion, in seconds of real time. A request may take far longer to time out.
 const LONGEST_S: f64 = 6.0;
 
@@ -35,12 +33,11 @@ impl Pace {
     /// Even a run that the user has paused plays up to the response.
     pub(super) fn start(workspace: &mut Workspace, number: usize) -> Self {
         let run = &workspace.runs[Side::A];
-        let longest = longest_delay(&run.session, &run.frame).as_ms();
         workspace.clock.playing = true;
         Self {
             awaited: Some(number),
             from: run.session.seek_target(),
-            ms_per_second: SLOW_MS.into_iter().rfind(|ms| *ms <= 1.5 * longest).unwrap_or(SLOW_MS[0]),
+            ms_per_second: run.slow_motion_ms(),
             revision: run.session.edit_revision(),
         }
     }
@@ -58,7 +55,7 @@ impl Watch {
     /// Such as `20× slower`, during slow motion.
     pub fn slowdown(&self, workspace: &Workspace) -> Option<String> {
         let pace = self.pace.as_ref().filter(|pace| workspace.clock.playing && pace.is_slow(workspace))?;
-        Some(texts::slower(units::grouped(1_000.0 / pace.ms_per_second)))
+        Some(slowdown(pace.ms_per_second))
     }
 
     /// Plays one frame. Returns false if there is no request to play, so that ordinary playback takes over.

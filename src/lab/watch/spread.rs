@@ -2,6 +2,7 @@
 //! this reads only the new events in each frame.
 
 use netsplit_sim::ids::{Endpoint, MessageId, OpId};
+use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
 use super::finding::latest;
@@ -22,6 +23,8 @@ pub(super) struct Transfer {
     pub(super) from: Endpoint,
     pub(super) to: Endpoint,
     pub(super) stage: Stage,
+    /// When it was sent, or when it arrived.
+    pub(super) at: Time,
 }
 
 #[derive(Default)]
@@ -49,12 +52,12 @@ impl Spread {
                         && applied_at(to).is_none_or(|applied| applied > id) =>
                 {
                     self.transfers.retain(|one| (one.from, one.to, one.stage) != (from, to, Stage::Lost));
-                    self.transfers.push(Transfer { message, from, to, stage: Stage::InFlight });
+                    self.transfers.push(Transfer { message, from, to, stage: Stage::InFlight, at: event.at });
                 }
                 EventKind::Delivered { message, from, to, .. }
                     if self.transfers.iter().any(|one| one.message == message) =>
                 {
-                    self.arrive(message, from, to);
+                    self.arrive(message, from, to, event.at);
                 }
                 EventKind::Dropped { message, .. } => {
                     let lost = self
@@ -69,7 +72,7 @@ impl Spread {
                         cluster.trace().get(event.cause.index()).map(|cause| cause.kind)
                         && applied_at(from).is_some_and(|applied| applied < id)
                     {
-                        self.arrive(message, from, to);
+                        self.arrive(message, from, to, event.at);
                     }
                 }
                 _ => {}
@@ -82,8 +85,8 @@ impl Spread {
         self.transfers.iter().any(|one| one.from == node || (one.to, one.stage) == (node, Stage::Arrived))
     }
 
-    fn arrive(&mut self, message: MessageId, from: Endpoint, to: Endpoint) {
+    fn arrive(&mut self, message: MessageId, from: Endpoint, to: Endpoint, at: Time) {
         self.transfers.retain(|one| one.to != to);
-        self.transfers.push(Transfer { message, from, to, stage: Stage::Arrived });
+        self.transfers.push(Transfer { message, from, to, stage: Stage::Arrived, at });
     }
 }

@@ -7,15 +7,21 @@ use netsplit_sim::time::{Span, Time};
 
 use super::caption::{Words, kind};
 use super::finding::{Finding, finding, has_old_copy, is_write, requests};
+use super::marks::Change;
 use super::tape::{Tape, Track};
 use super::{Watch, route, texts, values};
 use crate::run::Run;
+use crate::run::incident::ChangeKind;
 use crate::run::large_cluster::longest_delay;
 use crate::run::values::copies::Held;
 use crate::run::values::{Look, ValueTile, Values};
 use crate::units;
 
 const MOST_REPLICAS: usize = 7;
+const MOST_RECORDED: usize = 16;
+const LONGEST_INCIDENT: Span = Span::from_s(120);
+/// More than one frame at full speed.
+const AHEAD: Span = Span::from_ms(100);
 const MOST_CACHES: usize = 3;
 const LONGEST: Span = Span::from_s(20);
 /// The length for a key that the workload writes too.
@@ -51,16 +57,39 @@ pub struct Flag {
 }
 
 impl Watch {
+    /// Brings the tape up to the playhead. It covers the strip and the incident.
+    pub(super) fn record(&mut self, run: &Run, values: &Values) {
+        let (key, (mut from, mut to), now) = (values.history.key, window(run, values), run.session.now());
+        if let Some(start) = run.incident.start().filter(|_| !values.history.is_busy) {
+            // Only the tape knows which message in flight will repair a copy, so it runs ahead. During a drag that would be wasted.
+            let is_dragged = run
+                .incident
+                .changes
+                .last()
+                .is_some_and(|(last, kind)| *kind == ChangeKind::Other && now < last.to + BUSY);
+            let ahead = if is_dragged {
+                Span::ZERO
+            } else {
+                longest_delay(&run.session, &run.frame) * 2 + run.scaled(AHEAD)
+            };
+            to = to.max(now.min(values.history.changed.max(run.last_step(&|_| true)) + LONGEST)) + ahead;
+            from = from.min(start.max(Time(to.0.saturating_sub(LONGEST_INCIDENT.0))));
+        }
+        let caches = run.frame.clients.iter().filter(|client| run.has_cache(client.id)).take(MOST_CACHES);
+        let replicas = values.copies.iter().take(MOST_RECORDED).map(|copy| Endpoint::from(copy.node));
+        let owners: Vec<Endpoint> = replicas.chain(caches.map(|client| client.id.into())).collect();
+        self.tape.take_if(|tape| !tape.covers(run, key, &owners, from));
+        self.tape.get_or_insert_with(|| Box::new(Tape::new(run, key, &owners, from))).record(run, to);
+    }
+
     /// `None` unless the user is watching a key, and during a replay.
     pub fn strip(&mut self, run: &Run) -> Option<ValueStrip> {
         let values = values(run).filter(|_| !run.session.is_replaying())?;
-        let (key, (from, to)) = (values.history.key, window(run, values));
-        let caches = run.frame.clients.iter().filter(|client| run.has_cache(client.id)).take(MOST_CACHES);
-        let replicas = values.copies.iter().take(MOST_REPLICAS).map(|copy| Endpoint::from(copy.node));
-        let owners: Vec<Endpoint> = replicas.chain(caches.map(|client| client.id.into())).collect();
-        self.tape.take_if(|tape| !tape.covers(run, key, &owners, from));
-        let tape = self.tape.get_or_insert_with(|| Box::new(Tape::new(run, key, &owners, from)));
-        tape.record(run, to);
+        self.record(run, values);
+        let (key, (from, to), tape) = (values.history.key, window(run, values), self.tape.as_ref()?);
+        let hints = hint_tracks(run, tape);
+        let (replicas, caches) = tape.tracks.split_at(values.copies.len().min(MOST_RECORDED));
+        let tracks: Vec<&Track> = replicas.iter().take(MOST_REPLICAS).chain(caches).chain(&hints).collect();
         // The values at the end get some width, or one that has just become old couldn't be seen.
         let x = |at: Time| {
             if at > to {
@@ -89,7 +118,7 @@ impl Watch {
                 }
                 _ => texts::flag_acknowledged(words.client(request), kind(request)),
             };
-            let row = owners.iter().position(|owner| Some(*owner) == source);
+            let row = tracks.iter().position(|track| Some(track.owner) == source);
             Some(Flag { x: x(at), row, text, is_stale: values.history.is_stale(request.id) })
         };
         let mut all = requests(run, values);
@@ -100,7 +129,7 @@ impl Watch {
             .filter(|band| band.category == FaultCategory::Cut && band.from <= to && band.to > from);
         Some(ValueStrip {
             key: run.shown_key(key),
-            rows: tape.tracks.iter().map(|track| row(&words, track, from, &x)).collect(),
+            rows: tracks.iter().map(|track| row(&words, track, from, &x)).collect(),
             flags: before.into_iter().chain(last).filter_map(flag).collect(),
             cuts: cuts.map(|band| (x(band.from), x(band.to))).collect(),
             ends: [from, to].map(units::playhead),
@@ -108,7 +137,7 @@ impl Watch {
     }
 }
 
-/// It starts just before the latest write, or before both writes of a conflict. It ends when the copies have stopped changing,
+/// It starts just before the latest write, the first write of an incident, or both writes of a conflict. It ends when the copies have stopped changing,
 /// so that the last write doesn't shrink to nothing while the run plays on.
 fn window(run: &Run, values: &Values) -> (Time, Time) {
     let (now, before) = (run.session.now(), |at: Time, by: Span| Time(at.0.saturating_sub(by.0)));
@@ -120,6 +149,11 @@ fn window(run: &Run, values: &Values) -> (Time, Time) {
         Some(Finding::Conflict | Finding::Siblings(_)) => previous.or(last),
         _ => last,
     };
+    let in_incident = run
+        .incident
+        .start()
+        .and_then(|start| requests(run, values).filter(is_write).find(|write| write.invoked >= start));
+    let first = first.into_iter().chain(in_incident).min_by_key(|write| write.id);
     let Some(first) = first.filter(|_| !values.history.is_busy) else {
         return (before(now, run.scaled(BUSY)), now);
     };
@@ -130,6 +164,24 @@ fn window(run: &Run, values: &Values) -> (Time, Time) {
     };
     let to = if is_changing { now } else { now.min(changed + margin(changed)) };
     (before(first.invoked, margin(changed)).max(before(to, LONGEST)), to)
+}
+
+/// A row for each node that has stored a hint, and isn't a replica.
+fn hint_tracks(run: &Run, tape: &Tape) -> Vec<Track> {
+    let mut tracks: Vec<Track> = Vec::new();
+    for mark in tape.marks.until(run.session.now()) {
+        let (Change::Hint(hint), owner) = (&mark.change, Endpoint::from(mark.node)) else { continue };
+        if tape.tracks.iter().chain(&tracks).all(|track| track.owner != owner) {
+            tracks.push(Track::new(owner));
+        }
+        let held =
+            hint.and_then(|(op, _)| Some(Held { value: run.operation(op)?.call.writes(), look: Look::Hint }));
+        tracks
+            .iter_mut()
+            .filter(|track| track.owner == owner)
+            .for_each(|track| track.changes.push((mark.at, Vec::from_iter(held))));
+    }
+    tracks
 }
 
 fn row(words: &Words<'_>, track: &Track, from: Time, x: &dyn Fn(Time) -> f64) -> Row {
@@ -147,6 +199,7 @@ fn row(words: &Words<'_>, track: &Track, from: Time, x: &dyn Fn(Time) -> f64) ->
         let tile = ValueTile {
             text: texts.join(", "),
             look: if is_history(first) { Look::Plain } else { first.look },
+            is_tombstone: false,
         };
         match spans.last_mut() {
             Some((_, until, last)) if *last == tile && *until >= start => *until = end,

@@ -7,10 +7,11 @@ use netsplit_sim::ids::{Endpoint, Key};
 use netsplit_sim::observe::stamp::Stamp;
 use netsplit_sim::time::{Span, Time};
 
+use super::marks::Marks;
 use crate::run::Run;
 use crate::run::values::copies::Held;
+use crate::run::values::entries_of;
 use crate::run::values::history::KeyHistory;
-use crate::run::values::{Look, entries_of};
 
 /// To skip more of the run than this, it is faster to start again from a checkpoint.
 const LONGEST_GAP: Span = Span::from_s(30);
@@ -24,27 +25,33 @@ pub(super) struct Track {
     entries: Vec<KeyView>,
 }
 
+impl Track {
+    pub(super) fn new(owner: Endpoint) -> Self {
+        Self { owner, changes: Vec::new(), stamp: None, entries: Vec::new() }
+    }
+}
+
 pub(super) struct Tape {
     replay: Replay,
     history: KeyHistory,
     from: Time,
     pub(super) tracks: Vec<Track>,
+    pub(super) marks: Marks,
 }
 
 impl Tape {
     pub(super) fn new(run: &Run, key: Key, owners: &[Endpoint], from: Time) -> Self {
-        let track =
-            |owner: &Endpoint| Track { owner: *owner, changes: Vec::new(), stamp: None, entries: Vec::new() };
         let mut replay = run.session.replay_from(from);
         while run.session.step_replay(&mut replay, from) {}
         let mut tape = Self {
+            marks: Marks::new(run, &replay.cluster, key),
             replay,
             history: KeyHistory::new(&run.session, key),
             from,
-            tracks: owners.iter().map(track).collect(),
+            tracks: owners.iter().copied().map(Track::new).collect(),
         };
         tape.history.follow(&tape.replay.cluster);
-        tape.sample();
+        tape.sample(run);
         tape
     }
 
@@ -65,44 +72,55 @@ impl Tape {
         // Reading a replica takes longer the more keys it has, so with many keys not every event is followed by a look.
         let stride = 1 + u64::from(run.session.scenario().keys / 8);
         while run.session.step_replay(&mut self.replay, to) {
+            let may_repair =
+                self.marks.follow(run, &self.replay.cluster, self.history.key) && !self.history.is_busy;
             if self.history.follow(&self.replay.cluster)
+                || may_repair
                 || self.replay.cluster.totals().events.is_multiple_of(stride)
             {
-                self.sample();
+                self.sample(run);
             }
         }
     }
 
-    fn sample(&mut self) {
+    fn sample(&mut self, run: &Run) {
         let cluster = &self.replay.cluster;
         for track in &mut self.tracks {
             let Some(node) = track.owner.node() else { continue };
             let (_, stamp) = cluster.status(node);
             if !track.stamp.replace(stamp).is_some_and(|known| known.is(stamp)) {
                 track.entries = entries_of(&cluster.view(node).keys, self.history.key).to_vec();
+                if run.session.recovery().has_log && !self.history.is_busy {
+                    self.marks.look_at_log(cluster, &self.history, node);
+                }
             }
         }
         let stored: Vec<_> =
             self.tracks.iter().filter_map(|track| Some((track.owner.node()?, &track.entries[..]))).collect();
         let mut copies = self.history.copies(cluster, &stored).into_iter();
-        for track in &mut self.tracks {
+        let mut changed = Vec::new();
+        for (index, track) in self.tracks.iter_mut().enumerate() {
             let held = match track.owner.client() {
                 Some(client) => self.history.cached(cluster, client),
                 None => match copies.next().filter(|copy| cluster.status(copy.node).0 != Status::Down) {
-                    Some(copy) => copy
-                        .logged
-                        .filter(|_| copy.look() != Look::Old)
-                        .map_or(copy.held, |(_, held)| vec![held]),
+                    Some(copy) => copy.logged.map_or(copy.held, |(_, held)| vec![held]),
                     None => Vec::new(),
                 },
             };
             // An entry expires without an event, so its end is recorded in advance.
             track.changes.pop_if(|(since, _)| *since > cluster.now());
             if track.changes.last().is_none_or(|(_, last)| *last != held) {
+                let has_other_values = |(_, last): &(Time, Vec<Held>)| {
+                    last.iter().map(|one| one.value).ne(held.iter().map(|one| one.value))
+                };
+                changed.extend(track.changes.last().is_some_and(has_other_values).then_some(index));
                 track.changes.push((cluster.now(), held));
             }
             let entry = track.owner.client().and_then(|client| cluster.cached(client, self.history.key));
             track.changes.extend(entry.map(|entry| (entry.expires, Vec::new())));
+        }
+        for index in changed.into_iter().filter(|_| !self.history.is_busy) {
+            self.marks.look_for_repair(run, cluster, &self.history, &self.tracks, &self.tracks[index]);
         }
     }
 }

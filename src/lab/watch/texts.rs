@@ -62,7 +62,6 @@ texts! {
 
 // The map and the strip.
 texts! {
-    slower(times) = "{times}× slower";
     arrives_in(time) = "arrives in {time}";
     IN_BOTH_SETS = "in both sets";
     write_set(size) = "write set, W = {size}";
@@ -73,4 +72,64 @@ texts! {
     flag_acknowledged(client, value) = "{client}’s {value} is acknowledged";
     flag_read(client, value) = "{client} reads {value}";
     flag_failed(client, kind) = "{client}’s {kind} has no result";
+}
+
+// Captions about a recovery.
+texts! {
+    write_of(client, value) = "{client}’s write of {value}";
+    delete_of(client) = "{client}’s delete";
+    update_of(client) = "{client}’s update";
+    stored_and_applied(stored, all, applied) = "It is stored on {stored} of {all} nodes, and applied on {applied}.";
+    no_majority(client, reached, voters) = "«{client}’s write wasn’t acknowledged,» and {reached} of {voters} nodes is no majority.⟦ The write may still take effect.⟧";
+    read_failed_write(client, value, writer) = "«{client} read {value}, which is {writer}’s failed write.» It was never acknowledged, but it took effect anyway.";
+    survived_takeover(node, write) = "«{node} took over, and {write} survived,» because it is in {node}’s log.";
+    missing_after_takeover(node, write) = "«{node} took over without {write},» although that was acknowledged.";
+    survived_in_flight(write, node) = "«{write} survived only because it was in flight» when {node} crashed.";
+    LOSE_IT = "Lose it in flight";
+    IF_MESSAGES_ARE_LOST = "If those messages are lost";
+    price_only_copy(node) = "the write is «only on {node}» when that node crashes.";
+    never_committed(write, log, node) = "«{write} was never committed, so {log} replaced it» on {node}.⟦ It wasn’t acknowledged, so it doesn’t count as lost.⟧";
+    keeps_hint(node, write, owner) = "«{node} stores {write} as a hint,» because {owner} didn’t respond.";
+    is_sending(node, from, mechanism) = "«{node} missed a write, so {from} is sending it» via {mechanism}.";
+    has_caught_up(node, mechanism, value, from) = "«{node} caught up via {mechanism},» and got {value} from {from}.";
+    found_by_read(node) = "⟦ A read showed that {node}’s copy was stale.⟧";
+    kept_as_hint(node) = "⟦ {node} had stored the write as a hint.⟧";
+    FOUND_BY_COMPARING = "⟦ The two replicas compared their data in the background.⟧";
+    sends_state(from, node) = "«{from} is sending its state to {node},» which will merge it with its own.";
+    has_merged(node, result, rule) = "«{node} merged to {result},» by {rule}.";
+    COUNTER_RULE = "keeping each node’s latest count⟦, so no update is lost or counted twice⟧";
+    SET_RULE = "keeping every element that either replica added, unless one of them had removed it";
+}
+
+// Steps of “What happened”.
+texts! {
+    step_read(client, value) = "{client} «read {value}»";
+    step_stale_read(client, value) = "{client} «read {value}», which was stale";
+    step_read_failed(client) = "{client}’s «read failed»";
+    step_added(client, value) = "{client} «added {value}»";
+    step_removed(client, value) = "{client} «removed {value}»";
+    step_acknowledged(write) = "{write} was «acknowledged»";
+    step_unacknowledged(write) = "{write} «wasn’t acknowledged»";
+    reached_only(write, nodes) = "{write} reached «only {nodes}»";
+    was_replaced(write, node) = "{write} was «replaced» on {node}";
+    stored_hint(node, owner) = "{node} «stored a hint» for {owner}";
+    merged_to(node, result) = "{node} «merged to {result}»";
+    caught_up(node, mechanism) = "{node} caught up via «{mechanism}»";
+    is_catching_up(node, mechanism) = "{node} is catching up via «{mechanism}»";
+    is_still_stale(node) = "{node} «stays stale» until it is repaired";
+}
+
+// The cards, and the table of a merge.
+texts! {
+    key_is(key, value) = "{key} = {value}";
+    is_old(value) = "{value}, old";
+    REPLACED = "replaced";
+    hint_for(node) = "hint for {node}";
+    NOT_A_REPLICA = "not a replica";
+    merge_at(node) = "The merge at {node}";
+    had(node) = "{node} had";
+    MERGED = "Merged";
+    REMOVED = "removed";
+    ADDED_AT = "Sum of the updates made at";
+    ELEMENTS = "Elements";
 }

@@ -1,6 +1,13 @@
 //! How the lab and the command line present chain replication.
 
+use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
+
+pub(crate) static RECOVERY: Recovery = Recovery {
+    messages: &[("State", MessageRole::Repair(Mechanism::Snapshot))],
+    notes: &[("became the head", NoteRole::BecameHead), ("dropped a replica", NoteRole::DroppedReplica)],
+    ..Recovery::NONE
+};
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("chain"),

@@ -1,6 +1,7 @@
 //! How the lab and the command line present gossip replication.
 
-use crate::profile::{Counted, Offered, Preset, PresetValue, Profile, WriteCost};
+use crate::profile::recovery::{Mechanism, MessageRole, Recovery};
+use crate::profile::{Counted, DATA_TYPES, Offered, Preset, PresetValue, Profile, WriteCost};
 
 /// The ids of the presets in which every node exchanges its state with every other node.
 pub(crate) const MULTI_LEADER: [&str; 2] = ["multi-leader", "multi-leader-siblings"];
@@ -15,6 +16,14 @@ const GOSSIP: Preset = Preset {
 };
 const EVERY_PEER: (&str, PresetValue) = ("fan_out", PresetValue::Max);
 const ANTI_ENTROPY: (&str, PresetValue) = ("mode", PresetValue::Exactly(0));
+
+pub(crate) static RECOVERY: Recovery = Recovery {
+    messages: &[
+        ("News", MessageRole::Repair(Mechanism::Merge)),
+        ("Rumours", MessageRole::Repair(Mechanism::Merge)),
+    ],
+    ..Recovery::NONE
+};
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("gossip"),
@@ -40,6 +49,24 @@ pub(crate) static PROFILE: Profile = Profile {
             settings: &[EVERY_PEER, ANTI_ENTROPY, ("data", PresetValue::Exactly(1))],
             offered: Offered::FromThreeNodes,
             min_replicas: 3,
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: DATA_TYPES[0],
+            phrase: "a CRDT counter",
+            explanation: "Each replica counts its own additions, and a merge keeps the higher count for each replica.",
+            system: "Riak counters",
+            settings: &[("data", PresetValue::Exactly(2))],
+            offered: Offered::Never,
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: DATA_TYPES[1],
+            phrase: "a CRDT set",
+            explanation: "A merge keeps every added element, unless a removal has seen that addition.",
+            system: "Riak sets",
+            settings: &[("data", PresetValue::Exactly(3))],
+            offered: Offered::Never,
             ..Preset::DEFAULT
         },
         Preset { id: "custom-gossip", settings: &[], offered: Offered::Never, ..GOSSIP },

@@ -1,10 +1,32 @@
 //! How the lab and the command line present primary-backup replication.
 
+use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
 
 const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
 const SESSION: PresetValue = PresetValue::Exactly(3);
+
+pub(crate) static RECOVERY: Recovery = Recovery {
+    messages: &[
+        ("Prepare", MessageRole::VoteRequest),
+        ("Promise", MessageRole::Vote),
+        ("Stale", MessageRole::Vote),
+        ("Append", MessageRole::Repair(Mechanism::Log)),
+        ("Snapshot", MessageRole::Repair(Mechanism::Snapshot)),
+    ],
+    notes: &[
+        ("suspects a node", NoteRole::Suspected),
+        ("wants to take over", NoteRole::BecameCandidate),
+        ("became primary", NoteRole::TookOver),
+        ("stepped down", NoteRole::SteppedDown),
+        ("dropped a replica", NoteRole::DroppedReplica),
+    ],
+    silence: &["heartbeat", "suspect_after"],
+    has_log: true,
+    automatic_failover: Some(("failover", "automatic")),
+    ..Recovery::NONE
+};
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("primary-backup"),

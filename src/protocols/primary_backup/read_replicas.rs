@@ -51,13 +51,13 @@ impl PrimaryBackup {
     pub(super) fn command_read_replica(&mut self, command: u8, context: &mut Context<'_, Self>) {
         match command {
             _ if !self.revision.includes(LaterFix::ReadReplicaCanBeForced) => {
-                context.explain(texts::IS_READ_REPLICA)
+                context.explain(texts::IS_READ_REPLICA);
             }
             command::DEMOTE if self.role == Role::Primary => self.demote(context),
             command::DEMOTE => context.explain(texts::IS_NOT_PRIMARY),
             _ if self.role == Role::Primary => context.explain(texts::IS_PRIMARY),
             command::FORCE if self.settings.fails_over && !self.settings.epochs => {
-                context.explain(texts::LOWEST_LEADS)
+                context.explain(texts::LOWEST_LEADS);
             }
             command::FORCE => {
                 self.force(context);

@@ -1,7 +1,7 @@
 //! The state that the Node state panel shows.
 
 use netsplit_sim::frame::{
-    Column, EntryView, Fact, Inspection, LOG_SHOWN, LogView, ReplicaView, Shape, TableView,
+    Ballot, Column, EntryView, Fact, Inspection, LOG_SHOWN, LogView, ReplicaView, Shape, TableView,
 };
 use netsplit_sim::ids::{Endpoint, NodeId};
 
@@ -19,6 +19,14 @@ impl PrimaryBackup {
         view.leads = self.role == Role::Primary;
         view.term = self.settings.epochs.then(|| self.disk.epoch.get().number);
         view.is_epoch = true;
+        let is_candidate = self.role == Role::Candidate;
+        view.ballot = (is_candidate || self.settings.automatic).then(|| Ballot {
+            voted_for: self.settings.epochs.then(|| self.leader()),
+            votes: is_candidate.then(|| (self.takeover.votes.len() as u32, self.majority())),
+            // The failure detector has no timer of its own.
+            timer: None,
+            hears_leader: !is_candidate && !self.has_lost_primary(),
+        });
         if view.leads {
             view.non_members.clone_from(&self.membership.removed);
         }

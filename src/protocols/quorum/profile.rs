@@ -1,9 +1,20 @@
 //! How the lab and the command line present leaderless quorum replication.
 
+use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
 
 const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
+
+pub(crate) static RECOVERY: Recovery = Recovery {
+    messages: &[
+        ("Repair", MessageRole::Repair(Mechanism::ReadRepair)),
+        ("Handoff", MessageRole::Repair(Mechanism::HintedHandoff)),
+        ("Exchange", MessageRole::Repair(Mechanism::AntiEntropy)),
+    ],
+    notes: &[("hint stored", NoteRole::ChangedHints), ("hint handed over", NoteRole::ChangedHints)],
+    ..Recovery::NONE
+};
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("quorum"),

@@ -94,7 +94,8 @@ impl Quorum {
     fn hint_column(&self) -> Column {
         let facts = self.disk.hints.as_map().iter().map(|(&(owner, key), hint)| {
             let values: Vec<String> = hint.content.cells().map(|cell| value_name(cell.value)).collect();
-            Fact::new(format!("{} for", values.join(", ")), Shape::Node(owner)).of_key(key)
+            let fact = Fact::new(format!("{} for", values.join(", ")), Shape::Node(owner)).of_key(key);
+            Fact { op: hint.content.cells().last().map(|cell| cell.op), ..fact }
         });
         Column::new(
             "Hints",

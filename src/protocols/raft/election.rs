@@ -6,6 +6,7 @@ use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;
 
 use super::{Campaign, Ctx, Entry, Flaw, Members, Message, Peer, Raft, Role, Shortfall, Timer, What, note};
+use crate::texts;
 
 #[watched]
 impl Raft {
@@ -141,6 +142,14 @@ impl Raft {
             }
         };
         let granted = can_vote && up_to_date && !stays_with_leader;
+        if !granted {
+            context.explain(match can_vote {
+                _ if stays_with_leader => texts::HAS_A_LEADER,
+                true => texts::HAS_NEWER_LOG,
+                false if kind != Campaign::Pre && term == self.term() => texts::HAS_VOTED,
+                false => texts::HAS_NEWER_TERM,
+            });
+        }
         if can_vote && !up_to_date && !stays_with_leader {
             context.note(note::LOG_TOO_OLD);
         }

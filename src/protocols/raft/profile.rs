@@ -1,6 +1,28 @@
 //! How the lab and the command line present Raft.
 
+use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
+
+pub(crate) static RECOVERY: Recovery = Recovery {
+    messages: &[
+        ("PreVote", MessageRole::VoteRequest),
+        ("RequestVote", MessageRole::VoteRequest),
+        ("PreVoteReply", MessageRole::Vote),
+        ("Vote", MessageRole::Vote),
+        ("Append", MessageRole::Repair(Mechanism::Log)),
+        ("InstallSnapshot", MessageRole::Repair(Mechanism::Snapshot)),
+    ],
+    notes: &[
+        ("became candidate", NoteRole::BecameCandidate),
+        ("became leader", NoteRole::TookOver),
+        ("lost its majority", NoteRole::SteppedDown),
+    ],
+    election_timer: Some("Election"),
+    silence: &["timeout"],
+    has_log: true,
+    without_pre_vote: Some(("prevote", "off")),
+    ..Recovery::NONE
+};
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("raft"),

@@ -174,3 +174,25 @@ fn only_the_built_in_protocol_has_no_module() {
     }
     assert_eq!(on_demand::module_name(&crate::ATOMIC_REGISTER), Some("atomic_register"));
 }
+
+#[test]
+fn a_recovery_names_only_what_its_protocol_has() {
+    for entry in ALL {
+        let (about, recovery) = ((entry.about)(), entry.recovery());
+        for (name, _) in recovery.messages {
+            assert!(about.messages.iter().any(|kind| kind.name == *name), "{name}");
+        }
+        // The controller has notes of its own.
+        for (name, _) in recovery
+            .notes
+            .iter()
+            .filter(|(_, role)| *role != crate::profile::recovery::NoteRole::DroppedReplica)
+        {
+            assert!(about.notes.iter().any(|kind| kind.name == *name), "{name}");
+        }
+        let choices = [recovery.without_pre_vote, recovery.automatic_failover];
+        for id in recovery.silence.iter().chain(choices.iter().flatten().map(|(id, _)| id)) {
+            assert!(about.parameters.iter().any(|parameter| parameter.id == *id), "{id}");
+        }
+    }
+}

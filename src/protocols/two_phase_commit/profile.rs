@@ -1,6 +1,10 @@
 //! How the lab and the command line present two-phase commit.
 
+use crate::profile::recovery::{NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Offered, Preset, Profile, WriteCost};
+
+pub(crate) static RECOVERY: Recovery =
+    Recovery { notes: &[("in doubt", NoteRole::InDoubt)], ..Recovery::NONE };
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("two-phase-commit"),

@@ -26,6 +26,7 @@ use netsplit_checkers::linearizability::Point;
 use netsplit_checkers::milestones::{self, Milestones};
 use netsplit_checkers::{Checker, Live, Replicas, Verdict, Witness};
 use netsplit_protocols::Entry;
+use netsplit_protocols::profile::recovery::Recovery;
 use netsplit_protocols::profile::{Profile, Purpose};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
@@ -199,6 +200,10 @@ impl Session {
     /// The protocol's menu entries, glossary and other data for the lab.
     pub fn profile(&self) -> &'static Profile {
         self.runner.built.entry.profile()
+    }
+
+    pub fn recovery(&self) -> &'static Recovery {
+        self.runner.built.entry.recovery()
     }
 
     pub fn purpose(&self) -> Purpose {

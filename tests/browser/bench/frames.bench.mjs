@@ -2,10 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 
-import { closePage, dist, launch } from '../support/harness.mjs';
-import { centre, goTo, openLab, openTool, play } from '../support/lab.mjs';
+import { closePage, dist, launch, openPage } from '../support/harness.mjs';
+import { centre, goTo, linkOf, openLab, openTool, play } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 
+/** The newest revision that a build of the last release can play. */
+const RELEASED_REVISION = 12;
 const ROUNDS = 3;
 const SECONDS = 4;
 const FRAMES_TO_FOLLOW = 6;
@@ -30,13 +32,13 @@ function crowded(perSecond) {
   return `${lines.join('\n\n')}\n`;
 }
 
-/** Raft with 32 machines at 9 sites, and a client at each. */
-function worldwide(perSecond) {
+/** Raft at up to 9 sites, with a client at each. */
+function worldwide(perSecond, length = 32) {
   const places = [[46, -120], [39, -77], [-24, -47], [52, 0], [50, 9], [-34, 18], [19, 73], [1, 104], [36, 140]];
-  const sites = places.map(([north, east], n) =>
+  const sites = places.slice(0, length).map(([north, east], n) =>
     `[[sites]]\nname = "site${n}"\nlatitude = ${north}\nlongitude = ${east}\n` +
     `[[clients]]\nname = "c${n}"\nsite = "site${n}"\npace = { kind = "open", per_second = ${perSecond} }`);
-  const nodes = Array.from({ length: 32 }, (_, n) => `[[nodes]]\nname = "n${n}"\nsite = "site${n % 9}"`);
+  const nodes = Array.from({ length }, (_, n) => `[[nodes]]\nname = "n${n}"\nsite = "site${n % 9}"`);
   return ['[protocol]\nname = "raft"\ntimeout_ms = 900\nspread_ms = 900', ...sites, ...nodes].join('\n');
 }
 
@@ -72,8 +74,8 @@ async function frames(page) {
   };
 }
 
-async function measure(browser, url, { scenario, view = '', newcomer = false, watches = false }) {
-  const page = await openLab(browser, `${url}lab/`, scenario, { viewport: { width: 1280, height: 720 }, newcomer, pauses: 'natural' });
+async function measure(browser, url, { scenario, view = '', newcomer = false, watches = false, atMs }) {
+  const page = await openPage(browser, `${url}lab/#/lab/${linkOf(scenario, atMs)}`, { viewport: { width: 1280, height: 720 }, newcomer, pauses: 'natural' });
   await page.waitForSelector('[data-replaying="false"]');
   // An older build refuses a link of a newer revision, and shows its first example instead.
   const [refusal] = await page.locator('[data-notice="bad"]').allInnerTexts();
@@ -134,6 +136,20 @@ async function framesToFollow(browser, url) {
   return result;
 }
 
+const THREE_CITIES = readFileSync(new URL('../../../static/runs/replication/three-cities.toml', import.meta.url), 'utf8');
+
+/** Raft, in which a random node crashes or is isolated every few seconds, for six minutes. */
+function faulty() {
+  let seed = 1;
+  const below = (limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+  const steps = Array.from({ length: 120 }, (_, n) => {
+    const [at, node] = [3000 * (n + 1), `node = "n${below(5)}"`];
+    const [fault, repair] = below(2) ? ['crash', `"restart"\n${node}`] : ['isolate', '"heal-all"'];
+    return `[[script]]\nat_ms = ${at}\naction = "${fault}"\n${node}\n[[script]]\nat_ms = ${at + 500 + below(2000)}\naction = ${repair}`;
+  });
+  return [worldwide(5, 5), ...steps].join('\n');
+}
+
 /** It has about 600 messages in flight. */
 const DIAGRAM_RUN = { name: '9 busier nodes, the space-time diagram', scenario: crowded(620), view: 'spacetime' };
 
@@ -142,9 +158,9 @@ const RUNS = [
   { name: '9 nodes, guarantees', scenario: crowded(240), view: 'clients' },
   DIAGRAM_RUN,
   { name: '32 nodes at 9 sites, the first screen', scenario: worldwide(3), newcomer: true },
+  { name: '5 nodes, after five minutes of random faults', scenario: faulty(), newcomer: true, atMs: 300_000 },
 ];
 
-const THREE_CITIES = readFileSync(new URL('../../../static/runs/replication/three-cities.toml', import.meta.url), 'utf8');
 const SIX_SHARDS = readFileSync(new URL('../../../static/runs/sharding/six-shards.toml', import.meta.url), 'utf8');
 const HUNDRED_RANGES = Array.from({ length: 100 }, (_, n) => `{ first = ${n * 4 + 1} }`).join(', ');
 
@@ -164,8 +180,9 @@ try {
   for (const run of RUNS) {
     // The builds take turns, so that both meet the same load on the machine.
     const results = servers.map(() => []);
+    const scenario = `revision = ${RELEASED_REVISION}\n${run.scenario}`;
     for (let round = 0; round < ROUNDS; round++) {
-      for (const [index, server] of servers.entries()) results[index].push(await measure(browser, server.url, run));
+      for (const [index, server] of servers.entries()) results[index].push(await measure(browser, server.url, { ...run, scenario }));
     }
     const [own, baseline] = results.map((rounds) => rounds.toSorted((a, b) => a.busy - b.busy)[ROUNDS >> 1]);
     const beside = baseline ? `; the baseline ${baseline.busy.toFixed(1)} ms, ratio ${(own.busy / baseline.busy).toFixed(2)}` : '';

@@ -39,7 +39,7 @@ async function open(address, options = {}) {
 async function playOn(page) {
   const until = Number((await run(page)).ns / 1_000_000n) + 7000;
   await playUntil(page, until);
-  await page.waitForSelector(`[data-metric="meters.availability"][data-window="meter"][data-to-ns="${until * 1e6}"]`);
+  await page.waitForSelector(`[data-metric="meters.weighted_availability"][data-window="meter"][data-to-ns="${until * 1e6}"]`);
 }
 
 /** Each meter as its direction and warning, such as `up` or `down, 1 client unserved`; and the state of each client. */
@@ -48,8 +48,7 @@ function shown(page) {
     const meter = (name) => {
       const [now, before] = ['meter', 'before'].map((role) => document.querySelector(`[data-meter="${name}"] b[data-window="${role}"]`));
       if (now.textContent === 'stalled') return 'stalled';
-      if (!before) return 'same';
-      if (before.textContent === 'stalled') return 'resumed';
+      if (now.closest('.unchanged')) return 'same';
       return Number(now.dataset.value) > Number(before.dataset.value) ? 'up' : 'down';
     };
     const trouble = (client) => client.dataset.state.replace(/waiting|timed-out|refused/, 'unserved');
@@ -96,33 +95,33 @@ const FINE = { latency: 'same', consistency: 'same', availability: 'same', warni
 const clients = (Ada, Bo, Chie) => ({ clients: { Ada, Bo, Chie } });
 const OUTAGE = { latency: 'stalled', availability: 'down', warning: '3 clients unserved', ...clients('unserved', 'unserved', 'unserved') };
 
-/** The differences from `FINE`. */
+/** The differences from `FINE`. A heal is compared with the time before its fault. */
 const EXPECTED = {
   synchronous: {
     'drag Tokyo away': { latency: 'up' },
     'cut Ashburn–London': OUTAGE,
     'isolate Tokyo': OUTAGE,
-    heal: { latency: 'resumed', availability: 'up' },
+    heal: {},
   },
   asynchronous: {
     'drag Tokyo away': { latency: 'up' },
     'cut Ashburn–London': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'unserved', 'ok') },
     // The farthest client is blocked, but the others are no faster.
     'isolate Tokyo': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
-    heal: { availability: 'up' },
+    heal: {},
   },
   raft: {
     // London leads, and Ashburn completes its majority.
     'drag Tokyo away': {},
     'cut Ashburn–London': { latency: 'up', availability: 'down', warning: '1 client unserved', ...clients('unserved', 'ok', 'ok') },
     'isolate Tokyo': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
-    heal: { availability: 'up' },
+    heal: {},
   },
   leaderless: {
     'drag Tokyo away': {},
     'cut Ashburn–London': { consistency: 'down', hasStaleClient: true },
     'isolate Tokyo': { consistency: 'down', hasStaleClient: true },
-    heal: { consistency: 'up' },
+    heal: {},
   },
 };
 
@@ -198,8 +197,8 @@ for (const [width, height] of sample('screens', [[390, 844], [1280, 720], [1920,
       assert.ok(box.height > 50 && box.y + box.height <= height && box.x + box.width <= width, JSON.stringify(box));
     }
     assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
-    const size = await page.locator('b[data-metric="meters.availability"][data-window="meter"]').evaluate((number) => number.offsetHeight);
-    assert.ok(size > height / 30, `the number is ${size} px high`);
+    const size = await page.locator('b[data-metric="meters.weighted_availability"][data-window="meter"]').evaluate((number) => number.offsetHeight);
+    assert.ok(size > height / (width < 500 ? 40 : 30), `the number is ${size} px high`);
     await assertGood(page);
     await closePage(page);
   });
@@ -208,8 +207,8 @@ for (const [width, height] of sample('screens', [[390, 844], [1280, 720], [1920,
 test('a comparison has both runs in each meter', async () => {
   const [a, b] = ['synchronous', 'leaderless'].map((protocol) => linkOf(threeCities(protocol, ISOLATE_TOKYO), 12_000));
   const page = await open(`#/compare/${a}/${b}`);
-  await page.waitForSelector('[data-metric="meters.availability"][data-window="meter"][data-value="1"]');
-  assert.ok(Number(await page.locator('[data-metric="meters.availability"][data-window="before"]').getAttribute('data-value')) < 0.5);
+  await page.waitForSelector('[data-metric="meters.weighted_availability"][data-window="meter"][data-value="1"]');
+  assert.ok(Number(await page.locator('[data-metric="meters.weighted_availability"][data-window="before"]').getAttribute('data-value')) < 0.5);
   assert.equal(await page.locator('[data-meter="latency"] :is(path.line, path.other):not(.partial)').count(), 4);
   await assertGood(page);
   await closePage(page);

@@ -57,18 +57,17 @@ for (const pauses of sample('ways to pause a render', ['never', 'always'], (paus
   });
 }
 
-test('after Pause, the meters of the lab and of an embed say so and offer to play', async () => {
+test('after Pause, the meters of the lab and of an embed offer to play', async () => {
   const lab = await openPage(site.browser, site.url, VISITOR);
   const link = await share(lab);
   await closePage(lab);
   for (const [address, viewport] of [[link, VISITOR.viewport], [link.replace('#/lab/', '#/embed/'), { width: 390, height: 480 }]]) {
     const page = await openPage(site.browser, address, { ...VISITOR, viewport });
-    await cutAshburnLondon(page);
-    await expectPlaying(page, true);
+    await page.waitForSelector('[data-replaying="false"]');
+    await play(page, true);
     await play(page, false);
-    await page.locator('[data-link="n1-n3"]').press('Enter');
-    await expect(page.locator('.meters-paused')).toContainText('Paused');
-    await expect(page.locator('.meters')).not.toContainText('measuring');
+    await cutAshburnLondon(page);
+    await expect(control(page, 'meters-play')).toBeVisible();
     await expectPlaying(page, false);
     await assertGood(page, '.meters');
     await hurry(page, 5);

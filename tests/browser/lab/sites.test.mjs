@@ -59,7 +59,7 @@ test('four presses cut off the leader of Raft, and its old entries are seen to g
   await page.locator('.two-logs .doomed').first().waitFor();
   await control(page, 'why-close').click();
   await control(page, 'mend').click();
-  await page.getByText('The fault is over').first().waitFor();
+  await page.getByText(/[Ww]rites paused for/).first().waitFor();
   await page.waitForFunction(() => document.querySelectorAll('[data-node][data-leads="true"]').length === 1);
   const healed = Number((await run(page)).ns);
   await page.waitForFunction((ns) => Number(document.querySelector('#stage').dataset.runTimeNs) > ns + 5e8, healed);

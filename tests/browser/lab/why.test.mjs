@@ -81,7 +81,7 @@ test('on the first screen, Raft and its clients recover from the crash of the le
   await page.locator('[data-node="n1"][data-leads="true"][aria-label*="leader"]').press('m');
   await page.click('[data-action="crash"]');
   await page.waitForSelector('.in-use[data-link="Ada-n2"]', { state: 'attached' });
-  await page.waitForSelector('[data-metric="meters.availability"][data-window="meter"][data-value="1"]');
+  await page.waitForSelector('[data-metric="meters.weighted_availability"][data-window="meter"][data-value="1"]');
   await says(page, /has taken over/);
   assertClean(page);
   await closePage(page);

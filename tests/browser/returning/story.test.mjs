@@ -15,15 +15,18 @@ sites = [{ name = "Ashburn", latitude = 39, longitude = -77.5 }, { name = "Londo
 nodes = [{ name = "n1", site = "Ashburn" }, { name = "n2", site = "London" }, { name = "n3", site = "Tokyo" }]
 clients = [{ name = "Ada", site = "Ashburn", pace = { kind = "open", per_second = 4 } }]
 script = [{ at = "2s", action = "move", site = "Tokyo", latitude = 28.6, longitude = 77.2 }, { at = "4s", action = "cut", between = ["n1", "n2"] }]`;
-const SUMMARY = 'Moved Tokyo to Delhi, then cut Ashburn–London.';
+const SUMMARY = /Earlier, the sender moved Tokyo to Delhi.*Cut Ashburn–London.*needs 2 backups/;
 const AT_THE_SHARED_MOMENT = '[data-run-time-ns="6000000000"][data-replaying="false"][data-playing="false"]';
 
-/** Where the map, the meters and the diagram are. */
-const places = (page) => page.locator('#stage, .meters, .spacetime').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+/** Where the map and the diagram are. The meters get the list's room. */
+const places = (page) => page.locator('#stage, .spacetime').evaluateAll((all) => all.map((one) => {
+  const { x, y, width, height } = one.getBoundingClientRect();
+  return [x, y + scrollY, width, height];
+}));
 
-test('a link says what happened, plays it, and nothing moves when its banner goes', async () => {
+test('a link says what happened, plays it, and the map stays in place when its list goes', async () => {
   const code = linkOf(SCENARIO, 6000);
-  for (const [route, width, height] of sample('pages with a banner', [
+  for (const [route, width, height] of sample('pages with a list', [
     [`lab/${code}?tab=spacetime`, 1280, 720],
     [`compare/${code}/${code}`, 390, 844],
     [`embed/clients/${code}`, 360, 600],
@@ -31,16 +34,16 @@ test('a link says what happened, plays it, and nothing moves when its banner goe
   ], (_, index) => index % 2 === 0)) {
     const page = await openPage(site.browser, `${site.url}#/${route}`, { newcomer: true, viewport: { width, height } });
     await waitForApp(page);
-    const text = page.locator('[data-story] p');
-    await expect(text).toHaveText(SUMMARY);
-    await expect(control(page.locator('[data-story]'), 'watch')).toBeInViewport();
+    const text = page.locator('[data-story]');
+    await expect(text).toHaveText(route.startsWith('compare') ? /Moved Tokyo to Delhi.*Cut Ashburn–London/ : SUMMARY);
+    await expect(control(text, 'watch')).toBeVisible();
     await assertGood(page, '[data-story]');
     if (route.startsWith('lab')) {
       await page.waitForSelector('[data-view="spacetime"]');
       await expect(control(page, 'reset')).toBeHidden();
       const shared = await run(page);
       await control(page.locator('[data-story]'), 'watch').click();
-      await expect(text).toHaveText('Change 2 of 2: cut Ashburn–London');
+      await expect(text.locator('.later')).toHaveCount(2);
       await hurry(page, 5);
       await page.waitForSelector(AT_THE_SHARED_MOMENT);
       await expect(text).toHaveText(SUMMARY);

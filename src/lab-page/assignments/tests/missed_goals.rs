@@ -105,7 +105,7 @@ fn the_marks_give_way_to_the_users_faults_and_go_when_the_level_is_solved() {
     );
     assert_eq!(availability(&mut lab).text, "0");
     act(&mut lab, |lab| _ = lab.workspace.act(Side::A, Action::Crash(NodeId(0))));
-    assert!(tags(&lab, FaultKind::Goal).is_empty() && availability(&mut lab).estimate.is_some());
+    assert!(tags(&lab, FaultKind::Goal).is_empty() && !availability(&mut lab).metric.is_empty());
     act(&mut lab, Lab::return_to_design);
     act(&mut lab, |lab| challenge::set_node_count(&mut lab.workspace, 3));
     assert!(tags(&lab, FaultKind::Goal).is_empty() && availability(&mut lab).estimate.is_some());

@@ -8,20 +8,19 @@ mod texts;
 
 use std::rc::Rc;
 
-use netsplit_geometry::text_width;
 use netsplit_lab::follow::Choice;
 use netsplit_lab::page::effect::Effect;
 use netsplit_lab::page::route::{Embedded, Route};
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
 use netsplit_lab::results::meters::strips::{Label, Strip};
-use netsplit_lab::results::meters::timeline::Flag;
+use netsplit_lab::results::meters::timeline::{Flag, StepMark};
 use netsplit_lab::results::meters::{Meter, MetersView};
 use netsplit_lab::run::causes::Subject;
-use netsplit_lab::watch::strip::ValueStrip;
 use netsplit_scenario::metrics::meters::Window;
 use web_sys::Element;
 
 use super::status::marked;
+use crate::watch;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
@@ -32,13 +31,15 @@ pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
     let view = handle.write().meters_view();
     let values = handle.look(|lab, _| {
         let has_room = !lab.is_comparing() && has_strips(&lab.page().route) && view.throughput.is_none();
-        (has_room && lab.workspace.is_watching())
-            .then(|| (lab.watch.strip(&lab.workspace.runs[Side::A]), lab.watch.price(&lab.workspace)))
+        (has_room && lab.workspace.is_watching()).then(|| {
+            let run = &lab.workspace.runs[Side::A];
+            let merge = lab.watch.merge_table(run).map(|table| watch::merge::view(&table));
+            let picture = merge.or_else(|| lab.watch.strip(run).map(|strip| watch::strip::view(&strip)));
+            (picture.unwrap_or_default(), lab.watch.price(&lab.workspace).unwrap_or_default())
+        })
     });
     match values {
-        Some((strip, price)) => {
-            with_values(view, strip.as_ref(), price.as_deref().unwrap_or_default(), handle)
-        }
+        Some((picture, price)) => with_values(view, picture, &price, handle),
         None => draw(view, handle),
     }
 }
@@ -48,28 +49,44 @@ fn has_strips(route: &Route) -> bool {
     !route.is_chapter() && !matches!(route, Route::Embed(_, shown) if *shown != Embedded::Meters)
 }
 
-/// While a key is watched, its strip takes the room of the three others.
-fn with_values(view: MetersView, strip: Option<&ValueStrip>, price: &str, handle: &Handle) -> Html {
-    let MetersView { axis, meters, counts, spoken, .. } = view;
+/// While a key is watched, its picture takes the room of the meters, which are folded away.
+fn with_values(view: MetersView, picture: Html, price: &str, handle: &Handle) -> Html {
+    let MetersView { axis, meters, counts, spoken, before, .. } = view;
     let price = marked(price, handle.read().run(Side::A).session.names());
     html! {
-        <section class="meters with-values" aria-label={texts::METERS}>
-            <div class="meters-grid">
-                { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), one, axis, &counts, false, handle)) }
-                <div class="key-values">{ for strip.map(crate::watch::strip::view) }<p class="watch-price">{ price }</p></div>
-                <p class="all-keys">{ texts::ALL_KEYS }</p>
-            </div>
+        <section class="with-values" aria-label={texts::METERS}>
+            <div class="key-values">{ picture }<p class="watch-price">{ price }</p></div>
+            <details data-control="all-keys">
+                <summary>{ texts::ALL_KEYS }{ for counts.iter().map(|count| html! { <>{ " " }<b>{ count.text.clone() }</b></> }) }</summary>
+                <div class="meters"><div class="meters-grid">
+                    { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), one, axis, &counts, before, handle)) }
+                </div></div>
+            </details>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
         </section>
     }
 }
 
 pub(crate) fn draw(
-    MetersView { axis, ticks, flags, meters, throughput, by_shard, counts, spoken, offers_play, .. }: MetersView,
+    MetersView {
+        axis,
+        ticks,
+        flags,
+        steps,
+        moment,
+        before,
+        meters,
+        throughput,
+        by_shard,
+        counts,
+        spoken,
+        offers_play,
+    }: MetersView,
     handle: &Handle,
 ) -> Html {
     let lab = handle.read();
-    let (is_comparing, chosen) = (lab.is_comparing(), lab.guided.meters(&lab.workspace));
+    let chosen = lab.guided.meters(&lab.workspace);
+    let has_before = before.is_some() && meters.iter().any(|meter| meter.headline.other.is_some());
     let has_throughput = throughput.is_some();
     let meters = throughput
         .into_iter()
@@ -85,24 +102,26 @@ pub(crate) fn draw(
         if has_throughput && one.is_dispensable(&counts) {
             // Screen readers and scripts still find its number.
             let no_strip = Some((Html::default(), true));
-            html! { <div class="unseen">{ meter(no_strip, one, axis, &counts, is_comparing, handle) }</div> }
+            html! { <div class="unseen">{ meter(no_strip, one, axis, &counts, before, handle) }</div> }
         } else {
-            meter(rows(one.kind), one, axis, &counts, is_comparing, handle)
+            meter(rows(one.kind), one, axis, &counts, before, handle)
         }
     };
-    // The lines of raised flags pass behind the labels below them.
-    let (raised, low): (Vec<&Flag>, Vec<&Flag>) = flags.iter().rev().partition(|flag| flag.is_raised);
-    let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="100%">{ label }</text> };
+    let listed = if lab.story.is_shown(&lab.workspace) { lab.story.steps() } else { &[] };
+    let unlisted =
+        flags.iter().rev().filter(|flag| listed.iter().all(|step| step.flag.as_ref() != Some(&flag.title)));
+    let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="0.9em">{ label }</text> };
     html! {
         <section class={classes!("meters", has_throughput.then_some("with-throughput"))} aria-label={texts::METERS}>
-            <div class={classes!("meters-grid", by_shard.is_some().then_some("sharded"))}>
+            <div class={classes!("meters-grid", by_shard.is_some().then_some("sharded"), has_before.then_some("two-columns"))}>
                 <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
-                    if raised.is_empty() && low.is_empty() { <text class="hint" y="1.9em">{ texts::FLAGS_APPEAR_HERE }</text> }
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
-                    { for raised.into_iter().chain(low).map(|one| flag(one.clone(), one.crowding(&flags))) }
+                    { for unlisted.map(flag) }
+                    <g aria-hidden="true">{ for steps.iter().map(step) }</g>
+                    if let Some((x, title)) = moment { <text class="moment" x={percent(x)} dx="-1em" y="2.25em" data-flag={title}>{ title }</text> }
                 </svg>
                 { for meters.map(draw_meter) }
-                if offers_play { { play_offer(handle) } }
+                if offers_play { { play_offer(handle) } } else if has_before { <p class="meter-columns" aria-hidden="true">{ for before }{ " → " }{ texts::NOW }</p> }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
         </section>
@@ -117,7 +136,6 @@ fn play_offer(handle: &Handle) -> Html {
     });
     html! {
         <p class="meters-paused">
-            <span>{ texts::PAUSED }</span>
             <button type="button" data-control="meters-play" {onclick}>{ icon(Icon::PLAY) }{ texts::PLAY }</button>
         </p>
     }
@@ -127,19 +145,16 @@ fn percent(value: f64) -> String {
     format!("{value:.1}%")
 }
 
-fn flag(Flag { x, title, label, is_election, is_raised }: Flag, crowding: Option<&'static str>) -> Html {
-    let em = |value: f64| format!("{value:.2}em");
-    let (width, top) = (text_width(&label, 1.0) + 0.8, if is_raised { 0.0 } else { 1.45 });
-    let left = -width * x / 100.0;
+fn flag(Flag { x, title, .. }: &Flag) -> Html {
+    html! { <rect class="change" x={percent(*x)} y="75%" width="1.5" height="25%" role="img" data-flag={title.clone()}><title>{ title.clone() }</title></rect> }
+}
+
+fn step(StepMark { number, is_fault, x, shown_x }: &StepMark) -> Html {
     html! {
-        <svg class={classes!(if is_election { "election" } else { "gesture" }, crowding)} x={percent(x)} role="img" data-flag={title.clone()}>
-            <title>{ title }</title>
-            <line y1={em(top)} y2="3.1em" />
-            if !label.is_empty() {
-                <rect x={em(left)} y={em(top)} width={em(width)} height="1.35em" rx="2" />
-                <text x={em(left + width / 2.0)} y={em(top + 1.0)}>{ label }</text>
-            }
-        </svg>
+        <g class={classes!("step", is_fault.then_some("fault"))}>
+            <line x1={percent(*shown_x)} y1="2.3em" x2={percent(*x)} y2="100%" />
+            <circle cx={percent(*shown_x)} cy="1.9em" r="0.68em" /><text x={percent(*shown_x)} y="2.24em">{ number }</text>
+        </g>
     }
 }
 
@@ -156,24 +171,27 @@ fn number(tag: &'static str, number: &Number, role: &'static str) -> Html {
     html! {
         <@{tag} translate={translate_unless_number(&number.text)} class={number.tone} data-metric={hook(number.metric.clone())} data-window={role}
             data-value={number.value().map(|value| value.to_string())}
-            data-from-ns={hook(number.window.from.0.to_string())} data-to-ns={hook(number.window.to.0.to_string())}>{ number.text.clone() }</@>
+            data-from-ns={hook(number.window.from.0.to_string())} data-to-ns={hook(number.window.to.0.to_string())} title={(number.is_partial && number.estimate.is_some()).then_some(texts::PARTIAL)}>{ number.shown() }</@>
     }
 }
 
 /// A meter's large number, or the latencies of writes and of reads. Writes come first, because scripts take the first number.
-fn numbers(meter: &Meter, is_comparing: bool, handle: &Handle) -> Html {
+fn numbers(meter: &Meter, before: Option<&'static str>, handle: &Handle) -> Html {
     let [name, ..] = meter.kind.words();
-    let of = |Headline { number: now, other, status, why, .. }: &Headline, suffix: &str| {
+    let of = |Headline { number: now, other, status, why, is_unchanged, is_estimate, .. }: &Headline,
+              suffix: &str| {
+        let heading =
+            before.map_or(Side::B.letter(), |_| if *is_estimate { texts::ESTIMATE } else { texts::NOW });
         html! {
             <>
-                if let Some((other, label)) = other {
-                    <span class={if is_comparing { classes!("meter-now", other.tone) } else { "meter-before".into() }}>
-                        <small>{ label.clone() }</small>{ number("b", other, "before") }if is_comparing { <i>{ other.unit }</i> }
+                if let Some(other) = other {
+                    <span class={if before.is_none() { classes!("meter-now", other.tone) } else { "meter-before".into() }}>
+                        <small>{ before.unwrap_or(Side::A.letter()) }</small>{ number("b", other, "before") }<i>{ other.unit }</i>
                     </span>
-                    if !is_comparing { <span class="meter-arrow">{ "→" }</span> }
+                    if before.is_some() { <span class="meter-arrow" aria-hidden="true">{ "→" }</span> }
                 } else if !status.is_empty() { <small class="meter-status">{ *status }</small> }
-                <span class={classes!("meter-now", now.tone)}>
-                    if other.is_some() { <small>{ *status }</small> }
+                <span class={classes!("meter-now", now.tone, is_unchanged.then_some("unchanged"), is_estimate.then_some("estimate"))}>
+                    if other.is_some() { <small>{ heading }</small> }
                     { number("b", now, "meter") }<i>{ now.unit }</i>
                     if let Some(why) = *why {
                         <button type="button" data-control={format!("why-{name}{suffix}")} title={texts::WHY} aria-label={texts::why_of(meter.title)}
@@ -210,23 +228,30 @@ fn meter(
     meter: Meter,
     axis: Window,
     counts: &[Count],
-    is_comparing: bool,
+    before: Option<&'static str>,
     handle: &Handle,
 ) -> Html {
-    let (numbers, is_plain) = (numbers(&meter, is_comparing, handle), meter.has_plain_subtitle());
+    let (numbers, is_plain) = (numbers(&meter, before, handle), meter.has_plain_subtitle());
     let is_measuring = meter.parts().all(|(headline, _)| headline.is_measuring);
     let length = |(Headline { number, other, .. }, _): (&Headline, &str)| {
-        number.text.chars().count() + other.as_ref().map_or(0, |(other, _)| other.text.chars().count())
+        number.text.chars().count() + other.as_ref().map_or(0, |other| other.text.chars().count())
     };
     let is_long = meter.parts().map(length).sum::<usize>() > 7;
-    let Meter { kind, title, subtitle, headline: Headline { warning, .. }, strip, .. } = meter;
+    let Meter {
+        kind,
+        title,
+        subtitle,
+        headline: Headline { warning, unweighted: [earlier, current], .. },
+        strip,
+        ..
+    } = meter;
     let [name, ..] = kind.words();
     let count = |count: &Count| {
         let why = (count.side, count.why);
         html! {
             <button type="button" class="meter-count" title={texts::WHY} data-metric={count.metric} data-window="meter"
                 data-value={count.count.to_string()} onclick={handle.listen(move |handle, _| explain(handle, why))}>
-                if is_comparing { { count.side.letter() }{ ": " } }{ count.text.clone() }<span>{ texts::SO_FAR }</span>
+                if before.is_none() { { count.side.letter() }{ ": " } }{ count.text.clone() }<span>{ texts::SO_FAR }</span>
             </button>
         }
     };
@@ -239,7 +264,9 @@ fn meter(
             <h2>{ title }</h2>
             <p class={classes!("meter-subtitle", is_plain.then_some("brief"))}>{ subtitle }</p>
             { numbers }
-            if !strip.by_client.is_empty() { <p hidden=true>{ for strip.by_client.iter().map(|one| number("span", one, "client")) }</p> }
+            <p hidden=true>
+                { for [(&strip.by_client, "client"), (&earlier, "before"), (&current, "meter")].into_iter().flat_map(|(all, role)| all.iter().map(move |one| number("span", one, role))) }
+            </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { rows }
             if !replaces_strip { { self::strip(strip, kind, axis, handle) } }

@@ -3,11 +3,12 @@
 use netsplit_texts::texts;
 
 texts! {
-    ALL_KEYS = "The meters count the background traffic on all keys.";
+    ALL_KEYS = "Meters for all keys";
     METERS = "Meters";
     FLAGS = "Recent changes, faults and elections";
-    FLAGS_APPEAR_HERE = "Moves, faults and elections appear here.";
-    PAUSED = "Paused";
+    NOW = "now";
+    ESTIMATE = "estimate";
+    PARTIAL = "This mean leaves out a client or a shard that had no successful request.";
     PLAY = "Play";
     SO_FAR = " so far";
     SET_CAPACITY = "Set a capacity";

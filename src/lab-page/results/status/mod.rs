@@ -73,8 +73,11 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
                 if shows_heal {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
                 }
-                if reset::can_reset(&lab.workspace) && lab.watch.offer().is_none() {
+                if reset::can_reset(&lab.workspace) {
                     <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
+                } else if lab.page().has_tools() && lab.workspace.is_watching() && (shows_heal || restart.is_some()) {
+                    // An example can open with a fault, and Reset mustn't appear where Heal was.
+                    <button type="button" class="pill reserved" disabled=true>{ texts::RESET }</button>
                 }
             </div>
             <span class="unseen" aria-live="polite" data-status-spoken="">{ spoken }</span>
@@ -130,7 +133,11 @@ fn sentence(lab: &mut Lab, side: Side, handle: &Handle, words: &mut String) -> H
                 { marked(&text, names) }
                 if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }
             </p>
-            if let Some(onclick) = open { { why_button(onclick) } }
+            if let Some(slowdown) = lab.story.slowdown(&lab.workspace) {
+                <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.story.skip(&mut lab.workspace))}>
+                    { texts::SKIP }{ " " }<small>{ slowdown }</small>
+                </button>
+            } else if let Some(onclick) = open { { why_button(onclick) } }
         </>
     }
 }

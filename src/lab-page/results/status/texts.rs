@@ -10,6 +10,7 @@ texts! {
     FAILOVER_SAYS = "Turn on client failover, and replay the run from the start";
     RESET = "Reset";
     RESET_SAYS = "Remove the faults and other changes from this run";
+    SKIP = "Skip";
     WHY = "Why?";
     CLOSE = "Close the explanation";
     NOT_TO_SCALE = "not to scale";

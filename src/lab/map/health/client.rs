@@ -112,10 +112,11 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
     let (is_manual, mut troubles) = (run.has_only_manual_requests(), Vec::new());
     let past = run.session.scenario().script.iter().rev().filter(|step| step.at <= now);
     let changed = past.filter(|step| is_change(&step.action)).map(|step| step.at).next();
+    let changed = changed.max(changed.and_then(|_| run.last_takeover()));
     for (client, latest) in run.frame.clients.iter().zip(&writes.clients) {
         // A request that was lost in a failover shouldn't show for its whole timeout while later ones succeed.
         let has_recovered = |one: &Operation| latest.succeeded[usize::from(is_write(one))] > Some(one.id);
-        // After a heal or a restart, the requests from before it say nothing about a client that is served.
+        // After a heal, a restart or a takeover, the requests from before it say nothing about a client that is served.
         let is_recent_request =
             |one: &Operation| is_within(one.invoked, DEADLINE + lingers) && Some(one.invoked) >= changed;
         let failure = latest.failed.map(|op| &operations[op.index()]).filter(|failed| {

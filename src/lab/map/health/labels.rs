@@ -11,7 +11,9 @@ use crate::run::replicas::stores_data;
 
 impl Map<'_> {
     pub(crate) fn state_label(&self, node: &NodeFrame, state: ReplicaState) -> &'static str {
-        unreplicated(self.run, node, state).unwrap_or(state.label())
+        // A tick needs no words, but a value in its place does.
+        let has_tick = state == ReplicaState::UpToDate && self.run.values.is_none();
+        unreplicated(self.run, node, state).unwrap_or(if has_tick { "" } else { state.label() })
     }
 
     pub(crate) fn state_description(&self, node: &NodeFrame, state: ReplicaState) -> String {

@@ -3,7 +3,7 @@
 use netsplit_protocols::profile::{Coordinator, Purpose};
 use netsplit_scenario::describe::fault_spans::{FaultCategory, fault_spans};
 use netsplit_sim::frame::{NodeFrame, Status};
-use netsplit_sim::history::Call;
+use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 
@@ -113,8 +113,10 @@ pub(super) struct Divergence {
 impl Divergence {
     pub(super) fn follow(&mut self, run: &Run, writes: &Writes) {
         let nodes = &run.frame.nodes;
-        // Only primary/backup can choose a leader that lacks acknowledged writes.
-        let Some(leader) = run.leader().filter(|leader| nodes[leader.index()].replica.is_epoch) else {
+        // Unless a disk was wiped, only primary/backup can choose a leader that lacks acknowledged writes.
+        let has_wipes = run.leader_word().is_some() && !run.session.cluster().wipes().is_empty();
+        let Some(leader) = run.leader().filter(|leader| has_wipes || nodes[leader.index()].replica.is_epoch)
+        else {
             *self = Self::default();
             return;
         };
@@ -285,7 +287,7 @@ pub(super) fn states(
     uncommitted: &[usize],
 ) -> Vec<ReplicaState> {
     let lag = Lag::new(run, writes, divergence);
-    let (unreachable, lagging) = (reach::unreachable(run), lagging(run, writes));
+    let (unreachable, lagging) = (reach::unreachable(run), lagging(run, writes, divergence));
     let count_missing = |node: &NodeFrame| {
         let mut behind = 0;
         lag.missing(node, &mut |_| behind += 1);
@@ -310,12 +312,23 @@ pub(super) fn states(
 
 /// The replicas that have just served a stale read. If the user sends single writes, a replica counts as behind without any
 /// delay, which says more.
-fn lagging(run: &Run, writes: &Writes) -> Vec<NodeId> {
+fn lagging(run: &Run, writes: &Writes, divergence: &Divergence) -> Vec<NodeId> {
     let operations = &run.session.cluster().history().operations;
     let server = |latest: &Latest| {
         let (read, node) = (&operations[latest.stale?.index()], latest.stale_from?);
         let is_recent = run.session.now().since(read.returned?) <= run.scaled(LINGERS);
-        (is_recent && run.is_replica_of(run.frame.nodes.get(node.index())?, read.call.key())).then_some(node)
+        // A write that is lost, or that another primary has accepted, isn't on its way.
+        let mut gone =
+            divergence.writes.iter().chain(run.session.cluster().losses().iter().map(|loss| &loss.op));
+        let is_missed = |write: &Operation| write.call.key() == read.call.key() && run.is_newer(write, read);
+        let leads = run.leader_word().is_some()
+            && run.frame.nodes.get(node.index())?.replica.leads
+            && !divergence.writes.is_empty();
+        (is_recent
+            && !leads
+            && !gone.any(|op| is_missed(&operations[op.index()]))
+            && run.is_replica_of(run.frame.nodes.get(node.index())?, read.call.key()))
+        .then_some(node)
     };
     writes.clients.iter().filter_map(server).filter(|_| !run.has_only_manual_requests()).collect()
 }

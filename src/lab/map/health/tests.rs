@@ -397,7 +397,7 @@ fn a_node_without_other_replicas_has_the_only_copy() {
         Scenario { keys: 24, partitioning: Some(partitioning), ..world("raft", &[]) }
     };
     assert_eq!(labels(sharded(1)), ["only copy"; 3]);
-    assert_eq!(labels(sharded(3)), ["up to date"; 3]);
+    assert_eq!(labels(sharded(3)), [""; 3]);
     for protocol in ["single", "lock", "two-phase-commit"] {
         assert_eq!(
             labels(world(protocol, &[])),

@@ -6,7 +6,7 @@ use netsplit_sim::ids::{Endpoint, SiteId};
 use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
-use crate::map::layout::watching::{SLIM, client_card};
+use crate::map::layout::watching::{SLIM, WIDE, client_card};
 use crate::run::large_cluster::{SMALL_RADIUS, is_large_cluster};
 
 /// A level of detail and its inputs: the size of the map, the site that fills it, the number of nodes, and the
@@ -206,6 +206,8 @@ impl Map<'_> {
         let mut cell = detail.cell(name);
         if self.has_slim_cards() && self.card_of(endpoint).is_some() {
             cell.side = cell.side.min(SLIM);
+        } else if detail == Detail::Cards && self.has_wide_cards() {
+            cell.side = cell.side.max(WIDE);
         }
         // A shop has no role to show.
         let role = if detail == Detail::Cards && self.run.has_shops() { 14.0 } else { 0.0 };

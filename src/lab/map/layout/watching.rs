@@ -1,16 +1,20 @@
 //! The room that watching a key takes: a card for each client, and a corner for the button that starts it.
 
-use netsplit_sim::ids::ClientId;
+use netsplit_sim::ids::{ClientId, Key};
 
 use super::detail::Extent;
 use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::picture::{MapPicture, endpoint_areas};
+use crate::run::values::Values;
 
 const NARROWEST_FOR_CARDS: f64 = 600.0;
 const LOWEST_FOR_ALL_ARROWS: f64 = 280.0;
 /// Half the width of a slim card.
 pub(super) const SLIM: f64 = 43.0;
+/// Half the width of a card with a log or with a counter's parts.
+pub(super) const WIDE: f64 = 74.0;
+const MOST_WIDE_CARDS: usize = 3;
 const MOST_CARDS: usize = 4;
 const MOST_NODES_WITH_CARDS: usize = 9;
 /// The height of a card's row for the cache.
@@ -37,6 +41,17 @@ impl Map<'_> {
     /// Whether a watched map is so narrow that its nodes need slimmer cards.
     pub(crate) fn has_slim_cards(&self) -> bool {
         self.run.is_watched && self.state.size.width < NARROWEST_FOR_CARDS
+    }
+
+    pub(super) fn has_wide_cards(&self) -> bool {
+        let run = self.run;
+        let has_cells = |values: &Values| {
+            values.history.key == Key::QUIET
+                && (run.session.recovery().has_log || !values.history.is_register())
+        };
+        run.values.as_ref().is_some_and(has_cells)
+            && run.frame.nodes.len() <= MOST_WIDE_CARDS
+            && self.has_client_cards()
     }
 
     /// Whether there is room for only the most important arrows.

@@ -4,6 +4,7 @@ use netsplit_experiments::replication_modes;
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
+use super::election::Ring;
 use super::values::{ClientValues, NodeValues};
 use super::{ClientLatency, SummaryLine, faults, texts, tiles};
 use crate::describe;
@@ -52,6 +53,7 @@ pub struct NodeMark {
     pub key: Option<String>,
     /// The values of the watched key, if they are shown in place of the disc.
     pub shown: Option<NodeValues>,
+    pub ring: Option<Ring>,
     /// Whether the viewpoint hides it.
     pub is_hidden: bool,
     /// How many values of the watched key it holds.
@@ -150,6 +152,7 @@ impl<'a> Marks<'a> {
             label: texts::STATE_UNKNOWN.to_owned(),
             key: None,
             shown: None,
+            ring: None,
             is_hidden: map.run.hides(id),
             values: 0,
             leads: false,

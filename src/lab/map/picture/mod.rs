@@ -1,6 +1,7 @@
 //! The map as plain data for drawing: nodes, clients and links in pixels. Messages are in [`crate::map::flights`], because they
 //! move all the time.
 
+pub mod election;
 mod endpoints;
 mod faults;
 mod lands;
@@ -59,6 +60,11 @@ pub struct MapPicture {
     /// The messages and the quorums of the user’s requests for the watched key.
     pub value_arrows: Vec<values::ValueArrow>,
     pub sets: Vec<values::SetOutline>,
+    pub votes: Vec<election::VoteArrow>,
+    pub tallies: Vec<election::Tally>,
+    pub steps: Vec<election::StepNumber>,
+    /// Whether the dots of the other messages are hidden, so that the votes stand out.
+    pub hides_messages: bool,
     pub tolerance: Option<ToleranceNote>,
     /// Why there is no leader; empty if there is one or none is needed.
     pub leaderless: String,
@@ -212,6 +218,10 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         links,
         value_arrows: Vec::new(),
         sets: Vec::new(),
+        votes: Vec::new(),
+        tallies: Vec::new(),
+        steps: Vec::new(),
+        hides_messages: false,
         legend: Vec::new(),
         nodes,
         faults: map.fault_tags(),

@@ -95,6 +95,11 @@ texts! {
     WRITE_BUTTON = "Write";
     write_value(value) = "Write {value}";
     ADD_ONE = "Add 1";
+    TOMBSTONE = "tombstone";
+    HAS_DELETED = "deleted";
+    DELETE_BUTTON = "Delete";
+    add_value(value) = "Add {value}";
+    remove_value(value) = "Remove {value}";
     INSERT = "Insert";
     BUY = "Buy";
     LOOK = "Look";

@@ -15,6 +15,11 @@ use crate::units;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeValues {
     pub tiles: Vec<ValueTile>,
+    /// A log, a counter's parts or a set's elements, each with its caption. They are drawn in place of `tiles`.
+    pub cells: Vec<(ValueTile, String)>,
+    /// The sign between the cells, if any.
+    pub joint: &'static str,
+    pub is_log: bool,
     /// Such as `old`, and the look whose colour it has. `None` if the replica's state says more.
     pub label: Option<(String, Look)>,
     /// Whether it is in the write set, and in the read set.
@@ -71,6 +76,8 @@ pub struct ValueArrow {
     pub is_lost: bool,
     pub tile: Option<(Point, ValueTile)>,
     pub note: Option<(Point, String)>,
+    /// Whether the note names the way in which a replica catches up.
+    pub is_repair: bool,
 }
 
 /// The outline of the replicas that a request waited for.
@@ -127,6 +134,7 @@ impl Map<'_> {
             (.., look @ Look::Conflicting) if copy.has_siblings() => (texts::SIBLINGS, look),
             (.., look @ Look::Conflicting) => (texts::IN_CONFLICT, look),
             (.., look @ Look::Old) => (texts::OLD, look),
+            (.., look @ Look::Newest) if held[0].value == Some(Value::TOMBSTONE) => (texts::TOMBSTONE, look),
             (.., look @ Look::Newest) => (texts::NEWEST, look),
             (.., look @ Look::Uncommitted) => (texts::UNACKNOWLEDGED, look),
             (.., look) if copy.op.is_none() => (texts::NO_VALUE_YET, look),
@@ -142,7 +150,7 @@ impl Map<'_> {
             _ => label.to_owned(),
         };
         let label = (run.is_watched && values.history.is_register()).then_some((label, look));
-        Some(NodeValues { tiles, label, sets: [false; 2] })
+        Some(NodeValues { tiles, label, ..NodeValues::default() })
     }
 
     /// `None` unless the user is watching a key.
@@ -160,6 +168,13 @@ impl Map<'_> {
         let before = last.and_then(|last| own.rfind(|other| is_read(other) != is_read(last)));
         let result = |request: &Operation| {
             let mut held = run.result_of(values, request);
+            match request.call {
+                Call::Add { amount, .. } => {
+                    held = vec![Held { value: Some(Value(amount.unsigned_abs())), look: Look::Plain }];
+                }
+                Call::Remove { value, .. } => held = vec![Held { value: Some(value), look: Look::Plain }],
+                _ => {}
+            }
             if self.hides_results() {
                 held.iter_mut().for_each(|held| held.look = Look::Plain);
             }
@@ -188,6 +203,11 @@ impl Map<'_> {
     }
 }
 
+/// The value of a button's `data-send`.
+pub fn send_hook(call: Call) -> &'static str {
+    if let Call::Add { amount: ..0, .. } = call { CallKind::Remove } else { call.kind() }.name()
+}
+
 fn verb(run: &Run, request: &Operation) -> &'static str {
     match (request.outcome, request.call.kind()) {
         (Outcome::Pending, CallKind::Read) => texts::READING,
@@ -198,8 +218,10 @@ fn verb(run: &Run, request: &Operation) -> &'static str {
         (_, CallKind::Read) if run.has_shops() => texts::SAW,
         _ if run.has_shops() => texts::BOOKED,
         (_, CallKind::Read) => texts::HAS_READ,
+        _ if matches!(request.call, Call::Add { amount: ..0, .. }) => texts::REMOVED,
         (_, CallKind::Add | CallKind::Insert) => texts::ADDED,
         (_, CallKind::Remove) => texts::REMOVED,
+        (_, CallKind::Delete) => texts::HAS_DELETED,
         _ => texts::HAS_WRITTEN,
     }
 }
@@ -230,7 +252,7 @@ fn cache(run: &Run, values: &Values, client: ClientId, was_hit: bool) -> CacheMa
     }
 }
 
-/// A change that suits the key's content, and a read, as far as the protocol supports them.
+/// A change that suits the key's content, a read and a removal, as far as the protocol supports them.
 fn buttons(run: &Run, values: &Values, client: ClientId) -> Vec<(String, Call)> {
     let (key, value, supported) = (values.history.key, Value::FRESH, run.session.supported_calls());
     let mut changes = [Call::Write { key, value }, Call::Add { key, amount: 1 }, Call::Insert { key, value }];
@@ -244,22 +266,30 @@ fn buttons(run: &Run, values: &Values, client: ClientId) -> Vec<(String, Call)> 
     let home = values.copy_at(run.frame.clients[client.index()].home);
     let is_sold = run.has_shops() && home.is_some_and(|copy| copy.op.is_some());
     let change = changes.into_iter().find(is_supported).filter(|_| !is_sold);
-    let label = |call: Call| match call.kind() {
-        CallKind::Read if run.has_shops() => texts::LOOK.to_owned(),
-        CallKind::Read => texts::READ_BUTTON.to_owned(),
-        CallKind::Add => texts::ADD_ONE.to_owned(),
-        CallKind::Insert => texts::INSERT.to_owned(),
+    // A client can remove only an element that its replica has.
+    let element = home.and_then(|copy| copy.held.last()?.value);
+    let removal = match change {
+        _ if run.is_from_scene() || key != Key::QUIET => None,
+        Some(Call::Add { .. }) => Some(Call::Add { key, amount: -1 }),
+        Some(Call::Insert { .. }) => element.map(|value| Call::Remove { key, value }),
+        _ => Some(Call::Write { key, value: Value::TOMBSTONE }),
+    };
+    let next = || {
+        values.history.writes.iter().filter_map(|write| run.operation(write.op)?.call.writes()).count() + 1
+    };
+    let label = |call: Call| match call {
+        Call::Read { .. } if run.has_shops() => texts::LOOK.to_owned(),
+        Call::Read { .. } => texts::READ_BUTTON.to_owned(),
+        Call::Add { amount: 1, .. } => texts::ADD_ONE.to_owned(),
+        Call::Add { .. } => texts::remove_value(1),
+        Call::Insert { .. } if key == Key::QUIET => texts::add_value(next()),
+        Call::Insert { .. } => texts::INSERT.to_owned(),
+        Call::Remove { value, .. } => texts::remove_value(run.value_text(values, Some(value))),
+        Call::Write { value: Value::TOMBSTONE, .. } => texts::DELETE_BUTTON.to_owned(),
         _ if run.has_shops() => texts::BUY.to_owned(),
-        _ if key == Key::QUIET => {
-            let earlier =
-                values.history.writes.iter().filter_map(|write| run.operation(write.op)?.call.writes());
-            texts::write_value(earlier.count() + 1)
-        }
+        _ if key == Key::QUIET => texts::write_value(next()),
         _ => texts::WRITE_BUTTON.to_owned(),
     };
-    change
-        .into_iter()
-        .chain(Some(Call::Read { key }).filter(is_supported))
-        .map(|call| (label(call), call))
-        .collect()
+    let calls = [change, Some(Call::Read { key }), removal].into_iter().flatten();
+    calls.filter(is_supported).map(|call| (label(call), call)).collect()
 }

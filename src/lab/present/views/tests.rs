@@ -63,7 +63,7 @@ fn every_question_states_its_setting_and_its_reveal_shows_before_and_after() {
             View::Meters => {
                 let mut meters = lab.meters_view();
                 meters.mark(asked, "Question");
-                assert!(meters.flags.iter().any(|flag| flag.label == "Question" && flag.x > 10.0), "{title}");
+                assert!(meters.moment.is_some_and(|(x, _)| x > 10.0), "{title}");
             }
             View::Diagram | View::Lamport | View::Vectors => {
                 let (recording, view) = diagram.update(&lab.present, run).expect("it has a window");

@@ -32,7 +32,7 @@ impl Clients {
 
     /// Runs at every frame, so it looks only at the latest operations.
     pub(super) fn update(&mut self, run: &Run) {
-        let (windows, clients) = (Windows::of(run, run.axis_span), run.session.scenario().clients.len());
+        let (windows, clients) = (Windows::of(run), run.session.scenario().clients.len());
         self.update_before(run, &windows, clients);
         let requests = called_in(run, windows.trailing);
         let [recent, trailing] =
@@ -59,7 +59,7 @@ impl Clients {
         let previous =
             run.previous_protocol.as_ref().filter(|one| one.revision == run.session.edit_revision());
         let window = previous.map_or(windows.before, |previous| {
-            Some(Windows::until(run, run.axis_span, run.session.now().min(previous.until)).recent)
+            Some(Windows::until(run, run.session.now().min(previous.until)).recent)
         });
         self.before.take_if(|(known, is_previous)| {
             Some(known.window) != window || *is_previous != previous.is_some()

@@ -40,13 +40,13 @@ pub(super) fn kinds(runs: &Runs, sources: &[Source]) -> &'static [bool] {
     }
 }
 
-/// `before` is the reading from before the last change, with its label.
+/// `before` is the reading from before the incident or the last change.
 pub(super) fn measure(
     of_writes: bool,
     runs: &mut Runs,
     sources: &[Source],
     windows: &Windows,
-    before: Option<&(Reading, String)>,
+    before: Option<&Reading>,
 ) -> Latency {
     let code = SHARDING.get().filter(|_| runs[Side::A].previous_protocol.is_none());
     let excluded = code.and_then(|code| (code.excluded)(runs, windows.before, of_writes));
@@ -59,25 +59,26 @@ pub(super) fn measure(
         }
         included
     });
-    let of_source = |source| numbers::headline(Kind::Latency { of_writes }, source, windows);
+    let of_source = |source| numbers::headline(Kind::Latency { of_writes }, source, windows, &[]);
     let mut each = included.as_deref().unwrap_or(sources).iter().map(of_source);
     let mut headline = each.next_back().expect("there is at least one run");
     match (each.next(), before, &excluded) {
         (Some(of_a), ..) => headline.put_beside(of_a),
-        (None, Some((before, label)), Some(excluded)) => {
+        (None, Some(before), Some(excluded)) => {
             let run = &mut runs[Side::A];
             let mut requests = run.session.requests(before.window);
             excluded.remove_from(&mut requests, run);
-            headline.compare_with(&Reading::of(&requests, run.names.clients.len(), before.window), label);
+            headline.compare_with(&Reading::of(&requests, run.names.clients.len(), before.window), &[]);
         }
-        (None, Some((before, label)), None) => headline.compare_with(before, label),
+        (None, Some(before), None) => headline.compare_with(before, &[]),
         (None, None, _) => {}
     }
     if let Some(excluded) = excluded {
         // Without some shards, the numbers are no longer metrics of the command line.
         headline.excluded = excluded.names;
-        headline.number.metric.clear();
-        headline.other.iter_mut().for_each(|(number, _)| number.metric.clear());
+        for number in headline.other.iter_mut().chain([&mut headline.number]) {
+            (number.metric, number.is_partial) = (String::new(), true);
+        }
     }
     Latency { of_writes, headline, included }
 }

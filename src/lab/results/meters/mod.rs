@@ -37,7 +37,7 @@ use sharding_code::SHARDING;
 use shards::ByShard;
 use speech::Speech;
 use strips::{Source, Strip};
-use timeline::{Flag, Windows};
+use timeline::{Flag, StepMark, Windows};
 
 pub(crate) use picture::with_meters;
 
@@ -83,14 +83,22 @@ impl Meter {
 
     /// Whether the subtitle adds so little to the captions that a small meter can do without it.
     pub fn has_plain_subtitle(&self) -> bool {
-        self.subtitle == texts::MEAN
+        self.reads.is_some() && self.parts().all(|(headline, _)| headline.excluded.is_empty())
+    }
+
+    fn name_excluded_shards(&mut self) {
+        let excluded =
+            self.parts().map(|(headline, _)| headline.excluded.clone()).find(|shards| !shards.is_empty());
+        if let Some(shards) = excluded {
+            self.subtitle = texts::excluding(&self.subtitle, shards);
+        }
     }
 
     /// Fresh reads are no good news while acknowledged writes are in conflict or gone.
     fn qualify(&mut self, sources: &[Source]) {
         let Headline { number, other, .. } = &mut self.headline;
         // In a comparison, the other number is run A's.
-        let numbers = std::iter::once(number).chain(other.as_mut().map(|(other, _)| other));
+        let numbers = std::iter::once(number).chain(other.as_mut());
         for (number, source) in numbers.zip(sources.iter().rev()) {
             if number.tone == "good" && !(source.counts.is_empty() && source.conflict.is_empty()) {
                 number.tone = "qualified";
@@ -101,7 +109,7 @@ impl Meter {
     /// Whether this is the consistency meter with nothing to report. It then makes room for the throughput meter.
     pub fn is_dispensable(&self, counts: &[Count]) -> bool {
         let Headline { number, other, warning, .. } = &self.headline;
-        let mut numbers = other.iter().map(|(other, _)| other).chain([number]);
+        let mut numbers = other.iter().chain([number]);
         self.kind == Kind::Consistency
             && numbers.all(|number| matches!(number.tone, "good" | "none"))
             && warning.is_empty()
@@ -124,6 +132,11 @@ pub struct MetersView {
     /// Each with its position, in percent of the axis.
     pub ticks: Vec<(f64, String)>,
     pub flags: Vec<Flag>,
+    pub steps: Vec<StepMark>,
+    /// The position and the label of a slide's moment.
+    pub moment: Option<(f64, &'static str)>,
+    /// The heading of the first column, or `None` in a comparison.
+    pub before: Option<&'static str>,
     pub meters: [Meter; 3],
     /// It goes above the others.
     pub throughput: Option<Meter>,
@@ -138,21 +151,22 @@ pub struct MetersView {
 }
 
 impl MetersView {
-    /// Replaces “measuring…”, because nothing is measured while the run is paused.
-    pub(crate) fn show_pause(&mut self) {
-        let meters = self.meters.iter_mut().chain(&mut self.throughput);
-        for headline in meters.flat_map(|meter| meter.reads.iter_mut().chain([&mut meter.headline])) {
-            self.offers_play |= headline.is_measuring;
-            if headline.status == texts::MEASURING {
-                headline.status = texts::PAUSED;
-            }
-        }
+    /// Call it while the run is paused.
+    pub(crate) fn offer_play(&mut self) {
+        let mut parts = self.meters.iter().chain(&self.throughput).flat_map(Meter::parts);
+        self.offers_play = parts.any(|(headline, _)| headline.is_measuring);
     }
 
-    /// Adds a flag at a moment, with its line through the strips. It takes precedence over the other flags' labels.
-    pub fn mark(&mut self, at: Time, title: &str) {
-        if (self.axis.from..=self.axis.to).contains(&at) {
-            let x = timeline::add_mark(&mut self.flags, self.axis, at, title);
+    /// Each step is given by its number, its time, and whether it is a fault.
+    pub(crate) fn number_steps(&mut self, mut steps: impl Iterator<Item = (usize, Time, bool)>) {
+        self.steps = timeline::step_marks(self.axis, &mut steps);
+    }
+
+    /// Labels a moment, and draws its line through the strips.
+    pub fn mark(&mut self, at: Time, title: &'static str) {
+        if self.axis.contains(at) {
+            let x = timeline::position(self.axis, at);
+            self.moment = Some((x, title));
             self.meters
                 .iter_mut()
                 .chain(&mut self.throughput)
@@ -229,7 +243,8 @@ impl Meters {
     ) -> MetersView {
         let (a, is_comparing) = (&runs[Side::A], runs.is_comparing());
         let (span, now) = (a.axis_span, a.session.now());
-        let (windows, axis) = (Windows::of(a, span), timeline::axis(&a.session, span));
+        let (windows, axis) = (Windows::of(a), timeline::axis(&a.session, span));
+        let rates = Windows::for_rates(a, now);
         let mut flags = timeline::gesture_flags(a, axis);
         let (code, mut bases) = (SHARDING.get(), under_load::Bases::default());
         let (mut sources, mut headlines) = (Vec::new(), Vec::new());
@@ -238,14 +253,12 @@ impl Meters {
             let source = source(run, side, axis, &windows, &problems[side]);
             flags.extend(timeline::election_flags(run, axis, is_comparing.then_some(side)));
             let mut own = [Kind::Consistency, Kind::Availability]
-                .map(|kind| numbers::headline(kind, &source, &windows));
-            bases[side] = code
-                .filter(|_| shows_load)
-                .and_then(|code| (code.remeasure)(&mut own[1], run, side, &windows));
+                .map(|kind| numbers::headline(kind, &source, &windows, &run.session.scenario().clients));
+            bases[side] =
+                code.filter(|_| shows_load).and_then(|code| (code.remeasure)(&mut own[1], run, side, &rates));
             headlines.push(own);
             sources.push(source);
         }
-        timeline::fit_labels(&mut flags);
 
         let run = &mut runs[Side::A];
         let revision = run.session.edit_revision();
@@ -253,26 +266,25 @@ impl Meters {
         let clients = run.names.clients.len();
         let before = match (&run.previous_protocol, windows.before) {
             _ if is_comparing => None,
-            (Some(previous), _) => {
-                let window = Windows::until(run, span, now.min(previous.until)).recent;
-                Some((Reading::of(&previous.requests, clients, window), texts::OLD_PROTOCOL.to_owned()))
+            (Some(previous), _) => Some(Reading::of(
+                &previous.requests,
+                clients,
+                Windows::until(run, now.min(previous.until)).recent,
+            )),
+            (None, before) => {
+                before.map(|window| Reading::of(&run.session.requests(window), clients, window))
             }
-            (None, before) => before.map(|window| {
-                (
-                    Reading::of(&run.session.requests(window), clients, window),
-                    timeline::before_label(run, window),
-                )
-            }),
         };
         let [mut consistency, mut availability] = headlines.pop().expect("there is at least one run");
         if let Some([consistency_of_a, availability_of_a]) = headlines.pop() {
             consistency.put_beside(consistency_of_a);
             availability.put_beside(availability_of_a);
-        } else if let Some((before, label)) = &before {
-            consistency.compare_with(before, label);
+        } else if let Some(before) = &before {
+            let clients = &run.session.scenario().clients;
+            consistency.compare_with(before, clients);
             match bases[Side::A].as_mut().and_then(|basis| basis.before.take()) {
-                Some(number) => availability.compare_with_number(number, label),
-                None => availability.compare_with(before, label),
+                Some(number) => availability.compare_with_fraction(number),
+                None => availability.compare_with(before, clients),
             }
         }
         let kinds = latency::kinds(runs, &sources).iter();
@@ -280,7 +292,7 @@ impl Meters {
             kinds.map(|kind| latency::measure(*kind, runs, &sources, &windows, before.as_ref())).collect();
         if let Some(estimate_ms) = estimate_ms.filter(|_| latencies[0].of_writes && !is_comparing) {
             let before = before.as_ref().filter(|_| !windows.is_settled);
-            latencies[0].headline.predict(estimate_ms, before.map(|(reading, _)| reading));
+            latencies[0].headline.predict(estimate_ms, before);
         }
 
         let run = &runs[Side::A];
@@ -298,10 +310,10 @@ impl Meters {
         }
         purpose::adapt(&mut meters, runs, axis);
         meters[1].qualify(&sources);
-        meters.iter_mut().for_each(|meter| pairing::name_coverage(meter, &runs[Side::A].names, is_comparing));
+        meters[0].name_excluded_shards();
         let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, &bases, is_by_client));
         let throughput =
-            code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &windows, axis, &flags));
+            code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &rates, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
         let spoken = self.speech.follow(
             &meters,
@@ -314,6 +326,11 @@ impl Meters {
             axis,
             ticks: timeline::ticks(axis),
             flags,
+            steps: Vec::new(),
+            moment: None,
+            before: (!is_comparing).then(|| {
+                runs[Side::A].previous_protocol.as_ref().map_or(texts::BEFORE, |_| texts::OLD_PROTOCOL)
+            }),
             meters,
             throughput,
             by_shard,

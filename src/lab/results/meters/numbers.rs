@@ -1,8 +1,8 @@
 //! The large number of each meter, and its warning.
 
 use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Reading, Request, Window};
+use netsplit_scenario::model::Client;
 
-use super::pairing::Coverage;
 use super::strips::Source;
 use super::texts;
 use super::timeline::Windows;
@@ -33,9 +33,9 @@ impl Kind {
 }
 
 /// A metric of one window, ready to be shown.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Number {
-    /// Its name in `netsplit run --window`. Empty for an estimate, and for a number that leaves out some clients.
+    /// Its name in `netsplit run --window`. Empty for an estimate, and for a number that leaves out some shards.
     pub metric: String,
     pub estimate: Option<Estimate>,
     pub window: Window,
@@ -44,10 +44,12 @@ pub struct Number {
     /// The class of its colour: `latency`, `good`, `stale`, `failed`, or `none` without a value.
     /// `qualified` replaces `good` beside a conflict or a lost write.
     pub tone: &'static str,
+    /// Whether it is a latency that leaves out an unserved client or shard.
+    pub is_partial: bool,
 }
 
 impl Number {
-    pub(super) fn of(kind: Kind, reading: &Reading) -> Self {
+    pub(super) fn of(kind: Kind, reading: &Reading, clients: &[Client]) -> Self {
         let (metric, estimate, trouble) = match kind {
             Kind::Latency { of_writes } => {
                 let number = Self::latency(reading, of_writes, "", &|_| true);
@@ -57,14 +59,15 @@ impl Number {
                 return if is_stalled {
                     Self { text: texts::STALLED.to_owned(), unit: "", tone: "failed", ..number }
                 } else {
-                    number
+                    let is_partial =
+                        reading.measured_clients(of_writes).len() < reading.active_clients(of_writes);
+                    Self { is_partial, ..number }
                 };
             }
-            Kind::Consistency => ("meters.fresh_reads", reading.fresh_reads(), "stale"),
-            Kind::Availability => match reading.after_recovery() {
-                Some(recovered) => ("meters.recovered_availability", recovered.availability(None), "failed"),
-                None => ("meters.availability", reading.availability(None), "failed"),
-            },
+            Kind::Consistency => ("meters.weighted_fresh_reads", reading.weighted_fresh_reads(), "stale"),
+            Kind::Availability => {
+                ("meters.weighted_availability", reading.weighted_availability(clients, None), "failed")
+            }
             // A reading has no rates.
             Kind::Throughput => ("", None, ""),
         };
@@ -82,7 +85,7 @@ impl Number {
             Some(Estimate { value, .. }) => (percent(value), "%", if value < 1.0 { trouble } else { "good" }),
             None => (units::NO_SAMPLE.to_owned(), "", "none"),
         };
-        Self { metric: metric.to_owned(), estimate, window, text, unit, tone }
+        Self { metric: metric.to_owned(), estimate, window, text, unit, tone, is_partial: false }
     }
 
     /// `suffix` names the clients, such as `.client.Ada`.
@@ -98,11 +101,31 @@ impl Number {
             None => (units::NO_SAMPLE.to_owned(), "", "none"),
         };
         let metric = format!("{}{suffix}", reading.latency_metric(of_writes));
-        Self { metric, estimate, window: reading.window, text, unit, tone }
+        Self { metric, estimate, window: reading.window, text, unit, tone, is_partial: false }
+    }
+
+    /// Its text, in brackets if it is partial.
+    pub fn shown(&self) -> String {
+        if self.is_partial && self.tone == "latency" { format!("({})", self.text) } else { self.text.clone() }
     }
 
     pub fn value(&self) -> Option<f64> {
         self.estimate.map(|estimate| estimate.value)
+    }
+}
+
+/// The metrics that scripts find in the consistency and availability meters, besides the weighted ones.
+pub(super) fn unweighted(kind: Kind, reading: &Reading) -> Vec<Number> {
+    let number = |metric, estimate| Number::fraction(metric, estimate, reading.window, "");
+    match kind {
+        Kind::Consistency => vec![number("meters.fresh_reads", reading.fresh_reads())],
+        Kind::Availability => {
+            let recovered = reading
+                .after_recovery()
+                .map(|one| number("meters.recovered_availability", one.availability(None)));
+            [number("meters.availability", reading.availability(None))].into_iter().chain(recovered).collect()
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -115,11 +138,17 @@ pub(super) fn percent(share: f64) -> String {
 pub struct Headline {
     pub kind: Kind,
     pub number: Number,
-    /// Shown to the left of the number, with its label: `before Heal`, `old protocol` or `A`.
-    pub other: Option<(Number, String)>,
-    /// Shown in place of `other`, or above the number beside it: `no change`, `measuring…`, `B`.
+    /// The number from before, or run A's.
+    pub other: Option<Number>,
+    /// Whether the number differs from the one before by no more than noise.
+    pub is_unchanged: bool,
+    /// Whether the number is a prediction for a drag.
+    pub is_estimate: bool,
+    /// For `other` and for `number`: see [`unweighted`].
+    pub unweighted: [Vec<Number>; 2],
+    /// Says why there is no number, such as `no reads yet`.
     pub status: &'static str,
-    /// Whether the window still includes time from before the last change.
+    /// Whether the window is still too short to rely on.
     pub is_measuring: bool,
     /// A warning about requests that the number leaves out, such as `1 client unserved`.
     pub warning: String,
@@ -127,9 +156,27 @@ pub struct Headline {
     pub why: Option<(Side, Subject)>,
     /// The reading that the number comes from.
     pub(super) reading: Reading,
-    pub(super) coverage: Coverage,
     /// The shards that the number leaves out, such as `B`.
     pub(super) excluded: String,
+}
+
+impl Headline {
+    pub(super) fn new(kind: Kind, number: Number) -> Self {
+        Self {
+            kind,
+            number,
+            other: None,
+            is_unchanged: false,
+            is_estimate: false,
+            unweighted: Default::default(),
+            status: "",
+            is_measuring: false,
+            warning: String::new(),
+            why: None,
+            reading: Reading::default(),
+            excluded: String::new(),
+        }
+    }
 }
 
 /// The readings of the recent window and of the trailing one.
@@ -138,22 +185,21 @@ pub(super) fn readings(requests: &[Request], clients: usize, windows: &Windows) 
 }
 
 /// One number of one run.
-pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows) -> Headline {
-    let [recent, trailing] = &source.readings;
+pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows, clients: &[Client]) -> Headline {
+    let [reading, trailing] = &source.readings;
     let has_all_clients =
-        |of_writes| recent.measured_clients(of_writes).len() >= trailing.active_clients(of_writes).max(1);
+        |of_writes| reading.measured_clients(of_writes).len() >= trailing.active_clients(of_writes).max(1);
     let is_measuring =
         !(windows.is_settled || matches!(kind, Kind::Latency { of_writes } if has_all_clients(of_writes)));
-    let reading = if is_measuring { trailing } else { recent };
-    let mut number = Number::of(kind, reading);
-    // The first requests of a run are still in flight, which is not an outage.
-    let is_starting = is_measuring && reading.window.from.0 == 0 && number.estimate.is_none();
+    let mut number = Number::of(kind, reading, clients);
+    // The first requests of the window are still in flight, which is not an outage.
+    let is_starting = is_measuring && number.estimate.is_none() && source.unserved_clients == 0;
     if is_starting {
         (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), "none");
     }
     let status = match kind {
-        _ if is_measuring && reading.window.to.0 > 0 => texts::MEASURING,
         _ if number.tone != "none" => "",
+        _ if is_measuring && reading.window.to.0 > 0 => texts::MEASURING,
         Kind::Latency { of_writes: true } if reading.has_outvoted_writes() => texts::ONLY_REFUSALS,
         Kind::Latency { of_writes: true } => texts::NO_WRITES,
         Kind::Latency { of_writes: false } => texts::NO_READS,
@@ -168,31 +214,29 @@ pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows) -> Headli
         Kind::Consistency if reading.forged_reads() == 0 && source.counts.is_empty() => {
             source.conflict.clone()
         }
-        _ if is_starting => String::new(),
-        _ => warning(kind, reading),
+        _ if is_starting || is_measuring && matches!(kind, Kind::Latency { .. }) => String::new(),
+        _ => warning(kind, reading, clients),
     };
     let has_forgery = kind == Kind::Consistency && reading.forged_reads() > 0;
     let why = culprit(kind, &source.requests, reading.window)
         .filter(|_| has_forgery || matches!(number.tone, "stale" | "failed"));
     let why = why.map(|subject| (source.side, subject));
+    let unweighted = [Vec::new(), unweighted(kind, reading)];
     Headline {
-        kind,
-        number,
-        other: None,
         status,
         is_measuring,
         warning,
         why,
+        unweighted,
         reading: reading.clone(),
-        coverage: Coverage::All,
-        excluded: String::new(),
+        ..Headline::new(kind, number)
     }
 }
 
-fn warning(kind: Kind, reading: &Reading) -> String {
+fn warning(kind: Kind, reading: &Reading, clients: &[Client]) -> String {
     let recovered = reading.after_recovery();
     let reading = recovered.as_ref().unwrap_or(reading);
-    let share = |of_writes| reading.availability_part(of_writes);
+    let share = |of_writes| Some(reading.weighted_availability(clients, Some(of_writes))?.value);
     match (kind, share(true).zip(share(false))) {
         (Kind::Latency { of_writes }, _) => match reading.unserved_clients(of_writes) {
             _ if reading.has_failures(of_writes) => texts::WITHOUT_FAILURES.to_owned(),

@@ -4,7 +4,7 @@ use netsplit_geometry::text_width;
 
 use super::numbers::{Headline, Kind};
 use super::strips::Strip;
-use super::{Meter, MetersView, shards};
+use super::{Meter, MetersView, shards, texts};
 use crate::geometry::Size;
 use crate::markup::escaped;
 
@@ -45,10 +45,12 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
          <style>{STYLE}</style>{map}<g class=\"m\" transform=\"translate({:.0})\">",
         size.width + MARGIN
     );
-    for flag in &view.flags {
-        let shift = text_width(&flag.label, 13.0) * flag.x / 100.0;
-        out +=
-            &text(along(flag.x) - shift, if flag.is_raised { 18.0 } else { 36.0 }, "", &escaped(&flag.label));
+    // A saved picture has no list of steps, so it names the latest change and the latest takeover.
+    for (is_election, y) in [(true, 18.0), (false, 36.0)] {
+        if let Some(flag) = view.flags.iter().find(|flag| flag.is_election == is_election) {
+            let shift = text_width(&flag.title, 13.0) * flag.x / 100.0;
+            out += &text(along(flag.x) - shift, y, "", &escaped(&flag.title));
+        }
     }
     for (x, label) in &view.ticks {
         out += &text(along(*x), 54.0, "middle", &escaped(label));
@@ -63,6 +65,7 @@ pub(crate) fn with_meters(map: &str, size: Size, view: &MetersView) -> (String, 
             &counts.collect::<Vec<_>>().join(", "),
             FLAGS_HEIGHT + index as f64 * each,
             if meter.kind == Kind::Availability { each + extra } else { each },
+            view.before.is_none(),
         );
     }
     (out + "</g></svg>", Size { width, height })
@@ -93,30 +96,38 @@ fn text(x: f64, y: f64, class: &str, markup: &str) -> String {
 }
 
 /// A number with its unit, after its earlier value or its status.
-fn numbers(headline: &Headline) -> String {
+fn numbers(headline: &Headline, is_comparing: bool) -> String {
     let number = &headline.number;
     let was = match &headline.other {
-        Some((other, label)) if headline.status.is_empty() => format!("{} →", other.text),
-        Some((other, label)) => format!("{label} {}, {}", other.text, headline.status),
+        Some(other) if is_comparing => texts::spoken_sides(other.shown(), ""),
+        Some(other) => format!("{} →", other.shown()),
         None => headline.status.to_owned(),
     };
-    let unit = format!(" {}", number.unit);
-    let [was, value, unit] = [was.as_str(), &number.text, unit.trim_end()].map(escaped);
+    let (value, unit) = (number.shown(), format!(" {}", number.unit));
+    let [was, value, unit] = [was.trim_end(), &value, unit.trim_end()].map(escaped);
     format!(
         "<tspan class=\"was\">{was} </tspan><tspan class=\"{}\">{value}</tspan><tspan class=\"was\">{unit}</tspan>",
         number.tone
     )
 }
 
-fn draw(out: &mut String, meter: &Meter, strip: &Strip, counts: &str, top: f64, height: f64) {
+fn draw(
+    out: &mut String,
+    meter: &Meter,
+    strip: &Strip,
+    counts: &str,
+    top: f64,
+    height: f64,
+    is_comparing: bool,
+) {
     let (Meter { title, subtitle, headline, .. }, right) = (meter, WIDTH - 2.0 * MARGIN);
     *out += &text(0.0, top + 36.0, "title", &escaped(title));
     *out += &text(0.0, top + 56.0, "", &escaped(subtitle));
     for ((headline, caption), y) in meter.parts().zip([top + 40.0, top + 19.0]) {
         if caption.is_empty() {
-            *out += &text(right, y, "big end", &numbers(headline));
+            *out += &text(right, y, "big end", &numbers(headline, is_comparing));
         } else {
-            *out += &text(STRIP_WIDTH, y, "pair end", &numbers(headline));
+            *out += &text(STRIP_WIDTH, y, "pair end", &numbers(headline, is_comparing));
             *out += &text(STRIP_WIDTH + 6.0, y, "", caption);
         }
     }

@@ -8,7 +8,6 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::numbers::{Kind, Number};
-use super::pairing::Coverage;
 use super::strips::{Label, Strip};
 use super::timeline::position;
 use super::{Meter, texts};
@@ -52,8 +51,8 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
     };
     (consistency.title, consistency.subtitle) = (title, subtitle.to_owned());
     let Meter { headline, strip, .. } = consistency;
-    (headline.other, headline.status, headline.is_measuring, headline.coverage) =
-        (None, "", false, Coverage::All);
+    (headline.other, headline.status, headline.is_measuring, headline.is_unchanged, headline.unweighted) =
+        Default::default();
     headline.why = headline.why.filter(|_| headline.reading.forged_reads() > 0);
     *strip = Strip::default();
     let height = 100.0 / sides.len() as f64;
@@ -61,8 +60,7 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
         let (violated, now) = (violated_at(&mut runs[side], property), runs[side].session.now());
         let previous = std::mem::replace(&mut headline.number, number(property, violated.is_some(), now));
         if side == Side::B {
-            (headline.other, headline.status) =
-                (Some((previous, Side::A.letter().to_owned())), side.letter());
+            headline.other = Some(previous);
         }
         let subject = Subject::Violation(property.checker());
         headline.why = violated.map(|_| (side, subject)).or(headline.why);
@@ -94,5 +92,6 @@ fn number(property: Promise, is_violated: bool, now: Time) -> Number {
         text: result_label(result).to_owned(),
         unit: "",
         tone,
+        is_partial: false,
     }
 }

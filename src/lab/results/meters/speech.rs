@@ -41,9 +41,8 @@ impl Speech {
             is_news || new.0.zip(old.0).is_some_and(|(new, old)| (new - old).abs() > least)
         });
         // A paused run never finishes measuring, and the earlier sentence may be about any other instant.
-        let is_ready = headlines().all(|headline| {
-            (playing_ms.is_none() || !headline.is_measuring) && headline.status != texts::ESTIMATE
-        });
+        let is_ready = headlines()
+            .all(|headline| (playing_ms.is_none() || !headline.is_measuring) && !headline.is_estimate);
         let is_due = playing_ms.is_none_or(|now_ms| {
             (has_changed || now.len() != self.announced.len() || counts.len() != self.kinds_of_loss)
                 && (self.sentence.is_empty() || now_ms - self.at_ms >= EVERY_MS)
@@ -63,7 +62,7 @@ impl Speech {
 fn describe(meter: &Meter, is_comparing: bool) -> String {
     let part = |(Headline { number, other, status, .. }, caption): (&Headline, &str)| {
         let value = match other {
-            Some((a, _)) if is_comparing => texts::spoken_sides(&a.text, &number.text),
+            Some(a) if is_comparing => texts::spoken_sides(&a.text, &number.text),
             _ if number.tone == "none" => return (*status).to_owned(),
             _ => number.text.clone(),
         };

@@ -26,25 +26,14 @@ texts! {
     NO_RETRACTION = "no retraction";
     FRESH_READS = "reads that are fresh";
     SERVED = "served within 1 s";
-    FRESH = "fresh reads";
-    without(quantity, clients) = "{quantity} without {clients}";
     SHARD = "shard";
     KEY = "key";
     excluding(quantity, shards) = "{quantity}, excluding {shards}";
-    now_with(quantity, clients) = "{quantity}, now with {clients}";
-    BOTH = "both";
 
     STALLED = "stalled";
     BEFORE = "before";
-    before(change) = "before {change}";
-    change_at(change, time) = "{change} at {time}";
     OLD_PROTOCOL = "old protocol";
-    NO_CHANGE = "no change";
-    ABOUT_THE_SAME = "about the same";
-    OTHERS_UNCHANGED = "others unchanged";
     MEASURING = "measuring…";
-    PAUSED = "Paused";
-    ESTIMATE = "estimate";
     NO_WRITES = "no writes yet";
     ONLY_REFUSALS = "only refusals";
     NO_READS = "no reads yet";
@@ -67,7 +56,7 @@ texts! {
     WRITES = "writes";
     READS = "reads";
 
-    // Flags. Where there is little room, only the first word is shown.
+    // Flags.
     election(name) = "Election: {name}";
     failover(name) = "Failover: {name}";
 

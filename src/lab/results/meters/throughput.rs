@@ -3,14 +3,13 @@
 use std::fmt::Write;
 
 use netsplit_scenario::describe::round::round_up;
-use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Reading, Window};
+use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Window};
 use netsplit_shards::load::throughput::Throughput;
 use netsplit_sim::time::{Span, Time};
 
 use super::numbers::{Headline, Kind, Number};
-use super::pairing::Coverage;
 use super::strips::{Label, Source, Strip};
-use super::timeline::{self, Flag, Windows, position};
+use super::timeline::{Flag, Windows, position};
 use super::{Meter, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -29,13 +28,13 @@ const LABEL_HEIGHT: f64 = 22.0;
 
 /// The meter's window since the last change, and the one before that change. `None` while the meter is still measuring.
 pub(crate) fn settled_windows(run: &Run) -> Option<(Window, Option<Window>)> {
-    let windows = Windows::of(run, run.axis_span);
+    let windows = Windows::for_rates(run, run.session.now());
     windows.is_settled.then(|| (shown(run, &windows), windows.before.map(steady)))
 }
 
 /// The rates that the meter shows now.
 pub(crate) fn current(run: &mut Run) -> Throughput {
-    let window = shown(run, &Windows::of(run, run.axis_span));
+    let window = shown(run, &Windows::for_rates(run, run.session.now()));
     Throughput::of(&run.session.requests(window), window, run.session.now())
 }
 
@@ -57,7 +56,15 @@ pub(super) fn steady(window: Window) -> Window {
 
 fn number(rate: f64, window: Window, tone: &'static str) -> Number {
     let estimate = Some(Estimate { value: rate, variance: 0.0, samples: 0 });
-    Number { metric: String::new(), estimate, window, text: units::grouped(rate), unit: "/s", tone }
+    Number {
+        metric: String::new(),
+        estimate,
+        window,
+        text: units::grouped(rate),
+        unit: "/s",
+        tone,
+        is_partial: false,
+    }
 }
 
 /// One run's rates, and its warning.
@@ -106,7 +113,7 @@ pub(super) fn meter(
         number: Some(number(rate, window, tone)),
     };
     let mut labels = vec![label(texts::OFFERED, rates.offered, "offered")];
-    let (mut status, mut other) = (if windows.is_settled { "" } else { texts::MEASURING }, None);
+    let (mut is_unchanged, mut other) = (false, None);
     if runs.is_comparing() {
         let a = measure(&mut runs[Side::A], windows);
         let warnings =
@@ -117,42 +124,35 @@ pub(super) fn meter(
             label(Side::A.letter(), a.rates.served, "offered"),
             label(Side::B.letter(), rates.served, "good"),
         ]);
-        (status, other) = (Side::B.letter(), Some((a.served, Side::A.letter().to_owned())));
+        other = Some(a.served);
     } else {
         labels.push(label(texts::SERVED_RATE, rates.served, "good"));
-        if let Some((before, label)) = before.filter(|_| windows.is_settled) {
-            if rates.differs_from(&before) {
-                other = Some((number(before.served, windows.before.unwrap_or(window), "none"), label));
-            } else {
-                status = texts::ABOUT_THE_SAME;
-            }
+        if let Some(before) = before {
+            is_unchanged = !rates.differs_from(&before);
+            other = Some(number(before.served, windows.before.unwrap_or(window), "none"));
         }
     }
     let run = &runs[source.side];
     let refused = run.load.bottleneck.as_ref().and_then(|one| run.load.nodes[one.node.index()].first_refused);
     let headline = Headline {
-        kind: Kind::Throughput,
         why: refused.filter(|_| served.tone == "failed").map(|op| (source.side, Subject::Unserved(op))),
-        number: served,
         other,
-        status,
+        is_unchanged,
         is_measuring: !windows.is_settled,
         warning,
-        reading: Reading::default(),
-        coverage: Coverage::All,
-        excluded: String::new(),
+        ..Headline::new(Kind::Throughput, served)
     };
     let strip = strip(run, sources, axis, flags, labels);
     Meter::new(headline, strip)
 }
 
-fn before(run: &mut Run, windows: &Windows) -> Option<(Throughput, String)> {
+fn before(run: &mut Run, windows: &Windows) -> Option<Throughput> {
     if let Some(earlier) = run.earlier_throughput() {
-        return Some((earlier.throughput, texts::BEFORE.to_owned()));
+        return Some(earlier.throughput);
     }
     let window = steady(windows.before?);
     let requests = run.session.requests(window);
-    Some((Throughput::of(&requests, window, run.session.now()), timeline::before_label(run, window)))
+    Some(Throughput::of(&requests, window, run.session.now()))
 }
 
 /// Each of the labels has its rate in place of `y`.

@@ -65,7 +65,7 @@ pub(super) fn remeasure(
     // Requests that were in flight at the change may have failed because of it, so each earlier window is
     // measured as it was at its end.
     let before = if let Some(previous) = &run.previous_protocol {
-        let window = throughput::steady(Windows::until(run, run.axis_span, now.min(previous.until)).recent);
+        let window = throughput::steady(Windows::for_rates(run, now.min(previous.until)).recent);
         Some(measure(&previous.requests, window, window.to, false, None))
     } else {
         windows.before.map(throughput::steady).map(|window| {

@@ -81,7 +81,7 @@ pub(super) fn under_fault(
         (_, _, Some(read), _) => stale(texts::fault_and_stale(name), read),
         _ if is_failing => Status::new(Tone::Failed, texts::fault_and_unserved(name)),
         (.., Some((leader, role))) if commits && took_over(run, faults).is_some() => {
-            Status::new(Tone::Plain, texts::failed_over(name, run.place_name(leader.into()), role))
+            Status::new(Tone::Plain, texts::failed_over(name, run.place_name(leader.into()), role)).calm()
         }
         (.., Some((leader, role))) if commits && !missing.is_empty() => Status::new(
             Tone::Failed,
@@ -90,8 +90,9 @@ pub(super) fn under_fault(
                 run.lost_contact(&[leader], &missing),
                 run.place_names(&missing),
             ),
-        ),
-        _ if harmed.is_some() => Status::new(Tone::Plain, texts::fault_and_past_failures(name)),
+        )
+        .calm(),
+        _ if harmed.is_some() => Status::new(Tone::Plain, texts::fault_and_past_failures(name)).calm(),
         _ if stalled.is_some() => Status::new(Tone::Plain, texts::fault_and_stalled(name)),
         (.., Some((_, role)))
             if missing.is_empty()

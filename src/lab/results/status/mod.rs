@@ -57,11 +57,19 @@ pub struct Status {
     pub why: Option<Subject>,
     /// The links that the sentence says a request waits for.
     pub waits: Vec<Wait>,
+    /// Whether it names no current problem, so that an incident's outcome says more.
+    pub(crate) is_calm: bool,
+    /// Whether it says why there is no leader.
+    pub(crate) is_leaderless: bool,
 }
 
 impl Status {
     fn new(tone: Tone, text: impl Into<String>) -> Self {
         Self { text: text.into(), tone, ..Self::default() }
+    }
+
+    fn calm(self) -> Self {
+        Self { is_calm: true, ..self }
     }
 
     fn about(self, why: Option<Subject>) -> Self {
@@ -99,7 +107,7 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
     let has_lost_data = trouble.as_ref().is_some_and(|trouble| trouble.tone == Tone::Lost);
     if let Some(text) = membership::sentence(run).filter(|_| !has_lost_data) {
         let other = trouble.unwrap_or_default();
-        return Some(Status { text, detail: other.text, ..other });
+        return Some(Status { text, detail: other.text, is_calm: false, is_leaderless: false, ..other });
     }
     let map = map.read(workspace);
     if trouble.is_some() {
@@ -115,7 +123,8 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
         return Some(status);
     }
     let (is_after_drag, writes) = (map.recent_drag().is_some(), map.recent_writes());
-    Some(steady::steady_state(&mut workspace.runs[side], is_after_drag, &writes))
+    let status = steady::steady_state(&mut workspace.runs[side], is_after_drag, &writes);
+    Some(Status { is_calm: !is_after_drag && matches!(status.tone, Tone::Plain | Tone::Latency), ..status })
 }
 
 /// A suggestion of something to try, until the first thing has happened.

@@ -71,6 +71,11 @@ impl<'a> Service<'a> {
                 service.oldest_pending = Some(request.id);
             }
         }
+        // A timeout that arrives after the takeover says nothing about a client that is served again.
+        let took_over = run.last_takeover().filter(|at| *at > changed && changed > Time::ZERO);
+        for latest in service.clients.iter_mut().flatten().filter(|latest| latest.served > took_over) {
+            latest.unserved.take_if(|request| Some(request.invoked) < took_over);
+        }
         // Waiting for the very first election isn't worth reporting.
         if changed == Time::ZERO && run.leader().is_some() {
             for latest in service.clients.iter_mut().flatten() {

@@ -38,7 +38,7 @@ texts! {
     holds_on(leader) = "«{leader} has no majority», but it doesn’t step down⟦, so its followers elect no new leader⟧.";
     leader_is_cut_off(leader, verb) = "«The leader, {leader}, {verb} a majority.»⟦ The other nodes can elect a new leader.⟧";
     split_vote(one, other) = "«There’s no leader yet»: {one} and {other} both want votes⟦ in the same term⟧.";
-    ELECTION = "«There’s no leader yet», so writes wait for an election.";
+    WAITS_FOR_TIMEOUT = "«There’s no leader.» The first node ⟦whose timer runs out⟧⦃to time out⦄ will ask for votes.";
     taking_over(node) = "«There’s no working primary yet»: {node} is taking over.";
     yields(node, to) = "«There’s no primary»: {node} ⟦could take over, but it ⟧is waiting for {to}.";
     NO_CONTROLLER = "«The controller has no majority», so writes wait⟦ for a replica that it can’t replace⟧.";
@@ -65,7 +65,6 @@ texts! {
     meanwhile(fault) = "⟦ Meanwhile, {fault}.⟧";
     has_taken_over(node, role) = "⟦ {node} has taken over as {role}.⟧";
     was_unserved(client) = "«A request from {client} failed or took over a second.»";
-    FAULT_IS_OVER = "The fault is over, but some requests failed or were late.";
     fault_and_unserved(fault) = "{fault}, and «some requests aren’t served».";
 
     // Faults that let writes commit

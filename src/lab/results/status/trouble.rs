@@ -37,7 +37,10 @@ pub(super) fn trouble(run: &mut Run) -> Option<Status> {
     if let Some(leaderless) = run.frame.leaderless {
         // Every Raft cluster starts with an election.
         let tone = if run.last_change() == Time::ZERO && why.is_none() { Tone::Plain } else { Tone::Failed };
-        return Some(Status::new(tone, without_leader(run, leaderless)).about(why_or_stale));
+        return Some(Status {
+            is_leaderless: true,
+            ..Status::new(tone, without_leader(run, leaderless)).about(why_or_stale)
+        });
     }
     if let Some(status) =
         SHARDING.get().filter(|_| stale.is_empty()).and_then(|code| (code.at_risk)(run, example.is_some()))
@@ -64,10 +67,8 @@ pub(super) fn trouble(run: &mut Run) -> Option<Status> {
         return overwritten;
     }
     let request = example?;
-    Some(match Faults::during(run, request.invoked, now).start() {
-        Some(_) => Status::new(Tone::Plain, texts::FAULT_IS_OVER).about(why),
-        None => Status::new(Tone::Failed, texts::was_unserved(run.names.client(request.client))).about(why),
-    })
+    let status = Status::new(Tone::Failed, texts::was_unserved(run.names.client(request.client))).about(why);
+    Some(Status { is_calm: Faults::during(run, request.invoked, now).start().is_some(), ..status })
 }
 
 fn forged_read(run: &Run) -> Option<Status> {
@@ -168,7 +169,7 @@ fn without_leader(run: &Run, why: Leaderless) -> String {
         Leaderless::Held(leader) => texts::holds_on(name(leader)),
         Leaderless::CutOff { leader, .. } => texts::leader_is_cut_off(name(leader), verb(leader)),
         Leaderless::Split(one, other) => texts::split_vote(name(one), name(other)),
-        Leaderless::Election => texts::ELECTION.to_owned(),
+        Leaderless::Election => texts::WAITS_FOR_TIMEOUT.to_owned(),
         Leaderless::Next(node) => texts::taking_over(name(node)),
         Leaderless::Yields(node, to) => texts::yields(name(node), name(to)),
         Leaderless::ByHand => texts::PROMOTE_A_BACKUP.to_owned(),

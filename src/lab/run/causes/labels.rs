@@ -42,7 +42,7 @@ pub(super) fn clock_error(ahead_ns: i64, drift_ppm: i32) -> Option<String> {
 }
 
 /// The way in which a change makes links unreliable, and the fraction of messages that it affects.
-pub(super) fn unreliability(quality: &Overrides) -> Option<(Kind, f64)> {
+pub(crate) fn unreliability(quality: &Overrides) -> Option<(Kind, f64)> {
     let parts =
         [(Kind::Loss, quality.loss), (Kind::Duplicate, quality.duplicate), (Kind::Reorder, quality.reorder)];
     parts.into_iter().find_map(|(kind, fraction)| Some((kind, fraction.filter(|fraction| *fraction > 0.0)?)))

@@ -21,6 +21,8 @@ pub enum Look {
     Conflicting,
     /// It was acknowledged, and then overwritten unseen or lost.
     Overwritten,
+    /// The node stores it for a replica that was unreachable.
+    Hint,
 }
 
 impl Look {
@@ -33,6 +35,7 @@ impl Look {
             Self::Uncommitted => "uncommitted",
             Self::Conflicting => "conflicting",
             Self::Overwritten => "overwritten",
+            Self::Hint => "hint",
         }
     }
 }

@@ -23,6 +23,13 @@ use crate::{describe, units};
 pub struct ValueTile {
     pub text: String,
     pub look: Look,
+    pub is_tombstone: bool,
+}
+
+impl ValueTile {
+    pub fn new(text: impl Into<String>, look: Look) -> Self {
+        Self { text: text.into(), look, is_tombstone: false }
+    }
 }
 
 /// The way in which an acknowledged write disappeared.
@@ -153,10 +160,14 @@ impl Run {
 
     /// There is room for two tiles, so the second counts any further values.
     pub(crate) fn tiles(&self, values: &Values, held: &[Held]) -> Vec<ValueTile> {
-        let tile = |held: &Held| ValueTile { text: self.value_text(values, held.value), look: held.look };
+        let tile = |held: &Held| ValueTile {
+            text: self.value_text(values, held.value),
+            look: held.look,
+            is_tombstone: held.value == Some(Value::TOMBSTONE),
+        };
         let mut tiles: Vec<ValueTile> = held.iter().take(2).map(tile).collect();
         if held.len() > 2 {
-            tiles[1].text = format!("+{}", held.len() - 1);
+            tiles[1] = ValueTile::new(format!("+{}", held.len() - 1), held[1].look);
         }
         tiles
     }

@@ -1,6 +1,7 @@
 //! The sentence's third phrase: how keys are replicated. The choices themselves are in [`netsplit_experiments::replication_modes`].
 
 use netsplit_experiments::replication_modes::{self, ReplicationMode};
+use netsplit_protocols::profile::DATA_TYPES;
 use netsplit_protocols::scripted;
 use netsplit_scenario::Scenario;
 
@@ -84,6 +85,13 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
             is_under_more: !is_common && !mode.is_multi_leader,
             ..entry(mode, mode.id == chosen)
         });
+        let is_last = modes.get(place + 1).is_none_or(|next| next.protocol != mode.protocol);
+        let is_data_type = |other: &&ReplicationMode| {
+            is_last && other.protocol == mode.protocol && DATA_TYPES.contains(&other.id)
+        };
+        let data_types = replication_modes::MODES.iter().filter(is_data_type);
+        choices
+            .extend(data_types.map(|mode| Choice { is_under_more: true, ..entry(mode, mode.id == chosen) }));
     }
     choices
 }

@@ -61,7 +61,7 @@ fn dragging_a_client_gets_a_flag_and_numbers_from_before() {
     play_on(&mut lab, 5_000);
     assert_eq!(flags(&mut lab), ["Move Chie to Ashburn"]);
     let [latency, ..] = lab.meters_view().meters;
-    assert!(latency.headline.other.expect("it changed").0.value() > latency.headline.number.value());
+    assert!(latency.headline.other.expect("it changed").value() > latency.headline.number.value());
 }
 
 #[test]

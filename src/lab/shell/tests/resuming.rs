@@ -71,7 +71,7 @@ fn a_gesture_resumes_a_run_that_paused_as_a_side_effect() {
         settle(&mut lab);
         assert!(!lab.clock().playing, "{name}");
         assert!(lab.act(Action::HealAll));
-        assert!(statuses(&mut lab).contains(&"measuring…"), "{name}");
+        assert!(lab.clock().playing, "{name}");
         frames(&mut lab, 8_000);
         assert!(lab.meters_view().meters.iter().all(|meter| !meter.headline.is_measuring), "{name}");
     }
@@ -91,8 +91,7 @@ fn after_pause_or_a_step_the_run_stays_paused_and_the_meters_offer_to_play() {
         assert!(!lab.meters_view().offers_play, "{name}: the meters have finished measuring");
         lab.toggle_link(n(1), n(2));
         assert!(!lab.clock().playing && lab.meters_view().offers_play, "{name}");
-        assert_eq!(statuses(&mut lab), ["Paused"; 3], "{name}");
-        assert_eq!(lab.still_meters().meters[0].headline.status, "measuring…", "a saved picture");
+        assert!(!lab.still_meters().offers_play, "a saved picture");
 
         lab.toggle_play();
         assert_eq!(statuses(&mut lab), ["measuring…"; 3], "{name}");

@@ -1,6 +1,7 @@
 //! Tests of watching a key. This file has the shared helpers.
 
 mod gestures;
+mod recovery;
 mod stories;
 
 use netsplit_sim::history::CallKind;

@@ -290,7 +290,7 @@ fn state(cluster: &Cluster, node: NodeId, scope: Scope) -> State {
             name: view.role,
             leads: view.leads,
             term,
-            votes: view.ballot.and_then(|ballot| ballot.votes),
+            votes: view.ballot.and_then(|ballot| ballot.votes).filter(|_| !view.is_epoch),
         },
         has_key: !values.is_empty() || view.part.is_none() && view.sharding.is_none(),
         values,

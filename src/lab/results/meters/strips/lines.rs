@@ -78,7 +78,7 @@ impl Drawing<'_> {
             for Latency { of_writes, headline, included } in latencies {
                 let (requests, number) = match (included.as_deref().unwrap_or(sources), is_other) {
                     ([.., last], false) => (&last.requests[..], Some(&headline.number)),
-                    ([a, _], true) => (&a.requests[..], headline.other.as_ref().map(|(number, _)| number)),
+                    ([a, _], true) => (&a.requests[..], headline.other.as_ref()),
                     _ => (previous, None),
                 };
                 let line = self.line(requests, groups, *of_writes, is_other);

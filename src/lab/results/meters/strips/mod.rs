@@ -283,18 +283,34 @@ impl Drawing<'_> {
         let mut slots = vec![Slot::default(); index(self.now).unwrap_or(0) + 1];
         // By kind: the latency of the latest request that was served.
         let mut usual = [DEADLINE; 2];
-        for request in requests.iter().filter(|request| group.clients.contains(&request.client)) {
+        let own = || requests.iter().filter(|request| group.clients.contains(&request.client));
+        // For each request, from the last: when its client next sent one of that kind that was served.
+        let (mut next_served, mut resumed) = (Vec::new(), Vec::new());
+        for request in own().rev() {
+            let place = 2 * request.client.index() + usize::from(request.is_write);
+            next_served.resize(next_served.len().max(place + 1), Time::MAX);
+            resumed.push(next_served[place].max(request.called));
+            if request.succeeded
+                && request.ended.is_some_and(|ended| ended <= self.now.min(request.called + DEADLINE))
+            {
+                next_served[place] = request.called;
+            }
+        }
+        for (request, resumed) in own().zip(resumed.into_iter().rev()) {
             let (kind, ended) =
                 (usize::from(request.is_write), request.ended.filter(|ended| *ended <= self.now));
             let Some(last) = index(ended.unwrap_or(self.now)) else { continue };
             let (end, overdue) = (ended.unwrap_or(self.now), request.called + DEADLINE);
-            if end > overdue || ended.is_some() && !request.succeeded {
-                let waiting = &mut slots[index(overdue.min(end)).unwrap_or(0)..=last];
+            // A failure is drawn from when the request was sent, and not beyond the client's recovery.
+            if let Some(until) =
+                index(end.min(resumed)).filter(|_| end > overdue || ended.is_some() && !request.succeeded)
+            {
+                let waiting = &mut slots[index(request.called).unwrap_or(0)..=until];
                 waiting.iter_mut().for_each(|slot| slot.unserved[kind] = Some(Subject::Unserved(request.op)));
             }
             let slow = request.called + Span(size.max(2 * usual[kind].0));
-            if end > slow {
-                slots[index(slow).unwrap_or(0)..=last]
+            if let Some(until) = index(end.min(resumed)).filter(|_| end.min(resumed) > slow) {
+                slots[index(slow).unwrap_or(0)..=until]
                     .iter_mut()
                     .for_each(|slot| slot.is_waiting[kind] = true);
             }

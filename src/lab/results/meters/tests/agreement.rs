@@ -41,7 +41,12 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
     let mut facts =
         Facts { run, history, requests: requests(history), excluded: Vec::new(), results, marks, place };
     for (headline, _) in latency.parts() {
-        assert!(latency.subtitle.contains(&headline.excluded), "{}: {}", facts.place, latency.subtitle);
+        assert!(
+            headline.excluded.is_empty() || latency.subtitle.contains("excluding"),
+            "{}: {}",
+            facts.place,
+            latency.subtitle
+        );
         facts.excluded = excluded_keys(run, headline, &facts.place);
         facts.assert_latency(headline, &latency.strip.by_client);
     }
@@ -65,7 +70,7 @@ fn excluded_keys(run: &Run, latency: &Headline, place: &str) -> Vec<bool> {
     }
     let (shards, now) = (run.shards().expect("it is sharded"), run.session.now());
     let of_writes = latency.kind == Kind::Latency { of_writes: true };
-    let before = Windows::of(run, run.axis_span).before.map(|window| Time(window.to.0.saturating_sub(1)));
+    let before = Windows::of(run).before.map(|window| Time(window.to.0.saturating_sub(1)));
     let outage = |key: Key| {
         let periods = run.shard_timeline.periods(key, now);
         [Some(now), before].into_iter().flatten().find_map(|at| {
@@ -226,26 +231,26 @@ impl Facts<'_> {
         mean(measured.filter_map(|one| Some(one.ended?.since(one.called).as_ms())))
     }
 
-    /// Each latency is a mean over the clients. Two that are shown together have the same clients.
+    /// Each latency is a mean over the clients. One that lacks a client of the other is in brackets.
     fn assert_latency(&self, headline: &Headline, by_client: &[Number]) {
         let kind = headline.kind;
         let Kind::Latency { of_writes } = kind else { panic!("the first meter is {kind:?}") };
-        if headline.status == texts::ESTIMATE {
+        if headline.is_estimate {
             return;
         }
         let mut shown = vec![&headline.number];
         // The old protocol's requests are in no history any more.
         let has_one_history = self.run.previous_protocol.is_none();
-        shown.extend(headline.other.iter().map(|(before, _)| before).filter(|_| has_one_history));
+        shown.extend(headline.other.iter().filter(|_| has_one_history));
         shown.retain(|number| number.tone == "latency" && (has_one_history || !number.metric.is_empty()));
-        let is_in_all = |client: &ClientId| {
-            shown.iter().all(|number| self.latency_ms(*client, of_writes, number.window).is_some())
-        };
-        let common: Vec<ClientId> = self.clients().filter(is_in_all).collect();
-        let is_against_outage = headline.other.is_some() && shown.len() == 1 && shown[0].metric.is_empty();
-        for number in shown.iter().filter(|_| !is_against_outage) {
-            let own = common.iter().filter_map(|client| self.latency_ms(*client, of_writes, number.window));
-            self.assert_value(number, mean(own));
+        let has = |number: &Number, client| self.latency_ms(client, of_writes, number.window).is_some();
+        for number in &shown {
+            self.assert_value(
+                number,
+                mean(self.clients().filter_map(|client| self.latency_ms(client, of_writes, number.window))),
+            );
+            let lacks = |client| !has(number, client) && shown.iter().any(|other| has(other, client));
+            assert!(number.is_partial || !self.clients().any(lacks), "{}: {number:?}", self.place);
         }
         for mark in &self.marks {
             let name = self.run.names.client(mark.client);
@@ -314,7 +319,7 @@ impl Facts<'_> {
         assert!(is_shown, "{}: {failed:?} is not at {x} in {row:?}", self.place);
     }
 
-    fn assert_consistency(&self, Headline { number, warning, reading, .. }: &Headline) {
+    fn assert_consistency(&self, Headline { number, warning, reading, unweighted, .. }: &Headline) {
         let (place, window) = (&self.place, reading.window);
         let forged =
             self.requests.iter().filter(|one| one.is_forged && one.succeeded && one.is_within(window));
@@ -334,7 +339,8 @@ impl Facts<'_> {
             let is_violated = properties.iter().any(|one| self.result(*one) == Some(VerdictKind::Broken));
             return self.assert_value(number, Some(f64::from(is_violated)));
         }
-        let Some(estimate) = number.estimate else { return };
+        let Some(estimate) = unweighted[1][0].estimate else { return };
+        assert_eq!(number.value() == Some(1.0), estimate.value == 1.0, "{place}");
         let is_counted = |read: &&Operation| {
             read.query.is_none()
                 && read.version.is_some()
@@ -397,17 +403,26 @@ impl Facts<'_> {
             }
             Some(ended) => (ended >= from).then_some(0.0),
         };
-        let own = |client| {
-            let all = || self.requests.iter().filter(move |one| one.client == client);
-            let has_recovered = [false, true].map(|is_write| {
-                let later = all().filter(|one| one.is_write == is_write && one.called >= from);
-                mean(later.filter_map(score)) == Some(1.0)
+        let own = |client: ClientId| {
+            let [reads, writes] = [false, true].map(|is_write| {
+                let all =
+                    || self.requests.iter().filter(|one| (one.client, one.is_write) == (client, is_write));
+                let sent: Vec<f64> = all().filter(|one| one.called >= from).filter_map(score).collect();
+                if sent.is_empty() { all().filter_map(score).collect() } else { sent }
             });
-            mean(
-                all()
-                    .filter(|one| one.called >= from || !has_recovered[usize::from(one.is_write)])
-                    .filter_map(score),
-            )
+            let netsplit_scenario::model::Client { mix, pace, .. } =
+                self.run.session.scenario().clients[client.index()];
+            let of_reads = f64::from(mix.read + mix.scan + mix.query_all);
+            let of_writes =
+                f64::from(mix.write + mix.cas + mix.add + mix.insert + mix.remove + mix.delete + mix.pair);
+            match mean(reads.iter().copied()).zip(mean(writes.iter().copied())) {
+                Some((reads, writes))
+                    if pace != netsplit_sim::setup::Pace::Silent && of_reads * of_writes > 0.0 =>
+                {
+                    Some((reads * of_reads + writes * of_writes) / (of_reads + of_writes))
+                }
+                _ => mean(reads.into_iter().chain(writes)),
+            }
         };
         self.assert_value(number, mean(self.clients().filter_map(own)));
         if let [writes, reads] = numbers_in(warning)[..] {

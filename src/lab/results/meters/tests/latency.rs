@@ -19,9 +19,9 @@ fn raising_r_to_three_makes_reads_much_slower_and_leaves_writes_alone() {
         assert_agree(&mut lab);
         let view = lab.meters_view();
         let reads = view.meters[0].reads.as_ref().expect("the clients read");
-        let (before, _) = reads.other.as_ref().expect("reads have changed");
+        let before = reads.other.as_ref().expect("reads have changed");
         assert!(reads.number.value() > before.value().map(|ms| 50.0 * ms), "{before:?}");
-        assert_eq!(view.meters[0].headline.other, None);
+        assert!(view.meters[0].headline.is_unchanged && !reads.is_unchanged);
         assert!(view.spoken.contains(&format!("reads {} ms", reads.number.text)), "{}", view.spoken);
         let (picture, _) = with_meters("", Size::default(), &view);
         assert!(picture.contains(&format!("{} →", before.text)) && picture.contains("\"line reads\""));
@@ -50,7 +50,7 @@ fn a_line_is_pale_while_it_leaves_out_a_blocked_client() {
     let mut lab = playing(switched_to("read-replicas", &three_cities("primary-backup", &[])));
     let [latency, ..] = after(&mut lab, cut(0, 2), 4_000).meters;
     assert!(!path(&latency, "line partial").is_empty() && path(&latency, "line reads partial").is_empty());
-    assert_eq!(latency.subtitle, "writes without Chie");
+    assert_eq!(latency.parts().map(|(one, _)| one.number.is_partial).collect::<Vec<_>>(), [true, false]);
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod one_screen;
 mod sharded;
 
 use netsplit_scenario::edit::templates;
+use netsplit_scenario::metrics::meters::Estimate;
 use netsplit_scenario::model::ParameterValue::Count as Setting;
 use netsplit_scenario::model::{Role, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
@@ -61,8 +62,8 @@ fn path<'v>(meter: &'v Meter, class: &str) -> &'v str {
 
 fn all_numbers(view: &MetersView) -> Vec<&Number> {
     let headlines = view.meters.iter().flat_map(Meter::parts);
-    let large =
-        headlines.flat_map(|(one, _)| one.other.iter().map(|(number, _)| number).chain([&one.number]));
+    let large = headlines
+        .flat_map(|(one, _)| one.other.iter().chain([&one.number]).chain(one.unweighted.iter().flatten()));
     large.chain(&view.meters[0].strip.by_client).collect()
 }
 
@@ -125,21 +126,23 @@ fn moving_a_replica_away_changes_only_the_latency() {
     let singapore = netsplit_scenario::model::cities::City::find("singapore").expect("a city").site().place;
     let MetersView { meters: [latency, consistency, availability], flags, .. } =
         after(&mut lab, Action::Site(TOKYO, SiteAction::Move(singapore)), 5_000);
-    let before = latency.headline.other.expect("it changed").0.value();
+    let before = latency.headline.other.expect("it changed").value();
     assert!(latency.headline.number.value() > before.map(|ms| ms + 40.0));
-    assert_eq!([consistency.headline.status, availability.headline.status], [texts::NO_CHANGE; 2]);
-    assert_eq!(flags.iter().map(|flag| flag.label.as_str()).collect::<Vec<_>>(), ["Move to Singapore"]);
+    assert!(
+        consistency.headline.is_unchanged
+            && availability.headline.is_unchanged
+            && !latency.headline.is_unchanged
+    );
+    assert_eq!(flags.iter().map(|flag| flag.title.as_str()).collect::<Vec<_>>(), ["Move to Singapore"]);
     let chie = latency.strip.by_client.iter().find(|number| number.metric == "meters.write_ms.client.Chie");
     assert_eq!(chie.and_then(Number::value), Some(lab.meters.latencies(Side::A)[2][1].ms));
 }
 
 #[test]
-fn a_change_within_the_noise_gets_no_arrow() {
+fn a_change_within_the_noise_is_shown_without_emphasis() {
     let mut lab = playing(three_cities("quorum", &[("r", 1), ("w", 1)]));
     let view = after(&mut lab, Action::HealAll, 5_000);
-    assert!(
-        view.meters.iter().all(|meter| meter.headline.other.is_none() && !meter.headline.status.is_empty())
-    );
+    assert!(view.meters.iter().all(|meter| meter.headline.other.is_some() && meter.headline.is_unchanged));
 }
 
 #[test]
@@ -170,8 +173,11 @@ fn an_outage_of_writes_is_stalled_and_not_fast() {
             && availability.headline.number.tone == "failed"
     );
     assert!(!path(latency, "outage").is_empty() && !path(availability, "unserved").is_empty());
-    assert!(!path(availability, "waiting").is_empty(), "the first second is not green");
-    assert_eq!(availability.headline.other.as_ref().map(|(_, label)| label.as_str()), Some("before Cut"));
+    assert_eq!(availability.headline.other.as_ref().and_then(Number::value), Some(1.0));
+    assert_eq!(
+        availability.headline.number.text, "33",
+        "half of the requests are reads, and two of three clients can read"
+    );
     assert!(matches!(availability.headline.why, Some((Side::A, Subject::Unserved(_)))));
     assert!(view.spoken.starts_with("Latency: writes stalled, reads "), "{}", view.spoken);
 }
@@ -188,26 +194,24 @@ fn labels(lab: &Lab) -> Vec<String> {
 fn blocking_the_slowest_client_does_not_lower_the_latency_and_healing_does_not_raise_it() {
     let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
     let [latency, ..] = after(&mut lab, cut(0, 2), 4_000).meters;
-    assert_eq!((&latency.headline.other, latency.headline.status), (&None, texts::NO_CHANGE));
-    assert_eq!([latency.subtitle, latency.headline.warning], ["mean without Chie", "1 client unserved"]);
+    let Headline { number, other: before, is_unchanged, warning, .. } = latency.headline;
+    assert!(is_unchanged && number.shown().starts_with('('), "{number:?}");
+    assert_eq!(warning, "1 client unserved");
     let [latency, ..] = after(&mut lab, Action::HealAll, 4_000).meters;
-    assert_eq!((&latency.headline.other, latency.headline.status), (&None, texts::OTHERS_UNCHANGED));
-    assert_eq!(
-        [latency.subtitle, latency.headline.number.metric],
-        ["mean, now with Chie", "meters.write_ms"]
-    );
+    assert!(latency.headline.is_unchanged && !latency.headline.number.is_partial);
+    assert_eq!(latency.headline.other, before, "it is still from before the cut");
 }
 
 #[test]
-fn a_change_for_the_other_clients_is_shown_without_the_one_that_returned() {
-    let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
-    after(&mut lab, cut(0, 2), 4_000);
-    assert!(lab.act(Action::HealAll));
-    let singapore = netsplit_scenario::model::cities::City::find("singapore").expect("a city").site().place;
-    let [latency, ..] = after(&mut lab, Action::Site(SiteId(1), SiteAction::Move(singapore)), 4_000).meters;
-    assert_eq!(latency.subtitle, "mean without Chie");
-    assert!(latency.headline.other.is_some() && latency.headline.number.metric.is_empty());
-    assert_agree(&mut lab);
+fn the_first_stale_reads_always_count_as_a_change() {
+    let number = |value| {
+        Number::fraction("", Some(Estimate { value, variance: 0.0, samples: 20 }), Window::default(), "stale")
+    };
+    for (before, is_unchanged) in [(1.0, false), (0.9, true)] {
+        let mut headline = Headline::new(Kind::Consistency, number(0.95));
+        headline.compare_with_fraction(number(before));
+        assert_eq!(headline.is_unchanged, is_unchanged);
+    }
 }
 
 #[test]
@@ -264,7 +268,6 @@ fn a_second_fault_does_not_revive_writes_while_the_meters_measure() {
     let mut lab = synchronous();
     after(&mut lab, cut(0, 2), 2_500);
     let [latency, _, availability] = after(&mut lab, Action::Crash(NodeId(0)), 100).meters;
-    assert!(availability.headline.is_measuring);
     assert!(availability.headline.warning.starts_with("writes 0%"), "{}", availability.headline.warning);
     assert_eq!(latency.headline.number.text, texts::STALLED);
 }
@@ -288,7 +291,8 @@ fn a_comparison_is_about_the_same_clients_and_uses_the_availability_of_the_meter
     assert!(lab.apply(|lab| lab.workspace.edit(Side::B, raft)));
     settle(&mut lab);
     let [latency, _, availability] = lab.meters_view().meters;
-    assert_eq!(latency.headline.warning, "A: 1 client unserved; writes without Chie");
+    assert_eq!(latency.headline.warning, "A: 1 client unserved");
+    assert!(latency.headline.other.expect("run A’s").is_partial && !latency.headline.number.is_partial);
     let table = crate::compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     let first = table.gist()[0];
     assert_eq!((first.values[1], availability.headline.number.value()), (Some(1.0), Some(1.0)));
@@ -342,10 +346,7 @@ fn after_a_switch_the_meters_compare_with_the_old_protocol_until_the_next_gestur
     assert!(lab.apply(|lab| lab.workspace.edit(Side::A, scenario)));
     settle(&mut lab);
     let new = lab.meters_view();
-    assert_eq!(
-        new.meters[2].headline.other,
-        Some((old.meters[2].headline.number.clone(), texts::OLD_PROTOCOL.to_owned()))
-    );
+    assert_eq!(new.meters[2].headline.other, Some(old.meters[2].headline.number.clone()));
     assert!(!path(&new.meters[0], "other").is_empty());
     assert!(path(&after(&mut lab, Action::HealAll, 100).meters[0], "other").is_empty());
 }
@@ -357,8 +358,8 @@ fn a_comparison_has_both_runs_on_the_same_axes() {
     assert!(lab.apply(|lab| lab.workspace.edit(Side::B, three_cities("primary-backup", &[("acks", 0)]))));
     settle(&mut lab);
     let [latency, consistency, _] = lab.meters_view().meters;
-    let (a, label) = latency.headline.other.clone().expect("A");
-    assert!(label == "A" && a.value() > latency.headline.number.value().map(|b| b + 50.0));
+    let a = latency.headline.other.clone().expect("A");
+    assert!(a.value() > latency.headline.number.value().map(|b| b + 50.0));
     assert!(!path(&latency, "other").is_empty() && !path(&latency, "line").is_empty());
     assert_eq!(
         consistency.strip.labels.iter().map(|label| label.name.as_str()).collect::<Vec<_>>(),
@@ -397,65 +398,6 @@ fn a_step_that_names_the_leader_is_shown_with_its_node() {
     let mut steps = events.filter(|(_, event)| matches!(event.kind, EventKind::Acted { .. }));
     let first = run.describe_event(steps.next().expect("it was applied").0);
     assert!(first.contains("crashed leader n1"), "{first}");
-}
-
-#[test]
-fn labels_of_flags_give_way_to_later_ones() {
-    let flag = |x: f64, title: &str| Flag {
-        x,
-        title: title.to_owned(),
-        label: String::new(),
-        is_election: false,
-        is_raised: false,
-    };
-    let mut flags = vec![
-        flag(40.0, "Cut Ashburn–London"),
-        flag(77.0, "Pause n2"),
-        flag(78.0, "Crash n1"),
-        flag(80.0, "Isolate Tokyo"),
-    ];
-    timeline::fit_labels(&mut flags);
-    let placed: Vec<_> = flags.iter().map(|flag| (flag.label.as_str(), flag.is_raised)).collect();
-    assert_eq!(placed, [("Isolate Tokyo", false), ("Crash n1", true), ("", false), ("Cut", false)]);
-}
-
-#[test]
-fn a_short_axis_hides_the_earlier_of_two_labels_that_would_overlap() {
-    let flag = |x: f64, label: &str, is_raised| Flag {
-        x,
-        title: "Crash n1".to_owned(),
-        label: label.to_owned(),
-        is_election: false,
-        is_raised,
-    };
-    for (x, later, expected) in [
-        (50.0, flag(90.0, "Crash n2", false), Some("crowded-if-short")),
-        (5.0, flag(90.0, "Crash n2", false), Some("crowded-if-tiny")),
-        (50.0, flag(90.0, "Crash n2", true), None),
-        (85.0, flag(90.0, "", false), None),
-    ] {
-        let flags = [later, flag(x, "Crash n1", false)];
-        assert_eq!([flags[0].crowding(&flags), flags[1].crowding(&flags)], [None, expected], "{x}");
-    }
-}
-
-#[test]
-fn labels_of_elections_give_way_to_a_gesture() {
-    let flag = |x: f64, title: &str, is_election| Flag {
-        x,
-        title: title.to_owned(),
-        label: String::new(),
-        is_election,
-        is_raised: is_election,
-    };
-    let mut flags = vec![
-        flag(70.0, "Crash n1", false),
-        flag(76.0, "Election: n2", true),
-        flag(78.0, "Election: n3", true),
-    ];
-    timeline::fit_labels(&mut flags);
-    let placed: Vec<_> = flags.iter().map(|flag| (flag.label.as_str(), flag.is_raised)).collect();
-    assert_eq!(placed, [("Election: n3", true), ("", true), ("Crash n1", false)]);
 }
 
 #[test]

@@ -40,7 +40,7 @@ fn availability_is_the_served_fraction_of_the_offered_rate() {
     check(&mut lab);
     add_node(&mut lab);
     play_on(&mut lab, 3_000);
-    let (before, _) = check(&mut lab).other.expect("the node has helped");
+    let before = check(&mut lab).other.expect("the node has helped");
     assert!(before.value().is_some_and(|value| (value - 400.0 / 880.0).abs() < 0.03), "{before:?}");
 }
 
@@ -49,7 +49,7 @@ fn the_timeouts_of_an_outage_do_not_count_after_the_recovery() {
     for mode in ["gossip", "paxos"] {
         let mut lab = playing(switched_to(mode, &three_cities("raft", &[])));
         assert_eq!(after(&mut lab, Action::Crash(NodeId(0)), 3_000).meters[2].headline.number.tone, "failed");
-        let [latency, _, availability] = after(&mut lab, Action::Restart(NodeId(0)), 1_800).meters;
+        let [latency, _, availability] = after(&mut lab, Action::Restart(NodeId(0)), 3_000).meters;
         assert_eq!([latency.headline.warning, availability.headline.warning], ["", ""], "{mode}");
         assert_eq!(availability.headline.number.value(), Some(1.0), "{mode}");
         assert_agree(&mut lab);

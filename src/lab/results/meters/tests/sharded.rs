@@ -1,10 +1,7 @@
 //! The meters of the sharded examples agree with the rest of the page, and with themselves in a comparison.
 
-use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::setup::Pace;
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::ids::NodeId;
 
 use crate::results::meters::Meter;
 use crate::run::side::Side;
@@ -12,7 +9,7 @@ use crate::setup::headline;
 use crate::setup::headline::tests::begun;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{play_on, play_to, settle};
+use crate::shell::tests::{play_on, settle};
 
 /// The rates in a text such as `139/s refused`.
 fn rates_in(text: &str) -> Vec<f64> {
@@ -75,26 +72,6 @@ fn a_note_on_a_shards_row_never_precedes_the_crash() {
 }
 
 #[test]
-fn an_earlier_number_says_which_change_it_precedes() {
-    let mut lab = begun("hot-shard", 2_000);
-    let mut scenario = lab.run(Side::A).session.scenario().clone();
-    let label = |lab: &mut Lab| throughput(lab).headline.other.expect("the rate has changed").1;
-    play_on(&mut lab, 3_000);
-    crash(&mut lab, 3, 2_000);
-    crash(&mut lab, 1, 2_000);
-    assert_eq!(label(&mut lab), "before Crash n2");
-
-    let mut again = scenario.script[0].clone();
-    again.at = Time::ZERO + Span::from_s(5);
-    again.action = StepAction::Do(Action::SetPace(ClientId(0), Pace::Open { per_second: 100.0 }));
-    scenario.script.push(again);
-    assert!(lab.load(scenario));
-    settle(&mut lab);
-    play_to(&mut lab, Time::ZERO + Span::from_s(7));
-    assert_eq!(label(&mut lab), format!("before Load at {}", crate::units::span(Span::from_s(5))));
-}
-
-#[test]
 fn the_sentence_counts_the_crashed_nodes_that_were_replaced() {
     let sentence = |lab: &Lab| headline::sentence(lab.run(Side::A), lab.page());
     let mut lab = begun("losing-a-rack", 4_000);
@@ -114,9 +91,8 @@ fn a_comparison_leaves_a_failed_shard_out_of_latency_as_a_single_run_does() {
     lab.start_comparison();
     settle(&mut lab);
     let [Meter { headline, subtitle, .. }, ..] = lab.meters_view().meters;
-    let (of_a, _) = headline.other.expect("it has run A's number");
+    let of_a = headline.other.expect("it has run A's number");
     assert!(single.headline.number.value().is_some());
     assert_eq!([of_a.value(), headline.number.value()], [single.headline.number.value(); 2]);
-    let shown = if headline.warning.is_empty() { subtitle } else { headline.warning };
-    assert!(shown.ends_with(" 12 keys"), "{shown}");
+    assert!(subtitle.ends_with(" 12 keys") && headline.number.is_partial, "{subtitle}");
 }

@@ -59,7 +59,7 @@ fn two_crashes_take_down_one_shard_and_restarting_both_brings_it_back() {
     lab.apply(|lab| restart::accept(&mut lab.workspace, Side::A));
     play_on(&mut lab, 6_000);
     assert!(lab.run(Side::A).shard_health.shards.iter().all(|shard| shard.condition == Condition::Working));
-    assert_eq!(said(&mut lab), "Each shard has 1 leader and 2 followers, one at each site.");
+    assert_eq!(said(&mut lab), "Writes to shard B paused for 6.4\u{a0}s. No acknowledged write was lost.");
     assert_eq!(restart::label(&lab.workspace, Side::A), None);
 }
 
@@ -124,7 +124,7 @@ fn the_meters_have_a_row_for_each_shard_and_compare_the_latency_of_the_same_shar
     assert_eq!((latency.headline.number.tone, latency.headline.number.metric.as_str()), ("latency", ""));
     assert!(latency.strip.labels.len() == 2 && latency.strip.by_client.is_empty());
     assert!(
-        view.flags.iter().all(|flag| flag.label.starts_with("Crash")) && !view.flags.is_empty(),
+        view.flags.iter().all(|flag| flag.title.starts_with("Crash")) && !view.flags.is_empty(),
         "{:?}",
         view.flags
     );

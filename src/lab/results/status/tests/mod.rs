@@ -51,7 +51,7 @@ fn it_invites_a_gesture_and_then_names_the_backup_that_stops_writes() {
     );
     heal(&mut lab, 5_000);
     assert!(
-        said(&mut lab).contains("waits for") && !status::can_heal(lab.run(Side::A)),
+        said(&mut lab).starts_with("Writes paused for 2.1") && !status::can_heal(lab.run(Side::A)),
         "{}",
         said(&mut lab)
     );

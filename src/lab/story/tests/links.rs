@@ -12,21 +12,17 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
+use super::{example, link, open};
+use crate::page::emphasis::plain;
 use crate::page::route::{Embedded, Route};
 use crate::results::reset::reset;
 use crate::run::side::Side;
 use crate::setup::topology::retitle;
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{BASE, page, play_on, settle};
+use crate::shell::tests::{BASE, play_on, settle};
 use crate::workspace::editing::Reach;
 use crate::workspace::saved_runs::StoredRuns;
 use crate::{Lab, Preferences, To};
-
-fn example(id: &str) -> Lab {
-    let mut lab = page(&format!("#/example/{id}"));
-    settle(&mut lab);
-    lab
-}
 
 fn move_tokyo(lab: &mut Lab, city: &str) {
     let place = City::find(city).expect("a city").place;
@@ -46,19 +42,10 @@ fn drag_and_cut() -> Lab {
     lab
 }
 
-fn link(lab: &Lab) -> String {
-    lab.workspace.own_route().expect("it is short").print()
-}
-
-fn open(hash: &str) -> Lab {
-    let mut lab = page(hash);
-    settle(&mut lab);
-    lab
-}
-
 fn said(lab: &Lab) -> Option<String> {
-    let banner = lab.story.banner(&lab.workspace)?;
-    Some(banner.latest.map_or(banner.text.clone(), |latest| format!("{} {latest}", banner.text)))
+    let earlier = lab.story.list(&lab.workspace)?.earlier;
+    let steps = lab.story.steps().iter().filter(|step| step.event.is_some()).map(|step| plain(&step.text));
+    Some(earlier.into_iter().chain(steps).collect::<Vec<_>>().join(" / "))
 }
 
 fn told(sender: &Lab) -> Option<String> {
@@ -69,25 +56,19 @@ fn moment(lab: &Lab) -> Vec<(Time, u64)> {
     lab.workspace.runs.all().map(|run| (run.session.now(), run.session.hash())).collect()
 }
 
-/// Plays until the run pauses. Returns each text of the banner, and for how many milliseconds it was shown.
-fn watch(lab: &mut Lab) -> Vec<(String, u32)> {
+/// Replays until the run pauses. Returns the number of played steps in each frame of 100 ms.
+fn watch(lab: &mut Lab) -> Vec<usize> {
     lab.dispatch(To::A, &|lab, _| lab.watch_story());
-    let mut texts: Vec<(String, u32)> = Vec::new();
-    for _ in 0..600 {
-        if !lab.clock().playing {
-            return texts;
-        }
-        let text = said(lab).unwrap_or_default();
-        match texts.last_mut() {
-            Some((last, ms)) if *last == text => *ms += 100,
-            _ => texts.push((text, 100)),
-        }
+    let mut played = Vec::new();
+    while lab.clock().playing {
         lab.tick(100.0, &mut || true);
+        played.push(lab.story.list(&lab.workspace).unwrap().played);
+        assert!(played.len() < 600, "it still plays after a minute");
     }
-    panic!("it still plays after a minute: {texts:?}");
+    played
 }
 
-const DRAG_AND_CUT: &str = "Moved Tokyo to Delhi, then cut Ashburn–London.";
+const DRAG_AND_CUT: &str = "Earlier, the sender moved Tokyo to Delhi. / Cut Ashburn–London";
 
 #[test]
 fn a_link_says_what_its_sender_did_and_plays_it_up_to_the_shared_moment() {
@@ -96,16 +77,8 @@ fn a_link_says_what_its_sender_did_and_plays_it_up_to_the_shared_moment() {
     for route in [Route::Run(code.clone()), Route::Embed(code, Embedded::Diagram)] {
         let mut lab = open(&route.print());
         assert_eq!((said(&lab).as_deref(), moment(&lab)), (Some(DRAG_AND_CUT), moment(&sender)));
-        let texts = watch(&mut lab);
-        assert_eq!(
-            texts.iter().map(|(text, _)| text.as_str()).collect::<Vec<_>>(),
-            [
-                "This is the run before the first change.",
-                "Change 1 of 2: moved Tokyo to Delhi",
-                "Change 2 of 2: cut Ashburn–London"
-            ]
-        );
-        assert!(texts.iter().all(|(_, ms)| (1_000..5_000).contains(ms)), "{texts:?}");
+        let played = watch(&mut lab);
+        assert!(played.iter().filter(|count| **count == 0).count() > 25 && played.is_sorted(), "{played:?}");
         assert_eq!((said(&lab).as_deref(), moment(&lab)), (Some(DRAG_AND_CUT), moment(&sender)));
         assert!(!lab.workspace.can_undo());
     }
@@ -134,7 +107,7 @@ fn a_gesture_on_many_links_or_clients_is_one_change_and_requests_are_not_changes
     for client in 0..3 {
         lab.act(Action::SetPace(ClientId(client), Pace::Open { per_second: 10.0 }));
     }
-    assert_eq!(told(&lab).as_deref(), Some("Cut Ashburn–London, then set the load to 30 requests a second."));
+    assert_eq!(told(&lab).as_deref(), Some("Cut Ashburn–London / Set the load to 30 requests a second"));
 }
 
 #[test]
@@ -152,23 +125,7 @@ fn a_role_is_named_as_it_was_played_and_later_steps_are_not_given_away() {
     let lab = told_at(1_100);
     let crashed = lab.run(Side::A).frame.nodes.iter().find(|node| node.status == Status::Down);
     let name = lab.run(Side::A).names.node(crashed.expect("the leader is down").id);
-    assert_eq!(said(&lab), Some(format!("Crashed leader {name}.")));
-}
-
-#[test]
-fn a_long_script_is_summarised_and_every_change_gets_its_turn() {
-    let mut sender = example("three-cities");
-    for _ in 0..4 {
-        sender.act(Action::Crash(NodeId(1)));
-        sender.act(Action::Restart(NodeId(1)));
-        play_on(&mut sender, 10);
-    }
-    let mut lab = open(&link(&sender));
-    let summary = "Crashed London, then restarted London, then crashed London, then made 5 more changes.";
-    assert_eq!(said(&lab).as_deref(), Some(summary));
-    let texts = watch(&mut lab);
-    assert!(texts.len() == 9 && texts.iter().all(|(_, ms)| *ms >= 1_000), "{texts:?}");
-    assert_eq!(moment(&lab), moment(&sender));
+    assert_eq!(said(&lab), Some(format!("{name}, the leader, crashed")));
 }
 
 #[test]
@@ -179,8 +136,7 @@ fn idle_stretches_are_skipped() {
         play_on(&mut sender, 30_000);
     }
     let mut lab = open(&link(&sender));
-    let texts = watch(&mut lab);
-    assert!(texts.iter().map(|(_, ms)| ms).sum::<u32>() < 16_000, "{texts:?}");
+    assert!(watch(&mut lab).len() < 160);
     assert_eq!(moment(&lab), moment(&sender));
 }
 
@@ -196,57 +152,47 @@ fn a_comparison_tells_shared_changes_once_and_plays_both_runs() {
         sender.tick(100.0, &mut || true);
     }
     let mut lab = open(&link(&sender));
-    assert_eq!(said(&lab).as_deref(), Some("Crashed Tokyo, then restarted Tokyo in B."));
-    assert_eq!(watch(&mut lab).len(), 3);
+    assert_eq!(said(&lab).as_deref(), Some("Crashed Tokyo / Restarted Tokyo in B"));
+    assert_eq!(watch(&mut lab).last(), Some(&2));
     assert_eq!(moment(&lab), moment(&sender));
 }
 
 #[test]
-fn a_change_or_a_dismissal_hides_the_banner_but_keeps_its_space() {
-    let hash = link(&drag_and_cut());
-    let endings: [fn(&mut Lab); 3] = [
-        |lab| _ = lab.act(Action::HealAll),
-        |lab| lab.story.dismiss(&mut lab.workspace),
-        |lab| {
-            lab.watch_story();
-            lab.act(Action::Crash(NodeId(0)));
-            assert!(lab.story.limits(&lab.workspace).is_none());
-        },
-    ];
-    for end in endings {
-        let mut lab = open(&hash);
-        lab.scrub(Time(1_000_000));
-        settle(&mut lab);
-        assert!(said(&lab).is_some());
-        end(&mut lab);
-        assert!(said(&lab).is_none() && lab.story.has_room());
-    }
+fn a_dismissed_list_returns_with_the_next_gesture() {
+    let mut lab = open(&link(&drag_and_cut()));
+    lab.apply(|lab| lab.story.dismiss(&mut lab.workspace));
+    assert!(said(&lab).is_none() && lab.story.has_room());
+    lab.act(Action::HealAll);
+    assert_eq!(said(&lab).as_deref(), Some("Cut Ashburn–London / The network healed"));
 }
 
 #[test]
-fn a_reload_the_back_button_and_a_damaged_link_show_no_banner() {
+fn a_reload_the_back_button_and_a_damaged_link_name_no_sender() {
     let mut sender = drag_and_cut();
     let (hash, id) = (link(&sender), sender.workspace.run_id());
     let stored_runs = StoredRuns { runs: String::new(), number: Some(7), unused: 100 };
     let mut reloaded = Lab::new(BASE, &hash, &Preferences { stored_runs, ..Preferences::default() });
     settle(&mut reloaded);
-    assert_eq!((said(&reloaded), moment(&reloaded)), (None, moment(&sender)));
+    assert_eq!(
+        (said(&reloaded).as_deref(), moment(&reloaded)),
+        (Some("Cut Ashburn–London"), moment(&sender))
+    );
 
     for (address, id, is_told) in
         [("#/lab/3.damaged", None, false), (hash.as_str(), None, true), (hash.as_str(), Some(id), false)]
     {
         sender.apply(|lab| lab.open_address(address, id));
         settle(&mut sender);
-        assert_eq!(said(&sender).is_some(), is_told, "{address} {id:?}");
+        assert_eq!(said(&sender).unwrap().contains("sender"), is_told, "{address} {id:?}");
     }
 }
 
 #[test]
-fn a_link_that_locks_the_time_has_a_banner_but_cannot_be_rewound() {
+fn a_link_that_locks_the_time_has_steps_but_cannot_be_rewound() {
     let sender = drag_and_cut();
     let code = sender.run(Side::A).session.link_with(Locks::from_iter([Lock::Time])).expect("it is short");
     let mut lab = open(&Route::Run(code).print());
-    assert!(lab.story.banner(&lab.workspace).is_some_and(|banner| !banner.can_watch));
+    assert!(lab.story.list(&lab.workspace).is_some_and(|list| !list.can_go_back));
     assert!(watch(&mut lab).is_empty());
     assert_eq!(moment(&lab), moment(&sender));
 }
@@ -275,5 +221,5 @@ fn requests_in_the_ticket_shops_are_about_seats() {
         assert!(lab.act(Action::Operate(ClientId(client), call)));
         play_on(&mut lab, 100);
     }
-    assert_eq!(told(&lab).as_deref(), Some("Asked Ada to buy seat 7, then asked Chie to look at seat 7."));
+    assert_eq!(told(&lab).as_deref(), Some("Asked Ada to buy seat 7 / Asked Chie to look at seat 7"));
 }

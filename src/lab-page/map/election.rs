@@ -1,0 +1,68 @@
+//! An election on the map, and the numbers of the steps.
+
+use std::f64::consts::TAU;
+
+use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::map::layout::detail::Detail;
+use netsplit_lab::map::picture::MapPicture;
+use netsplit_lab::map::picture::election::{Ring, StepNumber, Tally, VoteArrow};
+
+use super::node::{CENTRE, CHECK, CROWN};
+use super::texts;
+use crate::widgets::prelude::*;
+use crate::widgets::shapes::{CROSS, circle, head, line, path, px, rect, shaft, symbol, text, translate};
+
+pub(super) fn ring(ring: &Ring, detail: Detail) -> Html {
+    let scale = detail.radius() / Detail::Cards.radius();
+    let radius = Detail::Cards.radius() + if ring.covers_state { -1.0 } else { 3.0 };
+    let dashes = format!("{} {}", px(TAU * radius * ring.left), px(TAU * radius));
+    html! {
+        <g class={classes!("timer-ring", ring.covers_state.then_some("filled"))} data-timer={format!("{:.2}", ring.left)} transform={format!("scale({scale:.2})")}>
+            { circle("track", CENTRE, radius) }
+            <circle class="left" r={px(radius)} stroke-dasharray={dashes} transform="rotate(-90)" />
+            if ring.covers_state && ring.is_candidate {
+                { symbol("hollow-crown", CROWN, Point::new(0.0, 8.0), 0.95) }
+            } else if ring.covers_state && detail == Detail::Cards && !ring.ms.is_empty() {
+                { text("time", 0.0, 2.0, &ring.ms) }{ text("unit", 0.0, 14.0, texts::MS) }
+            }
+        </g>
+    }
+}
+
+pub(super) fn layer(picture: &MapPicture) -> Html {
+    html! {
+        <g class="election-marks" aria-hidden="true">
+            { for picture.steps.iter().map(step) }{ for picture.votes.iter().map(vote) }{ for picture.tallies.iter().map(tally) }
+        </g>
+    }
+}
+
+fn step(StepNumber { at, number, is_fault }: &StepNumber) -> Html {
+    html! { <g class={classes!("step-number", is_fault.then_some("fault"))}>{ circle("", *at, 11.0) }{ text("", at.x, at.y + 5.0, &number.to_string()) }</g> }
+}
+
+fn vote(VoteArrow { kind, curve, is_lost, label, text: words }: &VoteArrow) -> Html {
+    html! {
+        <g class={classes!("vote-arrow", kind.id())} data-vote={kind.id()}>
+            { path("shaft", shaft(*curve)) }
+            if *is_lost { { symbol("cross", CROSS, curve.to, 0.8) } } else {
+                { head(*curve, 12.0) }{ rect("", *label, 11.0) }{ text("", label.centre().x, label.centre().y + 4.5, words) }
+            }
+        </g>
+    }
+}
+
+fn tally(Tally { area, tip, scale, votes, needed, text: words, .. }: &Tally) -> Html {
+    let own = Rect::around(CENTRE, area.half_width() / scale, area.half_height() / scale);
+    let apart = ((own.width - 10.0) / f64::from(*needed)).min(27.0);
+    let slot = |index: u32| {
+        let at = Point::new(apart * (f64::from(index) - f64::from(needed - 1) / 2.0), -10.0);
+        html! { if index < *votes { { circle("given", at, 0.42 * apart) }{ symbol("tick", CHECK, at, apart / 48.0) } } else { { circle("missing", at, 0.4 * apart) } } }
+    };
+    html! {
+        <g class="vote-tally" data-votes={votes.to_string()}>
+            { line("stem", area.centre(), *tip) }
+            <g transform={format!("{} scale({scale})", translate(area.centre()))}>{ rect("", own, 7.0) }{ for (0..*needed).map(slot) }{ text("", 0.0, 19.0, words) }</g>
+        </g>
+    }
+}

@@ -1,0 +1,54 @@
+//! Looks up the part that an event plays in a recovery.
+
+use netsplit_protocols::profile::recovery::{Mechanism, MessageRole, NoteRole};
+use netsplit_scenario::Session;
+
+use super::{Run, texts};
+
+/// The protocol's [`Recovery`](netsplit_protocols::profile::recovery::Recovery), by the labels in the trace.
+pub(crate) struct Roles {
+    messages: Vec<Option<MessageRole>>,
+    notes: Vec<Option<NoteRole>>,
+    pub(crate) election_timer: Option<usize>,
+}
+
+fn find<T: Copy>(table: &[(&str, T)], name: &str) -> Option<T> {
+    table.iter().find(|(known, _)| *known == name).map(|(_, role)| *role)
+}
+
+impl Roles {
+    pub(super) fn of(session: &Session) -> Self {
+        let (about, recovery) = (session.about(), session.recovery());
+        Self {
+            messages: about.messages.iter().map(|kind| find(recovery.messages, kind.name)).collect(),
+            notes: about.notes.iter().map(|kind| find(recovery.notes, kind.name)).collect(),
+            election_timer: about.timers.iter().position(|kind| Some(kind.name) == recovery.election_timer),
+        }
+    }
+
+    pub(crate) fn message(&self, label: u8) -> Option<MessageRole> {
+        *self.messages.get(usize::from(label))?
+    }
+
+    pub(crate) fn mechanism(&self, label: u8) -> Option<Mechanism> {
+        if let MessageRole::Repair(mechanism) = self.message(label)? { Some(mechanism) } else { None }
+    }
+
+    pub(crate) fn note(&self, note: u8) -> Option<NoteRole> {
+        *self.notes.get(usize::from(note))?
+    }
+}
+
+impl Run {
+    pub(crate) fn mechanism_name(&self, mechanism: Mechanism) -> &'static str {
+        match mechanism {
+            Mechanism::Log if self.has_primary() => texts::PRIMARYS_LOG,
+            Mechanism::Log => texts::LEADERS_LOG,
+            Mechanism::Snapshot => texts::SNAPSHOT,
+            Mechanism::ReadRepair => texts::READ_REPAIR,
+            Mechanism::HintedHandoff => texts::HINTED_HANDOFF,
+            Mechanism::AntiEntropy => texts::ANTI_ENTROPY,
+            _ => texts::MERGE,
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The last step while the cluster hasn't recovered, or had no need to: it says why, and which setting is responsible.
+
+use netsplit_sim::frame::Leaderless;
+
+use super::election::{leading_candidate, reached_voters};
+use super::outcome::Outcome;
+use super::record::{Happening, Record};
+use super::texts;
+use crate::run::Run;
+use crate::units;
+
+/// A replay with one setting changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Offer {
+    pub(super) label: &'static str,
+    /// The ids of the parameter and of its choice.
+    pub(super) setting: (&'static str, &'static str),
+}
+
+pub(super) fn find(run: &Run, record: &Record, outcome: &Outcome) -> Option<(String, Option<Offer>)> {
+    let text = match run.frame.leaderless {
+        Some(Leaderless::ByHand) => {
+            let setting = run.session.recovery().automatic_failover.filter(|_| run.voters().len() > 2);
+            return Some((
+                texts::FAILOVER_IS_MANUAL.to_owned(),
+                setting.map(|setting| Offer { label: texts::WITH_FAILOVER, setting }),
+            ));
+        }
+        Some(Leaderless::NoMajority { reached, members, .. }) => texts::no_majority(reached, members),
+        Some(Leaderless::Waits { reached, needed, .. }) => {
+            texts::too_few_backups(units::count(needed.into(), texts::BACKUP), reached)
+        }
+        Some(Leaderless::OldLog { node, .. }) => texts::log_is_old(run.place_name(node.into())),
+        Some(Leaderless::Held(leader)) => texts::holds_on(run.place_name(leader.into())),
+        Some(Leaderless::Yields(node, to)) => {
+            texts::yields(run.place_name(node.into()), run.place_name(to.into()))
+        }
+        Some(Leaderless::Split(one, other)) => {
+            texts::compete(run.place_name(one.into()), run.place_name(other.into()))
+        }
+        Some(Leaderless::NoController) => texts::NO_CONTROLLER.to_owned(),
+        Some(Leaderless::Reconfiguring) => texts::WAITS_FOR_CONTROLLER.to_owned(),
+        Some(Leaderless::NoneInSync | Leaderless::TooFewInSync { .. }) => texts::TOO_FEW_IN_SYNC.to_owned(),
+        Some(Leaderless::InDoubt { coordinator, .. }) => {
+            texts::waits_for_coordinator(run.place_name(coordinator.into()))
+        }
+        Some(Leaderless::Election | Leaderless::Next(_) | Leaderless::CutOff { .. }) => {
+            match leading_candidate(run) {
+                Some((node, _)) => texts::collects_votes(run.place_name(node.into())),
+                None => texts::TIMERS_RUN.to_owned(),
+            }
+        }
+        None => {
+            return still_paused(run, outcome)
+                .map(|text| (text, None))
+                .or_else(|| without_takeover(run, record));
+        }
+    };
+    Some((text, None))
+}
+
+fn still_paused(run: &Run, outcome: &Outcome) -> Option<String> {
+    outcome.pause.filter(|pause| pause.end.is_none() && run.leader_word().is_none())?;
+    Some(outcome.shard.as_ref().map_or_else(
+        || texts::NO_WRITE_SUCCEEDS.to_owned(),
+        |shard| texts::shard_is_paused(&shard.with_others),
+    ))
+}
+
+fn without_takeover(run: &Run, record: &Record) -> Option<(String, Option<Offer>)> {
+    let (leader, role) = run.leader().zip(run.leader_word())?;
+    if record.entries.iter().any(|entry| matches!(entry.happening, Happening::TookOver { .. })) {
+        return None;
+    }
+    let mut campaigns = run.frame.nodes.iter().filter_map(|node| record.campaigns.of(node.id));
+    if let Some(campaign) = campaigns.find(|one| one.is_pre_vote) {
+        let offer = run
+            .session
+            .recovery()
+            .without_pre_vote
+            .map(|setting| Offer { label: texts::WITHOUT_PRE_VOTE, setting });
+        return Some((texts::pre_vote_prevents(run.place_name(campaign.node.into())), offer));
+    }
+    let (reached, voters) = reached_voters(run, leader);
+    let has_elections = run.frame.nodes[leader.index()].replica.ballot.is_some();
+    (has_elections && reached < voters && 2 * reached > voters)
+        .then(|| (texts::keeps_majority(role, reached, voters), None))
+}

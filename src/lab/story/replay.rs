@@ -1,0 +1,138 @@
+//! Goes back to a step, and plays an incident or a link again.
+
+use netsplit_scenario::model::{Lock, ParameterValue, StepAction};
+use netsplit_sim::time::Time;
+
+use super::pace::Pace;
+use super::telling::{self, Told};
+use super::{Story, texts};
+use crate::page::effect::Effect;
+use crate::playback::Limits;
+use crate::run::side::Side;
+use crate::run::time_scale::slowdown;
+use crate::units::SPEEDS;
+use crate::workspace::Workspace;
+
+pub(super) struct Replay {
+    pace: Pace,
+    changes: Vec<Told>,
+    /// It pauses here, unless it has other settings than the run that the user saw.
+    until: Time,
+    pauses: bool,
+}
+
+pub(super) fn can_go_back(workspace: &Workspace) -> bool {
+    !workspace.runs.all().any(|run| run.is_locked(Lock::Time))
+}
+
+impl Story {
+    /// Keeps the list as it is while the playhead is before its end. Returns that end.
+    fn keep_list(&mut self, workspace: &Workspace) -> Time {
+        let now = workspace.runs[Side::A].session.now();
+        self.kept.get_or_insert_with(|| (now, self.steps.clone())).0
+    }
+
+    /// Pauses at the step with this index.
+    pub fn go_to(&mut self, workspace: &mut Workspace, index: usize) {
+        let Some(step) = self.steps().get(index).cloned().filter(|_| can_go_back(workspace)) else { return };
+        let end = self.keep_list(workspace);
+        self.replay = None;
+        workspace.clock.pause();
+        workspace.seek(Side::A, if step.event.is_some() { step.at } else { end });
+        workspace.synchronize(Side::A);
+        workspace.out.announce(crate::page::emphasis::plain(&step.text));
+    }
+
+    /// Plays from just before the incident, or before a link's first change, up to the playhead.
+    pub(crate) fn replay(&mut self, workspace: &mut Workspace) {
+        let Some(first) = self.steps().first().filter(|_| can_go_back(workspace)) else { return };
+        let from = if self.link.is_some() { Time::ZERO } else { first.at };
+        let until = self.keep_list(workspace);
+        self.play(workspace, from, until, true);
+    }
+
+    fn play(&mut self, workspace: &mut Workspace, from: Time, until: Time, pauses: bool) {
+        let mut changes = telling::changes(&workspace.runs, until);
+        changes.retain(|change| change.from >= from);
+        let pace = Pace::new(&workspace.runs[Side::A], &workspace.clock, changes.len());
+        workspace.seek(Side::A, pace.start(&changes));
+        workspace.synchronize(Side::A);
+        workspace.clock.playing = true;
+        workspace.out.announce(texts::REPLAYING);
+        workspace.out.push(Effect::Show("stage"));
+        self.replay = Some(Replay { pace, changes, until, pauses });
+    }
+
+    /// Changes the setting that prevented a takeover. Returns the period to give to [`Self::replay_changed`].
+    pub(crate) fn accept_offer(&self, workspace: &mut Workspace) -> Option<(Time, Time)> {
+        let (run, (id, choice)) = (&workspace.runs[Side::A], self.offer?.setting);
+        let (period, mut scenario) =
+            ((run.incident.start()?, run.session.now()), run.session.scenario().clone());
+        scenario.protocol.parameters.insert(id.to_owned(), ParameterValue::Choice(choice.to_owned()));
+        scenario.script.retain_mut(|step| {
+            let StepAction::Configure { parameters, partitioning, .. } = &mut step.action else {
+                return true;
+            };
+            parameters.remove(id).is_none() || !parameters.is_empty() || !partitioning.is_empty()
+        });
+        workspace.begin_undo_group();
+        workspace.edit(Side::A, scenario).then(|| {
+            workspace.example = None;
+            period
+        })
+    }
+
+    pub(crate) fn replay_changed(&mut self, workspace: &mut Workspace, (from, until): (Time, Time)) {
+        self.play(workspace, from, until, false);
+    }
+
+    /// In virtual milliseconds per second. `None` unless slow motion is on.
+    pub(super) fn slow_speed(&self, workspace: &Workspace) -> Option<f64> {
+        let is_on =
+            Self::applies(workspace) && !workspace.page.reduced_motion && !workspace.runs.is_comparing();
+        let speed = is_on.then(|| self.slow_motion.speed(&workspace.runs[Side::A]))??;
+        Some(speed.min(SPEEDS[workspace.clock.speed].as_ms()))
+    }
+
+    /// Such as `20× slower`, while slow motion plays.
+    pub fn slowdown(&self, workspace: &Workspace) -> Option<String> {
+        self.slow_speed(workspace).filter(|speed| workspace.clock.playing && *speed < 1_000.0).map(slowdown)
+    }
+
+    pub fn skip(&mut self, workspace: &mut Workspace) {
+        self.slow_motion.skip();
+        if let Some(replay) = self.replay.as_ref().filter(|replay| replay.pauses) {
+            workspace.seek(Side::A, replay.until);
+        } else {
+            self.replay = None;
+        }
+        workspace.out.push(Effect::Show("status"));
+    }
+
+    /// The speed of the next frame, and where it has to stop. `usual` applies outside a replay.
+    pub(crate) fn limits(&self, workspace: &Workspace, usual: Limits) -> Limits {
+        let run = &workspace.runs[Side::A];
+        let of_replay =
+            |one: &Replay| one.pace.limits(&one.changes, run.session.now(), one.until, &workspace.clock);
+        let limits = self.replay.as_ref().map_or(usual, of_replay);
+        let most_speed = self.slow_speed(workspace).map_or(limits.most_speed, |ms| ms * 1e6);
+        Limits { most_speed, until: limits.until.min(self.slow_motion.next_stop(run)), ..limits }
+    }
+
+    /// `real_ms` is the real time since the last call.
+    pub(crate) fn tick(&mut self, workspace: &mut Workspace, real_ms: f64) {
+        if workspace.clock.rebuilding {
+            return;
+        }
+        self.slow_motion.tick(if workspace.clock.playing { real_ms } else { 0.0 });
+        let now = workspace.runs[Side::A].session.now();
+        if self
+            .replay
+            .take_if(|replay| now >= replay.until)
+            .is_some_and(|replay| replay.pauses && now == replay.until)
+        {
+            workspace.clock.pause();
+            workspace.out.announce(texts::REPLAY_ENDED);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Elections and failovers, from the first screen.
+
+use netsplit_scenario::format::text;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::sites::SiteAction;
+
+use super::example;
+use crate::geometry::Size;
+use crate::page::emphasis::plain;
+use crate::shell::tests::driver::Driver;
+use crate::shell::tests::{play_on, settle};
+use crate::{Lab, Side};
+
+fn with_mode(id: &str) -> Lab {
+    let mut lab = example("three-cities");
+    lab.resize(Size { width: 820.0, height: 480.0 });
+    lab.switch_mode(Side::A, id);
+    settle(&mut lab);
+    play_on(&mut lab, 4_000);
+    (lab.workspace.page.reduced_motion, lab.workspace.clock.playing) = (false, true);
+    lab
+}
+
+/// The steps and the caption.
+fn told(lab: &mut Lab) -> Vec<String> {
+    let caption = lab.status(Side::A).unwrap().text;
+    let texts = lab.story.steps().iter().map(|step| &step.text).chain([&caption]);
+    texts.map(|text| plain(text)).collect()
+}
+
+#[track_caller]
+fn assert_told(lab: &mut Lab, parts: &[&str]) {
+    let told = told(lab);
+    assert!(
+        told.len() == parts.len() && told.iter().zip(parts).all(|(text, part)| text.contains(part)),
+        "{told:#?}"
+    );
+}
+
+/// Plays to the end of the slow motion. Returns each text that the election has put on the map.
+fn watch_election(lab: &mut Lab) -> Vec<String> {
+    let mut seen = Vec::new();
+    for _ in 0..82 {
+        if lab.story.slowdown(&lab.workspace).is_none() {
+            return seen;
+        }
+        let picture = lab.picture(Side::A);
+        assert!(picture.nodes.iter().any(|node| node.ring.is_some()), "{:?}", picture.nodes);
+        for text in picture
+            .tallies
+            .into_iter()
+            .map(|one| one.text)
+            .chain(picture.votes.into_iter().map(|one| one.text))
+        {
+            seen.extend((!seen.contains(&text)).then_some(text));
+        }
+        lab.tick(100.0, &mut || true);
+    }
+    panic!("slow motion lasts longer than eight seconds");
+}
+
+#[test]
+fn a_crashed_leader_is_replaced_in_slow_motion_and_each_step_can_be_revisited() {
+    for (mode, won) in
+        [("raft", "won term 2 with 2 of 3 votes"), ("failover", "London won epoch 1 with 2 of 3 votes")]
+    {
+        let mut lab = with_mode(mode);
+        lab.act(Action::Crash(NodeId(0)));
+        let seen = watch_election(&mut lab);
+        assert!(
+            ["1 vote, needs 2", "vote?", "yes"].iter().all(|text| seen.contains(&(*text).to_owned())),
+            "{seen:?}"
+        );
+        play_on(&mut lab, 6_000);
+        assert_told(
+            &mut lab,
+            &[
+                "crashed",
+                "of silence",
+                won,
+                "Writes resumed",
+                "Ada switched from Ashburn to London",
+                "Writes paused for ",
+            ],
+        );
+        let steps = lab.story.steps().to_vec();
+        lab.apply(|lab| lab.story.go_to(&mut lab.workspace, 1));
+        settle(&mut lab);
+        assert_eq!((lab.run(Side::A).session.now(), lab.story.steps()), (steps[1].at, &steps[..]));
+        assert_eq!(lab.story.list(&lab.workspace).unwrap().played, 2);
+    }
+}
+
+#[test]
+fn a_minority_cant_win_and_skip_ends_the_slow_motion_for_good() {
+    let mut lab = with_mode("raft");
+    lab.act(Action::Crash(NodeId(1)));
+    assert_eq!(lab.story.slowdown(&lab.workspace), None);
+    lab.act(Action::Crash(NodeId(0)));
+    assert!(watch_election(&mut lab).contains(&"1 pre-vote, needs 2".to_owned()));
+    assert_told(
+        &mut lab,
+        &["crashed", "crashed", "Tokyo timed out", "1 of 3 is no majority", "no working leader"],
+    );
+    lab.apply(|lab| lab.story.skip(&mut lab.workspace));
+    lab.act(Action::Restart(NodeId(0)));
+    play_on(&mut lab, 5_000);
+    lab.act(Action::Crash(lab.run(Side::A).leader().unwrap()));
+    assert_eq!(lab.story.slowdown(&lab.workspace), None);
+}
+
+#[test]
+fn a_setting_that_prevents_a_takeover_is_named_and_can_be_replayed_without() {
+    let isolation = vec![Action::Site(SiteId(2), SiteAction::CutOff), Action::HealAll];
+    for (mode, actions, reason) in [
+        ("raft", isolation, "Pre-vote kept Tokyo"),
+        ("asynchronous", vec![Action::Crash(NodeId(0))], "failover is manual"),
+    ] {
+        let mut lab = with_mode(mode);
+        for action in actions {
+            lab.act(action);
+            play_on(&mut lab, 4_000);
+        }
+        assert!(told(&mut lab).concat().contains(reason), "{:?}", told(&mut lab));
+        lab.apply(Lab::accept_story_offer);
+        settle(&mut lab);
+        play_on(&mut lab, 10_000);
+        assert!(told(&mut lab).concat().contains(" won "), "{:?}", told(&mut lab));
+    }
+}
+
+#[test]
+fn a_split_vote_shows_its_refusals_and_is_one_step() {
+    let scenario = "protocol = { name = 'raft', first_leader = 'n1', prevote = 'off' }
+        nodes = [{ name = 'n1' }, { name = 'n2', x_km = 2000 }, { name = 'n3', y_km = 2000 }]
+        clients = [{ name = 'c1', pace = { kind = 'open', per_second = 8 } }]
+        script = [
+            { at = '2s', action = 'set-timeout', node = 'n2', timer = 'Election', after = '1ms' },
+            { at = '2s', action = 'set-timeout', node = 'n3', timer = 'Election', after = '1ms' },
+        ]";
+    let mut lab = with_mode("raft");
+    assert!(lab.load(text::parse(scenario).unwrap()));
+    play_on(&mut lab, 3_000);
+    lab.workspace.clock.playing = true;
+    lab.act(Action::Crash(NodeId(0)));
+    let seen = watch_election(&mut lab);
+    assert!(seen.contains(&"no: it has already voted".to_owned()), "{seen:?}");
+    play_on(&mut lab, 2_000);
+    assert!(told(&mut lab).concat().contains("after a split vote"), "{:?}", told(&mut lab));
+}

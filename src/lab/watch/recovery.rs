@@ -1,0 +1,212 @@
+//! Tells how the watched key recovers from a fault: its steps in “What happened”, and the caption.
+
+use std::ops::Range;
+
+use netsplit_protocols::profile::recovery::Mechanism;
+use netsplit_sim::history::{Call, Operation};
+use netsplit_sim::ids::{NodeId, OpId, Value};
+use netsplit_sim::time::Time;
+
+use super::caption::Words;
+use super::finding::{Finding, finding, is_write, latest, old_replicas, requests};
+use super::marks::{Change, Mark, Repair};
+use super::merge::state_text;
+use super::{Watch, texts, values};
+use crate::results::status::Status;
+use crate::run::Run;
+use crate::run::incident::ChangeKind;
+use crate::run::side::Side;
+use crate::run::values::copies::is_confirmed;
+use crate::run::values::history::Content;
+use crate::story::step::{Rank, Step};
+
+impl Watch {
+    /// The marks since the user's last write, including those just ahead of the playhead.
+    pub(super) fn recent_marks(&self, run: &Run) -> impl DoubleEndedIterator<Item = &Mark> {
+        let since = values(run).and_then(|values| latest(run, values)[0]).map(|write| write.invoked_event);
+        let all = self.tape.iter().flat_map(|tape| &tape.marks.all);
+        all.filter(move |mark| since.is_some_and(|since| mark.event > since))
+    }
+
+    pub(super) fn repairs(&self, run: &Run) -> impl Iterator<Item = (&Mark, &Repair)> {
+        self.recent_marks(run).filter_map(|mark| {
+            if let Change::Repaired(repair) = &mark.change { Some((mark, repair)) } else { None }
+        })
+    }
+
+    /// From the departure to the arrival of the next message that repairs a copy.
+    pub(crate) fn next_repair(&self, run: &Run) -> Option<Range<Time>> {
+        self.repairs(run)
+            .find(|(mark, _)| mark.at > run.session.now())
+            .map(|(mark, repair)| repair.sent..mark.at)
+    }
+
+    /// The key's steps in the incident at the playhead.
+    pub(crate) fn steps(&self, run: &Run) -> Vec<Step> {
+        let (Some(values), Some(start)) = (values(run), run.incident.start()) else { return Vec::new() };
+        let (words, now) = (Words { run, values }, run.session.now());
+        let marks = self.tape.as_ref().map_or(&[][..], |tape| tape.marks.until(now));
+        let own: Vec<&Operation> = requests(run, values).filter(|request| request.invoked >= start).collect();
+        let is_repeat = |a: &&Operation, b: &&Operation| {
+            a.client == b.client && a.call == b.call && a.outcome == b.outcome
+        };
+        let mut steps: Vec<Step> =
+            own.chunk_by(is_repeat).filter_map(|same| words.request_step(same, marks)).collect();
+        let marks = || marks.iter().filter(|mark| mark.at > start);
+        let step = |mark: &Mark, text| Step::new(run, mark.event, Rank::Recovery, text);
+        steps.extend(marks().find_map(|mark| {
+            let Change::Hint(Some((_, owner))) = mark.change else { return None };
+            Some(step(mark, texts::stored_hint(words.node(mark.node), words.node(owner))))
+        }));
+        let healed = run.incident.times_of(ChangeKind::Repair).next_back();
+        let recovery = marks().filter(|mark| Some(mark.at) >= healed).find_map(|mark| {
+            let node = words.node(mark.node);
+            Some(step(
+                mark,
+                match &mark.change {
+                    Change::Replaced(op) => texts::was_replaced(words.whose(*op)?, node),
+                    Change::Repaired(repair) if words.merges(repair) => {
+                        texts::merged_to(node, state_text(run, values, &repair.values[2]))
+                    }
+                    Change::Repaired(repair) => texts::caught_up(node, run.mechanism_name(repair.mechanism)),
+                    _ => return None,
+                },
+            ))
+        });
+        let in_flight = || {
+            let (mark, repair) =
+                self.repairs(run).find(|(mark, repair)| (repair.sent..mark.at).contains(&now))?;
+            Some(texts::is_catching_up(words.node(mark.node), run.mechanism_name(repair.mechanism)))
+        };
+        let stale = || {
+            let is_missed = latest(run, values)[0].is_some_and(|write| Some(write.invoked) < healed);
+            old_replicas(run, values)
+                .next()
+                .filter(|_| is_missed)
+                .map(|copy| texts::is_still_stale(words.node(copy.node)))
+        };
+        steps.extend(recovery.or_else(|| in_flight().or_else(stale).map(|text| Step::now(run, text))));
+        steps
+    }
+
+    /// The caption if the key's recovery is newer than the user's last request. A loss or a conflict matters more.
+    pub(crate) fn recovery_caption(&self, side: Side, run: &Run) -> Option<Status> {
+        let values = values(run).filter(|_| side == Side::A && !run.has_shops())?;
+        let (Finding::Failed(op) | Finding::Read(op) | Finding::Written(op)) = finding(run, values)? else {
+            return None;
+        };
+        let (words, now, last) = (Words { run, values }, run.session.now(), run.operation(op)?);
+        let marks = || {
+            self.recent_marks(run)
+                .filter(|mark| mark.event > last.invoked_event && mark.at >= run.last_change())
+        };
+        let of_repair = |mark: &Mark| match &mark.change {
+            &Change::Replaced(op) if mark.at <= now && !is_confirmed(run.session.cluster(), op) => {
+                Some(texts::never_committed(
+                    words.whose(op)?,
+                    run.mechanism_name(Mechanism::Log),
+                    words.node(mark.node),
+                ))
+            }
+            Change::Repaired(repair) if repair.sent <= now => Some(words.repair(mark, repair)),
+            _ => None,
+        };
+        let of_hint = |mark: &Mark| {
+            let Change::Hint(Some((op, owner))) = mark.change else { return None };
+            let is_current = mark.at <= now && last.outcome.is_success();
+            is_current.then_some(texts::keeps_hint(
+                words.node(mark.node),
+                words.whose(op)?,
+                words.node(owner),
+            ))
+        };
+        let text = marks().find_map(of_repair).or_else(|| marks().find_map(of_hint))?;
+        Some(Status { text, ..Status::default() })
+    }
+}
+
+impl Words<'_> {
+    /// Such as `Bo’s write of 2`.
+    pub(super) fn whose(&self, op: OpId) -> Option<String> {
+        let write = self.run.operation(op)?;
+        Some(match write.call.writes() {
+            Some(Value::TOMBSTONE) => texts::delete_of(self.client(write)),
+            Some(_) => texts::write_of(self.client(write), self.result(write)),
+            None => texts::update_of(self.client(write)),
+        })
+    }
+
+    fn merges(&self, repair: &Repair) -> bool {
+        repair.mechanism == Mechanism::Merge && self.values.history.content != Content::Register
+    }
+
+    fn repair(&self, mark: &Mark, repair: &Repair) -> String {
+        let (node, from, has_arrived) =
+            (self.node(mark.node), self.node(repair.from), mark.at <= self.run.session.now());
+        let (mechanism, value) = (self.run.mechanism_name(repair.mechanism), self.list(&repair.values[2]));
+        if self.merges(repair) {
+            let rule = if self.values.history.content == Content::Set {
+                texts::SET_RULE
+            } else {
+                texts::COUNTER_RULE
+            };
+            let result = state_text(self.run, self.values, &repair.values[2]);
+            return if has_arrived {
+                texts::has_merged(node, result, rule)
+            } else {
+                texts::sends_state(from, node)
+            };
+        }
+        let trigger = match repair.mechanism {
+            Mechanism::ReadRepair => texts::found_by_read(node),
+            Mechanism::HintedHandoff => texts::kept_as_hint(from),
+            Mechanism::AntiEntropy => texts::FOUND_BY_COMPARING.to_owned(),
+            _ => String::new(),
+        };
+        let start = if has_arrived {
+            texts::has_caught_up(node, mechanism, value, from)
+        } else {
+            texts::is_sending(node, from, mechanism)
+        };
+        start + &trigger
+    }
+
+    /// One step for a request, or for several equal ones in a row.
+    fn request_step(&self, same: &[&Operation], marks: &[Mark]) -> Option<Step> {
+        let request = *same.last()?;
+        let (client, value) = (self.client(request), |value| self.run.value_text(self.values, Some(value)));
+        if !request.outcome.is_success() && is_write(&request) {
+            let is_logged = |mark: &&Mark| matches!(mark.change, Change::Logged(op) if op == request.id);
+            let logged: Vec<&Mark> = marks.iter().filter(is_logged).collect();
+            let nodes: Vec<NodeId> = logged.iter().map(|mark| mark.node).collect();
+            if let Some(last) = logged.last().filter(|_| 2 * nodes.len() <= self.values.copies.len()) {
+                let text = texts::reached_only(self.whose(request.id)?, self.run.place_names(&nodes));
+                return Some(Step::new(self.run, last.event, Rank::Request, text));
+            }
+        }
+        request.returned?;
+        let text = match request.call {
+            Call::Read { .. } if !request.outcome.is_success() => texts::step_read_failed(client),
+            _ if !request.outcome.is_success() => texts::step_unacknowledged(self.whose(request.id)?),
+            Call::Read { .. } if self.values.history.is_stale(request.id) => {
+                texts::step_stale_read(client, self.result(request))
+            }
+            Call::Read { .. } => texts::step_read(client, self.result(request)),
+            Call::Add { amount: amount @ ..0, .. } => {
+                texts::step_removed(client, amount.unsigned_abs().saturating_mul(same.len() as u64))
+            }
+            Call::Add { amount, .. } => texts::step_added(client, amount.saturating_mul(same.len() as i64)),
+            Call::Insert { value: added, .. } => texts::step_added(client, value(added)),
+            Call::Remove { value: removed, .. } => texts::step_removed(client, value(removed)),
+            _ => texts::step_acknowledged(self.whose(request.id)?),
+        };
+        let is_routine =
+            !is_write(&request) && request.outcome.is_success() && !self.values.history.is_stale(request.id);
+        Some(Step::new(
+            self.run,
+            request.returned_event,
+            if is_routine { Rank::Heal } else { Rank::Request },
+            text,
+        ))
+    }
+}

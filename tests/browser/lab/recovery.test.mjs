@@ -1,0 +1,76 @@
+// An election, and the stories in which a replica catches up, by mouse, by touch and by keyboard.
+
+import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, play, settled } from '../support/lab.mjs';
+import { sample, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
+
+const site = useSite();
+
+const LAPTOP = { viewport: { width: 1280, height: 720 }, newcomer: true, reducedMotion: 'no-preference' };
+const PHONE = { ...LAPTOP, viewport: { width: 390, height: 844 }, touch: true };
+const DEVICES = [
+  ['mouse', LAPTOP, (target) => target.click()],
+  ['touch', PHONE, (target) => target.tap()],
+  ['keyboard, with reduced motion', { ...LAPTOP, reducedMotion: 'reduce' }, (target, key = 'Enter') => target.press(key)],
+];
+const send = (client, call) => `[data-requests="${client}"] [data-send="${call}"]`;
+const HEAL = '[data-control="mend"]';
+const RESTART = '[data-control="restart-replicas"]';
+
+/** Each example's picture at the end, and its clicks, each with words of the step that follows. */
+const STORIES = [
+  ['replaced-entry', '[data-cells="n2"] [data-look="overwritten"]', [[send('Ada', 'write'), 'was acknowledged'], [HEAL, 'was replaced on London']]],
+  ['hint-for-tokyo', '[data-copy] [data-look="hint"]', [[send('Ada', 'write'), 'stored a hint'], [RESTART, 'caught up via hinted handoff']]],
+  ['counter-merges', '[data-merge]', [[send('Ada', 'add'), 'Ada added 1'], [send('Chie', 'add'), 'Chie added 1'], [HEAL, 'merged to 3']]],
+  ['repaired-by-a-read', '[data-repair]', [[send('Ada', 'write'), 'was acknowledged'], [RESTART, 'stays stale'], [send('Bo', 'read'), 'caught up via read repair']]],
+];
+
+for (const [input, options, activate] of sample('ways to start an election', DEVICES, (_, index) => index !== 1)) {
+  test(`an election takes four clicks by ${input}, and a step leads back to it`, async () => {
+    const page = await openPage(site.browser, site.url, options);
+    await waitForApp(page);
+    await activate(page.locator('#word-rule'));
+    await activate(page.locator('[data-choice="raft"]'));
+    await expect(page.locator('#status')).toContainText('Raft');
+    await settled(page);
+    await activate(page.locator('[data-node="n1"][data-leads="true"]'), 'm');
+    await activate(page.locator('[data-action="crash"]'));
+    await expect(page.locator('[data-timer]')).toHaveCount(2);
+    if (options.reducedMotion === 'reduce') await play(page, true);
+    else await activate(control(page, 'skip'));
+    await expect(control(page, 'skip')).toHaveCount(0);
+    await hurry(page, 5);
+    await expect(page.locator('#status')).toContainText(/Writes paused for .* No acknowledged write was lost/);
+    const steps = page.locator('[data-story-step]');
+    await expect(steps).toContainText(['the leader, crashed', 'timed out', 'won term', 'Writes resumed']);
+    await activate(steps.filter({ hasText: 'timed out' }));
+    await expect(page.locator('#stage')).toHaveAttribute('data-playing', 'false');
+    await expect(page.locator('[data-votes="1"]').first()).toContainText('needs 2');
+    await expect(page.locator('[data-vote="request"]').first()).toBeAttached();
+    await assertGood(page, '[data-story]');
+    assertClean(page);
+    await closePage(page);
+  });
+}
+
+for (const [device, [input, options, activate]] of DEVICES.entries()) {
+  for (const [id, picture, clicks] of sample(`recoveries by ${input}`, STORIES, (_, story) => story % 3 === device)) {
+    test(`${id} plays to its repair by ${input}`, async () => {
+      const page = await openPage(site.browser, `${site.url}#/example/${id}`, options);
+      await waitForApp(page);
+      await hurry(page, 5);
+      for (const [selector, step] of clicks) {
+        await activate(page.locator(selector).first());
+        if (options.reducedMotion === 'reduce') {
+          await settled(page);
+          await play(page, true);
+        }
+        await expect(page.locator('[data-story]')).toContainText(step);
+      }
+      await expect(page.locator(picture).first()).toBeVisible();
+      assertClean(page);
+      await closePage(page);
+    });
+  }
+}
