@@ -3,13 +3,16 @@
 use netsplit_checkers::Verdict;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::protocol::Promise;
-use netsplit_sim::time::Span;
+use netsplit_sim::time::{Span, Time};
 
 use super::pause::{Pause, Writes};
 use super::texts;
 use crate::results::status::{Status, Tone};
 use crate::run::Run;
 use crate::units;
+
+/// In characters. A longer caption leaves no room for a second sentence.
+const LONGEST_WITH_DETAIL: usize = 110;
 
 #[derive(Default)]
 pub(super) struct Outcome {
@@ -20,7 +23,7 @@ pub(super) struct Outcome {
     pub(super) shard: Option<FollowedShard>,
 }
 
-/// The selected shard if its writes paused, or else the one with the longest pause.
+/// Of the shards that paused or got a new leader: the selected one, or else the one with the longest pause.
 pub(super) struct FollowedShard {
     pub(super) label: String,
     /// Such as `shard E and 2 others`.
@@ -40,40 +43,15 @@ pub(super) fn duration(span: Span) -> String {
 impl Outcome {
     pub(super) fn of(run: &Run) -> Self {
         let Some(writes) = Writes::of(run) else { return Self::default() };
-        if run.shows_shards() {
-            return Self::of_shards(run, &writes).unwrap_or_default();
-        }
+        let (pause, shard) = if run.shows_shards() {
+            follow_shard(run, &writes).map_or((None, None), |(pause, shard)| (pause, Some(shard)))
+        } else {
+            (writes.pause(&|_| true), None)
+        };
         let clients = run.frame.clients.iter().filter(|client| run.is_present(client.id.into()));
         let each = clients.filter_map(|client| Some((client.id, writes.pause_of(client.id)?)));
         let slowest = each.max_by_key(|(_, pause)| (pause.end.is_none(), pause.length));
-        Self { pause: writes.pause(&|_| true), slowest, shard: None }
-    }
-
-    fn of_shards(run: &Run, writes: &Writes<'_>) -> Option<Self> {
-        let shards = run.shards()?;
-        let place = |key: Key| shards.map.owners.get(key.0 as usize).copied().map(usize::from);
-        let paused: Vec<_> = shards
-            .shards
-            .iter()
-            .filter_map(|one| Some((one, writes.pause(&|key| place(key) == Some(one.place))?)))
-            .collect();
-        let chosen = run.pointed.chosen.and_then(place);
-        let &(one, pause) = paused
-            .iter()
-            .max_by_key(|(one, pause)| (Some(one.place) == chosen, pause.end.is_none(), pause.length))?;
-        let leading =
-            |node: &NodeId| Some((shards.view(*node, one.shard.id).filter(|view| view.leads)?.term, *node));
-        let label = texts::shard(&one.label);
-        let with_others = match paused.len() - 1 {
-            0 => label.clone(),
-            others => texts::and(&label, units::count(others as u64, texts::OTHER)),
-        };
-        let leader = one.shard.members.iter().filter_map(leading).max().map(|(_, node)| node);
-        Some(Self {
-            pause: Some(pause),
-            slowest: None,
-            shard: Some(FollowedShard { label, with_others, leader }),
-        })
+        Self { pause, slowest: slowest.filter(|_| pause.is_none() || shard.is_none()), shard }
     }
 
     /// `None` if no write was delayed, or while some client's writes haven't resumed.
@@ -107,10 +85,42 @@ impl Outcome {
                 why: status.why,
                 ..Status::default()
             };
-        } else if status.detail.is_empty() && (status.tone == Tone::Lost || self.shard.is_some()) {
+        } else if status.detail.is_empty()
+            && (status.tone == Tone::Lost || self.shard.is_some() && self.pause.is_some())
+            && status.text.chars().count() <= LONGEST_WITH_DETAIL
+        {
             status.detail = sentence;
         }
     }
+}
+
+fn follow_shard(run: &Run, writes: &Writes<'_>) -> Option<(Option<Pause>, FollowedShard)> {
+    let (shards, before) = (run.shards()?, Time(run.incident.start()?.0.saturating_sub(1)));
+    let place = |key: Key| shards.map.owners.get(key.0 as usize).copied().map(usize::from);
+    let hit: Vec<_> = shards
+        .shards
+        .iter()
+        .filter_map(|one| {
+            let pause = writes.pause(&|key| place(key) == Some(one.place));
+            let [old, new] =
+                [before, run.session.now()].map(|at| run.shard_timeline.state(one.first, at).leader);
+            // A shard may get so few writes that none meets its election.
+            (pause.is_some() || old.is_some() && new.is_some() && old != new).then_some((one, pause))
+        })
+        .collect();
+    let chosen = run.pointed.chosen.and_then(place);
+    let &(one, pause) = hit.iter().max_by_key(|(one, pause)| {
+        (Some(one.place) == chosen, pause.map(|pause| (pause.end.is_none(), pause.length)))
+    })?;
+    let leading =
+        |node: &NodeId| Some((shards.view(*node, one.shard.id).filter(|view| view.leads)?.term, *node));
+    let label = texts::shard(&one.label);
+    let with_others = match hit.iter().filter(|(_, pause)| pause.is_some()).count() {
+        0 | 1 => label.clone(),
+        paused => texts::and(&label, units::count(paused as u64 - 1, texts::OTHER)),
+    };
+    let leader = one.shard.members.iter().filter_map(leading).max().map(|(_, node)| node);
+    Some((pause, FollowedShard { label, with_others, leader }))
 }
 
 /// A further sentence, if the check confirms it.

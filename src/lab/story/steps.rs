@@ -86,11 +86,14 @@ pub(super) fn of_nodes(run: &Run, record: &Record, outcome: &Outcome) -> Vec<Ste
     let entries = || record.entries.iter();
     let mut takeovers = entries().rev().filter(|entry| matches!(entry.happening, Happening::TookOver { .. }));
     let mut steps = Vec::new();
-    if let Some((shard, pause)) = outcome.shard.as_ref().zip(outcome.pause) {
+    if let Some(shard) = &outcome.shard {
         let is_it = |entry: &&Entry| {
-            Some(entry.node) == shard.leader && pause.end.is_none_or(|end| entry.event < end)
+            Some(entry.node) == shard.leader
+                && outcome.pause.and_then(|pause| pause.end).is_none_or(|end| entry.event < end)
         };
-        let entry = takeovers.find(is_it).filter(|entry| run.time_of(entry.event) >= pause.from);
+        let entry = takeovers
+            .find(is_it)
+            .filter(|entry| outcome.pause.is_none_or(|pause| run.time_of(entry.event) >= pause.from));
         steps.extend(
             entry.map(|entry| step(entry, Rank::Recovery, texts::took_over_shard(name(entry), &shard.label))),
         );
@@ -186,8 +189,13 @@ pub(super) fn of_clients(run: &Run, outcome: &Outcome, lost: &[EventId]) -> Vec<
         };
         Step::new(run, *event, Rank::Recovery, text)
     });
-    let switches =
-        run.frame.clients.iter().filter(|_| !run.is_watched).filter_map(|client| switch(run, client.id));
+    // With shards, the node of a request can depend on its key.
+    let switches = run
+        .frame
+        .clients
+        .iter()
+        .filter(|_| !run.is_watched && !run.shows_shards())
+        .filter_map(|client| switch(run, client.id));
     resumed
         .map(|(event, text)| Step::new(run, event, Rank::Service, text))
         .into_iter()

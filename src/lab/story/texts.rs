@@ -26,7 +26,7 @@ texts! {
     DROPPED_REPLICA = "The controller «removed a replica»";
     in_doubt(node) = "{node} had voted yes, and was «in doubt»";
     keeps_hints(node) = "{node} began to «store hints»";
-    catches_up(node, mechanism) = "{node} got missed writes via «{mechanism}»";
+    catches_up(node, mechanism) = "{node} got updates via «{mechanism}»";
     RESUMED = "«Writes resumed»";
     client_resumed(client) = "{client}’s «writes resumed»";
     shard_resumed(shards) = "«Writes resumed» on {shards}";

@@ -189,7 +189,7 @@ impl Words<'_> {
     fn read(&self, read: &Operation) -> String {
         let (client, value, sets) =
             (self.client(read), self.result(read), quorums::sets(self.run, self.values));
-        if read_overlaps_write(self.run, self.values) {
+        if self.values.history.is_register() && read_overlaps_write(self.run, self.values) {
             return format!("{} {}", texts::read_in(client, &value, latency(read)), texts::OVERLAPPED);
         }
         let source = self

@@ -121,7 +121,8 @@ fn show_crdt(run: &Run, values: &Values, copy: &KeyCopy, has_cards: bool, shown:
                 run.names.node(origin).to_owned(),
             )
         };
-        (shown.tiles, shown.joint) = (vec![ValueTile::new(value, label.1)], "+");
+        shown.tiles.iter_mut().for_each(|tile| tile.look = label.1);
+        shown.joint = "+";
         shown.cells = parts.into_iter().map(cell).collect();
     } else {
         shown.cells = copy

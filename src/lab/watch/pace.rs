@@ -69,6 +69,7 @@ impl Watch {
         let awaited =
             self.pace.as_ref().and_then(|pace| request(run, pace.awaited?)).map(|request| request.id);
         self.pace.take_if(|pace| awaited.is_none() && (pace.awaited.is_some() || !pace.is_slow(workspace)));
+        let has_repair = self.pace.is_some() && self.next_repair(run).is_some();
         let Some(pace) = &mut self.pace else { return false };
         let speed =
             if pace.is_slow(workspace) { pace.ms_per_second } else { SPEEDS[workspace.clock.speed].as_ms() };
@@ -92,7 +93,8 @@ impl Watch {
         if let Some(response) = response(run) {
             // At full speed, a cached value would expire before the user's next click.
             let is_cached = run.session.cluster().cached(response.client, response.call.key()).is_some();
-            workspace.clock.playing = !(has_old_copy(run) || is_cached || workspace.clock.stays_paused);
+            workspace.clock.playing =
+                !(has_old_copy(run) && !has_repair || is_cached || workspace.clock.stays_paused);
             pace.awaited = None;
         }
         true

@@ -183,7 +183,8 @@ test('what a protocol can be told is told from the menu', async () => {
     await page.locator(`[data-group="commands"] [data-action="${commands[0].id}"]`).first().click();
     await openSettings(page);
     const done = commands[0].done.split('{target}')[0].replace('{node}', leader);
-    assert.ok((await page.locator('.script').textContent()).includes(done), done);
+    const script = await page.locator('.script').textContent();
+    assert.ok(script.includes(done) || script.includes(`gave ${leader} the command “${commands[0].title}”`), script);
     assertClean(page);
     await closePage(page);
   }

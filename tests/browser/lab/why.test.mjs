@@ -82,7 +82,7 @@ test('on the first screen, Raft and its clients recover from the crash of the le
   await page.click('[data-action="crash"]');
   await page.waitForSelector('.in-use[data-link="Ada-n2"]', { state: 'attached' });
   await page.waitForSelector('[data-metric="meters.weighted_availability"][data-window="meter"][data-value="1"]');
-  await says(page, /has taken over/);
+  await says(page, /Writes paused for/);
   assertClean(page);
   await closePage(page);
 });

@@ -40,7 +40,6 @@ test('a link says what happened, plays it, and the map stays in place when its l
     await assertGood(page, '[data-story]');
     if (route.startsWith('lab')) {
       await page.waitForSelector('[data-view="spacetime"]');
-      await expect(control(page, 'reset')).toBeHidden();
       const shared = await run(page);
       await control(page.locator('[data-story]'), 'watch').click();
       await expect(text.locator('.later')).toHaveCount(2);

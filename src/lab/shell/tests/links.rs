@@ -134,7 +134,10 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
     };
     let real = "postgresql mysql cassandra redis etcd mongodb kafka redis-cluster";
     let real: Vec<usize> = real.split(' ').map(examples::place_of).collect();
-    let watched = examples::menu().remove(0).1;
+    let mut watched = examples::menu().remove(0).1;
+    watched.extend(
+        ["replaced-entry", "hint-for-tokyo", "repaired-by-a-read", "counter-merges"].map(examples::place_of),
+    );
     let others = (0..examples::ALL.len())
         .filter(|number| !real.contains(number) && !watched.contains(number))
         .collect();

@@ -149,3 +149,16 @@ fn a_split_vote_shows_its_refusals_and_is_one_step() {
     play_on(&mut lab, 2_000);
     assert!(told(&mut lab).concat().contains("after a split vote"), "{:?}", told(&mut lab));
 }
+
+#[test]
+fn a_shards_takeover_is_a_step_however_few_writes_it_gets() {
+    for ms in [4_000, 4_700, 5_400] {
+        let mut lab = with_mode("raft");
+        lab.shard_by(Side::A, "range");
+        settle(&mut lab);
+        play_on(&mut lab, ms);
+        lab.act(Action::Crash(NodeId(0)));
+        play_on(&mut lab, 4_000);
+        assert!(told(&mut lab).concat().contains(" took over shard "), "{:?}", told(&mut lab));
+    }
+}

@@ -71,6 +71,7 @@ fn check_clients(lab: &mut Lab, about: &str) -> usize {
         let values: Vec<Value> = match last.outcome {
             Outcome::Read(value) => value.into_iter().collect(),
             Outcome::Values(several) => cluster.history().values(several).to_vec(),
+            Outcome::Written if last.call.kind() == CallKind::Add => vec![Value(1)],
             Outcome::Written => last.call.writes().into_iter().collect(),
             _ => continue,
         };

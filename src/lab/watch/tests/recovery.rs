@@ -17,8 +17,8 @@ fn cells(lab: &Lab, node: usize) -> String {
 /// Plays until a repair has ended, and returns the name that its arrow had in slow motion.
 fn watch_repair(lab: &mut Lab) -> String {
     let mut name = None;
+    lab.workspace.clock.playing = true;
     for _ in 0..600 {
-        lab.workspace.clock.playing = true;
         lab.tick(50.0, &mut || true);
         if lab.story.slowdown(&lab.workspace).is_some() {
             name = lab
@@ -105,6 +105,7 @@ fn a_hint_and_a_read_repair_are_named_on_their_arrows() {
         if !has_hint {
             play_on(&mut lab, 2_000);
             assert_eq!(steps(&lab).pop().unwrap(), "Tokyo stays stale until it is repaired");
+            (lab.workspace.page.reduced_motion, lab.workspace.clock.stays_paused) = (false, false);
             click(&mut lab, BO, true);
         }
         assert_eq!(watch_repair(&mut lab), mechanism);
