@@ -57,7 +57,7 @@ test('a request in a scene’s run is answered without pressing Play', async () 
   await page.waitForSelector('[data-client="Ada"][aria-label*="bought it"]');
   await settled(page);
   await page.click('[data-client="Bo"]');
-  await page.getByRole('button', { name: 'Look at seat' }).click();
+  await page.locator('.menu').getByRole('button', { name: 'Look at seat' }).click();
   await page.waitForSelector('[data-client="Bo"][aria-label*="saw it sold"]');
   await closePage(page);
 });

@@ -72,7 +72,7 @@ fn check_example(fields: &mut Fields<'_>, mut run: Tree) -> Option<()> {
 fn the_claims_of_the_examples_hold() {
     let (runs, list, reader) = (site_runs(), read_tree(&in_static("examples.toml")), Reader::default());
     let mut fields = reader.table("", &list);
-    let checks = items(&mut fields, "examples", |fields| {
+    let checks = fields.tables("examples", usize::MAX, |fields| {
         let id = fields.require_text("run", "the id of a run");
         let run = read_tree(runs.shared_file(&id).expect("the id names one run"));
         fields.require("ms_per_second", "the playback speed");
