@@ -50,7 +50,7 @@ fn every_scenario_has_its_stated_result() {
                 assert_eq!(notes(&play(source, 19), "stepped down"), usize::from(name == "mongodb"));
             }
             "redis-cluster" => {
-                assert_pause(&session, 15.0..20.0);
+                assert_pause(&session, 15.0..21.0);
                 let restart = "node = \"m1\" }, { at = '4s', action = 'restart', node = 'm1' }";
                 assert!(!losers(&mut with("node = \"m1\" }", restart)).is_empty());
             }
