@@ -143,9 +143,9 @@ function faulty() {
   let seed = 1;
   const below = (limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
   const steps = Array.from({ length: 120 }, (_, n) => {
-    const [at, node] = [3000 * (n + 1), `node = "n${below(5)}"`];
-    const [fault, repair] = below(2) ? ['crash', `"restart"\n${node}`] : ['isolate', '"heal-all"'];
-    return `[[script]]\nat_ms = ${at}\naction = "${fault}"\n${node}\n[[script]]\nat_ms = ${at + 500 + below(2000)}\naction = ${repair}`;
+    const [at, node] = [3000 * (n + 1), `"n${below(5)}"`];
+    const [fault, repair] = below(2) ? [`"crash"\nnode = ${node}`, `"restart"\nnode = ${node}`] : [`"isolate"\nsite = ${node}`, '"heal-all"'];
+    return `[[script]]\nat_ms = ${at}\naction = ${fault}\n[[script]]\nat_ms = ${at + 500 + below(2000)}\naction = ${repair}`;
   });
   return [worldwide(5, 5), ...steps].join('\n');
 }
