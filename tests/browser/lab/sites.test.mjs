@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, drag, play, run, settled } from '../support/lab.mjs';
+import { centre, control, drag, goTo, play, run, settled } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -58,11 +58,19 @@ test('four presses cut off the leader of Raft, and its old entries are seen to g
   await control(page, 'why').click();
   await page.locator('.two-logs .doomed').first().waitFor();
   await control(page, 'why-close').click();
+  await play(page, false);
+  await settled(page);
+  const later = Number((await run(page)).ns / 1_000_000n) + 1500;
   await control(page, 'mend').click();
+  await settled(page);
+  await play(page, true);
   await page.getByText(/[Ww]rites paused for/).first().waitFor();
   await page.waitForFunction(() => document.querySelectorAll('[data-node][data-leads="true"]').length === 1);
-  const healed = Number((await run(page)).ns);
-  await page.waitForFunction((ns) => Number(document.querySelector('#stage').dataset.runTimeNs) > ns + 5e8, healed);
+  // The outcome stays, but Why? is offered only while the failures are recent.
+  await page.waitForFunction((ms) => Number(document.querySelector('#stage').dataset.runTimeNs) > (ms + 1000) * 1e6, later);
+  await play(page, false);
+  await settled(page);
+  await goTo(page, later);
   await control(page, 'why').click();
   await page.getByText('has replaced').first().waitFor();
   assert.equal(await page.locator('.two-logs .doomed, [data-lost]').count(), 0);
