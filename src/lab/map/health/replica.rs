@@ -317,7 +317,7 @@ fn lagging(run: &Run, writes: &Writes, divergence: &Divergence) -> Vec<NodeId> {
     let server = |latest: &Latest| {
         let (read, node) = (&operations[latest.stale?.index()], latest.stale_from?);
         let is_recent = run.session.now().since(read.returned?) <= run.scaled(LINGERS);
-        // A write that is lost, or that another primary has accepted, isn't on its way.
+        // A write that is lost, or that another primary has accepted, isn't in flight.
         let mut gone =
             divergence.writes.iter().chain(run.session.cluster().losses().iter().map(|loss| &loss.op));
         let is_missed = |write: &Operation| write.call.key() == read.call.key() && run.is_newer(write, read);
