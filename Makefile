@@ -45,7 +45,7 @@ api: ## Compare the libraries’ public items with the last release
 size: ## Say what the deployed site weighs, file by file and crate by crate
 bench: ## Measure the simulator, natively and in WebAssembly, and the page
 levels: ## Measure the design challenges on three seeds, and how often guessing wins (LEVEL=shop)
-swarm: ## Check every protocol against its contract under many random faults (SEEDS=10000)
+swarm: ## Check every protocol against its contract under many random faults, and the lab’s screen (SEEDS=10000)
 hunts: ## Time the fault search on every planted bug
 fuzz: ## Look for scenarios, links and histories that break their readers (MINUTES=2 for each)
 real-systems: ## Record etcd, PostgreSQL, Redis and MongoDB again (needs Linux and root)

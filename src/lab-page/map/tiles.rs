@@ -51,10 +51,12 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
     }
     let (has_two_lines, is_roomy) = (height > ONE_LINE, area.width >= ONLY_NAME);
     let latencies = ClientLatency::on_one_line(&mark.latency);
+    let shows_latency = is_roomy && mark.label.is_empty() && has_two_lines && mark.route.is_empty();
+    let shows_route = is_roomy && mark.label.is_empty() && !shows_latency && !mark.has_moved;
     let (class, note) = match mark.label.as_str() {
         _ if !is_roomy => ("", ""),
-        "" if has_two_lines && mark.route.is_empty() => ("latency", latencies[0].as_str()),
-        "" => (if mark.has_moved { "outcome" } else { "route" }, mark.route.as_str()),
+        _ if shows_latency => ("latency", latencies[0].as_str()),
+        "" => (if shows_route { "route" } else { "outcome" }, mark.route.as_str()),
         trouble => ("outcome", trouble),
     };
     // Without a second line, the first one is in the middle.
@@ -66,7 +68,7 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
     );
     let ending = if has_two_lines { "" } else { note };
     let line = |latency: &str| joined(&[&mark.endpoint.name, latency, ending], " ");
-    let has_latency = class == "route" || has_two_lines && class != "latency";
+    let has_latency = shows_route || has_two_lines && !shows_latency;
     let fits = |latency: &&String| has_latency && text_width(&line(latency), 13.0) <= first.width;
     let latency = latencies.iter().find(fits).map_or("", String::as_str);
     let whole = Label::new("", &line(latency), 16.0, Align::Centre, first);

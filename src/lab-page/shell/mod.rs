@@ -90,6 +90,8 @@ pub(crate) struct Shell {
     maps: [MapHost; 2],
     frame: Option<AnimationFrame>,
     frame_rate: FrameRate,
+    /// The value of `Lab::news` when the panels were last rendered.
+    news: u64,
     rendering: Option<Rendering>,
     /// Browsers limit how often a page may change its address, so it follows the run once a second.
     _keeper: gloo::timers::callback::Interval,
@@ -133,6 +135,7 @@ impl Component for Shell {
             live_region: LiveRegion::default(),
             frame: None,
             frame_rate: FrameRate::new(platform::clock_ms()),
+            news: 0,
             rendering: None,
             _keeper: gloo::timers::callback::Interval::new(1_000, platform::keep_run),
             undone: None,
@@ -496,6 +499,7 @@ impl Shell {
         let mut has_time = || platform::clock_ms() - began < budget_ms;
         let was_rebuilding = self.handle.read().clock().rebuilding;
         let had_offer = self.handle.read().failover.label().is_some();
+        self.handle.write().workspace.clock.paces_snapshots = true;
         let effects = self.handle.write().tick(passed, &mut has_time);
         // Show the result of a replay immediately, because no more frames may follow.
         self.frame_rate.dirty |= !effects.is_empty()
@@ -506,7 +510,12 @@ impl Shell {
         let moves = self.handle.read().is_animating();
         // The latency meter follows a drag even while the run is paused.
         let is_holding = self.handle.read().is_holding();
+        self.frame_rate.dirty |= !is_holding && self.news != self.handle.read().news();
         let renders_panels = self.frame_rate.should_render(moves || is_holding, at_ms, platform::clock_ms());
+        if renders_panels {
+            self.handle.write().take_snapshot();
+            self.news = self.handle.read().news();
+        }
         let is_just_playing = moves && self.handle.read().clock().playing && !is_holding;
         let renews_all = self.frame_rate.should_renew_busy_maps(is_just_playing && !renders_panels, at_ms);
         let mut changed = renders_panels;

@@ -4,6 +4,7 @@ mod texts;
 
 use netsplit_lab::story::List;
 use netsplit_lab::story::step::Step;
+use netsplit_lab::units::count;
 
 use crate::results::status::marked;
 use crate::widgets::icons::{Icon, button};
@@ -12,20 +13,29 @@ use crate::widgets::prelude::*;
 #[component]
 pub(crate) fn StoryList(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let Some(List { earlier, steps, played, can_go_back, offer }) = lab.story.list(&lab.workspace) else {
+    let Some(List { earlier, steps, played, has_numbers, can_go_back, offer }) =
+        lab.story.list(&lab.workspace)
+    else {
         return html! { if lab.story.has_room() && lab.page().is_embedded() { <div class="story gone"></div> } };
     };
     let row = |(index, (step, time)): (usize, &(&Step, String))| {
         let is_current = index + 1 == played.max(1);
         let is_marked = index + 1 == played && (played < steps.len() || step.event.is_none());
         let onclick = handle.press(move |lab, _| lab.story.go_to(&mut lab.workspace, index));
+        let folded = index.checked_sub(1).map_or(0, |earlier| step.number - steps[earlier].0.number - 1);
+        let is_numbered = has_numbers && step.event.is_some();
         html! {
+          <>
+            if folded > 0 {
+                <li><button type="button" class="folded" data-control="story-unfold" onclick={handle.press(|lab, _| lab.story.show_middle(&mut lab.workspace, true))}>{ texts::show_more(count(folded as u64, texts::MORE_STEP)) }</button></li>
+            }
             <li class={classes!(is_current.then_some("current"), (index >= played).then_some("later"))} data-flag={step.flag.clone()}>
-                <button type="button" data-story-step={(index + 1).to_string()} aria-current={is_marked.then_some("step")} disabled={!can_go_back} {onclick}>
-                    <i class={classes!("number", step.is_fault.then_some("fault"))}>{ index + 1 }</i>{ " " }
+                <button type="button" data-story-step={step.number.to_string()} aria-current={is_marked.then_some("step")} disabled={!can_go_back} {onclick}>
+                    <i class={classes!("number", step.is_fault.then_some("fault"), (!is_numbered).then_some("blank"))}>{ for is_numbered.then_some(step.number) }</i>{ " " }
                     { marked(&step.text, lab.run(Side::A).session.names()) }{ " " }<small>{ time.clone() }</small>
                 </button>
             </li>
+          </>
         }
     };
     html! {
@@ -38,7 +48,7 @@ pub(crate) fn StoryList(HandleProps { handle }: &HandleProps) -> Html {
             }
             { button(Icon::CLOSE, texts::DISMISS, "story-close", false, handle.press(|lab, _| lab.story.dismiss(&mut lab.workspace))) }
             if let Some(earlier) = earlier { <p>{ earlier }</p> }
-            <ol>{ for steps.iter().enumerate().map(row) }</ol>
+            <div class="steps"><ol>{ for steps.iter().enumerate().map(row) }</ol></div>
             if let Some(label) = offer {
                 <button type="button" class="story-offer" data-control="story-offer" onclick={handle.press(|lab, _| lab.accept_story_offer())}>{ label }</button>
             }

@@ -6,5 +6,7 @@ texts! {
     WHAT_HAPPENED = "What happened";
     REPLAY = "Replay";
     REPLAY_SLOWLY = "Replay slowly";
+    MORE_STEP = "more step";
+    show_more(steps) = "Show {steps}";
     DISMISS = "Hide the steps";
 }

@@ -42,7 +42,6 @@ pub(crate) fn WatchBar(HandleProps { handle }: &HandleProps) -> Html {
                 <button type="button" class="pill" data-control="watch-done" onclick={handle.press(|lab, _| lab.watch.stop(&mut lab.workspace))}>{ texts::DONE }</button>
             }
             { for membership::can_add(&lab).then(|| membership::button(handle)) }
-            <span class="slowdown">{ for lab.watch.slowdown(&lab.workspace) }</span>
             <div class="watch-legend">
                 <p>{ for arrows.map(|(class, name)| html! { <span {class}>{ name }</span> }) }</p>
                 <p>{ for sets.into_iter().map(|(class, name)| html! { <span {class}>{ name }</span> }) }</p>

@@ -10,7 +10,7 @@ use super::{Assignments, texts};
 use crate::map::Map;
 use crate::map::picture::{FaultTag, MapPicture};
 use crate::page::emphasis::plain;
-use crate::results::meters::numbers::Kind;
+use crate::results::meters::numbers::{Kind, Tone as NumberTone};
 use crate::results::meters::{Meter, MetersView};
 use crate::results::status::{Status, Tone};
 use crate::run::Run;
@@ -89,7 +89,7 @@ fn mark_meter(meter: &mut Meter, miss: &Miss, is_test: bool) {
             // The number is no longer a metric of a window of this run.
             (number.metric, number.estimate) = (String::new(), None);
             (number.text, number.unit) = (text.clone(), *unit);
-            number.tone = if miss.is_about_lost_writes() { "lost" } else { "failed" };
+            number.tone = if miss.is_about_lost_writes() { NumberTone::Lost } else { NumberTone::Failed };
             (part.other, part.status, part.is_measuring, part.is_unchanged, part.unweighted) =
                 Default::default();
             meter.subtitle.clone_from(&miss.harm);
@@ -98,13 +98,13 @@ fn mark_meter(meter: &mut Meter, miss: &Miss, is_test: bool) {
                 meter.strip.notes.push((0.0, 50.0, "calm", texts::WITHOUT_FAILURES.to_owned()));
             }
         }
-        _ if matches!(number.tone, "failed" | "stale") => {}
+        _ if matches!(number.tone, NumberTone::Failed | NumberTone::Stale) => {}
         _ => {
             // A latency without faults isn't the one that missed the goal.
             if miss.when.is_empty() || is_test {
-                number.tone = "failed";
-            } else if number.tone == "good" {
-                number.tone = "qualified";
+                number.tone = NumberTone::Failed;
+            } else if number.tone == NumberTone::Good {
+                number.tone = NumberTone::Qualified;
             }
             let is_latency = matches!(part.kind, Kind::Latency { .. });
             let problem = match (is_latency, miss.when.is_empty()) {

@@ -198,11 +198,11 @@ impl MapState {
 
     /// Catches up with the run's new frame.
     pub(crate) fn update(&mut self, workspace: &mut Workspace) {
-        let run = &mut workspace.runs[self.side];
+        let run = &workspace.runs[self.side];
         let has_moved =
             self.membership.len() == run.frame.membership.len() && self.membership != run.frame.membership;
         let has_resized = self.absent != run.absent;
-        self.follow(run, workspace.clock.playing);
+        self.follow(run);
         if std::mem::replace(&mut self.is_watched, run.is_watched) != run.is_watched {
             self.forget_layout();
             self.endpoint_stop =
@@ -224,7 +224,7 @@ impl MapState {
         }
     }
 
-    pub(crate) fn follow(&mut self, run: &mut Run, is_playing: bool) {
+    pub(crate) fn follow(&mut self, run: &Run) {
         self.hovered = self.hovered.filter(|message| run.is_in_flight(*message));
         self.endpoint_stop = self
             .endpoint_stop
@@ -233,7 +233,7 @@ impl MapState {
         self.link_stop.take_if(|(a, b)| !run.is_present(*a) || !run.is_present(*b));
         self.menu.take_if(|target| matches!(*target, Target::Endpoint(one) if !run.is_present(one) && !run.session.is_replaying()));
         self.link_stop = self.link_stop.or_else(|| run.frame.links.first().map(|link| (link.a, link.b)));
-        self.health.update(run, is_playing);
+        self.health.update(run);
         if self.membership != run.frame.membership || self.absent != run.absent {
             self.absent.clone_from(&run.absent);
             self.membership.clone_from(&run.frame.membership);

@@ -74,7 +74,7 @@ fn a_newcomer_on_the_minority_side_waits_and_catches_up_after_the_heal() {
         "{waiting:?}"
     );
     assert_eq!(
-        lab.status(Side::A).unwrap().text,
+        lab.status(Side::A).unwrap().detail,
         "n6 is waiting to join, because it can’t reach the leader, n1."
     );
 

@@ -39,6 +39,20 @@ pub fn plain(text: &str) -> String {
     pieces(text).iter().filter(|piece| piece.screens != Screens::Narrow).map(|piece| piece.text).collect()
 }
 
+/// The text of one kind of screen, with only its emphasis marked, so that it can go inside other brackets.
+pub(crate) fn for_screen(text: &str, screens: Screens) -> String {
+    let shown = pieces(text).into_iter().filter(|piece| [Screens::All, screens].contains(&piece.screens));
+    let marked: String = shown
+        .map(|piece| if piece.is_strong { format!("«{}»", piece.text) } else { piece.text.to_owned() })
+        .collect();
+    marked.replace("»«", "")
+}
+
+/// The first emphasized words, as a phone shows them. Empty if there are none.
+pub(crate) fn lead(text: &str) -> String {
+    for_screen(text, Screens::Narrow).split(['«', '»']).nth(1).unwrap_or_default().to_owned()
+}
+
 /// Splits a text at the names of nodes and clients, and says of each part whether it is a name.
 /// A name in lower-case letters, such as “clients”, may be an ordinary word of the sentence, so it doesn't count.
 pub fn split_at_names<'a>(text: &'a str, names: &Names) -> Vec<(&'a str, bool)> {

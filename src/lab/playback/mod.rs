@@ -6,12 +6,13 @@ pub mod bookmarks;
 pub mod branches;
 pub mod caption;
 pub(crate) mod later_changes;
+pub(crate) mod slow_motion;
 pub(crate) mod texts;
 
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::session::Stride;
 use netsplit_sim::cluster::Progress;
-use netsplit_sim::ids::EventId;
+use netsplit_sim::ids::{EventId, OpId};
 use netsplit_sim::time::{Span, Time};
 
 use crate::page::announcer::is_remarkable;
@@ -36,11 +37,12 @@ pub(crate) struct Limits {
     pub(crate) until: Time,
 }
 
-/// Plays one frame that lasted `real_ms`, as far as `has_time` allows.
+/// Plays one frame that lasted `real_ms`, as far as `has_time` allows. It stops at the response to an `awaited` request.
 pub(crate) fn play(
     workspace: &mut Workspace,
     real_ms: f64,
     limits: &Limits,
+    awaited: Option<OpId>,
     has_time: &mut dyn FnMut() -> bool,
 ) {
     let (clock, session) = (&mut workspace.clock, &workspace.runs[Side::A].session);
@@ -53,9 +55,15 @@ pub(crate) fn play(
     let (known, is_seeking) = (session.cluster().trace().len(), session.seek_target() > session.now());
     let target = Time(session.now().0.saturating_add(ahead as u64)).min(limits.until);
     clock.remainder = ahead - ahead as u64 as f64;
-    loop {
-        match workspace.advance(target, SLICE) {
-            Progress::Reached => break,
+    let has_response = |run: &Run| awaited.and_then(|op| run.operation(op)?.returned).is_some();
+    while !has_response(&workspace.runs[Side::A]) {
+        // One instant at a time, so that the playhead stops exactly at the response.
+        let next = awaited
+            .and(workspace.runs[Side::A].session.cluster().next_at())
+            .map_or(target, |next| next.min(target));
+        match workspace.advance(next, SLICE) {
+            Progress::Reached if next == target || !workspace.clock.playing || !has_time() => break,
+            Progress::Reached => {}
             Progress::OutOfBudget if has_time() => {}
             // The computer is slower than the chosen speed, so time passes as fast as it can.
             Progress::OutOfBudget => {

@@ -34,4 +34,5 @@ texts! {
     forked(number) = "Branch {number} starts here. The original run is kept.";
     too_many_branches(most) = "There can be at most {most} branches. Delete one first.";
     branch_dropped(name) = "Deleted “{name}”.";
+    slower(times) = "{times}× slower";
 }

@@ -286,7 +286,7 @@ fn happens_without(run: &Run, subject: Subject, step: usize, now: Time) -> bool 
     scenario.script.remove(step);
     let mut replay = Run::of(Session::new(scenario).expect("it is valid"));
     replay.session.advance(now, u64::MAX);
-    replay.update(Key(0));
+    replay.update(Key(0), crate::run::Accuracy::Fast);
     let same = |op: OpId| {
         let original = operations(run)[op.index()];
         let mut all = operations(&replay).iter();

@@ -1,7 +1,7 @@
 //! Groups the steps of a script into the changes that a person made, and describes them. One gesture can record many steps.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::{Step, StepAction};
+use netsplit_scenario::model::{Overrides, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::Call;
@@ -148,7 +148,13 @@ impl Run {
         };
         let action = match &step.action {
             StepAction::Do(action) => action,
-            StepAction::SetLink { between: [a, b], .. } => return of_cable(*a, *b).map(texts::changed_link),
+            &StepAction::SetLink { between: [a, b], ref quality } => {
+                let link = || {
+                    of_cable(a, b).unwrap_or_else(|| format!("{}–{}", names.endpoint(a), names.endpoint(b)))
+                };
+                return describe_loss(quality, link()).or_else(|| of_cable(a, b).map(texts::changed_link));
+            }
+            StepAction::SetNetwork { quality } => return describe_loss(quality, texts::ALL_LINKS.to_owned()),
             &StepAction::EditMessage { from, to, edit: MessageEdit::Delay(delay), .. } if is_group => {
                 self.replication_edit(&step.action)?;
                 let link = of_cable(from, to)
@@ -197,6 +203,13 @@ impl Run {
             _ => None,
         }
     }
+}
+
+/// `None` unless only the loss of messages changes.
+fn describe_loss(quality: &Overrides, links: String) -> Option<String> {
+    let loss =
+        quality.loss.filter(|loss| *quality == Overrides { loss: Some(*loss), ..Overrides::default() })?;
+    Some(if loss > 0.0 { texts::set_loss(links, units::percent(loss)) } else { texts::ended_loss(links) })
 }
 
 /// Whether a step continues the gesture of the step with this index.

@@ -4,21 +4,22 @@
 //! That data depends on where the frames fell, so it is computed again when the playhead comes to rest.
 
 use netsplit_scenario::metrics::lost_writes::LostWrites;
-use netsplit_shards::load::Load;
-use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
 use super::Run;
-use super::causes::traces::Traces;
+
+/// How much an update may keep from earlier frames.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Accuracy {
+    /// Nothing, which is too slow for a run that is playing.
+    Exact,
+    /// The slow measurements.
+    Fast,
+    /// The account's snapshot too.
+    BetweenSnapshots,
+}
 
 impl Run {
-    /// Like [`Self::update`], but keeps no measurement from an earlier frame. Too slow for a run that is playing.
-    pub(crate) fn update_exactly(&mut self, watched: Key) {
-        (self.load, self.traces) = (Load::default(), Traces::default());
-        self.update(watched);
-        self.is_exact = true;
-    }
-
     /// Whether the session has moved since the last update.
     pub(crate) fn is_outdated(&self) -> bool {
         self.updated != Some(self.playhead())

@@ -2,11 +2,11 @@
 //!
 //! A run knows nothing of the features that display it. They keep their own state, and read the run.
 
+pub mod account;
 pub mod causes;
 pub mod changes;
 pub(crate) mod events;
 mod exact;
-pub(crate) mod incident;
 pub mod large_cluster;
 pub(crate) mod load_view;
 pub mod markers;
@@ -50,8 +50,9 @@ use crate::run::large_cluster::{IN_FULL, is_large_cluster};
 use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
 use crate::run::values::colours::{ValueColours, held_writes};
+use account::Account;
 use causes::traces::Traces;
-use incident::Incident;
+pub(crate) use exact::Accuracy;
 use load_view::LoadView;
 use markers::Markers;
 use previous_protocol::PreviousProtocol;
@@ -81,12 +82,12 @@ pub struct Run {
     pub(crate) sides: Partition,
     /// The events that are marked on the time bar.
     pub markers: Markers,
-    pub(crate) incident: Incident,
+    pub(crate) account: Account,
     pub(crate) roles: Roles,
     traces: Traces,
     /// The time and the length of the trace at the last update. `None` before the first.
     updated: Option<(Time, usize)>,
-    /// Whether all derived data was computed for this playhead, with none cached from an earlier frame: see [`Self::update_exactly`].
+    /// Whether all derived data was computed for this playhead, with none cached from an earlier frame: see [`Accuracy`].
     pub(crate) is_exact: bool,
     /// See [`Self::lost_writes`].
     recounted_losses: Option<LostWrites>,
@@ -130,7 +131,7 @@ impl Run {
             axis_span: time_scale::axis_span(session.scenario()),
             quiet_key: session.scenario().quiet_key(),
             roles: Roles::of(&session),
-            incident: Incident::default(),
+            account: Account::default(),
             values: None,
             is_watched: false,
             session: session.with_thinning(),
@@ -162,8 +163,12 @@ impl Run {
     }
 
     /// Brings the frame and the derived data up to the session's playhead.
-    pub(crate) fn update(&mut self, watched: Key) {
-        (self.updated, self.is_exact, self.recounted_losses) = (Some(self.playhead()), false, None);
+    pub(crate) fn update(&mut self, watched: Key, accuracy: Accuracy) {
+        let is_exact = accuracy == Accuracy::Exact;
+        if is_exact {
+            (self.load, self.traces) = (Load::default(), Traces::default());
+        }
+        (self.updated, self.is_exact, self.recounted_losses) = (Some(self.playhead()), is_exact, None);
         self.frame.all_links = draws_all_links(self.session.scenario());
         self.session.frame(&mut self.frame);
         self.update_presence();
@@ -181,8 +186,8 @@ impl Run {
             self.versions.make_distinct(&held_writes(&self.frame, watched));
         }
         self.markers.follow(cluster.trace());
-        self.update_incident();
         self.update_values(watched);
+        self.update_account(accuracy == Accuracy::BetweenSnapshots);
     }
 
     /// Call it when the script has a new step at the playhead, which may start clients that were silent.
@@ -198,7 +203,7 @@ impl Run {
         self.versions = ValueColours::default();
         (self.values, self.quiet_key) = (None, self.session.scenario().quiet_key());
         self.markers = Markers::default();
-        (self.incident, self.roles) = (Incident::default(), Roles::of(&self.session));
+        (self.account, self.roles) = (Account::default(), Roles::of(&self.session));
         self.relocated = None;
         self.traces = Traces::default();
         self.load = Load::default();

@@ -30,6 +30,9 @@ texts! {
     delayed_replication(link, delay) = "delayed replication on {link} by {delay}";
     restored_replication(link) = "stopped delaying replication on {link}";
     changed_link(link) = "changed the link {link}";
+    ALL_LINKS = "all links";
+    set_loss(links, percent) = "set the message loss on {links} to {percent}";
+    ended_loss(links) = "ended the message loss on {links}";
     set_load(rate) = "set the load to {rate} requests a second";
     CHANGED_THE_LOAD = "changed the load";
     dropped(message) = "dropped the {message}";
@@ -61,5 +64,4 @@ texts! {
     HINTED_HANDOFF = "hinted handoff";
     ANTI_ENTROPY = "anti-entropy";
     MERGE = "a merge";
-    slower(times) = "{times}× slower";
 }

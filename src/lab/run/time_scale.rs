@@ -55,6 +55,12 @@ pub fn milliseconds(value: f64) -> String {
     if value < 9.95 { format!("{value:.1}") } else { units::grouped(value) }
 }
 
+/// A fraction in percent, without its sign. It rounds neither up to 100 nor down to 0.
+pub(crate) fn whole_percent(fraction: f64) -> String {
+    let value = fraction * 100.0;
+    format!("{:.0}", if fraction > 0.0 && fraction < 1.0 { value.clamp(1.0, 99.0) } else { value })
+}
+
 /// Durations passed to [`Run::scaled`] are for a run whose meters show at least this much time.
 const USUAL_AXIS: Span = Span::from_s(10);
 
@@ -72,9 +78,4 @@ impl Run {
         let axis = self.axis_span.map_or(USUAL_AXIS, |axis| axis.min(USUAL_AXIS));
         Span::from_ms_f64(span.as_ms() * axis.as_ms() / USUAL_AXIS.as_ms())
     }
-}
-
-/// Such as `20× slower`.
-pub(crate) fn slowdown(ms_per_second: f64) -> String {
-    super::texts::slower(crate::units::grouped(1_000.0 / ms_per_second))
 }

@@ -13,8 +13,8 @@ use crate::markup::escaped;
 use crate::page::Page;
 use crate::page::effect::Effect;
 use crate::results::meters::Meters;
-use crate::run::Run;
 use crate::run::side::Side;
+use crate::run::{Accuracy, Run};
 use crate::setup::headline::{note, sentence};
 use crate::views::spacetime::SpaceTime;
 use crate::workspace::Workspace;
@@ -42,11 +42,11 @@ impl Handout<'_> {
     pub(crate) fn of_assignment(self, start: &str, like: &MapState, workspace: &Workspace) -> Option<Effect> {
         let mut run = Run::of(Session::open(start).ok()?.0);
         run.session.seek(Time(1_000_000_000), u64::MAX);
-        run.update(workspace.watched());
+        run.update(workspace.watched(), Accuracy::Fast);
         let (mut map, mut meters) = (like.same_view(Side::A), Meters::default());
-        map.follow(&mut run, false);
+        map.follow(&run);
         map.fit_run(&run, workspace);
-        meters.update(Side::A, &run);
+        meters.update(Side::A, &mut run);
         let map = map.read_run(&run, workspace);
         let mut picture = map.picture(meters.latencies(Side::A));
         map.place_labels(&mut picture);

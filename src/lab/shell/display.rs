@@ -12,7 +12,7 @@ use crate::page::Page;
 use crate::page::panels::Panel;
 use crate::playback::caption;
 use crate::present::list::{self, View};
-use crate::results::meters::{MapProblems, MetersView};
+use crate::results::meters::MetersView;
 use crate::results::status::{self, Status};
 use crate::results::why::badges::badges;
 use crate::run::Run;
@@ -82,9 +82,7 @@ impl Lab {
             picture.dimmed = self.follow.bystanders().to_vec();
         } else {
             self.watch.draw(side, self.map(side), !self.page().reduced_motion, &mut picture);
-            // “Why?” and the replay of a violation have numbers of their own.
-            let has_numbers = self.why.subject().is_none() && self.replay.subject().is_none();
-            self.story.draw(self.map(side), has_numbers, &mut picture);
+            self.story.draw(self.map(side), &mut picture);
             if let Some(tools) = self.goal_marks() {
                 (tools.mark_map)(self, side, &mut picture);
             }
@@ -128,14 +126,16 @@ impl Lab {
     }
 
     pub fn status(&mut self, side: Side) -> Option<Status> {
-        let mut status = self
-            .watch
-            .recovery_caption(side, self.run(side))
-            .or_else(|| watch::caption(self.run(side)))
-            .or_else(|| status::status(&mut self.workspace, side, &self.maps[side], &self.replay))?;
-        if !self.is_comparing() && !self.run(side).is_guided && !self.run(side).is_watched {
-            self.story.tell(&mut self.workspace.runs[side], &mut status);
-        }
+        let run = self.run(side);
+        let mut status = match self.watch.recovery_caption(side, run).or_else(|| watch::caption(run)) {
+            Some(caption) if self.workspace.shows_results(side) => status::after_losses(run, caption),
+            Some(caption) => caption,
+            None => {
+                let election =
+                    self.story.election_caption(run).filter(|_| !self.is_comparing() && !run.is_guided);
+                status::status(&mut self.workspace, side, &self.maps[side], &self.replay, election)?
+            }
+        };
         if let Some(tools) = self.goal_marks() {
             (tools.mark_status)(self, &mut status);
         }
@@ -195,23 +195,18 @@ impl Lab {
     /// The meters for a saved picture, which says nothing about playback.
     pub(crate) fn still_meters(&mut self) -> MetersView {
         let estimate_ms = self.map(Side::A).estimated_write_ms();
-        let mut problems = PerSide::default();
-        for &side in self.workspace.runs.sides() {
-            let troubles =
-                self.run(side).frame.clients.iter().filter_map(|one| self.map(side).client_trouble(one.id));
-            let unserved_clients = troubles.filter(|trouble| trouble.is_unserved()).count();
-            problems[side] = MapProblems { unserved_clients, conflicts: self.map(side).conflicts() };
-        }
+        let mut conflicts = PerSide::default();
+        self.workspace.runs.sides().iter().for_each(|&side| conflicts[side] = self.map(side).conflicts());
         let shows_load = self.workspace.shows_load();
         let mut view = self.meters.view(
             &mut self.workspace.runs,
             &self.workspace.clock,
             estimate_ms,
-            &problems,
+            &conflicts,
             shows_load,
         );
         view.number_steps(
-            self.story.numbered(&self.workspace).map(|(number, step)| (number, step.at, step.is_fault)),
+            self.story.numbered(&self.workspace).map(|step| (step.number, step.at, step.is_fault)),
         );
         view
     }

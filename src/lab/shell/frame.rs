@@ -7,6 +7,7 @@ use super::sharding_code::SHARDING;
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
 use crate::page::panels::Panel;
+use crate::playback::slow_motion::SlowMotion;
 use crate::playback::{self, Limits};
 use crate::run::Run;
 use crate::run::side::Side;
@@ -62,13 +63,51 @@ impl Lab {
     fn advance_playhead(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
         if self.workspace.clock.rebuilding {
             playback::rebuild(&mut self.workspace, has_time);
-        } else if self.workspace.clock.playing && !self.watch.play(&mut self.workspace, real_ms, has_time) {
+        } else if self.workspace.clock.playing {
             let now = self.run(Side::A).session.now();
-            let limits = self.story.limits(&self.workspace, self.replay.limits(now, self.clock()));
+            let mut limits = self.story.limits(&self.workspace, self.replay.limits(now, self.clock()));
+            self.slow_motion().inspect(|slow| slow.limit(&mut limits));
             let bookmark = self.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
             let until = limits.until.min(self.guided.play_limit(&self.workspace)).min(bookmark);
-            playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, has_time);
+            let awaited = self.watch.awaited(self.run(Side::A));
+            playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, awaited, has_time);
+            self.watch.pause_at_response(&mut self.workspace);
         }
+    }
+
+    /// An election keeps its pace while the user sends a request.
+    fn slow_motion(&self) -> Option<SlowMotion> {
+        SlowMotion::of(
+            self.clock(),
+            [self.story.slow_request(&self.workspace), self.watch.slow_request(&self.workspace)],
+        )
+    }
+
+    /// Such as `20× slower`, while slow motion plays.
+    pub fn slowdown(&self) -> Option<String> {
+        self.slow_motion().filter(|_| self.clock().playing)?.label()
+    }
+
+    /// Ends the slow motion. Elections and repairs then play at full speed for the rest of the run.
+    pub fn skip(&mut self) {
+        if self.story.slow_request(&self.workspace).is_some() {
+            self.story.skip(&mut self.workspace);
+        }
+        self.watch.skip();
+        self.workspace.out.push(Effect::Show("status"));
+    }
+
+    /// Brings the cards and the panels up to the playhead: see [`Clock::paces_snapshots`](crate::workspace::clock::Clock::paces_snapshots).
+    pub fn take_snapshot(&mut self) {
+        if self.clock().playing {
+            self.workspace.take_snapshot();
+            self.deliver_events();
+        }
+    }
+
+    /// It changes when the cards or the map show something that the panels don't have yet.
+    pub fn news(&self) -> u64 {
+        self.workspace.runs.all().map(|run| run.account.news).sum()
     }
 
     fn tick_sharding(&mut self, side: Side) {

@@ -273,6 +273,7 @@ impl Lab {
             self.workspace.page.mode.slide = self.present.mode();
             self.workspace.page.mode.scene = self.guided.mode(&self.workspace);
             self.workspace.refresh_outdated();
+            self.replay.show_period(&mut self.workspace);
             if self.follow.route().is_none() {
                 self.workspace.runs[Side::A].spotlight = None;
             }
@@ -282,9 +283,7 @@ impl Lab {
                     self.show_linked_view(&view);
                     continue;
                 }
-                if self.story.is_behind() && !self.clock().playing {
-                    self.update_story();
-                }
+                self.story.yields_numbers = self.why.subject().is_some() || self.replay.subject().is_some();
                 self.workspace.page.mode.view = self.open_view();
                 if !self.is_holding() {
                     self.later_changes.show(&mut self.workspace);
@@ -296,7 +295,7 @@ impl Lab {
             for &side in self.workspace.runs.sides() {
                 if events.contains(&Event::Updated(side)) {
                     self.views[side].update(&self.workspace.runs[side]);
-                    self.meters.update(side, &self.workspace.runs[side]);
+                    self.meters.update(side, &mut self.workspace.runs[side]);
                     self.watch.update(side, &self.workspace.runs[side]);
                     self.maps[side].update(&mut self.workspace);
                 }
@@ -339,7 +338,7 @@ impl Lab {
 
     fn update_story(&mut self) {
         let repair = self.watch.next_repair(self.run(Side::A));
-        self.story.update(&mut self.workspace, &|run| self.watch.steps(run), repair);
+        self.story.update(&self.workspace, &|run| self.watch.steps(run), repair);
     }
 
     fn drop_stale_state(&mut self, event: &Event) {

@@ -1,13 +1,11 @@
-//! “What happened”: the steps from a fault to the recovery, their outcome, and the election on the map.
+//! “What happened”: the steps from a fault to the recovery, and the election on the map.
 //!
 //! Everything is derived from the run up to the playhead, so playing, scrubbing and opening a link tell the same story.
 
 mod campaigns;
 mod election;
 mod obstacle;
-mod outcome;
 mod pace;
-mod pause;
 mod record;
 mod replay;
 mod slow_motion;
@@ -20,7 +18,6 @@ mod texts;
 
 use std::ops::Range;
 
-use netsplit_sim::ids::{EventId, NodeId};
 use netsplit_sim::time::{Span, Time};
 
 use crate::geometry::Point;
@@ -28,43 +25,40 @@ use crate::map::Map;
 use crate::map::picture::MapPicture;
 use crate::map::picture::election::StepNumber;
 use crate::page::effect::Effect;
-use crate::results::status::Status;
+use crate::results::status::pause::duration;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::units::SPEEDS;
 use crate::workspace::Workspace;
 use obstacle::Offer;
-use outcome::{Outcome, duration};
 use record::Record;
 use replay::Replay;
 use slow_motion::SlowMotion;
-use step::{MOST_STEPS, Step};
+use step::Step;
 use telling::Told;
 
-/// While the run plays, the steps are derived this often, in milliseconds of real time.
-const EVERY_MS: f64 = 200.0;
+/// Without an incident, the list has only this many of a link's latest changes.
+const MOST_CHANGES: usize = 5;
 /// Up to this speed, a viewer can follow the timers and the votes.
 const SLOW: Span = Span::from_ms(250);
-
-/// The incident's number of changes, the leader and the next repair. When one of them changes, the steps follow immediately.
-type Landmarks = (usize, Option<NodeId>, Option<Time>);
 
 #[derive(Default)]
 pub struct Story {
     record: Record,
-    outcome: Outcome,
     steps: Vec<Step>,
     offer: Option<Offer>,
-    /// The real time at which the steps were derived, and the landmarks then.
-    derived: Option<(f64, Landmarks)>,
-    /// The real time of the latest update, if it left the steps as they were.
-    skipped_ms: Option<f64>,
+    /// The account's snapshot that the steps are from.
+    derived: Option<u64>,
     /// The playhead and the steps from before the user went back.
     kept: Option<(Time, Vec<Step>)>,
     /// The changes of someone else's link, until the user changes the run. They are empty while it opens.
     link: Option<Vec<Told>>,
     came_from_link: bool,
     is_dismissed: bool,
+    /// Whether a long list shows its middle too.
+    is_unfolded: bool,
+    /// Whether “Why?” or a replay has numbers of its own on the screen.
+    pub(crate) yields_numbers: bool,
     replay: Option<Replay>,
     slow_motion: SlowMotion,
 }
@@ -78,6 +72,7 @@ pub struct List<'a> {
     pub steps: Vec<(&'a Step, String)>,
     /// The number of steps up to the playhead.
     pub played: usize,
+    pub has_numbers: bool,
     /// False if a link locks the time.
     pub can_go_back: bool,
     pub offer: Option<&'static str>,
@@ -95,7 +90,8 @@ impl Story {
 
     /// Call it when a step has been added at the playhead.
     pub(crate) fn on_gesture(&mut self) {
-        (self.kept, self.link, self.replay, self.derived, self.is_dismissed) = Default::default();
+        (self.kept, self.link, self.replay, self.derived, self.is_dismissed, self.is_unfolded) =
+            Default::default();
         self.slow_motion.on_gesture();
     }
 
@@ -114,6 +110,12 @@ impl Story {
         workspace.out.push(Effect::Show("stage"));
     }
 
+    /// Unfolds or folds the middle of a long list.
+    pub fn show_middle(&mut self, workspace: &mut Workspace, is_shown: bool) {
+        (self.is_unfolded, self.kept) = (is_shown, None);
+        workspace.take_snapshot();
+    }
+
     /// Whether the run came with a list, even if the list is gone. An embed reserves its space, so that nothing moves.
     pub fn has_room(&self) -> bool {
         self.came_from_link
@@ -122,7 +124,7 @@ impl Story {
     /// Catches up with run A's new frame. The watched key adds steps of its own, and the period of its next repair.
     pub(crate) fn update(
         &mut self,
-        workspace: &mut Workspace,
+        workspace: &Workspace,
         of_key: &dyn Fn(&Run) -> Vec<Step>,
         repair: Option<Range<Time>>,
     ) {
@@ -130,50 +132,31 @@ impl Story {
         if clock.rebuilding || run.session.is_replaying() {
             return;
         }
-        let (now, changes) = (run.session.now(), run.incident.changes.len());
+        let now = run.session.now();
         self.record.follow(run);
-        let landmarks = (changes, self.record.leader, repair.as_ref().map(|repair| repair.end));
         self.slow_motion.follow(run, self.replay.is_some(), repair);
+        if self.derived.replace(run.account.snapshot) == Some(run.account.snapshot) {
+            return;
+        }
         if let Some(link) = self.link.as_mut().filter(|link| link.is_empty()) {
             *link = telling::changes(&workspace.runs, now);
         }
-        let skipped_ms = self.skipped_ms.take();
-        let is_recent = self.derived.is_some_and(|(at_ms, known)| {
-            skipped_ms.unwrap_or(at_ms) < clock.clock_ms
-                && clock.clock_ms < at_ms + EVERY_MS
-                && known == landmarks
-        });
-        if self.kept.take_if(|(until, _)| now >= *until).is_none() && clock.playing && is_recent {
-            self.skipped_ms = Some(clock.clock_ms);
+        self.kept.take_if(|(until, _)| now >= *until);
+        if run.incident().start().is_none() || workspace.runs.is_comparing() {
+            let told = self.link.as_deref().unwrap_or_default();
+            let latest = (1..).zip(&told[told.len().saturating_sub(MOST_CHANGES)..]);
+            (self.steps, self.offer) = (latest.map(|(number, change)| change.step(number)).collect(), None);
             return;
         }
-        self.derived = Some((clock.clock_ms, landmarks));
-        if changes > 0 && !workspace.runs.is_comparing() {
-            return self.derive(&mut workspace.runs[Side::A], of_key);
-        }
-        let told = self.link.as_deref().unwrap_or_default();
-        self.steps = told[told.len().saturating_sub(MOST_STEPS)..].iter().map(Told::step).collect();
-        (self.outcome, self.offer) = Default::default();
-    }
-
-    /// Whether the steps are older than the playhead.
-    pub(crate) fn is_behind(&self) -> bool {
-        self.skipped_ms.is_some()
-    }
-
-    fn derive(&mut self, run: &mut Run, of_key: &dyn Fn(&Run) -> Vec<Step>) {
-        let mut lost: Vec<EventId> = run.lost_writes().discarded.iter().map(|lost| lost.event).collect();
-        lost.retain(|event| Some(run.time_of(*event)) >= run.incident.start());
-        self.outcome = Outcome::of(run);
-        let (obstacle, offer) = obstacle::find(run, &self.record, &self.outcome).unzip();
-        let mut all = of_key(run);
-        if all.iter().all(|step| step.event.is_some()) {
-            all.extend(obstacle.map(|text| Step::now(run, text)));
-        }
-        all.extend(steps::changes(run));
-        all.extend(steps::of_nodes(run, &self.record, &self.outcome));
-        all.extend(steps::of_clients(run, &self.outcome, &lost));
-        (self.steps, self.offer) = (step::select(all), offer.flatten());
+        let (obstacle, offer) = obstacle::find(run, &self.record).unzip();
+        let (of_key, mut present): (Vec<Step>, Vec<Step>) =
+            of_key(run).into_iter().partition(|step| step.event.is_some());
+        (self.steps, self.offer) =
+            (steps::list(run, &self.record, of_key, self.is_unfolded), offer.flatten());
+        let number = self.steps.last().map_or(1, |last| last.number + 1);
+        self.steps.extend(
+            present.pop().or(obstacle.map(|text| Step::now(run, text))).map(|step| Step { number, ..step }),
+        );
     }
 
     /// Scenes, slides and the tests of an assignment have their own pace and their own words.
@@ -187,14 +170,17 @@ impl Story {
         self.kept.as_ref().map_or(&self.steps, |(_, steps)| steps)
     }
 
-    /// The steps that have happened by the playhead, each with its number.
-    pub(crate) fn numbered(&self, workspace: &Workspace) -> impl Iterator<Item = (usize, &Step)> {
+    /// The steps that have happened by the playhead.
+    pub(crate) fn numbered(&self, workspace: &Workspace) -> impl Iterator<Item = &Step> {
         let run = &workspace.runs[Side::A];
         let (now, is_shown) = (
             run.session.now(),
-            !self.is_dismissed && !run.is_guided && workspace.page.assignment().is_none(),
+            !self.is_dismissed
+                && !self.yields_numbers
+                && !run.is_guided
+                && workspace.page.assignment().is_none(),
         );
-        (1..).zip(self.steps()).filter(move |(_, step)| is_shown && step.event.is_some() && step.at <= now)
+        self.steps().iter().filter(move |step| is_shown && step.event.is_some() && step.at <= now)
     }
 
     pub fn is_shown(&self, workspace: &Workspace) -> bool {
@@ -215,6 +201,7 @@ impl Story {
             earlier: telling::earlier(&told[..told.partition_point(|change| change.from < start)]),
             steps: steps.iter().zip(steps.iter().enumerate().map(time)).collect(),
             played: steps.partition_point(|step| step.at <= run.session.now()),
+            has_numbers: !self.yields_numbers,
             can_go_back: replay::can_go_back(workspace),
             offer: self
                 .offer
@@ -223,22 +210,19 @@ impl Story {
         })
     }
 
-    /// Gives the caption the state of an election, or the incident's outcome.
-    pub(crate) fn tell(&self, run: &mut Run, status: &mut Status) {
-        match election::caption(run, &self.record).filter(|_| status.is_leaderless) {
-            Some(text) => status.text = text,
-            None => self.outcome.tell(run, status),
-        }
+    /// The caption for run A's election, while a candidate can win.
+    pub(crate) fn election_caption(&self, run: &Run) -> Option<String> {
+        election::caption(run, &self.record)
     }
 
     /// Adds an election and the steps' numbers to run A's map.
-    pub(crate) fn draw(&self, map: Map<'_>, has_numbers: bool, picture: &mut MapPicture) {
+    pub(crate) fn draw(&self, map: Map<'_>, picture: &mut MapPicture) {
         let (run, workspace) = (map.run, map.workspace);
         if !workspace.shows_recovery(Side::A) || workspace.runs.is_comparing() || run.session.is_replaying() {
             return;
         }
         if election::has_elections(run) && !run.is_at_start() && !picture.is_tiled {
-            let is_slow = self.slow_speed(workspace).is_some();
+            let is_slow = self.slow_request(workspace).is_some();
             let is_clear = is_slow
                 || !workspace.clock.playing
                 || SPEEDS[workspace.clock.speed] <= SLOW && !workspace.page.reduced_motion;
@@ -246,7 +230,7 @@ impl Story {
             picture.hides_messages = is_slow && workspace.clock.playing;
         }
         // Beside values, the numbers would look like values too.
-        for (number, step) in self.numbered(workspace).filter(|_| has_numbers && run.values.is_none()) {
+        for step in self.numbered(workspace).filter(|_| run.values.is_none()) {
             let Some(place) = step.place.filter(|place| map.is_drawn(*place)) else { continue };
             let card = map.card_of(place).and_then(|site| map.card(site));
             let area = card
@@ -255,7 +239,7 @@ impl Story {
             picture.steps.push(StepNumber {
                 place,
                 at: Point::new(area.x - 8.0, area.y + 8.0),
-                number,
+                number: step.number,
                 is_fault: step.is_fault,
             });
         }

@@ -3,10 +3,11 @@
 use netsplit_sim::frame::Leaderless;
 
 use super::election::{leading_candidate, reached_voters};
-use super::outcome::Outcome;
 use super::record::{Happening, Record};
 use super::texts;
+use crate::results::status::pause::shard_names;
 use crate::run::Run;
+use crate::run::account::pauses::Scope;
 use crate::units;
 
 /// A replay with one setting changed.
@@ -17,7 +18,7 @@ pub(super) struct Offer {
     pub(super) setting: (&'static str, &'static str),
 }
 
-pub(super) fn find(run: &Run, record: &Record, outcome: &Outcome) -> Option<(String, Option<Offer>)> {
+pub(super) fn find(run: &Run, record: &Record) -> Option<(String, Option<Offer>)> {
     let text = match run.frame.leaderless {
         Some(Leaderless::ByHand) => {
             let setting = run.session.recovery().automatic_failover.filter(|_| run.voters().len() > 2);
@@ -46,25 +47,28 @@ pub(super) fn find(run: &Run, record: &Record, outcome: &Outcome) -> Option<(Str
         }
         Some(Leaderless::Election | Leaderless::Next(_) | Leaderless::CutOff { .. }) => {
             match leading_candidate(run) {
+                Some((node, _)) if record.campaigns.of(node).is_some_and(|one| one.is_pre_vote) => {
+                    texts::collects_pre_votes(run.place_name(node.into()))
+                }
                 Some((node, _)) => texts::collects_votes(run.place_name(node.into())),
                 None => texts::TIMERS_RUN.to_owned(),
             }
         }
         None => {
-            return still_paused(run, outcome)
-                .map(|text| (text, None))
-                .or_else(|| without_takeover(run, record));
+            return still_paused(run).map(|text| (text, None)).or_else(|| without_takeover(run, record));
         }
     };
     Some((text, None))
 }
 
-fn still_paused(run: &Run, outcome: &Outcome) -> Option<String> {
-    outcome.pause.filter(|pause| pause.end.is_none() && run.leader_word().is_none())?;
-    Some(outcome.shard.as_ref().map_or_else(
-        || texts::NO_WRITE_SUCCEEDS.to_owned(),
-        |shard| texts::shard_is_paused(&shard.with_others),
-    ))
+fn still_paused(run: &Run) -> Option<String> {
+    let is_paused =
+        |scope| run.account.pauses.iter().any(|pause| pause.scope == scope && pause.end.is_none());
+    let shards = shard_names(run, &|index| is_paused(Scope::Shard(index))).map(texts::shard_is_paused);
+    shards.or_else(|| {
+        (is_paused(Scope::Cluster) && run.leader_word().is_none())
+            .then(|| texts::NO_WRITE_SUCCEEDS.to_owned())
+    })
 }
 
 fn without_takeover(run: &Run, record: &Record) -> Option<(String, Option<Offer>)> {

@@ -48,7 +48,7 @@ pub(super) struct Record {
 
 impl Record {
     pub(super) fn follow(&mut self, run: &Run) {
-        let (trace, start) = (run.session.cluster().trace(), run.incident.start().unwrap_or(Time::ZERO));
+        let (trace, start) = (run.session.cluster().trace(), run.incident().start().unwrap_or(Time::ZERO));
         if self.start != Some(start) || self.seen > trace.len() {
             *self = Self {
                 start: Some(start),

@@ -9,8 +9,6 @@ use super::{Story, texts};
 use crate::page::effect::Effect;
 use crate::playback::Limits;
 use crate::run::side::Side;
-use crate::run::time_scale::slowdown;
-use crate::units::SPEEDS;
 use crate::workspace::Workspace;
 
 pub(super) struct Replay {
@@ -67,7 +65,7 @@ impl Story {
     pub(crate) fn accept_offer(&self, workspace: &mut Workspace) -> Option<(Time, Time)> {
         let (run, (id, choice)) = (&workspace.runs[Side::A], self.offer?.setting);
         let (period, mut scenario) =
-            ((run.incident.start()?, run.session.now()), run.session.scenario().clone());
+            ((run.incident().start()?, run.session.now()), run.session.scenario().clone());
         scenario.protocol.parameters.insert(id.to_owned(), ParameterValue::Choice(choice.to_owned()));
         scenario.script.retain_mut(|step| {
             let StepAction::Configure { parameters, partitioning, .. } = &mut step.action else {
@@ -86,27 +84,20 @@ impl Story {
         self.play(workspace, from, until, false);
     }
 
-    /// In virtual milliseconds per second. `None` unless slow motion is on.
-    pub(super) fn slow_speed(&self, workspace: &Workspace) -> Option<f64> {
+    /// The slow motion that an election or a repair asks for.
+    pub(crate) fn slow_request(&self, workspace: &Workspace) -> Option<f64> {
         let is_on =
             Self::applies(workspace) && !workspace.page.reduced_motion && !workspace.runs.is_comparing();
-        let speed = is_on.then(|| self.slow_motion.speed(&workspace.runs[Side::A]))??;
-        Some(speed.min(SPEEDS[workspace.clock.speed].as_ms()))
+        is_on.then(|| self.slow_motion.speed(&workspace.runs[Side::A]))?
     }
 
-    /// Such as `20× slower`, while slow motion plays.
-    pub fn slowdown(&self, workspace: &Workspace) -> Option<String> {
-        self.slow_speed(workspace).filter(|speed| workspace.clock.playing && *speed < 1_000.0).map(slowdown)
-    }
-
-    pub fn skip(&mut self, workspace: &mut Workspace) {
+    pub(crate) fn skip(&mut self, workspace: &mut Workspace) {
         self.slow_motion.skip();
         if let Some(replay) = self.replay.as_ref().filter(|replay| replay.pauses) {
             workspace.seek(Side::A, replay.until);
         } else {
             self.replay = None;
         }
-        workspace.out.push(Effect::Show("status"));
     }
 
     /// The speed of the next frame, and where it has to stop. `usual` applies outside a replay.
@@ -115,8 +106,7 @@ impl Story {
         let of_replay =
             |one: &Replay| one.pace.limits(&one.changes, run.session.now(), one.until, &workspace.clock);
         let limits = self.replay.as_ref().map_or(usual, of_replay);
-        let most_speed = self.slow_speed(workspace).map_or(limits.most_speed, |ms| ms * 1e6);
-        Limits { most_speed, until: limits.until.min(self.slow_motion.next_stop(run)), ..limits }
+        Limits { until: limits.until.min(self.slow_motion.next_stop(run)), ..limits }
     }
 
     /// `real_ms` is the real time since the last call.

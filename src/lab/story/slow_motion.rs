@@ -39,7 +39,7 @@ impl SlowMotion {
 
     pub(super) fn follow(&mut self, run: &Run, is_replay: bool, repair: Option<Range<Time>>) {
         let is_wanted = |by_user: bool| is_replay || by_user && !self.was_skipped;
-        let needs_leader = run.incident.start().is_some() && needs_leader(run);
+        let needs_leader = run.incident().start().is_some() && needs_leader(run);
         if !needs_leader {
             self.election_ms = None;
         } else if !self.needed_leader && is_wanted(self.is_after_gesture) {

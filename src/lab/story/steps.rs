@@ -1,8 +1,12 @@
 //! Puts an incident's events into words.
+//!
+//! A step is placed where its event became known, and a repeat changes only the words of the first such step since the last
+//! change. So playing on only appends steps.
 
 use netsplit_protocols::profile::recovery::NoteRole;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, NodeId};
 use netsplit_sim::setup::{Failover, Home};
@@ -10,39 +14,85 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 use netsplit_texts::capitalised;
 
-use super::outcome::Outcome;
 use super::record::{Entry, Happening, Record};
-use super::step::{MOST_STEPS, Rank, Step};
+use super::step::Step;
 use super::texts;
 use crate::results::meters::timeline::{change_title, takeover_title};
+use crate::results::status::pause::shard_names;
 use crate::run::Run;
+use crate::run::account::incident::ChangeKind;
+use crate::run::account::pauses::{Pause, Scope};
 use crate::run::changes::Change;
-use crate::run::incident::ChangeKind;
+use crate::setup::headline::listed;
 use crate::units;
 
 /// The most operations that are searched for a client's node before the incident.
 const LOOK_BACK: usize = 2_000;
+/// A longer list shows only its first and its last steps, and the causes of their takeovers.
+const MOST_ROWS: usize = 16;
+const KEPT_ROWS: (usize, usize) = (2, 6);
 
-/// The incident's first change, and its latest ones.
-pub(super) fn changes(run: &Run) -> Vec<Step> {
-    let (all, played) = (&run.incident.changes, run.session.played_scenario());
-    let step = |(index, &(change, kind)): (usize, &(Change, ChangeKind))| {
-        let rank = match kind {
-            _ if index == 0 => Rank::Frame,
-            _ if index + MOST_STEPS < all.len() => return None,
-            ChangeKind::Fault => Rank::LaterFault,
-            ChangeKind::Repair => Rank::Heal,
-            ChangeKind::Other if matches!(played.script[change.step].action, StepAction::Command { .. }) => {
-                Rank::Heal
-            }
-            ChangeKind::Other => Rank::Other,
+/// The numbered steps of the incident at the playhead. `others` are those of a watched key.
+pub(super) fn list(run: &Run, record: &Record, others: Vec<Step>, is_unfolded: bool) -> Vec<Step> {
+    let changes = &run.incident().changes;
+    let of_change = |&(change, kind): &(Change, ChangeKind)| {
+        Some((
+            Step {
+                is_fault: kind == ChangeKind::Fault,
+                ..Step::new(run, run.event_of(change)?, String::new())
+            },
+            Some(change),
+        ))
+    };
+    let mut all: Vec<(Step, Option<Change>)> = changes.iter().filter_map(of_change).collect();
+    let phases = Phases(all.iter().filter_map(|(step, _)| step.event).collect());
+    let others = [others, of_nodes(run, record, &phases), of_clients(run, &phases)].into_iter().flatten();
+    all.extend(others.map(|step| (step, None)));
+    all.put_in_order_by_key(|(step, _)| (step.at, step.event));
+    (1..).zip(&mut all).for_each(|(number, (step, _))| step.number = number);
+    let played = run.session.played_scenario();
+    if all.len() > MOST_ROWS && !is_unfolded {
+        let tail = all.len() - KEPT_ROWS.1;
+        let is_takeover = |index: &usize| all[*index].1.is_none() && all[*index].0.flag.is_some();
+        let cause = |index: usize| {
+            let (at, faults) = (all[index].0.at, all[..index].iter().filter(|(step, _)| step.is_fault));
+            let old = run.leader_at(Time(at.0.saturating_sub(1)))?;
+            let stops_it = |(_, change): &&(Step, Option<Change>)| {
+                change.is_some_and(|change| played.script[change.step].action.endpoints() == [old.into()])
+            };
+            let since = run
+                .takeovers()
+                .into_iter()
+                .map(|(since, _)| since)
+                .find(|since| *since < at)
+                .unwrap_or_default();
+            let latest = faults.rev().take_while(|(step, _)| step.at >= since);
+            Some(latest.clone().find(stops_it).or(latest.clone().next())?.0.number)
         };
+        let causes: Vec<usize> = (tail..all.len()).filter(is_takeover).filter_map(cause).collect();
+        all.retain(|(step, _)| {
+            step.number <= KEPT_ROWS.0 || step.number > tail || causes.contains(&step.number)
+        });
+    }
+    // Describing a change takes long, so only those that are listed get their words.
+    let in_words = |(step, change): (Step, Option<Change>)| {
+        let Some(change) = change else { return step };
         let (text, place) = describe(run, &played.script[change.step].action, change.from)
             .unwrap_or_else(|| (capitalised(&run.describe_change(change)), None));
-        let (flag, is_fault) = (change_title(run, &played, change), kind == ChangeKind::Fault);
-        Some(Step { flag, is_fault, place, ..Step::new(run, run.event_of(change)?, rank, text) })
+        Step { text, place, flag: change_title(run, &played, change), ..step }
     };
-    all.iter().enumerate().filter_map(step).collect()
+    all.into_iter().map(in_words).collect()
+}
+
+/// The events that divide an incident into phases, in order.
+struct Phases(Vec<EventId>);
+
+impl Phases {
+    /// Groups items that are in the order of their events. Each group is from one phase, and becomes one step.
+    fn group<'a, T>(&self, items: &'a [T], event: impl Fn(&T) -> EventId) -> impl Iterator<Item = &'a [T]> {
+        let phase = move |item: &T| self.0.partition_point(|start| *start <= event(item));
+        items.chunk_by(move |a, b| phase(a) == phase(b))
+    }
 }
 
 /// `None` where the script's own description will do.
@@ -79,78 +129,93 @@ fn describe(run: &Run, action: &StepAction, at: Time) -> Option<(String, Option<
     Some((format!("{subject} {verb}"), Some(node.into())))
 }
 
-/// The steps that the nodes took. Of each kind there is one, but there can be two takeovers.
-pub(super) fn of_nodes(run: &Run, record: &Record, outcome: &Outcome) -> Vec<Step> {
-    let name = |entry: &Entry| run.place_name(entry.node.into());
-    let step = |entry: &Entry, rank, text| Step::new(run, entry.event, rank, text).on(entry.node);
-    let entries = || record.entries.iter();
-    let mut takeovers = entries().rev().filter(|entry| matches!(entry.happening, Happening::TookOver { .. }));
+/// The steps that the nodes took.
+fn of_nodes(run: &Run, record: &Record, phases: &Phases) -> Vec<Step> {
+    let of_kind = |is_it: &dyn Fn(&Entry) -> bool| -> Vec<Entry> {
+        record.entries.iter().copied().filter(is_it).collect()
+    };
+    let takeovers = of_kind(&|entry| matches!(entry.happening, Happening::TookOver { .. }));
     let mut steps = Vec::new();
-    if let Some(shard) = &outcome.shard {
-        let is_it = |entry: &&Entry| {
-            Some(entry.node) == shard.leader
-                && outcome.pause.and_then(|pause| pause.end).is_none_or(|end| entry.event < end)
-        };
-        let entry = takeovers
-            .find(is_it)
-            .filter(|entry| outcome.pause.is_none_or(|pause| run.time_of(entry.event) >= pause.from));
+    if run.shows_shards() {
         steps.extend(
-            entry.map(|entry| step(entry, Rank::Recovery, texts::took_over_shard(name(entry), &shard.label))),
+            phases.group(&takeovers, |entry| entry.event).map(|group| shard_takeovers(run, group, phases)),
         );
     } else if let Some(role) = run.leader_word() {
-        let latest = takeovers.clone().next();
-        for (entry, rank) in takeovers.zip([Rank::Recovery, Rank::Heal]) {
-            let text = takeover(run, entry, role, rank == Rank::Recovery);
-            steps.push(Step { flag: Some(takeover_title(run, entry.node)), ..step(entry, rank, text) });
+        for (index, entry) in takeovers.iter().enumerate() {
+            let step = Step::new(run, entry.event, takeover(run, entry, role, index + 1 == takeovers.len()));
+            steps.push(Step { flag: Some(takeover_title(run, entry.node)), ..step.on(entry.node) });
         }
-        // The winner's timeout explains the takeover. Until there is a winner, the first timeout does.
-        let mut timeouts = entries().filter(|entry| matches!(entry.happening, Happening::TimedOut(_)));
-        let timeout = match latest {
-            Some(won) => timeouts.rfind(|entry| entry.node == won.node && entry.event < won.event),
-            None => timeouts.next(),
-        };
-        steps.extend(timeout.map(|entry| {
-            let text = match entry.happening {
-                Happening::TimedOut(Some(silence)) => {
-                    texts::timed_out_after(name(entry), units::span(silence))
-                }
-                _ => texts::timed_out(name(entry)),
-            };
-            step(entry, Rank::Detection, text)
-        }));
     }
-    let noted = |role| {
-        entries().rfind(|entry| entry.happening == Happening::Noted(role)).filter(|_| !run.shows_shards())
+    let mut add = |phases: &Phases,
+                   is_it: &dyn Fn(&Entry) -> bool,
+                   words: &dyn Fn(String, &[Entry]) -> String| {
+        for group in phases.group(&of_kind(is_it), |entry| entry.event) {
+            steps
+                .push(Step::new(run, group[0].event, words(node_names(run, group), group)).on(group[0].node));
+        }
     };
-    steps.extend(
-        noted(NoteRole::SteppedDown).map(|entry| step(entry, Rank::Other, texts::stepped_down(name(entry)))),
-    );
-    steps.extend(
-        noted(NoteRole::BecameHead).map(|entry| step(entry, Rank::Recovery, texts::became_head(name(entry)))),
-    );
-    steps.extend(
-        noted(NoteRole::DroppedReplica)
-            .map(|entry| Step::new(run, entry.event, Rank::Recovery, texts::DROPPED_REPLICA.to_owned())),
-    );
-    let first = |role| entries().find(|entry| entry.happening == Happening::Noted(role));
-    steps.extend(
-        first(NoteRole::InDoubt).map(|entry| step(entry, Rank::Detection, texts::in_doubt(name(entry)))),
-    );
+    // Each takeover has timeouts of its own.
+    let mut terms =
+        Phases(phases.0.iter().copied().chain(takeovers.iter().map(|entry| entry.event)).collect());
+    terms.0.put_in_order();
+    add(&terms, &|entry| matches!(entry.happening, Happening::TimedOut(_)), &|names, group| match group[0]
+        .happening
+    {
+        Happening::TimedOut(Some(silence)) => texts::timed_out_after(names, units::span(silence)),
+        _ => texts::timed_out(names),
+    });
+    let is_noted = |role| move |entry: &Entry| entry.happening == Happening::Noted(role);
+    if !run.shows_shards() {
+        add(phases, &is_noted(NoteRole::SteppedDown), &|names, _| texts::stepped_down(names));
+        add(&terms, &is_noted(NoteRole::BecameHead), &|_, group| {
+            texts::became_head(run.place_name(group[group.len() - 1].node.into()))
+        });
+        add(phases, &is_noted(NoteRole::DroppedReplica), &|_, _| texts::DROPPED_REPLICA.to_owned());
+    }
+    add(phases, &is_noted(NoteRole::InDoubt), &|names, _| texts::in_doubt(names));
     // A watched key has steps of its own for these.
     if !run.is_watched {
-        steps.extend(
-            first(NoteRole::ChangedHints)
-                .map(|entry| step(entry, Rank::Detection, texts::keeps_hints(name(entry)))),
+        let healed = run.incident().times_of(ChangeKind::Repair).next();
+        let is_healed = |entry: &Entry| healed.is_some_and(|at| run.time_of(entry.event) >= at);
+        // Handing hints over changes them too.
+        add(phases, &|entry| is_noted(NoteRole::ChangedHints)(entry) && !is_healed(entry), &|names, _| {
+            texts::keeps_hints(names)
+        });
+        add(
+            phases,
+            &|entry| matches!(entry.happening, Happening::CatchesUp(_)) && is_healed(entry),
+            &|_, group| {
+                let Entry { node, happening: Happening::CatchesUp(mechanism), .. } = group[0] else {
+                    unreachable!("only catch-ups are grouped")
+                };
+                texts::catches_up(run.place_name(node.into()), run.mechanism_name(mechanism))
+            },
         );
-        let healed = run.incident.times_of(ChangeKind::Repair).next_back();
-        steps.extend(entries().find_map(|entry| {
-            let Happening::CatchesUp(mechanism) = entry.happening else { return None };
-            (run.time_of(entry.event) >= healed?).then(|| {
-                step(entry, Rank::Recovery, texts::catches_up(name(entry), run.mechanism_name(mechanism)))
-            })
-        }));
     }
     steps
+}
+
+/// The trace doesn't say which shard a takeover is for, so this compares the leaders at both ends of the phase.
+fn shard_takeovers(run: &Run, group: &[Entry], phases: &Phases) -> Step {
+    let next = phases.0.partition_point(|start| *start <= group[0].event);
+    let from = Time(run.time_of(phases.0[next.saturating_sub(1)]).0.saturating_sub(1));
+    let to =
+        phases.0.get(next).map_or(run.session.now(), |event| Time(run.time_of(*event).0.saturating_sub(1)));
+    let shards = run.shards().map(|shards| shards.shards).unwrap_or_default();
+    let has_new_leader = |index: usize| {
+        let [old, new] = [from, to].map(|at| run.shard_timeline.state(shards[index].first, at).leader);
+        old != new && group.iter().any(|entry| Some(entry.node) == new)
+    };
+    let taken = shard_names(run, &has_new_leader).unwrap_or_else(|| texts::A_SHARD.to_owned());
+    let names = node_names(run, group);
+    Step::new(run, group[0].event, texts::took_over_shard(names, taken)).on(group[0].node)
+}
+
+fn node_names(run: &Run, group: &[Entry]) -> String {
+    let mut nodes: Vec<NodeId> = group.iter().map(|entry| entry.node).collect();
+    nodes.put_in_order();
+    nodes.dedup();
+    run.place_names(&nodes)
 }
 
 fn takeover(run: &Run, entry: &Entry, role: &str, is_latest: bool) -> String {
@@ -171,57 +236,96 @@ fn takeover(run: &Run, entry: &Entry, role: &str, is_latest: bool) -> String {
     if was_split { texts::won_after_split(name, prize) } else { texts::won(name, prize, votes, voters) }
 }
 
-/// The steps that the clients saw. `lost` has the event of each write that the incident has lost.
-pub(super) fn of_clients(run: &Run, outcome: &Outcome, lost: &[EventId]) -> Vec<Step> {
-    let resumed = match (outcome.pause, outcome.slowest, &outcome.shard) {
-        (Some(pause), _, Some(shard)) => pause.end.map(|end| (end, texts::shard_resumed(&shard.with_others))),
-        (Some(pause), ..) => pause.end.map(|end| (end, texts::RESUMED.to_owned())),
-        (None, Some((client, pause)), _) => {
-            pause.end.map(|end| (end, texts::client_resumed(run.names.client(client))))
-        }
-        _ => None,
+/// The steps that the clients saw.
+fn of_clients(run: &Run, phases: &Phases) -> Vec<Step> {
+    let (pauses, mut steps) = (&run.account.pauses, Vec::new());
+    let ended = |is_it: &dyn Fn(&Pause) -> bool| {
+        let mut ends: Vec<(EventId, Scope)> =
+            pauses.iter().filter(|one| is_it(one)).filter_map(|one| Some((one.end?.0, one.scope))).collect();
+        ends.put_in_order_by_key(|(event, _)| *event);
+        ends
     };
-    let loss = lost.iter().max().map(|event| {
-        let text = if lost.len() == 1 {
+    let resumed = |(event, _): (EventId, Scope)| Step::new(run, event, texts::RESUMED.to_owned());
+    steps.extend(ended(&|pause| pause.scope == Scope::Cluster).into_iter().map(resumed));
+    for group in phases.group(&ended(&|pause| matches!(pause.scope, Scope::Shard(_))), |(event, _)| *event) {
+        let shards = shard_names(run, &|index| group.iter().any(|(_, scope)| *scope == Scope::Shard(index)));
+        steps.extend(shards.map(|shards| Step::new(run, group[0].0, texts::shard_resumed(shards))));
+    }
+    // During a pause of the cluster, every client's writes pause.
+    let is_own = |pause: &Pause| {
+        let overlaps = |other: &Pause| {
+            other.scope == Scope::Cluster && (pause.from..pause.from + pause.length).contains(&other.from)
+        };
+        matches!(pause.scope, Scope::Client(_)) && !pauses.iter().any(overlaps)
+    };
+    for group in phases.group(&ended(&is_own), |(event, _)| *event) {
+        let client = |(_, scope): &(EventId, Scope)| {
+            if let Scope::Client(client) = scope { Some(*client) } else { None }
+        };
+        let text =
+            texts::client_resumed(client_names(run, &group.iter().filter_map(client).collect::<Vec<_>>()));
+        steps.push(Step::new(run, group[0].0, text));
+    }
+    let mut lost = run.account.damage.lost.clone();
+    lost.put_in_order_by_key(|(at, _)| *at);
+    for group in phases.group(&lost, |(at, one)| one.event.max(EventId(run.first_event_from(*at) as u32))) {
+        let (at, first) = group[0];
+        let text = if group.len() == 1 {
             texts::LOST_ONE.to_owned()
         } else {
-            texts::lost(units::grouped(lost.len() as f64))
+            texts::lost(units::grouped(group.len() as f64))
         };
-        Step::new(run, *event, Rank::Recovery, text)
-    });
+        steps.push(Step { at, ..Step::new(run, first.event, text) });
+    }
     // With shards, the node of a request can depend on its key.
-    let switches = run
-        .frame
-        .clients
-        .iter()
-        .filter(|_| !run.is_watched && !run.shows_shards())
-        .filter_map(|client| switch(run, client.id));
-    resumed
-        .map(|(event, text)| Step::new(run, event, Rank::Service, text))
-        .into_iter()
-        .chain(loss)
-        .chain(switches.take(2))
-        .collect()
+    let clients = run.frame.clients.iter().filter(|_| !run.is_watched && !run.shows_shards());
+    let mut switches: Vec<_> = clients.filter_map(|client| switch(run, client.id)).collect();
+    switches.put_in_order_by_key(|(request, _)| request.returned_event);
+    for group in phases.group(&switches, |(request, _)| request.returned_event) {
+        let (first, [old, new]) = (group[0].0, group[0].1.map(|node| run.place_name(node.into())));
+        let names = client_names(run, &group.iter().map(|(request, _)| request.client).collect::<Vec<_>>());
+        let is_alike = group.iter().all(|(_, nodes)| *nodes == group[0].1);
+        let text = if is_alike { texts::switched(names, old, new) } else { texts::switched_nodes(names) };
+        steps.push(Step::new(run, first.returned_event, text).on(first.client));
+    }
+    steps
 }
 
-/// A client's first successful request at another node than before the incident.
-fn switch(run: &Run, client: ClientId) -> Option<Step> {
+fn client_names(run: &Run, clients: &[ClientId]) -> String {
+    match clients {
+        [_] | [_, _] => {
+            listed(&clients.iter().map(|client| run.names.client(*client).to_owned()).collect::<Vec<_>>())
+        }
+        _ => units::count(clients.len() as u64, texts::CLIENT),
+    }
+}
+
+/// A client's first success at another node than before the incident, and both nodes.
+fn switch(run: &Run, client: ClientId) -> Option<(&Operation, [NodeId; 2])> {
     let setup = run.session.setup().clients.get(client.index())?;
     if setup.failover == Failover::Off || setup.caches_map || setup.home == Home::RoundRobin {
         return None;
     }
     let (all, later) =
-        (&run.session.cluster().history().operations, run.operations_from(run.incident.start()?));
+        (&run.session.cluster().history().operations, run.operations_from(run.incident().start()?));
     let node = |one: &Operation| one.node.filter(|_| one.client == client);
     let old = all[..all.len() - later.len()].iter().rev().take(LOOK_BACK).find_map(node)?;
-    let mut after_failure =
-        later.iter().filter(|one| one.client == client).skip_while(|one| one.outcome.is_success());
-    let request =
-        after_failure.find(|one| one.outcome.is_success() && one.node.is_some_and(|new| new != old))?;
-    let text = texts::switched(
-        run.names.client(client),
-        run.place_name(old.into()),
-        run.place_name(request.node?.into()),
-    );
-    Some(Step::new(run, request.invoked_event, Rank::Client, text).on(client))
+    let own = later.iter().filter(|one| one.client == client);
+    let is_elsewhere = |one: &&Operation| one.outcome.is_success() && one.node.is_some_and(|new| new != old);
+    // Writes may go straight to the leader, so it only counts while a request at the old node has had no success.
+    let follows_failure = |one: &&Operation| {
+        let mut earlier = own.clone().take_while(|other| other.id < one.id);
+        earlier.any(|other| {
+            other.node == Some(old)
+                && !(other.outcome.is_success() && other.returned_event < one.returned_event)
+        })
+    };
+    let first = own.clone().filter(is_elsewhere).find(follows_failure)?;
+    let rivals = own
+        .clone()
+        .take_while(|one| one.invoked_event < first.returned_event)
+        .filter(is_elsewhere)
+        .filter(follows_failure);
+    let request = rivals.min_by_key(|one| one.returned_event)?;
+    Some((request, [old, request.node?]))
 }

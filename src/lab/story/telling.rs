@@ -4,7 +4,7 @@ use netsplit_sim::ids::EventId;
 use netsplit_sim::time::Time;
 use netsplit_texts::capitalised;
 
-use super::step::{Rank, Step};
+use super::step::Step;
 use super::texts;
 use crate::run::changes::Change;
 use crate::run::side::Side;
@@ -59,16 +59,7 @@ pub(super) fn earlier(changes: &[Told]) -> Option<String> {
 }
 
 impl Told {
-    pub(super) fn step(&self) -> Step {
-        let text = capitalised(&self.text);
-        Step {
-            at: self.from,
-            event: self.event,
-            text,
-            flag: None,
-            is_fault: false,
-            place: None,
-            rank: Rank::Other,
-        }
+    pub(super) fn step(&self, number: usize) -> Step {
+        Step { number, at: self.from, event: self.event, text: capitalised(&self.text), ..Step::default() }
     }
 }

@@ -6,7 +6,6 @@ use netsplit_texts::texts;
 texts! {
     NOW = "now";
     at(time) = "at {time}";
-    seconds(number) = "{number}\u{a0}s";
     the_leader(node, role) = "{node}, the {role},";
     CRASHED = "«crashed»";
     LOST_ITS_DISK = "«lost its disk»";
@@ -24,24 +23,25 @@ texts! {
     stepped_down(node) = "{node} «stepped down»";
     became_head(node) = "{node} «became the head» of the chain";
     DROPPED_REPLICA = "The controller «removed a replica»";
-    in_doubt(node) = "{node} had voted yes, and was «in doubt»";
+    in_doubt(node) = "{node} voted yes, and had to wait «in doubt»";
     keeps_hints(node) = "{node} began to «store hints»";
     catches_up(node, mechanism) = "{node} got updates via «{mechanism}»";
     RESUMED = "«Writes resumed»";
-    client_resumed(client) = "{client}’s «writes resumed»";
+    client_resumed(clients) = "«Writes resumed» for {clients}";
     shard_resumed(shards) = "«Writes resumed» on {shards}";
     switched(client, old, new) = "{client} «switched» from {old} to {new}";
+    switched_nodes(clients) = "{clients} «switched» to other nodes";
     LOST_ONE = "«1 acknowledged write was lost»";
     lost(count) = "«{count} acknowledged writes were lost»";
-    shard(label) = "shard {label}";
-    OTHER = "other";
-    and(one, others) = "{one} and {others}";
+    A_SHARD = "a shard";
+    CLIENT = "client";
 }
 
 // The last step, and its offer.
 texts! {
     TIMERS_RUN = "The other nodes «haven’t timed out yet»";
     collects_votes(node) = "{node} is «collecting votes»";
+    collects_pre_votes(node) = "{node} is «collecting pre-votes»";
     compete(one, other) = "{one} and {other} «compete for votes»";
     no_majority(reached, voters) = "No node can win: «{reached} of {voters} is no majority»";
     log_is_old(node) = "{node} can’t win, because «its log is too old»";
@@ -64,11 +64,6 @@ texts! {
 
 // Captions.
 texts! {
-    paused(time) = "«Writes paused for {time}».";
-    paused_longer_for(time, client, longer) = "«Writes paused for {time}»⟦, and {client}’s for {longer}⟧.";
-    client_paused(client, time) = "«{client}’s writes paused for {time}».";
-    shard_paused(shard, time) = "«Writes to {shard} paused for {time}».";
-    NOTHING_LOST = " No acknowledged write was lost.";
     asks_for_pre_votes(node, votes, needed) = "«{node} ⟦timed out, and ⟧asks whether it could win»⟦ an election⟧. It has {votes} of the {needed} pre-votes that it needs.";
     asks_for_votes(node, votes, needed) = "«{node} is asking for votes.» It has {votes}⟦, including its own⟧, and needs a majority of {needed}.";
 }

@@ -16,7 +16,7 @@ use crate::geometry::{Curve, Point, Rect, step};
 use crate::map::Map;
 use crate::map::picture::values::{ArrowKind, ValueArrow};
 use crate::run::Run;
-use crate::run::incident::ChangeKind;
+use crate::run::account::incident::ChangeKind;
 use crate::run::values::{ValueTile, Values};
 use crate::units;
 
@@ -77,7 +77,7 @@ pub(super) fn arrows(
     messages.retain(|(one, ..)| one.stage != Stage::Lost || run.carries(one.from, one.to));
     // An arrow from before a cut, a crash or a heal would look current.
     let changed = run
-        .incident
+        .incident()
         .changes
         .iter()
         .rfind(|(_, kind)| *kind != ChangeKind::Other)

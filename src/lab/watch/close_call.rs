@@ -26,7 +26,7 @@ impl CloseCall {
             (write.returned..Some(run.time_of(second))).contains(&Some(change.from))
                 && matches!(script[change.step].action, StepAction::Do(Action::Crash(one) | Action::CrashUnsynced(one) | Action::Wipe(one)) if one == node)
         };
-        let crash = run.incident.changes.iter().map(|(change, _)| *change).find(is_it)?;
+        let crash = run.incident().changes.iter().map(|(change, _)| *change).find(is_it)?;
         let (crashed, mut messages, mut has_arrived) = (run.event_of(crash)?, Vec::new(), false);
         for (id, event) in
             cluster.trace().numbered(write.invoked_event.index()).take_while(|(id, _)| *id < second)

@@ -10,7 +10,7 @@ use netsplit_sim::trace::{Event, EventKind};
 
 use super::tape::Track;
 use crate::run::Run;
-use crate::run::incident::ChangeKind;
+use crate::run::account::incident::ChangeKind;
 use crate::run::values::copies::Held;
 use crate::run::values::history::KeyHistory;
 
@@ -154,7 +154,7 @@ impl Marks {
         // The same messages also spread a write when nothing has failed.
         let written = cluster.history().operations[history.writes.last()?.op.index()].invoked;
         let has_missed =
-            run.incident.times_of(ChangeKind::Repair).any(|healed| (written..=sent).contains(&healed));
+            run.incident().times_of(ChangeKind::Repair).any(|healed| (written..=sent).contains(&healed));
         if has_missed || !matches!(mechanism, Mechanism::Log | Mechanism::Merge) {
             let theirs = tracks
                 .iter()

@@ -1,17 +1,14 @@
 //! Plays the user's request in slow motion, and pauses at its response if a read could now return an old value.
 
-use netsplit_sim::cluster::Progress;
 use netsplit_sim::history::Operation;
+use netsplit_sim::ids::OpId;
 use netsplit_sim::time::{Span, Time};
 
 use super::finding::has_old_copy;
 use super::{Watch, values};
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::run::time_scale::slowdown;
-use crate::units::SPEEDS;
 use crate::workspace::Workspace;
-use crate::workspace::clock::SEEK;
 
 /// The longest slow motion, in seconds of real time. A request may take far longer to time out.
 const LONGEST_S: f64 = 6.0;
@@ -21,6 +18,7 @@ pub(super) struct Pace {
     awaited: Option<usize>,
     from: Time,
     ms_per_second: f64,
+    was_skipped: bool,
     /// The run's edit revision when the request was sent.
     pub(super) revision: u64,
 }
@@ -38,6 +36,7 @@ impl Pace {
             awaited: Some(number),
             from: run.session.seek_target(),
             ms_per_second: run.slow_motion_ms(),
+            was_skipped: false,
             revision: run.session.edit_revision(),
         }
     }
@@ -46,57 +45,38 @@ impl Pace {
         let run = &workspace.runs[Side::A];
         let period = self.from..self.from + Span::from_ms_f64(LONGEST_S * self.ms_per_second);
         !workspace.page.reduced_motion
+            && !self.was_skipped
             && period.contains(&run.session.now())
             && (self.awaited.is_some() || has_old_copy(run))
     }
 }
 
 impl Watch {
-    /// Such as `20× slower`, during slow motion.
-    pub fn slowdown(&self, workspace: &Workspace) -> Option<String> {
-        let pace = self.pace.as_ref().filter(|pace| workspace.clock.playing && pace.is_slow(workspace))?;
-        Some(slowdown(pace.ms_per_second))
+    /// The slow motion that the user's request asks for.
+    pub(crate) fn slow_request(&self, workspace: &Workspace) -> Option<f64> {
+        self.pace.as_ref().filter(|pace| pace.is_slow(workspace)).map(|pace| pace.ms_per_second)
     }
 
-    /// Plays one frame. Returns false if there is no request to play, so that ordinary playback takes over.
-    pub(crate) fn play(
-        &mut self,
-        workspace: &mut Workspace,
-        real_ms: f64,
-        has_time: &mut dyn FnMut() -> bool,
-    ) -> bool {
+    pub(crate) fn skip(&mut self) {
+        self.pace.iter_mut().for_each(|pace| pace.was_skipped = true);
+    }
+
+    /// The request whose response ends the next frame.
+    pub(crate) fn awaited(&self, run: &Run) -> Option<OpId> {
+        Some(request(run, self.pace.as_ref()?.awaited?)?.id)
+    }
+
+    /// Call it after each frame that has played.
+    pub(crate) fn pause_at_response(&mut self, workspace: &mut Workspace) {
         let run = &workspace.runs[Side::A];
-        let awaited =
-            self.pace.as_ref().and_then(|pace| request(run, pace.awaited?)).map(|request| request.id);
+        let awaited = self.awaited(run).and_then(|op| run.operation(op));
         self.pace.take_if(|pace| awaited.is_none() && (pace.awaited.is_some() || !pace.is_slow(workspace)));
-        let has_repair = self.pace.is_some() && self.next_repair(run).is_some();
-        let Some(pace) = &mut self.pace else { return false };
-        let speed =
-            if pace.is_slow(workspace) { pace.ms_per_second } else { SPEEDS[workspace.clock.speed].as_ms() };
-        let target = run.session.now() + Span::from_ms_f64(speed * real_ms / 1_000.0);
-        let response =
-            |run: &Run| run.operation(awaited?).filter(|request| request.returned.is_some()).copied();
-        // One instant at a time, so that the playhead stops exactly at the response.
-        while response(&workspace.runs[Side::A]).is_none() {
-            let next =
-                workspace.runs[Side::A].session.cluster().next_at().map_or(target, |next| next.min(target));
-            if workspace.advance(next, SEEK) == Progress::TraceFull {
-                self.pace = None;
-                return false;
-            }
-            if next == target || !workspace.clock.playing || !has_time() {
-                break;
-            }
-        }
-        workspace.refresh(Side::A);
-        let run = &workspace.runs[Side::A];
-        if let Some(response) = response(run) {
-            // At full speed, a cached value would expire before the user's next click.
-            let is_cached = run.session.cluster().cached(response.client, response.call.key()).is_some();
-            workspace.clock.playing =
-                !(has_old_copy(run) && !has_repair || is_cached || workspace.clock.stays_paused);
-            pace.awaited = None;
-        }
-        true
+        let Some(response) = awaited.filter(|request| request.returned.is_some()) else { return };
+        // At full speed, a cached value would expire before the user's next click.
+        let is_cached = run.session.cluster().cached(response.client, response.call.key()).is_some();
+        workspace.clock.playing = !(has_old_copy(run) && self.next_repair(run).is_none()
+            || is_cached
+            || workspace.clock.stays_paused);
+        self.pace.iter_mut().for_each(|pace| pace.awaited = None);
     }
 }

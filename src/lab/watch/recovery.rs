@@ -3,22 +3,23 @@
 use std::ops::Range;
 
 use netsplit_protocols::profile::recovery::Mechanism;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{NodeId, OpId, Value};
 use netsplit_sim::time::Time;
 
 use super::caption::Words;
-use super::finding::{Finding, finding, is_write, latest, old_replicas, requests};
+use super::finding::{Finding, finding, latest, old_replicas, requests};
 use super::marks::{Change, Mark, Repair};
 use super::merge::state_text;
 use super::{Watch, texts, values};
 use crate::results::status::Status;
 use crate::run::Run;
-use crate::run::incident::ChangeKind;
+use crate::run::account::incident::ChangeKind;
 use crate::run::side::Side;
 use crate::run::values::copies::is_confirmed;
 use crate::run::values::history::Content;
-use crate::story::step::{Rank, Step};
+use crate::story::step::Step;
 
 impl Watch {
     /// The marks since the user's last write, including those just ahead of the playhead.
@@ -43,23 +44,29 @@ impl Watch {
 
     /// The key's steps in the incident at the playhead.
     pub(crate) fn steps(&self, run: &Run) -> Vec<Step> {
-        let (Some(values), Some(start)) = (values(run), run.incident.start()) else { return Vec::new() };
+        let (Some(values), Some(start)) = (values(run), run.incident().start()) else { return Vec::new() };
         let (words, now) = (Words { run, values }, run.session.now());
         let marks = self.tape.as_ref().map_or(&[][..], |tape| tape.marks.until(now));
-        let own: Vec<&Operation> = requests(run, values).filter(|request| request.invoked >= start).collect();
+        let (mut own, pending): (Vec<&Operation>, Vec<&Operation>) = requests(run, values)
+            .filter(|request| request.invoked >= start)
+            .partition(|request| request.returned.is_some());
+        own.put_in_order_by_key(|request| request.returned_event);
         let is_repeat = |a: &&Operation, b: &&Operation| {
             a.client == b.client && a.call == b.call && a.outcome == b.outcome
         };
         let mut steps: Vec<Step> =
             own.chunk_by(is_repeat).filter_map(|same| words.request_step(same, marks)).collect();
+        let stuck = pending.last().and_then(|request| words.reached_only(request, marks));
         let marks = || marks.iter().filter(|mark| mark.at > start);
-        let step = |mark: &Mark, text| Step::new(run, mark.event, Rank::Recovery, text);
+        let step = |mark: &Mark, text| Step::new(run, mark.event, text);
         steps.extend(marks().find_map(|mark| {
             let Change::Hint(Some((_, owner))) = mark.change else { return None };
             Some(step(mark, texts::stored_hint(words.node(mark.node), words.node(owner))))
         }));
-        let healed = run.incident.times_of(ChangeKind::Repair).next_back();
-        let recovery = marks().filter(|mark| Some(mark.at) >= healed).find_map(|mark| {
+        let repairs: Vec<Time> = run.incident().times_of(ChangeKind::Repair).collect();
+        let (healed, phase) =
+            (repairs.last().copied(), |at: Time| repairs.partition_point(|repair| *repair <= at));
+        let recoveries = marks().filter_map(|mark| {
             let node = words.node(mark.node);
             Some(step(
                 mark,
@@ -73,6 +80,10 @@ impl Watch {
                 },
             ))
         });
+        // Each repair has one such step.
+        let mut recoveries: Vec<Step> = recoveries.collect();
+        recoveries.dedup_by_key(|step| phase(step.at));
+        let has_recovered = recoveries.last().is_some_and(|step| Some(step.at) >= healed);
         let in_flight = || {
             let (mark, repair) =
                 self.repairs(run).find(|(mark, repair)| (repair.sent..mark.at).contains(&now))?;
@@ -85,7 +96,8 @@ impl Watch {
                 .filter(|_| is_missed)
                 .map(|copy| texts::is_still_stale(words.node(copy.node)))
         };
-        steps.extend(recovery.or_else(|| in_flight().or_else(stale).map(|text| Step::now(run, text))));
+        let present = (!has_recovered).then(|| in_flight().or_else(stale)).flatten().or(stuck);
+        steps.extend(recoveries.into_iter().chain(present.map(|text| Step::now(run, text))));
         steps
     }
 
@@ -171,23 +183,24 @@ impl Words<'_> {
         start + &trigger
     }
 
-    /// One step for a request, or for several equal ones in a row.
+    /// Describes a write that hasn't succeeded, and that only a minority has logged.
+    fn reached_only(&self, request: &Operation, marks: &[Mark]) -> Option<String> {
+        let is_logged = |mark: &&Mark| matches!(mark.change, Change::Logged(op) if op == request.id);
+        let nodes: Vec<NodeId> = marks.iter().filter(is_logged).map(|mark| mark.node).collect();
+        let is_minority = !nodes.is_empty() && 2 * nodes.len() <= self.values.copies.len();
+        (is_minority && !request.outcome.is_success())
+            .then_some(texts::reached_only(self.whose(request.id)?, self.run.place_names(&nodes)))
+    }
+
+    /// One step for a finished request, or for several equal ones in a row.
     fn request_step(&self, same: &[&Operation], marks: &[Mark]) -> Option<Step> {
-        let request = *same.last()?;
+        let request = *same.first()?;
         let (client, value) = (self.client(request), |value| self.run.value_text(self.values, Some(value)));
-        if !request.outcome.is_success() && is_write(&request) {
-            let is_logged = |mark: &&Mark| matches!(mark.change, Change::Logged(op) if op == request.id);
-            let logged: Vec<&Mark> = marks.iter().filter(is_logged).collect();
-            let nodes: Vec<NodeId> = logged.iter().map(|mark| mark.node).collect();
-            if let Some(last) = logged.last().filter(|_| 2 * nodes.len() <= self.values.copies.len()) {
-                let text = texts::reached_only(self.whose(request.id)?, self.run.place_names(&nodes));
-                return Some(Step::new(self.run, last.event, Rank::Request, text));
-            }
-        }
-        request.returned?;
         let text = match request.call {
             Call::Read { .. } if !request.outcome.is_success() => texts::step_read_failed(client),
-            _ if !request.outcome.is_success() => texts::step_unacknowledged(self.whose(request.id)?),
+            _ if !request.outcome.is_success() => self
+                .reached_only(request, marks)
+                .unwrap_or(texts::step_unacknowledged(self.whose(request.id)?)),
             Call::Read { .. } if self.values.history.is_stale(request.id) => {
                 texts::step_stale_read(client, self.result(request))
             }
@@ -200,13 +213,6 @@ impl Words<'_> {
             Call::Remove { value: removed, .. } => texts::step_removed(client, value(removed)),
             _ => texts::step_acknowledged(self.whose(request.id)?),
         };
-        let is_routine =
-            !is_write(&request) && request.outcome.is_success() && !self.values.history.is_stale(request.id);
-        Some(Step::new(
-            self.run,
-            request.returned_event,
-            if is_routine { Rank::Heal } else { Rank::Request },
-            text,
-        ))
+        Some(Step::new(self.run, request.returned_event, text))
     }
 }

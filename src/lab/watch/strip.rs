@@ -11,7 +11,7 @@ use super::marks::Change;
 use super::tape::{Tape, Track};
 use super::{Watch, route, texts, values};
 use crate::run::Run;
-use crate::run::incident::ChangeKind;
+use crate::run::account::incident::ChangeKind;
 use crate::run::large_cluster::longest_delay;
 use crate::run::values::copies::Held;
 use crate::run::values::{Look, ValueTile, Values};
@@ -70,10 +70,10 @@ impl Watch {
     pub(super) fn record(&mut self, run: &Run, values: &Values) {
         let (key, (mut from, mut to), now) = (values.history.key, window(run, values), run.session.now());
         let (owners, _) = owners(run, values, from);
-        if let Some(start) = run.incident.start().filter(|_| !values.history.is_busy) {
+        if let Some(start) = run.incident().start().filter(|_| !values.history.is_busy) {
             // Only the tape knows which message in flight will repair a copy, so it runs ahead. During a drag that would be wasted.
             let is_dragged = run
-                .incident
+                .incident()
                 .changes
                 .last()
                 .is_some_and(|(last, kind)| *kind == ChangeKind::Other && now < last.to + BUSY);
@@ -206,7 +206,7 @@ fn window(run: &Run, values: &Values) -> (Time, Time) {
         _ => last,
     };
     let in_incident = run
-        .incident
+        .incident()
         .start()
         .and_then(|start| requests(run, values).filter(is_write).find(|write| write.invoked >= start));
     let first = first.into_iter().chain(in_incident).min_by_key(|write| write.id);

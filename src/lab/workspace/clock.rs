@@ -50,6 +50,8 @@ pub struct Clock {
     /// The fraction of a virtual nanosecond left over from the last frame.
     pub(crate) remainder: f64,
     pub rebuilding: bool,
+    /// Whether a playing run keeps its snapshot until [`crate::Lab::take_snapshot`]. Otherwise each frame takes one.
+    pub paces_snapshots: bool,
     /// Milliseconds of real time since the page opened, summed over the frames.
     pub clock_ms: f64,
     pub stride: Stride,
@@ -66,6 +68,7 @@ impl Clock {
             speed: 10,
             remainder: 0.0,
             rebuilding: false,
+            paces_snapshots: false,
             clock_ms: 0.0,
             stride: Stride::Event,
             easing: Easing::default(),

@@ -33,9 +33,9 @@ use crate::page::Page;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::panels::PanelHeight;
 use crate::page::work::Edit;
-use crate::run::Run;
 use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
+use crate::run::{Accuracy, Run};
 use branches::Branches;
 use clock::{Clock, SEEK};
 use earlier_step::EarlierStep;
@@ -218,12 +218,21 @@ impl Workspace {
         self.clock.rebuilding &= self.runs.is_replaying();
         let watched = self.watched();
         self.runs[side].is_watched = self.is_watching();
-        if self.clock.is_at_rest() {
-            self.runs[side].update_exactly(watched);
-        } else {
-            self.runs[side].update(watched);
-        }
+        let accuracy = match &self.clock {
+            clock if clock.is_at_rest() => Accuracy::Exact,
+            clock if clock.paces_snapshots && !clock.rebuilding => Accuracy::BetweenSnapshots,
+            _ => Accuracy::Fast,
+        };
+        self.runs[side].update(watched, accuracy);
         self.events.push(Event::Updated(side));
+    }
+
+    /// Brings the runs' accounts up to the playhead.
+    pub(crate) fn take_snapshot(&mut self) {
+        for &side in self.runs.sides() {
+            self.runs[side].take_snapshot();
+            self.events.push(Event::Updated(side));
+        }
     }
 
     /// Refreshes each run whose session has moved, or that has just come to rest. So no feature ever combines the frame of one

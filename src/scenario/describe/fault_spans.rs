@@ -9,9 +9,10 @@ use netsplit_sim::ids::{Endpoint, EndpointKind};
 use netsplit_sim::sites::{closest_neighbour, links_after_move};
 use netsplit_sim::time::{Span, Time};
 
+pub use crate::describe::impairments::Impairments;
 use crate::describe::texts;
 use crate::model::names::Names;
-use crate::model::{Role, Scenario, Step, StepAction};
+use crate::model::{Role, Scenario, StepAction};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultCategory {
@@ -76,7 +77,7 @@ pub struct FaultSpan {
     pub category: FaultCategory,
     /// The span ends when exactly this fault is repaired.
     pub fault: Fault,
-    /// `None` for a fault of the whole network.
+    /// `None` for a fault of the network or of a link.
     pub endpoint: Option<Endpoint>,
     pub text: String,
 }
@@ -87,7 +88,7 @@ pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     let endpoints = names.endpoints();
     let mut spans = Vec::new();
     let mut tracker = CutTracker::new(scenario, &endpoints);
-    let mut began = Time::ZERO;
+    let (mut began, mut links) = (Time::ZERO, Impairments::new(scenario));
     for step in &scenario.script {
         let was_cut = !tracker.cuts.is_empty();
         // Until the node is known, a repair of the old leader ends the fault of the leader.
@@ -98,7 +99,12 @@ pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
             _ => {}
         }
         each.iter().for_each(|action| track_node(&mut spans, &names, step.at, action));
-        track_network(&mut spans, &names, scenario, step);
+        if matches!(step.action, StepAction::SetLink { .. } | StepAction::SetNetwork { .. }) {
+            links.apply(&step.action);
+            for (fault, excess) in links.by_fault() {
+                open_or_close(&mut spans, &names, (fault, None), step.at, excess > 0.0);
+            }
+        }
     }
     if !tracker.cuts.is_empty() {
         spans.push(cut_span(began, Time::MAX));
@@ -261,6 +267,7 @@ fn track_node(spans: &mut Vec<FaultSpan>, names: &Names, at: Time, action: &Step
             (node, Fault::Down, true)
         }
         Action::Restart(node) => (node, Fault::Down, false),
+        Action::Pause(node) if open_span(spans, (Fault::Down, Some((*node).into()))).is_some() => return,
         Action::Pause(node) => (node, Fault::Paused, true),
         Action::Resume(node) => (node, Fault::Paused, false),
         Action::Slow(node, times) => (node, Fault::Slow, *times > 1),
@@ -272,21 +279,6 @@ fn track_node(spans: &mut Vec<FaultSpan>, names: &Names, at: Time, action: &Step
         _ => return,
     };
     open_or_close(spans, names, (fault, Some((*node).into())), at, begins);
-}
-
-/// Opens a span for every aspect of the network's quality that is worse than at the start.
-fn track_network(spans: &mut Vec<FaultSpan>, names: &Names, scenario: &Scenario, step: &Step) {
-    let StepAction::SetNetwork { quality } = &step.action else { return };
-    let parts = [
-        (Fault::Loss, quality.loss, scenario.network.loss),
-        (Fault::Duplicate, quality.duplicate, scenario.network.duplicate),
-        (Fault::Reorder, quality.reorder, scenario.network.reorder),
-    ];
-    for (fault, now, before) in parts {
-        if let Some(now) = now {
-            open_or_close(spans, names, (fault, None), step.at, now > before);
-        }
-    }
 }
 
 fn open_span(spans: &mut [FaultSpan], of: (Fault, Option<Endpoint>)) -> Option<&mut FaultSpan> {

@@ -3,6 +3,7 @@
 
 pub mod facts;
 pub mod fault_spans;
+mod impairments;
 pub mod markup;
 pub mod queries;
 pub mod round;

@@ -6,7 +6,7 @@ import { closePage, dist, launch, openPage } from '../support/harness.mjs';
 import { centre, goTo, linkOf, openLab, openTool, play } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 
-/** The newest revision that a build of the last release can play. */
+/** A revision that both the last release and `AIMS_RELEASE` can play. */
 const RELEASED_REVISION = 12;
 /** The release whose frame times `baselineAim` refers to. */
 const AIMS_RELEASE = '7495b363';

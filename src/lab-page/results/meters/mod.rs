@@ -169,7 +169,7 @@ fn number(tag: &'static str, number: &Number, role: &'static str) -> Html {
     let is_metric = !number.metric.is_empty();
     let hook = |value: String| is_metric.then_some(value);
     html! {
-        <@{tag} translate={translate_unless_number(&number.text)} class={number.tone} data-metric={hook(number.metric.clone())} data-window={role}
+        <@{tag} translate={translate_unless_number(&number.text)} class={number.tone.class()} data-metric={hook(number.metric.clone())} data-window={role}
             data-value={number.value().map(|value| value.to_string())}
             data-from-ns={hook(number.window.from.0.to_string())} data-to-ns={hook(number.window.to.0.to_string())} title={(number.is_partial && number.estimate.is_some()).then_some(texts::PARTIAL)}>{ number.shown() }</@>
     }
@@ -185,12 +185,12 @@ fn numbers(meter: &Meter, before: Option<&'static str>, handle: &Handle) -> Html
         html! {
             <>
                 if let Some(other) = other {
-                    <span class={if before.is_none() { classes!("meter-now", other.tone) } else { "meter-before".into() }}>
+                    <span class={if before.is_none() { classes!("meter-now", other.tone.class()) } else { "meter-before".into() }}>
                         <small>{ before.unwrap_or(Side::A.letter()) }</small>{ number("b", other, "before") }<i>{ other.unit }</i>
                     </span>
                     if before.is_some() { <span class="meter-arrow" aria-hidden="true">{ "→" }</span> }
                 } else if !status.is_empty() { <small class="meter-status">{ *status }</small> }
-                <span class={classes!("meter-now", now.tone, is_unchanged.then_some("unchanged"), is_estimate.then_some("estimate"))}>
+                <span class={classes!("meter-now", now.tone.class(), is_unchanged.then_some("unchanged"), is_estimate.then_some("estimate"))}>
                     if other.is_some() { <small>{ heading }</small> }
                     { number("b", now, "meter") }<i>{ now.unit }</i>
                     if let Some(why) = *why {

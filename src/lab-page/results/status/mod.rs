@@ -5,6 +5,7 @@ pub(crate) mod texts;
 use gloo::timers::callback::Timeout;
 use netsplit_lab::page::emphasis::{Piece, Screens, pieces, plain, split_at_names};
 use netsplit_lab::results::reset;
+use netsplit_lab::results::status::repairs::{self, Repair};
 use netsplit_lab::results::status::speech::Speech;
 use netsplit_lab::results::status::{self, Status, Tone};
 use netsplit_lab::results::why::lost_writes;
@@ -22,7 +23,7 @@ const HOLD_MS: u32 = 1_000;
 /// when another button appears or disappears.
 #[component]
 pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
-    // The buttons at the time of the last click: whether Heal was shown, and the offers of a restart and of failover.
+    // The buttons at the time of the last click: whether Heal was shown, and the offers of a repair and of failover.
     let held = use_state(|| (false, None::<Html>, None::<Html>));
     let release = use_mut_ref(|| None::<Timeout>);
     let speech = use_mut_ref(Speech::default);
@@ -43,7 +44,9 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     let spoken = speech.borrow_mut().follow(words, steps, clock.clock_ms, clock.playing).to_owned();
     let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
     let code = SHARDING.get().filter(|_| lab.run(side).shows_shards());
-    let restart = restart_button(lab, handle);
+    let buttons = repair_buttons(lab, handle);
+    let has_two_repairs = buttons.len() > 1;
+    let restart = (!buttons.is_empty()).then(|| buttons.into_iter().collect::<Html>());
     let failover = lazy::here().and_then(|tools| (tools.failover_button)(lab, handle));
     let can_heal = status::can_heal(lab.run(side));
     let hold = {
@@ -57,7 +60,7 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     };
     let (shows_heal, restart) = (can_heal || held.0, restart.or_else(|| held.1.clone()));
     let failover = failover.or_else(|| held.2.clone());
-    let is_crowded = failover.is_some() || shows_heal && restart.is_some();
+    let is_crowded = failover.is_some() || has_two_repairs || shows_heal && restart.is_some();
     html! {
         <section class={classes!("status", is_crowded.then_some("many-offers"), restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), shows_heal.then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
@@ -85,14 +88,21 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-/// The fix for a watched key takes its place, because the row has no room for both.
-fn restart_button(lab: &Lab, handle: &Handle) -> Option<Html> {
-    let label =
-        status::restart::label(&lab.workspace, lab.shown_side()).filter(|_| lab.watch.offer().is_none())?;
-    let onclick = handle.to(To::Shown).press(|lab, side| status::restart::accept(&mut lab.workspace, side));
-    Some(
-        html! { <button type="button" class="pill" data-control="restart-replicas" {onclick}>{ label }</button> },
-    )
+/// The fix for a watched key takes their place, because the row has no room for all.
+fn repair_buttons(lab: &Lab, handle: &Handle) -> Vec<Html> {
+    let button = |(repair, control): (Repair, &'static str)| {
+        let (label, _) = repairs::offer(&lab.workspace, lab.shown_side(), repair)
+            .filter(|_| lab.watch.offer().is_none())?;
+        let onclick =
+            handle.to(To::Shown).press(move |lab, side| repairs::accept(&mut lab.workspace, side, repair));
+        Some(
+            html! { <button key={control} type="button" class="pill" data-control={control} {onclick}>{ label }</button> },
+        )
+    };
+    [(Repair::Others, "end-faults"), (Repair::Restart, "restart-replicas")]
+        .into_iter()
+        .filter_map(button)
+        .collect()
 }
 
 pub(crate) fn failover_button(lab: &Lab, handle: &Handle) -> Option<Html> {
@@ -133,8 +143,8 @@ fn sentence(lab: &mut Lab, side: Side, handle: &Handle, words: &mut String) -> H
                 { marked(&text, names) }
                 if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }
             </p>
-            if let Some(slowdown) = lab.story.slowdown(&lab.workspace) {
-                <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.story.skip(&mut lab.workspace))}>
+            if let Some(slowdown) = lab.slowdown().filter(|_| side == Side::A) {
+                <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.skip())}>
                     { texts::SKIP }{ " " }<small>{ slowdown }</small>
                 </button>
             } else if let Some(onclick) = open { { why_button(onclick) } }

@@ -7,7 +7,6 @@ use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 
-use super::client::LINGERS;
 use super::writes::{Acknowledged, Latest, Writes, bit, is_write};
 use super::{reach, texts};
 use crate::run::Run;
@@ -316,7 +315,7 @@ fn lagging(run: &Run, writes: &Writes, divergence: &Divergence) -> Vec<NodeId> {
     let operations = &run.session.cluster().history().operations;
     let server = |latest: &Latest| {
         let (read, node) = (&operations[latest.stale?.index()], latest.stale_from?);
-        let is_recent = run.session.now().since(read.returned?) <= run.scaled(LINGERS);
+        let is_recent = run.account.stale.binary_search(&read.id).is_ok();
         // A write that is lost, or that another primary has accepted, isn't in flight.
         let mut gone =
             divergence.writes.iter().chain(run.session.cluster().losses().iter().map(|loss| &loss.op));
@@ -368,7 +367,7 @@ pub(super) fn uncommitted(run: &Run, writes: &Writes) -> Vec<usize> {
     // Reading a log is slow, so that happens only while some write is stuck.
     let is_stuck =
         operations[writes.first_pending..].iter().any(|one| one.returned.is_none() && is_overdue(one.id))
-            || writes.clients.iter().any(|latest| latest.failed_write > latest.succeeded[1]);
+            || writes.clients.iter().any(|latest| latest.failed_write > latest.written);
     for leader in run.frame.nodes.iter().filter(|node| is_stuck && node.replica.leads) {
         let Some(log) = run.session.inspect(leader.id).log else { continue };
         let tail = &log.entries[log.entries.partition_point(|entry| entry.index <= log.committed)..];

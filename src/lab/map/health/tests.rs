@@ -9,6 +9,8 @@ use netsplit_sim::ids::{Key, SiteId, Value};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::SiteAction;
 
+use netsplit_sim::time::{Span, Time};
+
 use super::*;
 use crate::Lab;
 use crate::geometry::Size;
@@ -105,8 +107,11 @@ fn synchronous_writes_stay_uncommitted_on_the_primary_and_the_backup_alike() {
     let [primary, backup] = [0, 2].map(|node| lab.map(Side::A).replica_state(NodeId(node)).writes());
     assert!(primary > Some(5) && backup == primary, "{primary:?} {backup:?}");
     assert_eq!(
-        lab.map(Side::A).client_trouble(ClientId(0)).map(Trouble::label).as_deref(),
-        Some("waiting 3 s")
+        lab.map(Side::A)
+            .client_trouble(ClientId(0))
+            .map(|trouble| client_label(lab.run(Side::A), ClientId(0), trouble))
+            .as_deref(),
+        Some("writes waiting 2 s")
     );
     play_on(&mut lab, 3_000);
     assert_eq!(clients(&lab), ["timed-out"; 3]);
@@ -157,10 +162,16 @@ fn an_old_primary_diverges_and_its_client_loses_those_writes() {
     let lost = lab.run_mut(Side::A).session.lost_writes().discarded.iter();
     let of_ada = lost.filter(|lost| operations[lost.op.index()].client == ClientId(0)).count();
     assert_eq!(
-        lab.map(Side::A).client_trouble(ClientId(0)).map(Trouble::label),
+        lab.map(Side::A).client_trouble(ClientId(0)).map(|trouble| client_label(
+            lab.run(Side::A),
+            ClientId(0),
+            trouble
+        )),
         Some(format!("lost {of_ada} writes"))
     );
     play_on(&mut lab, 8_000);
+    assert_eq!(clients(&lab)[0], "lost", "until the next incident");
+    lab.act(Action::SlowDisk(NodeId(2), Span::from_ms(1)));
     assert_eq!(clients(&lab)[0], "ok");
 }
 
@@ -372,10 +383,7 @@ fn under_no_protocol_is_a_node_up_to_date_while_it_serves_stale_reads() {
             }
             play_on(&mut lab, 100);
             for client in &lab.run(Side::A).frame.clients {
-                let Some(Trouble::Stale(op)) = lab.map(Side::A).client_trouble(client.id) else { continue };
-                let read = lab.run(Side::A).operation(op).expect("it has happened");
-                let age = lab.run(Side::A).session.now().since(read.returned.expect("it has finished"));
-                if age <= lab.run(Side::A).scaled(client::LINGERS) {
+                if let Some(Trouble::Stale(_)) = lab.map(Side::A).client_trouble(client.id) {
                     // Each client has a node in its own city, and only that node's copy can be stale.
                     assert_ne!(replicas(&lab)[client.home.index()], "up-to-date", "{}", mode.id);
                     with_stale_reads.push(mode.id);

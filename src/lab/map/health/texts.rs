@@ -29,6 +29,7 @@ texts! {
     STALE_READ = "stale read";
     FORGED_READ = "forged read";
     waiting(seconds) = "waiting {seconds} s";
+    served(percent) = "{percent}% served";
     only_writes(trouble) = "writes {trouble}";
     only_reads(trouble) = "reads {trouble}";
     lost(writes) = "lost {writes}";

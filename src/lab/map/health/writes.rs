@@ -1,9 +1,9 @@
 //! An index of the acknowledged writes, and of each client's latest requests. It follows the trace.
 
-use netsplit_scenario::metrics::meters::{is_forged, is_served};
+use netsplit_scenario::metrics::meters::is_served;
 use netsplit_scenario::metrics::staleness::AcknowledgedWrites;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
+use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId, OpId, Version};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
@@ -36,17 +36,15 @@ impl KeyWrites {
 /// A client's latest finished requests.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Latest {
-    pub(super) failed: Option<OpId>,
     pub(super) failed_write: Option<OpId>,
-    /// The successful read and the successful write that began last.
-    pub(super) succeeded: [Option<OpId>; 2],
+    /// The successful write that began last.
+    pub(super) written: Option<OpId>,
     pub(super) read: Option<OpId>,
     pub(super) stale: Option<OpId>,
     /// The node that responded to the stale read. `None` if the client used its cache.
     pub(super) stale_from: Option<NodeId>,
     /// The node whose message arrived last.
     heard_from: Option<NodeId>,
-    pub(super) forged: Option<OpId>,
 }
 
 #[derive(Default)]
@@ -95,11 +93,11 @@ impl Writes {
                         self.clients[client.index()].heard_from = from.node();
                     }
                 }
-                EventKind::Returned { op } => self.finish(history, &operations[op.index()], event.at),
+                EventKind::Returned { op } => self.finish(&operations[op.index()], event.at),
                 EventKind::Told { query } => {
                     let query = history.queries[query.0 as usize];
                     for part in &operations[query.first.index()..][..query.parts as usize] {
-                        self.finish(history, part, event.at);
+                        self.finish(part, event.at);
                     }
                 }
                 _ => {}
@@ -120,7 +118,7 @@ impl Writes {
         one != 0 && other != 0 && one & other == 0
     }
 
-    fn finish(&mut self, history: &History, operation: &Operation, at: Time) {
+    fn finish(&mut self, operation: &Operation, at: Time) {
         let (op, place) = (operation.id, operation.call.key().0 as usize);
         if self.keys.len() <= place {
             self.keys.resize(place + 1, KeyWrites::default());
@@ -129,15 +127,10 @@ impl Writes {
         key.is_set |= matches!(operation.call, Call::Insert { .. } | Call::Remove { .. });
         key.accumulates |= key.is_set || matches!(operation.call, Call::Add { .. });
         if !is_served(operation.outcome) {
-            latest.failed = Some(op);
             latest.failed_write = is_write(operation).then_some(op).max(latest.failed_write);
             return;
         }
-        let succeeded = &mut latest.succeeded[usize::from(is_write(operation))];
-        *succeeded = Some(op).max(*succeeded);
-        if is_forged(history, operation) {
-            latest.forged = Some(op);
-        }
+        latest.written = is_write(operation).then_some(op).max(latest.written);
         match (operation.outcome, operation.version) {
             (Outcome::Written | Outcome::Swapped, Some(version)) => {
                 let write = Acknowledged { op, call: operation.call, version, at };

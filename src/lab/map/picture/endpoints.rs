@@ -285,7 +285,7 @@ impl<'a> Marks<'a> {
         let label = match trouble {
             // The response about the seat is the point of that run.
             Some(Trouble::Stale(_)) if map.run.is_from_scene() && !saw.is_empty() => texts::stale(&saw),
-            Some(trouble) => trouble.label_in(map.run),
+            Some(trouble) => health::client_label(map.run, client.id, trouble),
             None if self.shows_values => saw.clone(),
             // Among tiles, the route has its own line.
             None if map.tile_plan().is_some() => String::new(),
@@ -299,7 +299,7 @@ impl<'a> Marks<'a> {
                 map.run.names.node(fallback.unwrap_or(client.home)),
             )[..],
             &latency.iter().map(|one| one.spoken()).collect::<Vec<_>>().join(", "),
-            &trouble.map(|trouble| trouble.label_in(map.run)).unwrap_or_default(),
+            &trouble.map(|trouble| health::client_label(map.run, client.id, trouble)).unwrap_or_default(),
             &if saw.is_empty() { saw } else { texts::last(saw) },
         ];
         let endpoint = self.endpoint(client.id.into(), joined(&spoken, ", "));

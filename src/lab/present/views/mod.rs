@@ -13,9 +13,9 @@ use netsplit_sim::time::Time;
 use super::Present;
 use super::list::Hidden;
 use crate::describe;
-use crate::run::Run;
 use crate::run::selection::Pointed;
 use crate::run::side::Side;
+use crate::run::{Accuracy, Run};
 use crate::setup::headline;
 use crate::views::node_state::Overview;
 use crate::views::node_state::log::Slot;
@@ -80,7 +80,7 @@ impl Present {
     pub fn run_at_question(&self, run: &Run) -> Option<Run> {
         let mut copy = Run::new(run.session.scenario().clone()).ok()?;
         copy.seek(self.showing.begins, u64::MAX);
-        copy.update(Key(0));
+        copy.update(Key(0), Accuracy::Fast);
         (!copy.session.is_replaying()).then_some(copy)
     }
 

@@ -6,7 +6,6 @@ use netsplit_sim::setup::{Mix, Pace};
 use super::numbers::{self, Headline, Kind};
 use super::sharding_code::SHARDING;
 use super::strips::Source;
-use super::timeline::Windows;
 use crate::run::side::Side;
 use crate::workspace::runs::Runs;
 
@@ -45,21 +44,20 @@ pub(super) fn measure(
     of_writes: bool,
     runs: &mut Runs,
     sources: &[Source],
-    windows: &Windows,
     before: Option<&Reading>,
 ) -> Latency {
     let code = SHARDING.get().filter(|_| runs[Side::A].previous_protocol.is_none());
-    let excluded = code.and_then(|code| (code.excluded)(runs, windows.before, of_writes));
+    let excluded = code.and_then(|code| (code.excluded)(runs, sources[0].windows.before, of_writes));
     let included = excluded.as_ref().map(|excluded| {
         let mut included = sources.to_vec();
         for source in &mut included {
             let run = &runs[source.side];
             excluded.remove_from(&mut source.requests, run);
-            source.readings = numbers::readings(&source.requests, run.names.clients.len(), windows);
+            source.readings = numbers::readings(&source.requests, run.names.clients.len(), &source.windows);
         }
         included
     });
-    let of_source = |source| numbers::headline(Kind::Latency { of_writes }, source, windows, &[]);
+    let of_source = |source| numbers::headline(Kind::Latency { of_writes }, source, &[]);
     let mut each = included.as_deref().unwrap_or(sources).iter().map(of_source);
     let mut headline = each.next_back().expect("there is at least one run");
     match (each.next(), before, &excluded) {

@@ -1,6 +1,6 @@
 //! The three meters: latency, consistency and availability. [`throughput`] adds a fourth while the load matters.
 //!
-//! [`timeline`] chooses the windows and makes the flags, [`numbers`] turns readings into the large numbers, [`pairing`]
+//! The run's account chooses the windows. [`timeline`] makes the flags, [`numbers`] turns readings into the large numbers, [`pairing`]
 //! compares them with earlier ones, and [`strips`] draws each client's requests over time. [`purpose`] adapts the meters to
 //! broadcast and consensus. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
 
@@ -27,17 +27,18 @@ use netsplit_sim::time::{Span, Time};
 
 use crate::map::picture::ClientLatency;
 use crate::run::Run;
+use crate::run::account::windows::Windows;
 use crate::run::causes::Subject;
 use crate::run::side::{PerSide, Side};
 use crate::workspace::clock::Clock;
 use crate::workspace::runs::Runs;
 use clients::Clients;
-use numbers::{Count, Headline, Kind};
+use numbers::{Count, Headline, Kind, Tone};
 use sharding_code::SHARDING;
 use shards::ByShard;
 use speech::Speech;
 use strips::{Source, Strip};
-use timeline::{Flag, StepMark, Windows};
+use timeline::{Flag, StepMark};
 
 pub(crate) use picture::with_meters;
 
@@ -95,21 +96,26 @@ impl Meter {
     }
 
     /// Fresh reads are no good news while acknowledged writes are in conflict or gone.
-    fn qualify(&mut self, sources: &[Source]) {
+    fn qualify(&mut self, sources: &[Source], runs: &Runs) {
         let Headline { number, other, .. } = &mut self.headline;
         // In a comparison, the other number is run A's.
         let numbers = std::iter::once(number).chain(other.as_mut());
         for (number, source) in numbers.zip(sources.iter().rev()) {
-            if number.tone == "good" && !(source.counts.is_empty() && source.conflict.is_empty()) {
-                number.tone = "qualified";
+            let is_doomed = runs[source.side].account.damage.doomed.is_some();
+            if number.tone == Tone::Good
+                && (is_doomed || !source.counts.is_empty() || !source.conflict.is_empty())
+            {
+                number.tone = Tone::Qualified;
             }
         }
         // A comparison keeps its percentages, because its two runs share one subtitle.
         let has_conflict = matches!(sources, [only] if !only.conflict.is_empty());
         let number = &mut self.headline.number;
-        if has_conflict && number.tone == "qualified" && number.unit == "%" {
-            (number.text, number.unit, number.tone) = (texts::CONFLICT.to_owned(), "", "failed");
+        if has_conflict && number.tone == Tone::Qualified && number.unit == "%" {
+            (number.text, number.unit, number.tone) = (texts::CONFLICT.to_owned(), "", Tone::Failed);
             texts::BETWEEN_WRITES.clone_into(&mut self.subtitle);
+            // A percentage from before would suggest that there were no conflicts then.
+            self.headline.unweighted[0].extend(self.headline.other.take());
         }
     }
 
@@ -118,19 +124,11 @@ impl Meter {
         let Headline { number, other, warning, .. } = &self.headline;
         let mut numbers = other.iter().chain([number]);
         self.kind == Kind::Consistency
-            && numbers.all(|number| matches!(number.tone, "good" | "none"))
+            && numbers.all(|number| matches!(number.tone, Tone::Good | Tone::None))
             && warning.is_empty()
             && counts.is_empty()
             && !self.strip.has_marks()
     }
-}
-
-/// The problems on one run's map, which its meters must not contradict.
-#[derive(Default)]
-pub(crate) struct MapProblems {
-    /// The number of red clients.
-    pub(crate) unserved_clients: usize,
-    pub(crate) conflicts: Vec<Key>,
 }
 
 /// Everything that the page draws.
@@ -216,7 +214,7 @@ impl Meters {
         self.runs[side].invalidate();
     }
 
-    pub(crate) fn update(&mut self, side: Side, run: &Run) {
+    pub(crate) fn update(&mut self, side: Side, run: &mut Run) {
         self.runs[side].update(run);
     }
 
@@ -245,22 +243,22 @@ impl Meters {
         runs: &mut Runs,
         clock: &Clock,
         estimate_ms: Option<f64>,
-        problems: &PerSide<MapProblems>,
+        conflicts: &PerSide<Vec<Key>>,
         shows_load: bool,
     ) -> MetersView {
         let (a, is_comparing) = (&runs[Side::A], runs.is_comparing());
         let (span, now) = (a.axis_span, a.session.now());
-        let (windows, axis) = (Windows::of(a), timeline::axis(&a.session, span));
+        let (windows, axis) = (a.account.windows, timeline::axis(&a.session, span));
         let rates = Windows::for_rates(a, now);
         let mut flags = timeline::gesture_flags(a, axis);
         let (code, mut bases) = (SHARDING.get(), under_load::Bases::default());
         let (mut sources, mut headlines) = (Vec::new(), Vec::new());
         for &side in runs.sides() {
             let run = &mut runs[side];
-            let source = source(run, side, axis, &windows, &problems[side]);
+            let source = source(run, side, axis, &conflicts[side]);
             flags.extend(timeline::election_flags(run, axis, is_comparing.then_some(side)));
             let mut own = [Kind::Consistency, Kind::Availability]
-                .map(|kind| numbers::headline(kind, &source, &windows, &run.session.scenario().clients));
+                .map(|kind| numbers::headline(kind, &source, &run.session.scenario().clients));
             bases[side] =
                 code.filter(|_| shows_load).and_then(|code| (code.remeasure)(&mut own[1], run, side, &rates));
             headlines.push(own);
@@ -276,7 +274,7 @@ impl Meters {
             (Some(previous), _) => Some(Reading::of(
                 &previous.requests,
                 clients,
-                Windows::until(run, now.min(previous.until)).recent,
+                Windows::of_previous_protocol(run, previous.until),
             )),
             (None, before) => {
                 before.map(|window| Reading::of(&run.session.requests(window), clients, window))
@@ -289,6 +287,10 @@ impl Meters {
         } else if let Some(before) = &before {
             let clients = &run.session.scenario().clients;
             consistency.compare_with(before, clients);
+            // Another protocol may give up availability for fresh reads, and that is the trade to show.
+            if run.previous_protocol.is_none() {
+                consistency.withhold_false_gain();
+            }
             match bases[Side::A].as_mut().and_then(|basis| basis.before.take()) {
                 Some(number) => availability.compare_with_fraction(number),
                 None => availability.compare_with(before, clients),
@@ -296,7 +298,7 @@ impl Meters {
         }
         let kinds = latency::kinds(runs, &sources).iter();
         let mut latencies: Vec<_> =
-            kinds.map(|kind| latency::measure(*kind, runs, &sources, &windows, before.as_ref())).collect();
+            kinds.map(|kind| latency::measure(*kind, runs, &sources, before.as_ref())).collect();
         if let Some(estimate_ms) = estimate_ms.filter(|_| latencies[0].of_writes && !is_comparing) {
             let before = before.as_ref().filter(|_| !windows.is_settled);
             latencies[0].headline.predict(estimate_ms, before);
@@ -316,9 +318,9 @@ impl Meters {
             meters[0].add_reads(reads);
         }
         purpose::adapt(&mut meters, runs, axis);
-        meters[1].qualify(&sources);
+        meters[1].qualify(&sources, runs);
         meters[0].name_excluded_shards();
-        let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &windows, &bases, is_by_client));
+        let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &bases, is_by_client));
         let throughput =
             code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &rates, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
@@ -348,10 +350,11 @@ impl Meters {
     }
 }
 
-fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, problems: &MapProblems) -> Source {
+fn source(run: &mut Run, side: Side, axis: Window, conflicts: &[Key]) -> Source {
+    let (windows, unserved_clients) = (run.account.windows, run.account.unserved_clients());
     // The strips start with the state that the requests before them left.
     let lead = Span(axis.to.since(axis.from).0 / 2);
-    let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from);
+    let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from).min(windows.recent.from);
     let requests = run.session.requests(Window { from, to: run.session.now() });
     let losses = run.lost_writes();
     let lost = losses.discarded.iter().map(|lost| Subject::LostWrite(lost.op));
@@ -363,12 +366,12 @@ fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows, problems: 
         let request = Request::of(operations.get(operation_of(subject)?.index())?);
         request.overlaps(axis).then_some((request, subject))
     };
-    let conflict = match problems.conflicts[..] {
+    let conflict = match *conflicts {
         [] => String::new(),
         [key] => texts::conflict(run.shown_key(key)),
-        _ => texts::conflicts(problems.conflicts.len()),
+        _ => texts::conflicts(conflicts.len()),
     };
     let gone = gone.into_iter().filter_map(in_view).collect();
-    let readings = numbers::readings(&requests, run.names.clients.len(), windows);
-    Source { side, requests, readings, gone, counts, unserved_clients: problems.unserved_clients, conflict }
+    let readings = numbers::readings(&requests, run.names.clients.len(), &windows);
+    Source { side, requests, readings, windows, gone, counts, unserved_clients, conflict }
 }

@@ -1,14 +1,15 @@
 //! The large number of each meter, and its warning.
 
-use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Reading, Request, Window};
+use netsplit_scenario::metrics::meters::{Estimate, Reading, Request, Window};
 use netsplit_scenario::model::Client;
 
 use super::strips::Source;
 use super::texts;
-use super::timeline::Windows;
+use crate::run::account::clients::is_unserved;
+use crate::run::account::windows::Windows;
 use crate::run::causes::Subject;
 use crate::run::side::Side;
-use crate::run::time_scale::milliseconds;
+use crate::run::time_scale::{milliseconds, whole_percent};
 use crate::units;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +33,37 @@ impl Kind {
     }
 }
 
+/// The colour of a number.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    /// It has no value to show.
+    #[default]
+    None,
+    Latency,
+    Good,
+    /// It replaces `Good` beside a lost write, or beside a conflict in a comparison.
+    Qualified,
+    Stale,
+    Lost,
+    Failed,
+    Offered,
+}
+
+impl Tone {
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::None => "none",
+            Self::Latency => "latency",
+            Self::Good => "good",
+            Self::Qualified => "qualified",
+            Self::Stale => "stale",
+            Self::Lost => "lost",
+            Self::Failed => "failed",
+            Self::Offered => "offered",
+        }
+    }
+}
+
 /// A metric of one window, ready to be shown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Number {
@@ -41,9 +73,7 @@ pub struct Number {
     pub window: Window,
     pub text: String,
     pub unit: &'static str,
-    /// The class of its colour: `latency`, `good`, `stale`, `failed`, or `none` without a value.
-    /// `qualified` replaces `good` beside a lost write, or beside a conflict in a comparison.
-    pub tone: &'static str,
+    pub tone: Tone,
     /// Whether it is a latency that leaves out an unserved client or shard.
     pub is_partial: bool,
 }
@@ -57,33 +87,30 @@ impl Number {
                 // The window may still have a mean from before the outage.
                 let is_stalled = unserved > 0 && unserved == reading.active_clients(of_writes);
                 return if is_stalled {
-                    Self { text: texts::STALLED.to_owned(), unit: "", tone: "failed", ..number }
+                    Self { text: texts::STALLED.to_owned(), unit: "", tone: Tone::Failed, ..number }
                 } else {
                     let is_partial =
                         reading.measured_clients(of_writes).len() < reading.active_clients(of_writes);
                     Self { is_partial, ..number }
                 };
             }
-            Kind::Consistency => ("meters.weighted_fresh_reads", reading.weighted_fresh_reads(), "stale"),
+            Kind::Consistency => ("meters.weighted_fresh_reads", reading.weighted_fresh_reads(), Tone::Stale),
             Kind::Availability => {
-                ("meters.weighted_availability", reading.weighted_availability(clients, None), "failed")
+                ("meters.weighted_availability", reading.weighted_availability(clients, None), Tone::Failed)
             }
             // A reading has no rates.
-            Kind::Throughput => ("", None, ""),
+            Kind::Throughput => ("", None, Tone::None),
         };
         Self::fraction(metric, estimate, reading.window, trouble)
     }
 
     /// `trouble` is its tone below 100%.
-    pub(super) fn fraction(
-        metric: &str,
-        estimate: Option<Estimate>,
-        window: Window,
-        trouble: &'static str,
-    ) -> Self {
+    pub(super) fn fraction(metric: &str, estimate: Option<Estimate>, window: Window, trouble: Tone) -> Self {
         let (text, unit, tone) = match estimate {
-            Some(Estimate { value, .. }) => (percent(value), "%", if value < 1.0 { trouble } else { "good" }),
-            None => (units::NO_SAMPLE.to_owned(), "", "none"),
+            Some(Estimate { value, .. }) => {
+                (whole_percent(value), "%", if value < 1.0 { trouble } else { Tone::Good })
+            }
+            None => (units::NO_SAMPLE.to_owned(), "", Tone::None),
         };
         Self { metric: metric.to_owned(), estimate, window, text, unit, tone, is_partial: false }
     }
@@ -97,8 +124,8 @@ impl Number {
     ) -> Self {
         let estimate = reading.latency_ms(of_writes, includes);
         let (text, unit, tone) = match estimate {
-            Some(Estimate { value, .. }) => (milliseconds(value), "ms", "latency"),
-            None => (units::NO_SAMPLE.to_owned(), "", "none"),
+            Some(Estimate { value, .. }) => (milliseconds(value), "ms", Tone::Latency),
+            None => (units::NO_SAMPLE.to_owned(), "", Tone::None),
         };
         let metric = format!("{}{suffix}", reading.latency_metric(of_writes));
         Self { metric, estimate, window: reading.window, text, unit, tone, is_partial: false }
@@ -106,7 +133,11 @@ impl Number {
 
     /// Its text, in brackets if it is partial.
     pub fn shown(&self) -> String {
-        if self.is_partial && self.tone == "latency" { format!("({})", self.text) } else { self.text.clone() }
+        if self.is_partial && self.tone == Tone::Latency {
+            format!("({})", self.text)
+        } else {
+            self.text.clone()
+        }
     }
 
     pub fn value(&self) -> Option<f64> {
@@ -116,7 +147,7 @@ impl Number {
 
 /// The metrics that scripts find in the consistency and availability meters, besides the weighted ones.
 pub(super) fn unweighted(kind: Kind, reading: &Reading) -> Vec<Number> {
-    let number = |metric, estimate| Number::fraction(metric, estimate, reading.window, "");
+    let number = |metric, estimate| Number::fraction(metric, estimate, reading.window, Tone::None);
     match kind {
         Kind::Consistency => vec![number("meters.fresh_reads", reading.fresh_reads())],
         Kind::Availability => {
@@ -127,12 +158,6 @@ pub(super) fn unweighted(kind: Kind, reading: &Reading) -> Vec<Number> {
         }
         _ => Vec::new(),
     }
-}
-
-/// Rounds neither up to 100 nor down to 0.
-pub(super) fn percent(share: f64) -> String {
-    let value = share * 100.0;
-    format!("{:.0}", if share > 0.0 && share < 1.0 { value.clamp(1.0, 99.0) } else { value })
 }
 
 pub struct Headline {
@@ -156,6 +181,8 @@ pub struct Headline {
     pub why: Option<(Side, Subject)>,
     /// The reading that the number comes from.
     pub(super) reading: Reading,
+    /// Whether some client's card is red.
+    pub(super) has_red_card: bool,
     /// The shards that the number leaves out, such as `B`.
     pub(super) excluded: String,
 }
@@ -174,6 +201,7 @@ impl Headline {
             warning: String::new(),
             why: None,
             reading: Reading::default(),
+            has_red_card: false,
             excluded: String::new(),
         }
     }
@@ -185,8 +213,8 @@ pub(super) fn readings(requests: &[Request], clients: usize, windows: &Windows) 
 }
 
 /// One number of one run.
-pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows, clients: &[Client]) -> Headline {
-    let [reading, trailing] = &source.readings;
+pub(super) fn headline(kind: Kind, source: &Source, clients: &[Client]) -> Headline {
+    let ([reading, trailing], windows) = (&source.readings, &source.windows);
     let has_all_clients =
         |of_writes| reading.measured_clients(of_writes).len() >= trailing.active_clients(of_writes).max(1);
     let is_measuring =
@@ -195,14 +223,15 @@ pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows, clients: 
     // The first requests of the window are still in flight, which is not an outage.
     let is_starting = is_measuring && number.estimate.is_none() && source.unserved_clients == 0;
     if is_starting {
-        (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), "none");
+        (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), Tone::None);
     }
     let status = match kind {
-        _ if number.tone != "none" => "",
+        _ if number.tone != Tone::None => "",
         _ if is_measuring && reading.window.to.0 > 0 => texts::MEASURING,
         Kind::Latency { of_writes: true } if reading.has_outvoted_writes() => texts::ONLY_REFUSALS,
         Kind::Latency { of_writes: true } => texts::NO_WRITES,
         Kind::Latency { of_writes: false } => texts::NO_READS,
+        Kind::Consistency if reading.latency_ms(false, &|_| true).is_some() => texts::UNCHECKED_READS,
         Kind::Consistency => texts::NO_CHECKED_READS,
         Kind::Availability | Kind::Throughput => texts::NO_REQUESTS,
     };
@@ -219,7 +248,7 @@ pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows, clients: 
     };
     let has_forgery = kind == Kind::Consistency && reading.forged_reads() > 0;
     let why = culprit(kind, &source.requests, reading.window)
-        .filter(|_| has_forgery || matches!(number.tone, "stale" | "failed"));
+        .filter(|_| has_forgery || matches!(number.tone, Tone::Stale | Tone::Failed));
     let why = why.map(|subject| (source.side, subject));
     let unweighted = [Vec::new(), unweighted(kind, reading)];
     Headline {
@@ -229,17 +258,15 @@ pub(super) fn headline(kind: Kind, source: &Source, windows: &Windows, clients: 
         why,
         unweighted,
         reading: reading.clone(),
+        has_red_card: source.unserved_clients > 0,
         ..Headline::new(kind, number)
     }
 }
 
 fn warning(kind: Kind, reading: &Reading, clients: &[Client]) -> String {
-    let recovered = reading.after_recovery();
-    let reading = recovered.as_ref().unwrap_or(reading);
     let share = |of_writes| Some(reading.weighted_availability(clients, Some(of_writes))?.value);
     match (kind, share(true).zip(share(false))) {
         (Kind::Latency { of_writes }, _) => match reading.unserved_clients(of_writes) {
-            _ if reading.has_failures(of_writes) => texts::WITHOUT_FAILURES.to_owned(),
             0 => String::new(),
             clients => texts::waiting(units::count(clients as u64, texts::CLIENT)),
         },
@@ -247,17 +274,13 @@ fn warning(kind: Kind, reading: &Reading, clients: &[Client]) -> String {
             units::count(reading.forged_reads().into(), texts::FORGED_READ)
         }
         (Kind::Availability, Some((writes, reads))) if writes.min(reads) < 1.0 => {
-            texts::by_kind(percent(writes), percent(reads))
+            texts::by_kind(whole_percent(writes), whole_percent(reads))
         }
         _ => String::new(),
     }
 }
 
 pub(super) fn culprit(kind: Kind, requests: &[Request], window: Window) -> Option<Subject> {
-    let is_unserved = |request: &&Request| match request.ended {
-        Some(ended) => !request.succeeded || ended.since(request.called) > DEADLINE,
-        None => window.to.since(request.called) >= DEADLINE,
-    };
     let mut latest = requests.iter().rev().filter(|request| request.overlaps(window));
     match kind {
         Kind::Consistency => {
@@ -266,7 +289,7 @@ pub(super) fn culprit(kind: Kind, requests: &[Request], window: Window) -> Optio
                 .or_else(|| Some(latest.find(|read| read.versions_behind > Some(0))?.op))
                 .map(Subject::StaleRead)
         }
-        _ => latest.find(is_unserved).map(|request| Subject::Unserved(request.op)),
+        _ => latest.find(|request| is_unserved(request, window)).map(|request| Subject::Unserved(request.op)),
     }
 }
 

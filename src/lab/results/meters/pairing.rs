@@ -3,10 +3,11 @@
 use netsplit_scenario::metrics::meters::{Estimate, Reading};
 use netsplit_scenario::model::Client;
 
-use super::numbers::{Headline, Kind, Number, unweighted};
+use super::numbers::{Headline, Kind, Number, Tone, unweighted};
 use super::texts;
 use crate::run::side::Side;
 use crate::run::time_scale::milliseconds;
+use crate::units;
 
 /// A change is emphasised if it is larger than this many standard errors.
 const SIGNIFICANT: f64 = 2.0;
@@ -46,9 +47,44 @@ impl Headline {
         self.unweighted[0] = unweighted(self.kind, before);
         let Kind::Latency { of_writes } = self.kind else { return self.compare_with_fraction(first) };
         let shared = match_clients(of_writes, [(&mut first, before), (&mut self.number, &self.reading)]);
+        // A mean that has lost its slowest clients is compared with the earlier mean of the same clients.
+        if self.number.is_partial
+            && self.number.estimate.is_some()
+            && self.number.value() < first.value()
+            && self.lacks_clients()
+        {
+            let measured = self.reading.measured_clients(of_writes);
+            let own = Number::latency(before, of_writes, "", &|client| measured.contains(&client));
+            self.unweighted[0].push(std::mem::replace(
+                &mut first,
+                Number { metric: String::new(), is_partial: true, ..own },
+            ));
+        }
         let differs = shared.is_none_or(|(before, now)| latency_differs(before, now, SIGNIFICANT));
         let differs = differs || first.tone != self.number.tone;
         self.set_before(first, differs);
+    }
+
+    fn lacks_clients(&self) -> bool {
+        self.has_red_card
+            || [true, false].into_iter().any(|of_writes| self.reading.unserved_clients(of_writes) > 0)
+    }
+
+    /// Without writes, every read is fresh. So consistency may rise only once the window shows that the clients are served.
+    pub(super) fn withhold_false_gain(&mut self) {
+        let has_risen = self
+            .other
+            .as_ref()
+            .and_then(Number::value)
+            .is_some_and(|before| self.number.value() > Some(before));
+        if has_risen && (self.lacks_clients() || self.is_measuring) {
+            (self.number.text, self.number.unit, self.number.tone) =
+                (units::NO_SAMPLE.to_owned(), "", Tone::None);
+            self.status = if self.lacks_clients() { texts::NOT_COMPARABLE } else { texts::MEASURING };
+            if self.lacks_clients() && self.warning.is_empty() {
+                texts::NOT_COMPARABLE.clone_into(&mut self.warning);
+            }
+        }
     }
 
     pub(super) fn compare_with_fraction(&mut self, first: Number) {
@@ -84,7 +120,7 @@ impl Headline {
         let measured = Number::of(self.kind, before.unwrap_or(&self.reading), &[]);
         let text = format!("≈{}", milliseconds(estimate_ms));
         self.number =
-            Number { text, unit: "ms", tone: "latency", window: measured.window, ..Number::default() };
+            Number { text, unit: "ms", tone: Tone::Latency, window: measured.window, ..Number::default() };
         self.set_before(measured, true);
         (self.is_estimate, self.is_measuring) = (true, false);
     }

@@ -107,7 +107,7 @@ fn numbers(headline: &Headline, is_comparing: bool) -> String {
     let [was, value, unit] = [was.trim_end(), &value, unit.trim_end()].map(escaped);
     format!(
         "<tspan class=\"was\">{was} </tspan><tspan class=\"{}\">{value}</tspan><tspan class=\"was\">{unit}</tspan>",
-        number.tone
+        number.tone.class()
     )
 }
 

@@ -7,7 +7,7 @@ use netsplit_scenario::metrics::meters::{Estimate, Window};
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
-use super::numbers::{Kind, Number};
+use super::numbers::{Kind, Number, Tone};
 use super::strips::{Label, Strip};
 use super::timeline::position;
 use super::{Meter, texts};
@@ -84,7 +84,7 @@ fn violated_at(run: &mut Run, property: Promise) -> Option<Time> {
 /// The result for the whole run until `now`.
 fn number(property: Promise, is_violated: bool, now: Time) -> Number {
     let (result, tone) =
-        if is_violated { (VerdictKind::Broken, "failed") } else { (VerdictKind::Holds, "good") };
+        if is_violated { (VerdictKind::Broken, Tone::Failed) } else { (VerdictKind::Holds, Tone::Good) };
     Number {
         metric: format!("broken.{}", property.checker()),
         estimate: Some(Estimate { value: f64::from(is_violated), variance: 0.0, samples: 1 }),

@@ -5,17 +5,18 @@ use netsplit_scenario::metrics::meters::Window;
 use super::numbers::Headline;
 use super::shards::{self, ByShard, Excluded};
 use super::strips::Source;
-use super::timeline::{Flag, Windows};
+use super::timeline::Flag;
 use super::under_load::{self, Bases, Basis};
 use super::{Meter, throughput};
 use crate::on_demand::OnDemand;
 use crate::run::Run;
+use crate::run::account::windows::Windows;
 use crate::run::side::Side;
 use crate::workspace::runs::Runs;
 
 pub(super) struct Code {
     pub(super) excluded: fn(&Runs, Option<Window>, bool) -> Option<Excluded>,
-    pub(super) by_shard: fn(&Runs, Window, &Windows, &Bases, bool) -> Option<ByShard>,
+    pub(super) by_shard: fn(&Runs, Window, &Bases, bool) -> Option<ByShard>,
     pub(super) remeasure: fn(&mut Headline, &mut Run, Side, &Windows) -> Option<Basis>,
     pub(super) throughput: fn(&mut Runs, &[Source], &Windows, Window, &[Flag]) -> Meter,
 }

@@ -6,7 +6,7 @@ use netsplit_sim::time::Time;
 
 use super::strips::{Label, Strip};
 use super::texts;
-use super::timeline::{Flag, Windows};
+use super::timeline::Flag;
 use super::under_load::Bases;
 use crate::run::Run;
 use crate::run::side::Side;
@@ -25,23 +25,17 @@ const NAMED: usize = 2;
 pub type ByShard = Vec<(Side, Vec<Row>)>;
 
 /// `None` unless every run is sharded.
-pub(super) fn by_shard(
-    runs: &Runs,
-    axis: Window,
-    windows: &Windows,
-    bases: &Bases,
-    is_by_client: bool,
-) -> Option<ByShard> {
+pub(super) fn by_shard(runs: &Runs, axis: Window, bases: &Bases, is_by_client: bool) -> Option<ByShard> {
     let (most, worst) = if runs.is_comparing() { COMPARED_ROWS } else { ROWS };
     let mut all = Vec::new();
     for &side in runs.sides() {
-        let Run { session, shard_health: health, shard_timeline: timeline, .. } = &runs[side];
+        let Run { session, shard_health: health, shard_timeline: timeline, account, .. } = &runs[side];
         let shards = &runs[side].shards()?;
         if !is_by_client {
             let rates = bases[side].as_ref().map(|basis| (basis.window, &runs[side].load));
             all.push((
                 side,
-                Rows { session, shards, health, timeline, axis, recent: windows.recent.from, rates }
+                Rows { session, shards, health, timeline, axis, recent: account.windows.recent.from, rates }
                     .list(most, worst),
             ));
         }

@@ -1,6 +1,6 @@
 //! The meters' numbers as a sentence for screen readers.
 
-use super::numbers::{Count, Headline, Kind};
+use super::numbers::{Count, Headline, Kind, Tone};
 use super::{Meter, texts};
 
 /// While the run plays, the minimum time between two announcements, in milliseconds.
@@ -13,7 +13,7 @@ const SHARE_CHANGE: f64 = 0.15;
 pub(super) struct Speech {
     sentence: String,
     /// For each number, the value and the tone that were last announced.
-    announced: Vec<(Option<f64>, &'static str)>,
+    announced: Vec<(Option<f64>, Tone)>,
     kinds_of_loss: usize,
     at_ms: f64,
 }
@@ -63,7 +63,7 @@ fn describe(meter: &Meter, is_comparing: bool) -> String {
     let part = |(Headline { number, other, status, .. }, caption): (&Headline, &str)| {
         let value = match other {
             Some(a) if is_comparing => texts::spoken_sides(&a.text, &number.text),
-            _ if number.tone == "none" => return (*status).to_owned(),
+            _ if number.tone == Tone::None => return (*status).to_owned(),
             _ => number.text.clone(),
         };
         let unit = if number.unit == "ms" { " ms" } else { number.unit };
@@ -71,7 +71,7 @@ fn describe(meter: &Meter, is_comparing: bool) -> String {
     };
     let mut parts: Vec<String> = meter.parts().map(part).collect();
     parts.dedup();
-    if is_comparing || meter.parts().any(|(headline, _)| headline.number.tone != "none") {
+    if is_comparing || meter.parts().any(|(headline, _)| headline.number.tone != Tone::None) {
         parts.push(meter.subtitle.clone());
     }
     parts.push(meter.headline.warning.clone());

@@ -38,12 +38,13 @@ texts! {
     ONLY_REFUSALS = "only refusals";
     NO_READS = "no reads yet";
     NO_CHECKED_READS = "no reads to check";
+    UNCHECKED_READS = "not measured for this data";
+    NOT_COMPARABLE = "not comparable";
     NO_REQUESTS = "no requests yet";
     CLIENT = "client";
     unserved(clients) = "{clients} unserved";
     waiting(clients) = "{clients} waiting";
     FORGED_READ = "forged read";
-    WITHOUT_FAILURES = "failures not included";
     by_kind(writes, reads) = "writes {writes}%, reads {reads}%";
     of_side(side, text) = "{side}: {text}";
     CONFLICT = "conflict";

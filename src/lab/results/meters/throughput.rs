@@ -7,11 +7,12 @@ use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Window};
 use netsplit_shards::load::throughput::Throughput;
 use netsplit_sim::time::{Span, Time};
 
-use super::numbers::{Headline, Kind, Number};
+use super::numbers::{Headline, Kind, Number, Tone};
 use super::strips::{Label, Source, Strip};
-use super::timeline::{Flag, Windows, position};
+use super::timeline::{Flag, position};
 use super::{Meter, texts};
 use crate::run::Run;
+use crate::run::account::windows::Windows;
 use crate::run::causes::Subject;
 use crate::run::side::Side;
 use crate::units;
@@ -54,7 +55,7 @@ pub(super) fn steady(window: Window) -> Window {
     Window { from: window.from + TRANSIENT.min(Span(window.to.since(window.from).0 / 2)), ..window }
 }
 
-fn number(rate: f64, window: Window, tone: &'static str) -> Number {
+fn number(rate: f64, window: Window, tone: Tone) -> Number {
     let estimate = Some(Estimate { value: rate, variance: 0.0, samples: 0 });
     Number {
         metric: String::new(),
@@ -80,9 +81,9 @@ fn measure(run: &mut Run, windows: &Windows) -> Measured {
     let (shortfall, refused) = (rates.shortfall(run.has_overloaded_node()), run.load.refused(&run.frame));
     let (is_short, remainder) = (shortfall >= 0.5, shortfall - refused);
     let tone = match is_short {
-        true => "failed",
-        false if rates.offered + rates.served == 0.0 => "none",
-        false => "good",
+        true => Tone::Failed,
+        false if rates.offered + rates.served == 0.0 => Tone::None,
+        false => Tone::Good,
     };
     let warning = match (refused > 0.0, is_short) {
         (true, _) if remainder > (IN_FLIGHT * rates.offered).max(1.0) => {
@@ -112,7 +113,7 @@ pub(super) fn meter(
         name: name.to_owned(),
         number: Some(number(rate, window, tone)),
     };
-    let mut labels = vec![label(texts::OFFERED, rates.offered, "offered")];
+    let mut labels = vec![label(texts::OFFERED, rates.offered, Tone::Offered)];
     let (mut is_unchanged, mut other) = (false, None);
     if runs.is_comparing() {
         let a = measure(&mut runs[Side::A], windows);
@@ -121,21 +122,21 @@ pub(super) fn meter(
         warning =
             warnings.map(|(side, text)| texts::of_side(side.letter(), text)).collect::<Vec<_>>().join(", ");
         labels.extend([
-            label(Side::A.letter(), a.rates.served, "offered"),
-            label(Side::B.letter(), rates.served, "good"),
+            label(Side::A.letter(), a.rates.served, Tone::Offered),
+            label(Side::B.letter(), rates.served, Tone::Good),
         ]);
         other = Some(a.served);
     } else {
-        labels.push(label(texts::SERVED_RATE, rates.served, "good"));
+        labels.push(label(texts::SERVED_RATE, rates.served, Tone::Good));
         if let Some(before) = before {
             is_unchanged = !rates.differs_from(&before);
-            other = Some(number(before.served, windows.before.unwrap_or(window), "none"));
+            other = Some(number(before.served, windows.before.unwrap_or(window), Tone::None));
         }
     }
     let run = &runs[source.side];
     let refused = run.load.bottleneck.as_ref().and_then(|one| run.load.nodes[one.node.index()].first_refused);
     let headline = Headline {
-        why: refused.filter(|_| served.tone == "failed").map(|op| (source.side, Subject::Unserved(op))),
+        why: refused.filter(|_| served.tone == Tone::Failed).map(|op| (source.side, Subject::Unserved(op))),
         other,
         is_unchanged,
         is_measuring: !windows.is_settled,

@@ -1,4 +1,4 @@
-//! The meters' time axis: its length, the windows that the numbers cover, and the flags for gestures, faults and elections.
+//! The meters' time axis: its length, and the flags for gestures, faults and elections.
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::round::round_up;
@@ -48,71 +48,10 @@ pub(super) fn ticks(axis: Window) -> Vec<(f64, String)> {
     times.map(|at| (position(axis, at), label(at))).collect()
 }
 
-pub(super) struct Windows {
-    /// The column “now”. It has nothing from before the incident, or else from before the last change.
-    pub(super) recent: Window,
-    /// Like `recent`, but it includes the time before that. It stops at the change before, because requests from an even
-    /// earlier state would bring back results that the meters had already left behind.
-    pub(super) trailing: Window,
-    /// The column “before”.
-    pub(super) before: Option<Window>,
-    /// Whether `recent` is long enough for every client to have sent something.
-    pub(super) is_settled: bool,
-}
-
-impl Windows {
-    pub(super) fn of(run: &Run) -> Self {
-        Self::until(run, run.session.now())
-    }
-
-    /// With the usual axis, each is up to 3 seconds long.
-    pub(super) fn until(run: &Run, now: Time) -> Self {
-        Self::new(run, now, 30, run.incident.start().filter(|start| *start <= now))
-    }
-
-    /// Rates need longer windows, and those must not span any change, because it may have changed the load.
-    pub(super) fn for_rates(run: &Run, now: Time) -> Self {
-        Self::new(run, now, 50, None)
-    }
-
-    /// `percent` is their length, in percent of the axis.
-    fn new(run: &Run, now: Time, percent: u64, incident: Option<Time>) -> Self {
-        let Some(Span(span)) = run.axis_span else {
-            let whole = Window { from: Time::ZERO, to: now };
-            return Self { recent: whole, trailing: whole, before: None, is_settled: true };
-        };
-        let up_to = |to: Time, since: Time| Window {
-            from: since.max(Time(to.0.saturating_sub(span * percent / 100))),
-            to,
-        };
-        let mut changes = cluster_changes(run, incident.unwrap_or(now));
-        let (mut first, last) =
-            changes.pop().map_or((Time::ZERO, Time::ZERO), |change| (change.from, change.to));
-        // The time between two changes in quick succession is too short to measure, so the earlier number is from before both.
-        while let Some(change) = changes.pop_if(|change| first.since(change.to).0 < span / 10) {
-            first = change.from;
-        }
-        let earlier = changes.last().map_or(Time::ZERO, |change| change.to);
-        Self {
-            recent: up_to(now, last),
-            trailing: up_to(now, earlier),
-            before: (first.0 >= span / 10).then(|| up_to(first, earlier)),
-            is_settled: now.since(last).0 >= span * 3 / 20,
-        }
-    }
-}
-
 /// When the script first changed the cluster, if it has by now.
 pub(crate) fn first_change(session: &Session) -> Option<Time> {
     let first = session.scenario().script.iter().find(|step| is_change(&step.action))?;
     (first.at <= session.now()).then_some(first.at)
-}
-
-/// The changes up to a moment that affect more than a single request or message.
-fn cluster_changes(run: &Run, until: Time) -> Vec<Change> {
-    let mut changes = run.grouped_steps(until);
-    changes.retain(|change| is_change(&run.session.scenario().script[change.step].action));
-    changes
 }
 
 /// A line through the strips.

@@ -7,12 +7,13 @@ use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Request, Window};
 use netsplit_shards::load::throughput::{Throughput, Timeliness};
 use netsplit_sim::time::Span;
 
-use super::numbers::{Headline, Kind, Number, culprit, percent};
-use super::timeline::Windows;
+use super::numbers::{Headline, Kind, Number, Tone, culprit};
 use super::{texts, throughput};
 use crate::run::Run;
+use crate::run::account::windows::Windows;
 use crate::run::load_view::total_rate;
 use crate::run::side::{PerSide, Side};
+use crate::run::time_scale::whole_percent;
 
 pub(super) type Bases = PerSide<Option<Basis>>;
 
@@ -47,7 +48,7 @@ pub(super) fn remeasure(
         let value = f64::from(tally.served(is_refusing)) / f64::from(tally.offered);
         let estimate =
             (tally.offered > 0).then_some(Estimate { value, variance: 0.0, samples: tally.offered });
-        Number::fraction("", estimate, window, "failed")
+        Number::fraction("", estimate, window, Tone::Failed)
     };
     let requests = run.session.requests(window);
     let [number, writes, reads] =
@@ -56,7 +57,7 @@ pub(super) fn remeasure(
     headline.warning = match writes.value().zip(reads.value()) {
         // In a small sample, the requests in flight can put both parts on one side of the total.
         Some((writes, reads)) if total < 1.0 && (writes.min(reads)..=writes.max(reads)).contains(&total) => {
-            texts::by_kind(percent(writes), percent(reads))
+            texts::by_kind(whole_percent(writes), whole_percent(reads))
         }
         _ => String::new(),
     };

@@ -7,7 +7,7 @@ pub(super) mod texts;
 mod violation;
 
 use netsplit_experiments::replication_modes;
-use netsplit_scenario::metrics::meters::{Reading, Window};
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::time::{Span, Time};
 
@@ -16,8 +16,9 @@ use super::why::bars::Bar;
 use crate::page::emphasis::plain;
 use crate::playback::Limits;
 use crate::run::Run;
+use crate::run::account::Account;
+use crate::run::account::clients::is_unserved;
 use crate::run::causes::Subject;
-use crate::run::causes::unserved::is_unserved;
 use crate::run::side::Side;
 use crate::units;
 use crate::workspace::Workspace;
@@ -35,7 +36,7 @@ const NOISE: f64 = 0.1;
 /// So is a change that the network's jitter can explain.
 const NOISE_MS: f64 = 0.3;
 
-/// The results of a run up to some moment.
+/// The account's totals in the period that is compared.
 #[derive(Clone, Debug, PartialEq)]
 struct Results {
     /// In the order of [`COUNTED`].
@@ -53,7 +54,7 @@ const COUNTED: [&str; 4] =
 #[derive(Clone, Debug)]
 enum Purpose {
     /// With the results under the old protocol.
-    Compare(Results),
+    Compare(Results, Window),
     Explain(Violation),
     /// The status line explains the run as usual.
     Watch,
@@ -121,9 +122,16 @@ impl Replay {
             .first()
             .map_or(until, |step| step.at.min(until));
         let from = just_before(first, until);
-        let before = results(&mut workspace.runs[Side::A], from);
+        let run = &mut workspace.runs[Side::A];
+        let in_view = Time(until.0.saturating_sub(run.axis_span.map_or(u64::MAX, |span| span.0)));
+        let start = run.incident().start().or(run.axis_span.map(|_| run.last_change().max(in_view)));
+        let period = Window { from: start.unwrap_or_default(), to: until };
+        run.account.compared = Some(period);
+        run.take_snapshot();
+        let before = results(run);
+        run.account.compared = None;
         (until > Time::ZERO).then_some(Playing {
-            purpose: Purpose::Compare(before),
+            purpose: Purpose::Compare(before, period),
             from,
             until,
             was_playing,
@@ -186,7 +194,7 @@ impl Replay {
         let free = Limits { least_speed: 0.0, most_speed: f64::MAX, until: Time::MAX };
         let Some(Playing { purpose, from, until, .. }) = self.playing() else { return free };
         match purpose {
-            Purpose::Compare(_) | Purpose::Watch => {
+            Purpose::Compare(..) | Purpose::Watch => {
                 Limits { least_speed: until.since(*from).0 as f64 / LONGEST_S, until: *until, ..free }
             }
             Purpose::Explain(violation) => {
@@ -200,11 +208,32 @@ impl Replay {
 
     /// `real_ms` is the real time since the last call.
     pub(crate) fn tick(&mut self, workspace: &mut Workspace, why: &mut Why, real_ms: f64) {
+        self.show_period(workspace);
+        self.advance(workspace, why, real_ms);
+        self.show_period(workspace);
+    }
+
+    /// The cards and the meters cover the compared period for as long as the caption does.
+    pub(crate) fn show_period(&mut self, workspace: &mut Workspace) {
+        let run = &workspace.runs[Side::A];
+        // Any change ends the replay, even one that the script makes after it.
+        self.current.take_if(|replay| {
+            replay.changes != workspace.runs.edit_revision()
+                || workspace.runs.is_comparing()
+                || run.last_change() > replay.until
+        });
+        let period = self.current.as_ref().and_then(|replay| match replay.purpose {
+            Purpose::Compare(_, period) => Some(period),
+            _ => None,
+        });
+        if std::mem::replace(&mut workspace.runs[Side::A].account.compared, period) != period {
+            workspace.take_snapshot();
+        }
+    }
+
+    fn advance(&mut self, workspace: &mut Workspace, why: &mut Why, real_ms: f64) {
         let Some(mut replay) = self.current.take() else { return };
         let now = workspace.runs[Side::A].session.seek_target();
-        if replay.changes != workspace.runs.edit_revision() || workspace.runs.is_comparing() {
-            return;
-        }
         if replay.result.is_some() {
             replay.played_on_ms += if workspace.clock.playing { real_ms } else { 0.0 };
             if now < replay.until || replay.played_on_ms > RESULT_MS {
@@ -215,9 +244,10 @@ impl Replay {
             return;
         } else if now == replay.until && !workspace.clock.rebuilding {
             workspace.clock.playing = replay.was_playing;
+            workspace.take_snapshot();
             let result = match &replay.purpose {
                 Purpose::Watch => return,
-                Purpose::Compare(before) => comparison(&mut workspace.runs[Side::A], before, replay.from),
+                Purpose::Compare(before, _) => comparison(&workspace.runs[Side::A], before),
                 Purpose::Explain(violation) => {
                     why.open_here(workspace, Side::A, Subject::Violation(violation.checker));
                     texts::violated_at(&violation.title, units::playhead(now))
@@ -257,7 +287,7 @@ impl Replay {
 impl Playing {
     fn caption(&self, run: &Run) -> String {
         match &self.purpose {
-            Purpose::Compare(_) | Purpose::Watch => texts::replaying(protocol_name(run)),
+            Purpose::Compare(..) | Purpose::Watch => texts::replaying(protocol_name(run)),
             Purpose::Explain(violation) => violation.caption(run.session.seek_target()),
         }
     }
@@ -268,8 +298,8 @@ fn just_before(first: Time, until: Time) -> Time {
     Time(first.0.saturating_sub(LEAD_IN.0.min(until.since(first).0 / 5)))
 }
 
-fn comparison(run: &mut Run, before: &Results, from: Time) -> String {
-    let mut after = results(run, from);
+fn comparison(run: &Run, before: &Results) -> String {
+    let mut after = results(run);
     // The simulator can't count the writes that a script has lost or overwritten.
     if before.is_scripted {
         after.counts[..2].fill(0);
@@ -284,29 +314,21 @@ fn protocol_name(run: &Run) -> &'static str {
     replication_modes::current(&run.session).map_or(run.session.about().title, |rule| rule.says)
 }
 
-/// `from` is where the replay starts.
-fn results(run: &mut Run, from: Time) -> Results {
-    let window = Window { from: Time::ZERO, to: run.session.now() };
-    let requests = run.session.requests(window);
-    let stale = requests.iter().filter(|read| read.versions_behind > Some(0)).count();
-    let losses = run.session.lost_writes();
-    let (lost, overwritten) = (losses.discarded.len(), losses.overwritten.len());
+fn results(run: &Run) -> Results {
+    let Account { damage, requests, reading, .. } = &run.account;
     let doomed =
-        run.writes_to_discard().filter(|_| run.is_discard_certain()).map_or(0, |(_, writes)| writes.len());
-    let operations = &run.session.cluster().history().operations;
-    // Raft's first election has nothing to do with the faults, so it counts for neither of these.
-    let unserved = operations.iter().filter(|request| is_unserved(request, window.to));
-    let unserved = unserved.filter(|request| !run.is_before_first_leader(request.invoked)).count();
-    let window = Window { from: from.min(Time(window.to.0 / 2)), ..window };
+        damage.doomed.as_ref().filter(|_| run.is_discard_certain()).map_or(0, |(_, writes)| writes.len());
+    let sent = requests.iter().filter(|request| reading.window.contains(request.called));
+    let stale = sent.clone().filter(|read| read.versions_behind > Some(0)).count();
+    let unserved = sent.filter(|request| is_unserved(request, reading.window)).count();
     // A mean that leaves out a blocked client would look too good.
-    let reading = Reading::of(&requests, run.names.clients.len(), window);
     let latency = |of_writes| {
         let mean = reading.latency_ms(of_writes, &|_| true)?;
         (reading.unserved_clients(of_writes) == 0).then_some(mean.value)
     };
     let leader = run.session.scenario().script.first().and_then(|step| run.leader_at(step.at));
     Results {
-        counts: [lost + doomed, overwritten, stale, unserved],
+        counts: [damage.lost.len() + doomed, damage.overwritten.len() + damage.raced.len(), stale, unserved],
         write_latency_ms: latency(true),
         read_latency_ms: latency(false),
         leader: leader.map(|node| run.place_name(node.into()).to_owned()),

@@ -81,7 +81,7 @@ fn with_reduced_motion_the_comparison_comes_immediately_and_names_the_price() {
     settle(&mut lab);
     let text = said(&mut lab);
     assert!(text.contains("unserved requests → 0") && text.contains("; now "), "{text}");
-    assert!(text.contains(" overwritten write") && !text.contains(" 0 overwritten"), "{text}");
+    assert!(text.contains(" stale reads") && !text.contains(" 0 stale"), "{text}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Describes a fault that is active while most requests are still served.
+//! Describes a fault that is active while every client is served.
 
 use std::cmp::Reverse;
 
@@ -7,46 +7,55 @@ use netsplit_scenario::request_trace::Spent;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Status as NodeStatus;
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::{NodeId, OpId};
+use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
-use super::service::Service;
 use super::{Status, Tone, texts};
 use crate::run::Run;
+use crate::run::account::incident::STEADY;
 use crate::run::causes::Subject;
 use crate::run::causes::faults::{Fault, Faults};
+use crate::run::causes::unserved::{is_stalled, is_unserved};
 use crate::units;
 
-/// A client's label shows a failure for this long, so the status line mustn't deny it before then.
-const FAILURE_LASTS: Span = Span::from_s(3);
 /// How many stale reads are examined, and how many operations before each.
 const EXAMINED: (usize, usize) = (8, 500);
 const TRACED_WRITES: usize = 16;
 
-/// `stale` are the recent stale reads, in order. Returns `None` if there is no fault.
-pub(super) fn under_fault(
-    run: &Run,
-    faults: &Faults<'_>,
-    service: &Service<'_>,
-    stale: &[OpId],
-) -> Option<Status> {
+/// The fault that explains most, its description, and a sentence about the nodes that are down besides.
+pub(super) fn current_fault(run: &Run, faults: &Faults<'_>) -> Option<(Fault, String, String)> {
     let link = run.cut_links().next().and_then(|link| faults.between(link.a, link.b));
-    let fault = link.or_else(|| faults.latest())?;
-    let down: Vec<NodeId> =
-        run.frame.nodes.iter().filter(|node| node.status == NodeStatus::Down).map(|node| node.id).collect();
-    let is_crash = down.iter().any(|node| fault.place == Some([(*node).into(); 2]));
+    let (fault, down) = (link.or_else(|| faults.latest())?, crashed(run));
     let (name, more) = match &down[..] {
-        _ if is_crash => (run.are_down(&down), String::new()),
+        _ if down.iter().any(|node| fault.place == Some([(*node).into(); 2])) => {
+            (run.are_down(&down), String::new())
+        }
         [] => (fault.text.clone(), String::new()),
         _ => (fault.text.clone(), texts::meanwhile(run.are_down(&down))),
     };
-    let lately = Time(run.session.now().0.saturating_sub(FAILURE_LASTS.0));
-    let harmed = service.unserved_since(faults.start().map_or(lately, |start| start.min(lately)));
-    let (is_failing, stalled) = (service.example().is_some(), service.stalled());
+    Some((fault, name, more))
+}
+
+fn crashed(run: &Run) -> Vec<NodeId> {
+    run.frame.nodes.iter().filter(|node| node.status == NodeStatus::Down).map(|node| node.id).collect()
+}
+
+/// `None` if there is no fault.
+pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
+    let ((fault, name, more), down) = (current_fault(run, faults)?, crashed(run));
+    let (account, now) = (&run.account, run.session.now());
+    // Requests that failed just before the fault count too, so that a new fault doesn't seem to have cured them.
+    let harmed = run
+        .operations_from(Time(faults.start()?.0.saturating_sub(STEADY.0)))
+        .iter()
+        .rfind(|one| is_unserved(one, now))
+        .map(|one| one.id);
+    let oldest_pending = account.requests.iter().find(|one| one.ended.is_none());
+    let stalled = oldest_pending.and_then(|one| run.request_trace(one.op)).filter(|trace| is_stalled(trace));
     let leader = run.leader().zip(run.leader_word());
     let missing = leader.map(|(leader, _)| unreachable_from(run, leader)).unwrap_or_default();
     let is_partitioned = run.sides.of_node(NodeId(0)).is_some();
-    let reads = stale.iter().rev().take(EXAMINED.0).filter_map(|op| run.operation(*op));
+    let reads = account.stale.iter().rev().take(EXAMINED.0).filter_map(|op| run.operation(*op));
     // Ordinary replication lag is short, so the read that missed the oldest write is the likeliest victim of the fault.
     let age = |read: &Operation| {
         missed_writes(run, read).filter_map(|write| Some(read.invoked.since(write.returned?))).max()
@@ -64,11 +73,9 @@ pub(super) fn under_fault(
     let stale = |text: String, read: &Operation| {
         Status::new(Tone::Stale, text).about(Some(Subject::StaleRead(read.id)))
     };
-    let commits = service.has_written_since(fault.from.max(run.last_change()));
+    let commits = account.clients.iter().any(|client| client.writes.has_successes());
     let mut status = match (across, cut_off.zip(leader), reads.next(), leader) {
-        (Some(read), ..) if is_failing || !down.is_empty() => {
-            stale(texts::STALE_IN_PARTITION.to_owned(), read)
-        }
+        (Some(read), ..) if !down.is_empty() => stale(texts::STALE_IN_PARTITION.to_owned(), read),
         (Some(read), ..) => stale(texts::STALE_BUT_AVAILABLE.to_owned(), read),
         (_, Some((read, (leader, role))), ..) => stale(
             texts::stale_without_leader(
@@ -79,9 +86,8 @@ pub(super) fn under_fault(
             read,
         ),
         (_, _, Some(read), _) => stale(texts::fault_and_stale(name), read),
-        _ if is_failing => Status::new(Tone::Failed, texts::fault_and_unserved(name)),
         (.., Some((leader, role))) if commits && took_over(run, faults).is_some() => {
-            Status::new(Tone::Plain, texts::failed_over(name, run.place_name(leader.into()), role)).calm()
+            Status::new(Tone::Plain, texts::failed_over(name, run.place_name(leader.into()), role))
         }
         (.., Some((leader, role))) if commits && !missing.is_empty() => Status::new(
             Tone::Failed,
@@ -90,9 +96,8 @@ pub(super) fn under_fault(
                 run.lost_contact(&[leader], &missing),
                 run.place_names(&missing),
             ),
-        )
-        .calm(),
-        _ if harmed.is_some() => Status::new(Tone::Plain, texts::fault_and_past_failures(name)).calm(),
+        ),
+        _ if harmed.is_some() => Status::new(Tone::Plain, texts::fault_and_past_failures(name)),
         _ if stalled.is_some() => Status::new(Tone::Plain, texts::fault_and_stalled(name)),
         (.., Some((_, role)))
             if missing.is_empty()
@@ -106,7 +111,7 @@ pub(super) fn under_fault(
             .unwrap_or_else(|| Status::new(Tone::Plain, texts::fault_without_harm(name))),
     };
     status.text += &more;
-    status.why = status.why.or(service.example().map(|request| request.id).or(harmed).map(Subject::Unserved));
+    status.why = status.why.or(harmed.map(Subject::Unserved));
     Some(status)
 }
 

@@ -1,22 +1,24 @@
-//! The status line under the map: one sentence about the state of the cluster and its cause.
+//! The status line under the map: the account's worst consequence with its cause, and a second line for the next one.
 
+mod damage;
 pub mod failover;
 mod faults;
 pub mod health;
+mod leaders;
 mod load;
 mod membership;
 mod moves;
-pub mod restart;
+pub(crate) mod pause;
+pub mod repairs;
 mod scans;
 mod seat;
-mod service;
 pub(crate) mod sharding_code;
 pub mod speech;
 mod steady;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod texts;
-mod trouble;
+mod unserved;
 
 use netsplit_scenario::model::Lock;
 use netsplit_shards::load::capacity::is_bounded;
@@ -26,7 +28,10 @@ use self::sharding_code::SHARDING;
 use super::replay::Replay;
 use crate::examples;
 use crate::map::MapState;
+use crate::page::emphasis::{Screens, for_screen, lead};
 use crate::run::Run;
+use crate::run::account::Consequence;
+use crate::run::causes::faults::Faults;
 use crate::run::causes::{Subject, Wait};
 use crate::run::side::Side;
 use crate::setup::headline::note;
@@ -57,10 +62,6 @@ pub struct Status {
     pub why: Option<Subject>,
     /// The links that the sentence says a request waits for.
     pub waits: Vec<Wait>,
-    /// Whether it names no current problem, so that an incident's outcome says more.
-    pub(crate) is_calm: bool,
-    /// Whether it says why there is no leader.
-    pub(crate) is_leaderless: bool,
 }
 
 impl Status {
@@ -68,8 +69,21 @@ impl Status {
         Self { text: text.into(), tone, ..Self::default() }
     }
 
-    fn calm(self) -> Self {
-        Self { is_calm: true, ..self }
+    /// Adds a sentence to the second line.
+    fn and(self, sentence: &str) -> Self {
+        Self { detail: format!("{} {sentence}", self.detail).trim().to_owned(), ..self }
+    }
+
+    /// Starts the second line with a sentence, because its end may be cut off.
+    fn after(mut self, sentence: &str) -> Self {
+        let detail = std::mem::take(&mut self.detail);
+        self.and(sentence).and(&detail)
+    }
+
+    /// Puts a milder status into the second line.
+    fn over(self, other: Option<Self>) -> Self {
+        let Self { text, detail, why, .. } = other.unwrap_or_default();
+        Self { why: self.why.or(why), ..self.and(&text).and(&detail) }
     }
 
     fn about(self, why: Option<Subject>) -> Self {
@@ -77,8 +91,14 @@ impl Status {
     }
 }
 
-/// `None` while results are hidden.
-pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Replay) -> Option<Status> {
+/// `None` while results are hidden. `election` describes the election that is under way.
+pub(crate) fn status(
+    workspace: &mut Workspace,
+    side: Side,
+    map: &MapState,
+    replay: &Replay,
+    election: Option<String>,
+) -> Option<Status> {
     if !workspace.shows_results(side) {
         return None;
     }
@@ -89,42 +109,100 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
     if let Some((text, false)) = replay {
         return Some(Status::new(Tone::Plain, text));
     }
-    let trouble = trouble::trouble(&mut workspace.runs[side]);
-    let trouble = workspace
-        .shows_load()
-        .then(|| load::status(&mut workspace.runs[side], trouble.as_ref()))
-        .flatten()
-        .or(trouble);
-    let (run, why) = (&workspace.runs[side], trouble.as_ref().and_then(|trouble| trouble.why));
+    let present = present(workspace, side, map, election);
+    let run = &workspace.runs[side];
+    let damage = damage::status(run);
+    let why = damage.as_ref().unwrap_or(&present).why;
     if let Some(sale) = seat::sentence(run, workspace.watched()) {
         let is_untouched = run.session.scenario().script.is_empty() && !note(run).is_empty();
         let text = if is_untouched { note(run).to_owned() } else { sale };
         return Some(Status::new(Tone::Plain, text).about(why));
     }
     if let Some((result, _)) = replay {
-        return Some(Status::new(Tone::Plain, result).about(violation.or(why)));
+        return Some(Status::new(Tone::Plain, result).about(violation.or(why)).over(damage));
     }
-    let has_lost_data = trouble.as_ref().is_some_and(|trouble| trouble.tone == Tone::Lost);
-    if let Some(text) = membership::sentence(run).filter(|_| !has_lost_data) {
-        let other = trouble.unwrap_or_default();
-        return Some(Status { text, detail: other.text, is_calm: false, is_leaderless: false, ..other });
+    let status = match damage {
+        Some(damage) => with_present(damage, unserved::problem(run).map(|(problem, _)| problem), present),
+        None => present,
+    };
+    Some(status.after(&damage::other_losses(run)))
+}
+
+/// The caption of a watched key comes second if other writes are lost.
+pub(crate) fn after_losses(run: &Run, caption: Status) -> Status {
+    match damage::status(run)
+        .filter(|_| run.account.worst() <= Consequence::Loss && caption.tone != Tone::Lost)
+    {
+        Some(damage) => {
+            with_present(damage, Some(lead(&caption.text)).filter(|lead| !lead.is_empty()), caption)
+        }
+        None => caption,
     }
-    let map = map.read(workspace);
-    if trouble.is_some() {
-        return trouble;
+}
+
+/// A phone has no second line, so there the present problem takes the place of the damage's cause.
+fn with_present(mut damage: Status, problem: Option<String>, present: Status) -> Status {
+    if let Some(problem) = problem {
+        let on_phone = for_screen(&problem, Screens::Narrow);
+        damage.text = texts::with_present(
+            for_screen(&damage.text, Screens::Wide),
+            lead(&damage.text),
+            on_phone.trim_end_matches('.'),
+        );
     }
+    damage.over(Some(present))
+}
+
+/// The state of the service, apart from any damage.
+fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Option<String>) -> Status {
+    let (run, code) = (&workspace.runs[side], SHARDING.get());
+    let (worst, faults) = (run.account.present(), Faults::during(run, run.session.now(), run.session.now()));
+    let (problem, stale) =
+        (unserved::problem(run), run.account.stale.last().copied().map(Subject::StaleRead));
+    let why = problem.as_ref().map(|(_, requests)| Subject::Unserved(requests[0])).or(stale);
+    let who = problem.map(|(problem, _)| texts::problem_alone(problem)).unwrap_or_default();
+    let two_leaders = leaders::two_leaders(run).map(|status| status.about(why));
+    let leaderless = run.frame.leaderless.map(|cause| {
+        // Every Raft cluster starts with an election.
+        let tone = if run.last_change() == Time::ZERO && why.is_none() { Tone::Plain } else { Tone::Failed };
+        Status::new(tone, election.unwrap_or_else(|| leaders::without_leader(run, cause))).about(why)
+    });
+    // An outage is known before any request is overdue, and it says more than the fate of a single request.
+    let outage = code.and_then(|code| (code.outage)(run)).or(leaderless).map(|outage| outage.after(&who));
+    let is_urgent = outage.is_some() || worst == Consequence::Unserved;
+    let at_risk = || code.and_then(|code| (code.at_risk)(run));
+    let trouble = outage.or_else(|| match worst {
+        Consequence::Unserved => Some(unserved::status(run, &faults)?.over(two_leaders.or_else(at_risk))),
+        Consequence::Stale => Some(faults::under_fault(run, &faults)?.over(two_leaders)),
+        _ => at_risk().or(two_leaders).or_else(|| faults::under_fault(run, &faults)),
+    });
+    let joining = membership::sentence(run).map(|text| Status::new(Tone::Plain, text));
+    let load =
+        workspace.shows_load().then(|| load::status(&mut workspace.runs[side], trouble.as_ref())).flatten();
+    let trouble = load.map(|load| load.and(&who)).or(trouble);
+    match (trouble, joining) {
+        (Some(trouble), joining) if is_urgent => trouble.over(joining),
+        (trouble, Some(joining)) => joining.over(trouble),
+        (trouble, None) => {
+            let is_after_drag = map.read(workspace).recent_drag().is_some();
+            match pause::status(&mut workspace.runs[side]).filter(|_| !is_after_drag) {
+                Some(pause) => pause.over(trouble),
+                None => trouble.unwrap_or_else(|| without_trouble(workspace, side, map)),
+            }
+        }
+    }
+}
+
+fn without_trouble(workspace: &Workspace, side: Side, map: &MapState) -> Status {
+    let (run, map, code) = (&workspace.runs[side], map.read(workspace), SHARDING.get());
     if let Some(invitation) = invitation(workspace).filter(|_| map.drag().is_none()) {
-        return Some(match SHARDING.get().and_then(|code| (code.scans)(run)) {
-            Some(scans) => Status { detail: invitation.text, ..Status::new(Tone::Plain, scans) },
+        return match code.and_then(|code| (code.scans)(run)) {
+            Some(scans) => Status::new(Tone::Plain, scans).and(&invitation.text),
             None => invitation,
-        });
+        };
     }
-    if let Some(status) = SHARDING.get().and_then(|code| (code.moves)(run)) {
-        return Some(status);
-    }
-    let (is_after_drag, writes) = (map.recent_drag().is_some(), map.recent_writes());
-    let status = steady::steady_state(&mut workspace.runs[side], is_after_drag, &writes);
-    Some(Status { is_calm: !is_after_drag && matches!(status.tone, Tone::Plain | Tone::Latency), ..status })
+    let steady = || steady::steady_state(run, map.recent_drag().is_some(), &map.recent_writes());
+    code.and_then(|code| (code.moves)(run)).unwrap_or_else(steady)
 }
 
 /// A suggestion of something to try, until the first thing has happened.

@@ -1,16 +1,13 @@
 //! The sentences that [load on demand](crate::on_demand): those about shards, and those about the load.
 
-use netsplit_sim::ids::NodeId;
-
 use super::{Status, health, load, moves, scans};
 use crate::on_demand::OnDemand;
 use crate::run::Run;
 
 pub(super) struct Code {
     pub(super) outage: fn(&Run) -> Option<Status>,
-    pub(super) at_risk: fn(&Run, bool) -> Option<Status>,
+    pub(super) at_risk: fn(&Run) -> Option<Status>,
     pub(super) layout: fn(&Run) -> Option<Status>,
-    pub(super) crashed_replicas: fn(&Run) -> Option<Vec<NodeId>>,
     pub(super) moves: fn(&Run) -> Option<Status>,
     pub(super) scans: fn(&Run) -> Option<String>,
     pub(super) explain_load: fn(&mut Run, Option<&Status>) -> Option<Status>,
@@ -22,7 +19,6 @@ static CODE: Code = Code {
     outage: health::outage,
     at_risk: health::at_risk,
     layout: health::layout,
-    crashed_replicas: health::crashed_replicas,
     moves: moves::status,
     scans: scans::sentence,
     explain_load: load::explain,

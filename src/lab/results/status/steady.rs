@@ -4,8 +4,8 @@ use netsplit_scenario::request_trace::{RequestTrace, Spent};
 use netsplit_sim::ids::{Endpoint, OpId};
 use netsplit_sim::time::Span;
 
+use super::damage::overwritten;
 use super::sharding_code::SHARDING;
-use super::trouble::{overwritten, stale_reads};
 use super::{Status, Tone, texts};
 use crate::map::round_trip::{RoundTrip, Write};
 use crate::run::Run;
@@ -18,13 +18,15 @@ const NOTICEABLE: Span = Span::from_ms(1);
 const LISTED: usize = 5;
 
 /// `writes` has a recent write of each client, the slowest first.
-pub(super) fn steady_state(run: &mut Run, is_after_drag: bool, writes: &[Write]) -> Status {
-    let stale = stale_reads(run).pop();
+pub(super) fn steady_state(run: &Run, is_after_drag: bool, writes: &[Write]) -> Status {
+    let stale = run.account.stale.last().copied();
     let why = stale.map(Subject::StaleRead);
     if let Some(op) = stale.filter(|_| !is_after_drag) {
         return Status::new(Tone::Stale, why_stale(run, op)).about(why);
     }
-    if let Some(overwritten) = overwritten(run).filter(|_| !is_after_drag) {
+    if let Some(overwritten) =
+        overwritten(&run.account.damage.raced, texts::JUST_NOW).filter(|_| !is_after_drag)
+    {
         return overwritten;
     }
     if let Some(scans) = SHARDING.get().and_then(|code| (code.scans)(run)).filter(|_| !is_after_drag) {

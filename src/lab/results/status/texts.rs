@@ -11,6 +11,8 @@ texts! {
     ACKNOWLEDGED_WRITE = "⟦acknowledged ⟧write";
     IS = "is";
     ARE = "are";
+    WAS = "was";
+    WERE = "were";
 
     SCRIPT_HAS_FAILED = "«The script has failed», so the run ends here.";
 
@@ -18,6 +20,14 @@ texts! {
     restart(node) = "Restart {node}";
     RESTART_BOTH = "Restart both";
     RESTART_ALL = "Restart all";
+    resume(node) = "Resume {node}";
+    speed_up(node) = "Speed up {node}";
+    fix_disk(node) = "Fix {node}’s disk";
+    fix_clock(node) = "Fix {node}’s clock";
+    make_honest(node) = "Make {node} honest";
+    END_LOSS = "End message loss";
+    FIX_NETWORK = "Fix the network";
+    end_faults(count) = "End {count} faults";
     let_use(clients, place) = "Let {clients} use {place}";
     OTHER_NODES = "other nodes";
     replayed_with_failover(clients) = "Replayed from the start, with failover turned on for {clients}.";
@@ -28,8 +38,12 @@ texts! {
     lagged(new, role) = "{new} was lagging⟦ behind⟧ when it became {role}";
     kept_accepting(old, new, role) = "{old} kept accepting writes⟦ after {new} became {role}⟧";
     both_causes(lagged, afterwards, role) = "{lagged} to ⟦replication ⟧lag, {afterwards} to the old {role}⟦, which kept accepting writes after the failover⟧";
-    was_overwritten(write) = "«{write} was overwritten» by a concurrent write⟦, because the last write wins⟧.";
-    were_overwritten(writes) = "«{writes} were overwritten» by concurrent writes⟦, because the last write wins⟧.";
+    more_will_be_lost(count, will) = "⟦ {count} more {will} be lost.⟧";
+    lost_earlier(writes_were) = "{writes_were} lost earlier.";
+    overwritten(writes_were, how) = "«{writes_were} overwritten» {how}.";
+    BY_THE_FAULT = "because of the fault⟦: nodes that couldn’t reach each other accepted writes to the same key⟧";
+    JUST_NOW = "just now⟦ by concurrent writes, because the last write wins⟧";
+    with_present(wide, lead, present) = "⟦{wide}⟧⦃«{lead}». {present}.⦄";
 
     // No write can commit
     no_write_commits(backups, verb, missing) = "«No write can commit»⟦, because⟧⦃:⦄ the primary ⟦waits for {backups} and ⟧{verb} {missing}.";
@@ -58,14 +72,27 @@ texts! {
     is_unserved(client) = "{client} isn’t being served";
     are_unserved(clients) = "{clients} aren’t ⟦being ⟧served";
     cant_write(clients) = "{clients} can’t write";
-    SOME_ARE_UNSERVED = "Some requests aren’t served";
+    some_are_unserved(clients) = "⟦Some requests⟧⦃Requests⦄ from {clients} failed or were late";
+    last_was_unserved(clients) = "The last request from {clients} failed or took over a second";
+    problem_alone(problem) = "«{problem}».";
+    MESSAGES = "Messages ";
     problem_because(problem, reason) = "«{problem}»⟦, because⟧⦃:⦄ {reason}.";
     problem_while(problem, reason) = "«{problem}» while {reason}.";
     and_also(reason) = "⟦ and {reason}⟧";
     meanwhile(fault) = "⟦ Meanwhile, {fault}.⟧";
     has_taken_over(node, role) = "⟦ {node} has taken over as {role}.⟧";
-    was_unserved(client) = "«A request from {client} failed or took over a second.»";
-    fault_and_unserved(fault) = "{fault}, and «some requests aren’t served».";
+
+    // A pause that has ended
+    seconds(number) = "{number}\u{a0}s";
+    up_to(time) = "up to {time}";
+    SHARD = "shard";
+    one_shard(letter) = "shard {letter}";
+    several_shards(letters) = "shards {letters}";
+    paused(time) = "«Writes paused for {time}».";
+    paused_longer_for(time, client, longer) = "«Writes paused for {time}»⟦, and {client}’s for {longer}⟧.";
+    client_paused(client, time) = "«{client}’s writes paused for {time}».";
+    shards_paused(shards, time) = "«Writes to {shards} paused for {time}».";
+    NOTHING_LOST = " No acknowledged write was lost.";
 
     // Faults that let writes commit
     STALE_BUT_AVAILABLE = "⟦Every replica keeps responding, but writes⟧⦃Writes⦄ can’t cross the partition, so «reads are stale».";
@@ -76,7 +103,7 @@ texts! {
     link_is_unused(fault, role) = "{fault}, but the {role} doesn’t need that link.";
     PARTITIONED = "«The network is partitioned», so writes can’t reach every replica.";
     failed_over(fault, node, role) = "{fault}. «{node} has taken over»⟦ as {role}, and writes succeed again⟧.";
-    fault_and_past_failures(fault) = "«{fault}». Some ⟦earlier ⟧requests failed or were late.";
+    fault_and_past_failures(fault) = "«{fault}». Some earlier requests failed⟦ or were late⟧.";
     fault_and_stalled(fault) = "«{fault}», and a request⟦ that lost a message⟧ is still waiting.";
     slow_with_cost(fault, writes_wait, time) = "{fault}, so «{writes_wait} {time} for it».";
     WRITES_WAIT = "writes wait";

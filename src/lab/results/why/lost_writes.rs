@@ -29,9 +29,11 @@ pub struct Lost {
 
 /// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.
 pub fn count(run: &mut Run) -> usize {
-    let doomed = run.writes_to_discard().map_or(0, |(_, writes)| writes.len());
-    let losses = run.session.lost_writes();
-    Some(losses.discarded.len() + doomed).filter(|lost| *lost > 0).unwrap_or(losses.overwritten.len())
+    let damage = &run.account.damage;
+    let lost = damage.lost.len()
+        + damage.lost_earlier
+        + damage.doomed.as_ref().map_or(0, |(_, writes)| writes.len());
+    if lost > 0 { lost } else { run.lost_writes().overwritten.len() }
 }
 
 /// The overwritten writes if `is_overwritten` is set, otherwise the lost ones.

@@ -9,9 +9,9 @@ use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::ids::Key;
 use netsplit_sim::time::{Span, Time};
 
-use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::causes::unserved::is_unserved;
+use crate::run::{Accuracy, Run};
 
 /// The most events of all replays for one answer, because the page waits for them.
 pub(super) const EVENTS: u64 = 1_500_000;
@@ -83,7 +83,7 @@ impl Symptom {
             Subject::LostWrite(_) if session.lost_writes().discarded.iter().any(|one| one.op == op) => true,
             Subject::LostWrite(_) => {
                 let mut run = Run::of(session);
-                run.update(Key(0));
+                run.update(Key(0), Accuracy::Fast);
                 run.writes_to_discard().is_some_and(|(_, writes)| writes.contains(&op))
             }
             Subject::Unserved(_) | Subject::Violation(_) | Subject::Shard(_) => is_unserved(&request, now),

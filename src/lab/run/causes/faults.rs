@@ -1,7 +1,6 @@
 //! Looks up the faults that were active during an operation, the leader at a given time, and where a write was first applied.
 
 use netsplit_protocols::profile::Coordinator;
-use netsplit_protocols::profile::recovery::NoteRole;
 use netsplit_scenario::describe::fault_spans::{self, FaultSpan, cut_during, fault_spans};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
@@ -252,11 +251,8 @@ impl Run {
 
     /// The latest takeover of the incident at the playhead. `None` with sharding.
     pub(crate) fn last_takeover(&self) -> Option<Time> {
-        let start = self.incident.start().filter(|_| self.leader_word().is_some())?;
-        let mut events =
-            self.markers.latest(self.session.cluster().trace()).take_while(|(_, event)| event.at >= start);
-        let is_it = |kind| matches!(kind, EventKind::Noted { note, .. } if self.roles.note(note) == Some(NoteRole::TookOver));
-        events.find(|(_, event)| is_it(event.kind)).map(|(_, event)| event.at)
+        let start = self.incident().start().filter(|_| self.leader_word().is_some())?;
+        self.takeovers().first().map(|(at, _)| *at).filter(|at| *at >= start)
     }
 
     /// The last node to take over by this time. A cluster that elects its leader starts without one.

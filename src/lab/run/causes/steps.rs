@@ -151,13 +151,12 @@ impl Run {
             Kind::Duplicate => texts::DUPLICATES,
             _ => texts::REORDERS,
         };
-        let (who, to) = match link {
-            Some([a, b]) => (texts::the_link(self.place_name(a), self.place_name(b)), Time::MAX),
-            None => (texts::THE_NETWORK.to_owned(), self.end_of(kind, None, step.at)),
-        };
+        let who = link.map_or(texts::THE_NETWORK.to_owned(), |[a, b]| {
+            texts::the_link(self.place_name(a), self.place_name(b))
+        });
         Some(Fault {
             from: step.at,
-            to,
+            to: self.end_of(kind, None, step.at),
             text: texts::mistreats(who, what, units::percent(fraction)),
             place: link,
         })

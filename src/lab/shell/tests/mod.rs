@@ -33,6 +33,7 @@ mod links;
 mod long_runs;
 mod manual_actions;
 mod moving_keys;
+mod one_account;
 mod partitions;
 mod playhead;
 mod playing;

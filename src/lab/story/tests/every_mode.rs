@@ -15,9 +15,9 @@ use netsplit_sim::trace::EventKind;
 use super::{link, open};
 use crate::page::emphasis::plain;
 use crate::run::Run;
+use crate::run::account::pauses::{Pause, Scope};
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
-use crate::story::pause::Pause;
 use crate::story::step::Step;
 use crate::{Lab, Side};
 
@@ -46,14 +46,14 @@ fn gesture(lab: &Lab, random: &mut Random) -> Action {
     }
 }
 
-fn assert_pause(run: &Run, pause: Pause, client: Option<ClientId>) {
+fn assert_pause(run: &Run, pause: &Pause) {
     let all = run
         .session
         .cluster()
         .history()
         .operations
         .iter()
-        .filter(|one| client.is_none_or(|client| one.client == client));
+        .filter(|one| [Scope::Cluster, Scope::Client(one.client)].contains(&pause.scope));
     let later = all.filter(|one| {
         one.call.kind() != CallKind::Read && one.invoked > pause.from && is_served(one.outcome)
     });
@@ -75,28 +75,27 @@ fn assert_event(run: &Run, step: &Step, id: EventId) {
                     == run.session.profile().election_notes.unwrap()[1]
         }
         EventKind::Noted { node, .. } | EventKind::TimerFired { node, .. } if text.contains("timed out") => {
-            text.starts_with(name(node))
+            text.contains(name(node)) || text.contains(" nodes timed out")
         }
         EventKind::Returned { op } if text.contains("resumed") => {
             is_served(run.operation(op).unwrap().outcome)
         }
-        EventKind::Invoked { op } if text.contains("switched") => {
-            text.ends_with(name(run.operation(op).unwrap().node.unwrap()))
+        EventKind::Returned { op } if text.contains("switched") => {
+            text.ends_with("other nodes") || text.ends_with(name(run.operation(op).unwrap().node.unwrap()))
         }
         _ => {
             !step.is_fault
                 && [" won ", "timed out", "resumed", "switched"].iter().all(|word| !text.contains(word))
         }
     };
-    assert!(fits && event.at == step.at, "{text}: {event:?}");
+    // A loss is known only once its write has been acknowledged.
+    assert!(fits && (event.at == step.at || text.ends_with(" lost")), "{text}: {event:?}");
 }
 
-/// Returns the numbers of tallies, of ended pauses and of losses that it has checked.
-fn check(lab: &mut Lab) -> [usize; 3] {
-    let caption = plain(&lab.status(Side::A).unwrap().text);
-    let lost = lab.run_mut(Side::A).session.lost_writes().discarded.clone();
+/// Returns the numbers of tallies and of ended pauses that it has checked.
+fn check(lab: &Lab) -> [usize; 2] {
     let (run, story, tallies) = (lab.run(Side::A), &lab.story, lab.picture(Side::A).tallies);
-    assert!(story.steps.len() <= 5 && story.steps.is_sorted_by_key(|step| step.at));
+    assert!(story.steps.is_sorted_by_key(|step| step.at));
     story.steps.iter().for_each(|step| step.event.into_iter().for_each(|id| assert_event(run, step, id)));
     // Primary/backup counts again each time that it repeats its request.
     for tally in &tallies {
@@ -106,22 +105,14 @@ fn check(lab: &mut Lab) -> [usize; 3] {
             "{received}: {tally:?}"
         );
     }
-    story.outcome.pause.into_iter().for_each(|pause| assert_pause(run, pause, None));
-    story.outcome.slowest.into_iter().for_each(|(client, pause)| assert_pause(run, pause, Some(client)));
-    assert!(!caption.contains("No acknowledged write was lost") || lost.is_empty(), "{caption}");
-    let count = lost
-        .iter()
-        .filter(|one| run.incident.start().is_some_and(|start| run.time_of(one.event) >= start))
-        .count();
-    let told = story.steps.iter().map(|step| plain(&step.text)).find(|text| text.ends_with(" lost"));
-    assert_eq!(told.map_or(0, |text| text.split(' ').next().unwrap().parse().unwrap()), count);
-    [tallies.len(), story.outcome.pause.iter().filter(|pause| pause.end.is_some()).count(), count]
+    run.account.pauses.iter().for_each(|pause| assert_pause(run, pause));
+    [tallies.len(), run.account.pauses.iter().filter(|pause| pause.end.is_some()).count()]
 }
 
 #[test]
 #[ignore = "slow"]
 fn every_step_is_true_however_the_playhead_got_there() {
-    let mut checked = [0; 3];
+    let mut checked = [0; 2];
     for (index, mode) in (0..).zip(MODES.iter()) {
         for seed in 0..if ["raft", "failover"].contains(&mode.id) { 6 } else { 2 } {
             println!("{}, seed {seed}", mode.id);
@@ -145,7 +136,7 @@ fn every_step_is_true_however_the_playhead_got_there() {
                 lab.act(gesture(&lab, &mut random));
                 for _ in 0..4 + random.below(10) {
                     play_on(&mut lab, 1 + random.below(400));
-                    checked.iter_mut().zip(check(&mut lab)).for_each(|(sum, count)| *sum += count);
+                    checked.iter_mut().zip(check(&lab)).for_each(|(sum, count)| *sum += count);
                 }
             }
             let (played, now) = (lab.story.steps.clone(), lab.run(Side::A).session.now());

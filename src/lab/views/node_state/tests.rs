@@ -14,7 +14,7 @@ use crate::run::selection::{Selected, Target};
 
 fn play(run: &mut Run, ms: u64) {
     run.session.advance(Time(ms * 1_000_000), u64::MAX);
-    run.update(Key(0));
+    run.update(Key(0), crate::run::Accuracy::Fast);
 }
 
 fn run_of(scenario: Scenario, ms: u64) -> Run {

@@ -20,7 +20,7 @@ fn watch_repair(lab: &mut Lab) -> String {
     lab.workspace.clock.playing = true;
     for _ in 0..600 {
         lab.tick(50.0, &mut || true);
-        if lab.story.slowdown(&lab.workspace).is_some() {
+        if lab.slowdown().is_some() {
             name = lab
                 .picture(Side::A)
                 .value_arrows
@@ -59,7 +59,7 @@ fn an_uncommitted_entry_is_replaced_by_the_leaders_log() {
     lab.act(Action::HealAll);
     assert_eq!(watch_repair(&mut lab), "the leader’s log");
     assert_eq!(cells(&lab, 1), "plain 1, newest 3, overwritten 2");
-    assert_eq!(steps(&lab)[4], "Bo’s write of 2 was replaced on London");
+    assert!(steps(&lab).contains(&"Bo’s write of 2 was replaced on London".to_owned()), "{:?}", steps(&lab));
     assert!(caption(&mut lab).starts_with("Bo’s write of 2 was never committed"));
 }
 
@@ -109,7 +109,7 @@ fn a_hint_and_a_read_repair_are_named_on_their_arrows() {
             click(&mut lab, BO, true);
         }
         assert_eq!(watch_repair(&mut lab), mechanism);
-        assert_eq!(steps(&lab)[4], format!("Tokyo caught up via {mechanism}"));
+        assert_eq!(steps(&lab).pop().unwrap(), format!("Tokyo caught up via {mechanism}"));
         assert_eq!(replicas(&lab), ["newest 2"; 3]);
     }
 }

@@ -16,6 +16,7 @@ use super::latency::Latency;
 use super::numbers::{Count, Kind, Number};
 use super::texts;
 use super::timeline::{Flag, position};
+use crate::run::account::windows::Windows;
 use crate::run::causes::Subject;
 use crate::run::side::Side;
 
@@ -35,6 +36,7 @@ pub(super) struct Source {
     pub(super) requests: Vec<Request>,
     /// Of the recent window and of the trailing one.
     pub(super) readings: [Reading; 2],
+    pub(super) windows: Windows,
     /// The lost and overwritten writes that are in view.
     pub(super) gone: Vec<(Request, Subject)>,
     pub(super) counts: Vec<Count>,

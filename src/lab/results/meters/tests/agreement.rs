@@ -14,8 +14,8 @@ use netsplit_sim::time::Time;
 
 use crate::map::health::Trouble;
 use crate::map::picture::ClientMark;
+use crate::results::meters::numbers::Tone;
 use crate::results::meters::numbers::{Count, Headline, Kind, Number};
-use crate::results::meters::timeline::Windows;
 use crate::results::meters::{Meter, MetersView, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -54,7 +54,7 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
     facts.assert_consistency(&consistency.headline);
     facts.assert_losses(&view.counts);
     let is_troubled = !(view.counts.is_empty() && lab.map(Side::A).conflicts().is_empty());
-    assert!(!is_troubled || consistency.headline.number.tone != "good", "{}", facts.place);
+    assert!(!is_troubled || consistency.headline.number.tone != Tone::Good, "{}", facts.place);
     match view.throughput.as_ref().filter(|_| availability.headline.number.metric.is_empty()) {
         Some(throughput) => facts.assert_served_fraction(&availability.headline.number, throughput),
         None => facts.assert_availability(&availability.headline),
@@ -70,7 +70,7 @@ fn excluded_keys(run: &Run, latency: &Headline, place: &str) -> Vec<bool> {
     }
     let (shards, now) = (run.shards().expect("it is sharded"), run.session.now());
     let of_writes = latency.kind == Kind::Latency { of_writes: true };
-    let before = Windows::of(run).before.map(|window| Time(window.to.0.saturating_sub(1)));
+    let before = run.account.windows.before.map(|window| Time(window.to.0.saturating_sub(1)));
     let outage = |key: Key| {
         let periods = run.shard_timeline.periods(key, now);
         [Some(now), before].into_iter().flatten().find_map(|at| {
@@ -242,12 +242,15 @@ impl Facts<'_> {
         // The old protocol's requests are in no history any more.
         let has_one_history = self.run.previous_protocol.is_none();
         shown.extend(headline.other.iter().filter(|_| has_one_history));
-        shown.retain(|number| number.tone == "latency" && (has_one_history || !number.metric.is_empty()));
+        shown.retain(|number| number.tone == Tone::Latency && (has_one_history || !number.metric.is_empty()));
         let has = |number: &Number, client| self.latency_ms(client, of_writes, number.window).is_some();
         for number in &shown {
+            // The earlier mean may leave out the clients that are unserved now.
+            let is_matched = number.metric.is_empty() && !headline.number.metric.is_empty();
+            let clients = self.clients().filter(|client| !is_matched || has(&headline.number, *client));
             self.assert_value(
                 number,
-                mean(self.clients().filter_map(|client| self.latency_ms(client, of_writes, number.window))),
+                mean(clients.filter_map(|client| self.latency_ms(client, of_writes, number.window))),
             );
             let lacks = |client| !has(number, client) && shown.iter().any(|other| has(other, client));
             assert!(number.is_partial || !self.clients().any(lacks), "{}: {number:?}", self.place);

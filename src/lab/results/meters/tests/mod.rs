@@ -170,7 +170,7 @@ fn an_outage_of_writes_is_stalled_and_not_fast() {
     );
     assert!(
         availability.headline.warning.starts_with("writes 0%")
-            && availability.headline.number.tone == "failed"
+            && availability.headline.number.tone == Tone::Failed
     );
     assert!(!path(latency, "outage").is_empty() && !path(availability, "unserved").is_empty());
     assert_eq!(availability.headline.other.as_ref().and_then(Number::value), Some(1.0));
@@ -199,13 +199,23 @@ fn blocking_the_slowest_client_does_not_lower_the_latency_and_healing_does_not_r
     assert_eq!(warning, "1 client unserved");
     let [latency, ..] = after(&mut lab, Action::HealAll, 4_000).meters;
     assert!(latency.headline.is_unchanged && !latency.headline.number.is_partial);
-    assert_eq!(latency.headline.other, before, "it is still from before the cut");
+    let [of_two, of_all] = [before, latency.headline.other].map(|number| number.expect("it was measured"));
+    assert!(
+        of_two.is_partial && (of_two.value().unwrap() - number.value().unwrap()).abs() < 2.0,
+        "{of_two:?}"
+    );
+    assert!(!of_all.is_partial && of_all.window == of_two.window, "it is still from before the cut");
 }
 
 #[test]
 fn the_first_stale_reads_always_count_as_a_change() {
     let number = |value| {
-        Number::fraction("", Some(Estimate { value, variance: 0.0, samples: 20 }), Window::default(), "stale")
+        Number::fraction(
+            "",
+            Some(Estimate { value, variance: 0.0, samples: 20 }),
+            Window::default(),
+            Tone::Stale,
+        )
     };
     for (before, is_unchanged) in [(1.0, false), (0.9, true)] {
         let mut headline = Headline::new(Kind::Consistency, number(0.95));

@@ -48,7 +48,10 @@ fn availability_is_the_served_fraction_of_the_offered_rate() {
 fn the_timeouts_of_an_outage_do_not_count_after_the_recovery() {
     for mode in ["gossip", "paxos"] {
         let mut lab = playing(switched_to(mode, &three_cities("raft", &[])));
-        assert_eq!(after(&mut lab, Action::Crash(NodeId(0)), 3_000).meters[2].headline.number.tone, "failed");
+        assert_eq!(
+            after(&mut lab, Action::Crash(NodeId(0)), 3_000).meters[2].headline.number.tone.class(),
+            "failed"
+        );
         let [latency, _, availability] = after(&mut lab, Action::Restart(NodeId(0)), 3_000).meters;
         assert_eq!([latency.headline.warning, availability.headline.warning], ["", ""], "{mode}");
         assert_eq!(availability.headline.number.value(), Some(1.0), "{mode}");
@@ -134,9 +137,9 @@ fn consistency_is_not_green_from_a_conflict_until_after_its_loser_is_overwritten
         let mut shown = |action| {
             let MetersView { meters: [_, Meter { headline, .. }, _], counts, .. } =
                 after(&mut lab, action, 2_000);
-            let figure = if headline.number.tone == "failed" { "conflict" } else { "100" };
+            let figure = if headline.number.tone.class() == "failed" { "conflict" } else { "100" };
             assert_eq!(headline.number.text, figure);
-            (headline.number.tone, headline.warning, counts.len())
+            (headline.number.tone.class(), headline.warning, counts.len())
         };
         let write =
             |client| Action::Operate(ClientId(client), Call::Write { key: Key(0), value: Value::FRESH });

@@ -180,22 +180,16 @@ fn awaits_promotion(run: &Run, shard: &LabelledShard<'_>) -> bool {
     survey.shards[place].leaderless == Some(Leaderless::ByHand)
 }
 
-/// The shards that serve without one of their replicas. `has_failures` says whether some requests fail anyway.
-pub(super) fn at_risk(run: &Run, has_failures: bool) -> Option<Status> {
+/// The shards that serve without one of their replicas.
+pub(super) fn at_risk(run: &Run) -> Option<Status> {
     let shards = run.shards()?;
-    let failures = if has_failures { texts::SOME_REQUESTS_FAIL.to_owned() } else { String::new() };
     if let Some(group) = Group::of(run, &shards, &|shard| shard.repaired.is_some()) {
         let problem = texts::is_being_repaired(group.name(), group.pick(texts::IS, texts::ARE));
-        return Some(group.status(
-            Tone::Stale,
-            &problem,
-            &group.reason(),
-            &[failures, texts::COPIES.to_owned()],
-        ));
+        return Some(group.status(Tone::Stale, &problem, &group.reason(), &[texts::COPIES.to_owned()]));
     }
     let group = Group::of(run, &shards, &|shard| shard.condition == Condition::AtRisk)?;
     let problem = texts::lost_a_replica(group.name(), group.pick(texts::HAS, texts::HAVE));
-    let mut details = [failures, new_leaders(run, &shards), moved_clients(run)];
+    let mut details = [new_leaders(run, &shards), moved_clients(run)];
     if details.iter().all(String::is_empty) {
         group.pick(texts::ITS_REPLICAS_SERVE, texts::THEIR_REPLICAS_SERVE).clone_into(&mut details[0]);
     }
@@ -284,10 +278,4 @@ pub(super) fn layout(run: &Run) -> Option<Status> {
         _ => (texts::equal_replicas(most, places), texts::LEADERLESS_MEANS),
     };
     Some(Status { detail: detail.to_owned(), ..Status::new(Tone::Plain, text) })
-}
-
-/// The crashed nodes that hold a replica of a shard. `None` without shards.
-pub(super) fn crashed_replicas(run: &Run) -> Option<Vec<NodeId>> {
-    let shards = run.shards()?;
-    Some(Group { run, shards: shards.shards.iter().collect() }.members_that_are(NodeStatus::Down))
 }

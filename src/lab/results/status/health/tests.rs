@@ -9,7 +9,7 @@ use crate::map::health::Trouble;
 use crate::map::health::tests::running;
 use crate::page::emphasis::plain;
 use crate::results::meters::with_meters;
-use crate::results::status::restart;
+use crate::results::status::repairs::{self, Repair};
 use crate::results::status::tests::said;
 use crate::results::why::bars::Look;
 use crate::run::side::Side;
@@ -50,17 +50,23 @@ fn two_crashes_take_down_one_shard_and_restarting_both_brings_it_back() {
     let headline = lab.band_headline(Side::A).expect("it is sharded");
     assert_eq!([headline.title, headline.aside], ["12 of 60 keys unavailable", "The other 48 still work."]);
     assert_eq!(said(&mut lab), "Shard B has lost its majority: only n9 is left, and it needs 2 of 3.");
-    assert_eq!(detail(&mut lab), "Ada and Bo moved to other nodes.");
+    assert_eq!(
+        detail(&mut lab),
+        "Some requests from 3 clients failed or were late. Ada and Bo moved to other nodes."
+    );
     for _ in 0..10 {
         play_on(&mut lab, 200);
         assert_eq!(red_clients(&lab), [0; 0], "most of each client’s requests are served");
     }
-    assert_eq!(restart::label(&lab.workspace, Side::A).as_deref(), Some("Restart both"));
-    lab.apply(|lab| restart::accept(&mut lab.workspace, Side::A));
+    assert_eq!(
+        repairs::offer(&lab.workspace, Side::A, Repair::Restart).map(|(label, _)| label).as_deref(),
+        Some("Restart both")
+    );
+    lab.apply(|lab| repairs::accept(&mut lab.workspace, Side::A, Repair::Restart));
     play_on(&mut lab, 6_000);
     assert!(lab.run(Side::A).shard_health.shards.iter().all(|shard| shard.condition == Condition::Working));
     assert_eq!(said(&mut lab), "Writes to shard B paused for 6.4\u{a0}s. No acknowledged write was lost.");
-    assert_eq!(restart::label(&lab.workspace, Side::A), None);
+    assert_eq!(repairs::offer(&lab.workspace, Side::A, Repair::Restart).map(|(label, _)| label), None);
 }
 
 #[test]
@@ -84,7 +90,8 @@ fn one_crash_puts_its_shards_at_risk() {
     let mut lab = six_shards();
     lab.act(Action::Crash(NodeId(0)));
     play_on(&mut lab, 7_000);
-    assert_eq!(said(&mut lab), "Shards A and B have lost a replica: n1 is down.");
+    assert!(said(&mut lab).starts_with("Writes to shard B paused for "), "{}", said(&mut lab));
+    assert!(detail(&mut lab).starts_with("Shards A and B have lost a replica: n1 is down."));
     assert!(detail(&mut lab).ends_with("Ada moved to n4."), "{}", detail(&mut lab));
     assert_eq!(lab.band_headline(Side::A).expect("it is sharded").title, "2 shards at risk");
 }
@@ -121,7 +128,10 @@ fn the_meters_have_a_row_for_each_shard_and_compare_the_latency_of_the_same_shar
     let view = lab.meters_view();
     let [latency, ..] = &view.meters;
     assert_eq!(latency.subtitle, "mean, excluding B");
-    assert_eq!((latency.headline.number.tone, latency.headline.number.metric.as_str()), ("latency", ""));
+    assert_eq!(
+        (latency.headline.number.tone.class(), latency.headline.number.metric.as_str()),
+        ("latency", "")
+    );
     assert!(latency.strip.labels.len() == 2 && latency.strip.by_client.is_empty());
     assert!(
         view.flags.iter().all(|flag| flag.title.starts_with("Crash")) && !view.flags.is_empty(),

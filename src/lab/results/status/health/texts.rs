@@ -46,7 +46,6 @@ texts! {
     PROMOTE_A_BACKUP = "Promote a backup to continue.";
     NO_OTHER_COPY = "No running node has a copy of its keys.";
     NO_OTHER_COPIES = "No running node has a copy of their keys.";
-    SOME_REQUESTS_FAIL = "Some requests aren’t served.";
     COPIES = "Other nodes copy the keys from the remaining replicas.";
     ITS_REPLICAS_SERVE = "Its other replicas keep serving.";
     THEIR_REPLICAS_SERVE = "Their other replicas keep serving.";

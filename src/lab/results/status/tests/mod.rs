@@ -74,7 +74,7 @@ fn a_leaderless_partition_has_stale_reads_and_then_overwritten_writes() {
         "Every replica keeps responding, but writes can’t cross the partition, so reads are stale."
     );
     heal(&mut lab, 2_000);
-    assert!(said(&mut lab).contains("overwritten by concurrent writes"), "{}", said(&mut lab));
+    assert!(said(&mut lab).contains("overwritten because of the fault"), "{}", said(&mut lab));
 }
 
 #[test]
@@ -261,8 +261,9 @@ fn a_chain_has_a_path_instead_of_a_round_trip() {
 #[test]
 fn a_paxos_proposer_waits_for_an_acceptor_and_not_for_the_other_proposer() {
     let text = include_str!("../../../../../static/runs/consensus/paxos-overtaken.toml");
-    let mut lab = running(netsplit_scenario::format::text::parse(text).expect("it is valid"));
-    assert_eq!(said(&mut lab), "Writes from Bo wait for n2: a 36.6 ms round trip.");
+    let lab = running(netsplit_scenario::format::text::parse(text).expect("it is valid"));
+    let steady = super::steady::steady_state(lab.run(Side::A), false, &lab.map(Side::A).recent_writes());
+    assert_eq!(plain(&steady.text), "Writes from Bo wait for n2: a 36.6 ms round trip.");
 }
 
 #[test]

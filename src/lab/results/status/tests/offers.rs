@@ -9,7 +9,7 @@ use netsplit_sim::time::{Span, Time};
 
 use crate::Lab;
 use crate::map::health::tests::running;
-use crate::results::status::restart;
+use crate::results::status::repairs::{self, Repair};
 use crate::results::why::tests::{ASHBURN, ASYNCHRONOUS, ONE, RAFT, SYNCHRONOUS, isolate, three_cities};
 use crate::run::causes::unserved::is_unserved;
 use crate::run::side::Side;
@@ -31,8 +31,11 @@ fn offers(lab: &mut Lab) -> [String; 2] {
     while lab.is_animating() {
         lab.tick(16.0, &mut || true);
     }
-    [restart::label(&lab.workspace, Side::A), lab.failover.label().map(str::to_owned)]
-        .map(Option::unwrap_or_default)
+    [
+        repairs::offer(&lab.workspace, Side::A, Repair::Restart).map(|(label, _)| label),
+        lab.failover.label().map(str::to_owned),
+    ]
+    .map(Option::unwrap_or_default)
 }
 
 fn recovers(lab: &mut Lab) -> bool {
@@ -47,12 +50,12 @@ fn recovers(lab: &mut Lab) -> bool {
 fn a_restart_keeps_the_past_restores_service_and_is_one_step_of_undo() {
     for protocol in [SYNCHRONOUS, ASYNCHRONOUS, RAFT, ONE] {
         for (nodes, label) in
-            [(&[0][..], "Restart n1"), (&[0, 1], "Restart both"), (&[0, 1, 2], "Restart all")]
+            [(&[0][..], "Restart Ashburn"), (&[0, 1], "Restart both"), (&[0, 1, 2], "Restart all")]
         {
             let mut lab = crashed(three_cities(protocol), nodes);
             assert_eq!(offers(&mut lab)[0], label);
             let past = lab.run(Side::A).session.cluster().history().clone();
-            lab.apply(|lab| restart::accept(&mut lab.workspace, Side::A));
+            lab.apply(|lab| repairs::accept(&mut lab.workspace, Side::A, Repair::Restart));
             assert_eq!(offers(&mut lab), ["", ""]);
             assert_eq!(*lab.run(Side::A).session.cluster().history(), past);
             assert!(recovers(&mut lab), "{protocol}: {label}");
@@ -105,7 +108,7 @@ fn failover_is_not_offered_where_it_would_not_help() {
     let mut scenario = three_cities(SYNCHRONOUS).run(Side::A).session.scenario().clone();
     let later = Time::ZERO + Span::from_ms(7_100);
     scenario.script.push(Step { at: later, action: StepAction::Do(Action::Restart(NodeId(1))) });
-    assert_eq!(offers(&mut crashed(running(scenario), &[1])), ["Restart n2", ""]);
+    assert_eq!(offers(&mut crashed(running(scenario), &[1])), ["Restart London", ""]);
 }
 
 #[test]
@@ -121,7 +124,8 @@ fn a_node_at_the_same_site_is_offered_unless_the_client_finds_it_by_itself() {
 #[test]
 fn locks_and_assignments_withhold_the_offers() {
     let mut lab = crashed(three_cities(RAFT), &[0]);
-    for (lock, expected) in [(Lock::Faults, ["", "Let Ada use London"]), (Lock::Workload, ["Restart n1", ""])]
+    for (lock, expected) in
+        [(Lock::Faults, ["", "Let Ada use London"]), (Lock::Workload, ["Restart Ashburn", ""])]
     {
         let mut scenario = lab.run(Side::A).session.scenario().clone();
         scenario.locked = [lock].into_iter().collect();
@@ -129,8 +133,14 @@ fn locks_and_assignments_withhold_the_offers() {
         play_on(&mut locked, 2_000);
         assert_eq!(offers(&mut locked), expected);
     }
-    assert_eq!(offers(&mut lab), ["Restart n1", "Let Ada use London"]);
+    assert_eq!(offers(&mut lab), ["Restart Ashburn", "Let Ada use London"]);
     lab.workspace.page.mode.assignment = Some(String::new());
     lab.failover.tick(&lab.workspace);
-    assert_eq!((restart::label(&lab.workspace, Side::A), lab.failover.label()), (None, None));
+    assert_eq!(
+        (
+            repairs::offer(&lab.workspace, Side::A, Repair::Restart).map(|(label, _)| label),
+            lab.failover.label()
+        ),
+        (None, None)
+    );
 }

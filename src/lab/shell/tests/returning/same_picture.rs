@@ -23,7 +23,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
         let run = lab.run_mut(side);
         (run.selected, run.previous_protocol, run.load_view.earlier) = (None, None, None);
         run.pointed = Pointed::default();
-        lab.meters.update(side, &lab.workspace.runs[side]);
+        lab.apply(|lab| lab.workspace.take_snapshot());
         lab.maps[side].resize(&lab.workspace, SIZE);
         lab.maps[side].fit(&lab.workspace);
         let (mut map, mut flights) = (lab.picture(side), Vec::new());
@@ -47,6 +47,10 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
             parts.push((format!("{name} of {}", side.letter()), part));
         }
     }
+    // A link lists its sender's changes even outside an incident.
+    if !lab.is_comparing() && lab.run(Side::A).incident().start().is_some() {
+        parts.push(("the story".to_owned(), format!("{:?}", lab.story.steps())));
+    }
     let view = lab.meters_view();
     for meter in view.meters.iter().chain(&view.throughput) {
         for (Headline { kind, number, other, status, warning, why, .. }, _) in meter.parts() {
@@ -62,7 +66,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
 }
 
 /// Compares a paused lab with a fresh one that opens its link.
-pub(super) fn assert_matches_its_link(lab: &mut Lab) {
+pub(crate) fn assert_matches_its_link(lab: &mut Lab) {
     let address = lab.workspace.address().expect("the run fits in a link");
     let mut fresh = page(address.strip_prefix(BASE).expect("it leads to the lab"));
     settle(&mut fresh);

@@ -17,8 +17,8 @@ pub(super) fn stored(key: &str) -> Option<String> {
 }
 
 /// A browser with one tab. It remembers addresses with the ids of their runs, and what the page stores.
-pub(super) struct Tab {
-    pub(super) lab: Lab,
+pub(crate) struct Tab {
+    pub(crate) lab: Lab,
     pub(super) past: Vec<(String, Option<u64>)>,
     pub(super) number: Option<u64>,
     pub(super) runs: String,
@@ -28,7 +28,7 @@ pub(super) struct Tab {
 }
 
 impl Tab {
-    pub(super) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let mut tab = Self::without_storage("#/lab");
         tab.load("#/lab");
         tab
@@ -88,7 +88,7 @@ impl Tab {
         settle(&mut self.lab);
     }
 
-    pub(super) fn does(&mut self, what: impl Fn(&mut Lab)) {
+    pub(crate) fn does(&mut self, what: impl Fn(&mut Lab)) {
         let here = (self.address(), self.number);
         let has_storage = self.has_storage;
         let effects = self.lab.dispatch(To::A, &|lab, _| {

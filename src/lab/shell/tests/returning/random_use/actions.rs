@@ -39,10 +39,10 @@ const EXAMPLES: [&str; 16] = [
 pub(super) const BACK: &str = "back";
 pub(super) const RELOAD: &str = "reload";
 
-pub(super) type Act = fn(&mut Tab, &mut Random) -> String;
+pub(crate) type Act = fn(&mut Tab, &mut Random) -> String;
 
 /// The ordinary actions, each with its name and its relative frequency.
-pub(super) const CHANGES: &[(&str, u64, Act)] = &[
+pub(crate) const CHANGES: &[(&str, u64, Act)] = &[
     ("play", 12, play_some_frames),
     ("scrub", 5, scrub),
     ("fault", 7, fault),
@@ -82,7 +82,7 @@ fn simply(tab: &mut Tab, action: fn(&mut Lab)) -> String {
     String::new()
 }
 
-fn pick<T: Clone>(random: &mut Random, all: &[T]) -> T {
+pub(crate) fn pick<T: Clone>(random: &mut Random, all: &[T]) -> T {
     all[random.below(all.len() as u64) as usize].clone()
 }
 
@@ -248,7 +248,7 @@ fn reload(tab: &mut Tab, _: &mut Random) -> String {
     String::new()
 }
 
-pub(super) fn open_example(tab: &mut Tab, random: &mut Random) -> String {
+pub(crate) fn open_example(tab: &mut Tab, random: &mut Random) -> String {
     let id = pick(random, &EXAMPLES);
     tab.does(|lab| setup::examples::open(&mut lab.workspace, examples::place_of(id)));
     id.to_owned()

@@ -1,7 +1,7 @@
 //! Uses the lab at random. Every removal can be undone until the page is reloaded, and the picture at an instant doesn't depend on
 //! how it was reached.
 
-mod actions;
+pub(crate) mod actions;
 mod past;
 mod removals;
 

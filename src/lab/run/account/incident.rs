@@ -1,6 +1,7 @@
 //! Groups the changes of a run into incidents. An incident starts with a fault, and later changes join it until service has been
-//! steady for a while. A heal or a restart always joins the latest fault.
+//! steady for a while. A repair always joins the latest fault.
 
+use netsplit_scenario::describe::fault_spans::Impairments;
 use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
@@ -10,10 +11,9 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 
-use super::Run;
-use super::causes::labels::unreliability;
-use super::causes::unserved::is_unserved;
-use super::changes::Change;
+use crate::run::Run;
+use crate::run::causes::unserved::is_unserved;
+use crate::run::changes::Change;
 
 /// After this long without a change or an unserved request, the next fault starts a new incident.
 pub(crate) const STEADY: Span = Span::from_s(3);
@@ -25,13 +25,26 @@ pub(crate) enum ChangeKind {
     Other,
 }
 
-/// The incident at the playhead.
-#[derive(Default)]
 pub(crate) struct Incident {
-    /// The first is a fault. Empty if the latest change belongs to no fault.
+    /// The first is a fault.
     pub(crate) changes: Vec<(Change, ChangeKind)>,
+}
+
+#[derive(Default)]
+pub(super) struct Incidents {
+    all: Vec<Incident>,
+    /// False if the latest change belongs to no fault.
+    is_open: bool,
+    pub(super) faults_and_repairs: usize,
     /// The number of steps up to the playhead, and the trace's length if some of them may not have been applied yet.
     inputs: (usize, Option<usize>),
+}
+
+impl Incidents {
+    /// When the latest incident began, even if it is over. Zero if there was none.
+    pub(super) fn latest_start(&self) -> Time {
+        self.all.last().and_then(Incident::start).unwrap_or_default()
+    }
 }
 
 impl Incident {
@@ -44,8 +57,11 @@ impl Incident {
     }
 }
 
-fn kind(action: &StepAction) -> ChangeKind {
+/// `impairment` is how much more the links now lose, duplicate or reorder than before the change.
+fn kind(action: &StepAction, impairment: f64) -> ChangeKind {
     match action {
+        _ if impairment > 0.0 => ChangeKind::Fault,
+        _ if impairment < 0.0 => ChangeKind::Repair,
         StepAction::Do(action) => match action {
             Action::Partition(groups) if groups.len() < 2 => ChangeKind::Repair,
             Action::Heal(..)
@@ -72,40 +88,47 @@ fn kind(action: &StepAction) -> ChangeKind {
             | Action::Site(_, SiteAction::CutOff | SiteAction::Lose) => ChangeKind::Fault,
             _ => ChangeKind::Other,
         },
-        StepAction::SetLink { quality, .. } | StepAction::SetNetwork { quality }
-            if unreliability(quality).is_some_and(|(_, fraction)| fraction > 0.0) =>
-        {
-            ChangeKind::Fault
-        }
         _ => ChangeKind::Other,
     }
 }
 
 impl Run {
-    pub(super) fn update_incident(&mut self) {
-        let ((now, events), script) = (self.playhead(), &self.session.scenario().script);
-        let past = &script[..script.partition_point(|step| step.at <= now)];
+    /// The incident at the playhead. It has no changes if the latest change belongs to no fault.
+    pub(crate) fn incident(&self) -> &Incident {
+        static NONE: Incident = Incident { changes: Vec::new() };
+        let Incidents { all, is_open, .. } = &self.account.incidents;
+        all.last().filter(|_| *is_open).unwrap_or(&NONE)
+    }
+
+    pub(super) fn update_incidents(&mut self) {
+        let ((now, events), scenario) = (self.playhead(), self.session.scenario());
+        let past = &scenario.script[..scenario.script.partition_point(|step| step.at <= now)];
         let inputs = (past.len(), past.last().filter(|step| step.at == now).map(|_| events));
-        if inputs == self.incident.inputs {
+        if inputs == self.account.incidents.inputs {
             return;
         }
-        let (mut changes, mut is_open) = (Vec::<(Change, ChangeKind)>::new(), false);
+        let (mut found, mut links) =
+            (Incidents { inputs, ..Incidents::default() }, Impairments::new(scenario));
         for change in self.changes_until(now) {
             if change.from == now && self.event_of(change).is_none() {
                 break;
             }
-            let kind = kind(&script[change.step].action);
-            let joins = changes.last().is_some_and(|(last, _)| {
-                kind == ChangeKind::Repair || is_open && !self.was_steady(last.to, change.from)
+            let before = links.total();
+            past[change.first_step..=change.step].iter().for_each(|step| links.apply(&step.action));
+            let kind = kind(&past[change.step].action, links.total() - before);
+            let joins = found.all.last().and_then(|latest| latest.changes.last()).is_some_and(|(last, _)| {
+                kind == ChangeKind::Repair || found.is_open && !self.was_steady(last.to, change.from)
             });
             if kind == ChangeKind::Fault && !joins {
-                changes.clear();
+                found.all.push(Incident { changes: Vec::new() });
             }
-            is_open = joins || kind == ChangeKind::Fault;
-            changes.extend(is_open.then_some((change, kind)));
+            found.is_open = joins || kind == ChangeKind::Fault;
+            found.faults_and_repairs += usize::from(kind != ChangeKind::Other);
+            if let Some(latest) = found.all.last_mut().filter(|_| found.is_open) {
+                latest.changes.push((change, kind));
+            }
         }
-        changes.retain(|_| is_open);
-        self.incident = Incident { changes, inputs };
+        self.account.incidents = found;
     }
 
     /// It uses only what was known at that time, so the result doesn't depend on the playhead.

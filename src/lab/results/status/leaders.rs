@@ -1,0 +1,60 @@
+//! Says why the cluster has no working leader, or why it has two.
+
+use netsplit_sim::frame::{Leaderless, Status as NodeStatus};
+use netsplit_sim::ids::NodeId;
+
+use super::faults::unreachable_from;
+use super::{Status, Tone, texts};
+use crate::run::Run;
+use crate::units;
+
+pub(super) fn without_leader(run: &Run, why: Leaderless) -> String {
+    let (name, role) =
+        (|node: NodeId| run.place_name(node.into()), run.leader_word().unwrap_or(texts::PRIMARY));
+    let verb = |leader| run.lost_contact(&[leader], &unreachable_from(run, leader));
+    match why {
+        Leaderless::Waits { leader, needed, .. } => {
+            let missing = run.place_names(&unreachable_from(run, leader));
+            let is_all = needed as usize + 1 == run.voters().len();
+            let backups = if is_all {
+                texts::EVERY_BACKUP.to_owned()
+            } else {
+                units::count(needed.into(), texts::BACKUP)
+            };
+            texts::no_write_commits(backups, verb(leader), missing)
+        }
+        Leaderless::NoMajority { needed, members, .. } => texts::no_majority(role, needed, members),
+        Leaderless::OldLog { node, newer } => texts::old_log(name(node), name(newer)),
+        Leaderless::Held(leader) => texts::holds_on(name(leader)),
+        Leaderless::CutOff { leader, .. } => texts::leader_is_cut_off(name(leader), verb(leader)),
+        Leaderless::Split(one, other) => texts::split_vote(name(one), name(other)),
+        Leaderless::Election => texts::WAITS_FOR_TIMEOUT.to_owned(),
+        Leaderless::Next(node) => texts::taking_over(name(node)),
+        Leaderless::Yields(node, to) => texts::yields(name(node), name(to)),
+        Leaderless::ByHand => texts::PROMOTE_A_BACKUP.to_owned(),
+        Leaderless::NoController => texts::NO_CONTROLLER.to_owned(),
+        Leaderless::Reconfiguring => texts::RECONFIGURING.to_owned(),
+        Leaderless::NoneInSync => texts::NONE_IN_SYNC.to_owned(),
+        Leaderless::TooFewInSync { in_sync, needed } => texts::too_few_in_sync(in_sync, needed),
+        Leaderless::InDoubt { node, other, coordinator } => {
+            let nodes: Vec<NodeId> = [Some(node), other].into_iter().flatten().collect();
+            texts::in_doubt(
+                run.place_names(&nodes),
+                run.lost_contact(&nodes, &[coordinator]),
+                name(coordinator),
+            )
+        }
+    }
+}
+
+pub(super) fn two_leaders(run: &Run) -> Option<Status> {
+    let new = run.leader().filter(|_| run.leader_word().is_some())?;
+    let mut nodes = run.frame.nodes.iter();
+    let old = nodes.find(|node| node.replica.leads && node.status == NodeStatus::Up && node.id != new)?;
+    let [old, new] = [old.id, new].map(|node| run.place_name(node.into()));
+    Some(if run.has_primary() {
+        Status::new(Tone::Plain, texts::two_primaries(old, new))
+    } else {
+        Status::new(Tone::Failed, texts::replaced_leader(new, old))
+    })
+}

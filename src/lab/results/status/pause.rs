@@ -1,0 +1,79 @@
+//! Says how long writes paused in an incident, and whether any acknowledged write was lost.
+
+use netsplit_checkers::Verdict;
+use netsplit_sim::protocol::Promise;
+use netsplit_sim::time::Span;
+
+use super::{Status, Tone, texts};
+use crate::run::Run;
+use crate::run::account::Consequence;
+use crate::run::account::pauses::{Pause, Scope};
+use crate::setup::headline::listed;
+use crate::units;
+
+/// More shards than this are counted instead of named.
+const NAMED: usize = 3;
+
+/// In tenths of a second, unless that is too coarse.
+pub(crate) fn duration(span: Span) -> String {
+    if span < Span::from_ms(95) {
+        units::span(span)
+    } else {
+        texts::seconds(format!("{:.1}", span.as_ms() / 1_000.0))
+    }
+}
+
+/// Such as `shard A`, `shards A and I` or `5 shards`. `None` if there are none.
+pub(crate) fn shard_names(run: &Run, is_included: &dyn Fn(usize) -> bool) -> Option<String> {
+    let shards = run.shards()?.shards;
+    let labels: Vec<String> =
+        shards.into_iter().filter(|shard| is_included(shard.place)).map(|shard| shard.label).collect();
+    match labels.len() {
+        0 => None,
+        1 => Some(texts::one_shard(&labels[0])),
+        2..=NAMED => Some(texts::several_shards(listed(&labels))),
+        count => Some(units::count(count as u64, texts::SHARD)),
+    }
+}
+
+/// `None` unless a pause is the worst consequence at present.
+pub(super) fn status(run: &mut Run) -> Option<Status> {
+    let pauses = (run.account.present() == Consequence::Pause).then_some(&run.account.pauses)?;
+    let is_of_client = |pause: &&Pause| matches!(pause.scope, Scope::Client(_));
+    let general = pauses.iter().filter(|pause| !is_of_client(pause)).map(|pause| pause.length).max();
+    let slowest = pauses.iter().filter(is_of_client).max_by_key(|pause| pause.length).and_then(|pause| {
+        match pause.scope {
+            Scope::Client(client) if general.is_none_or(|length| pause.length >= length * 2) => {
+                Some((run.names.client(client), duration(pause.length)))
+            }
+            _ => None,
+        }
+    });
+    let shards = shard_names(run, &|index| pauses.iter().any(|pause| pause.scope == Scope::Shard(index)));
+    let is_several = pauses.iter().filter(|pause| !is_of_client(pause)).count() > 1;
+    let time = general.map(duration).map(|time| if is_several { texts::up_to(time) } else { time });
+    let text = match (time, slowest, shards) {
+        (Some(time), _, Some(shards)) => texts::shards_paused(shards, time),
+        (Some(time), Some((client, longer)), _) => texts::paused_longer_for(time, client, longer),
+        (Some(time), None, _) => texts::paused(time),
+        (None, slowest, _) => slowest.map(|(client, time)| texts::client_paused(client, time))?,
+    };
+    Some(Status::new(Tone::Failed, text + no_loss(run)))
+}
+
+/// A further sentence, if the check confirms it.
+fn no_loss(run: &mut Run) -> &'static str {
+    let holds = |(name, verdict): &(&str, Verdict)| {
+        *name == Promise::NoLostWrites.checker() && *verdict == Verdict::Holds
+    };
+    let overwritten = run.lost_writes().overwritten.iter().map(|one| one.event).max();
+    let is_whole = overwritten.is_none_or(|event| Some(run.time_of(event)) < run.incident().start())
+        && run.account.worst() == Consequence::Pause
+        && run.account.damage.lost_earlier == 0;
+    // A script's lost write is found only if a client notices it.
+    if is_whole && !run.is_scripted() && run.session.check_results().iter().any(holds) {
+        texts::NOTHING_LOST
+    } else {
+        ""
+    }
+}

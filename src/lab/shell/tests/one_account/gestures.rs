@@ -1,0 +1,163 @@
+//! The random user: the runs that they start from, their gestures, and how they let time pass.
+
+use netsplit_sim::random::Random;
+use netsplit_sim::setup::LinkQuality;
+use netsplit_sim::time::Span;
+
+use super::super::returning::random_use::actions::{Act, CHANGES, open_example, pick};
+use super::super::returning::tab::Tab;
+use super::super::*;
+use super::screen;
+use crate::setup::headline::{self, Phrase};
+
+/// No run is played past this, so that opening its link stays fast.
+const END: Time = Time(30_000_000_000);
+
+/// The gestures that this test shares with the test of undo.
+const SHARED: [&str; 8] = ["scrub", "fault", "drag", "protocol", "add", "remove", "undo", "compare"];
+
+const OWN: &[(&str, u64, Act)] = &[
+    ("hit the leader", 10, hit_the_leader),
+    ("click a link", 4, click_a_link),
+    ("degrade", 5, degrade),
+    ("repair", 12, |tab, random| screen::press_a_repair(tab, random.below(6) as usize)),
+    ("protocol", 2, choose_mode),
+    ("watch", 2, watch),
+    ("why", 3, ask_why),
+    ("accept an offer", 2, accept_an_offer),
+];
+
+/// Each gesture as often as its weight says.
+pub(super) fn weighted() -> Vec<(&'static str, Act)> {
+    let shared = CHANGES.iter().filter(|(name, ..)| SHARED.contains(name));
+    let halved = shared.map(|&(name, weight, act)| (name, weight.div_ceil(2), act));
+    halved
+        .chain(OWN.iter().copied())
+        .flat_map(|(name, weight, act)| vec![(name, act); weight as usize])
+        .collect()
+}
+
+fn modes(lab: &Lab) -> Vec<&'static str> {
+    headline::choices(lab.run(Side::A), Phrase::Replication).iter().map(|one| one.id).collect()
+}
+
+/// The seeds take turns: an example, the first screen with shards, and twice without. Those go through every mode.
+pub(super) fn set_up(tab: &mut Tab, seed: u64, random: &mut Random) -> String {
+    let description = if seed % 4 == 3 {
+        open_example(tab, random)
+    } else {
+        let (modes, is_sharded) = (modes(&tab.lab), seed % 4 == 2);
+        let mode = modes[(seed / 4 + seed % 2 * 3) as usize % modes.len()];
+        tab.does(|lab| lab.switch_mode(Side::A, mode));
+        if is_sharded {
+            let nodes = pick(random, &["3", "5", "9"]);
+            tab.does(|lab| lab.choose_entry(Side::A, Phrase::Nodes, nodes));
+            tab.does(|lab| lab.shard_by(Side::A, "range"));
+        }
+        format!("{mode}, {} nodes, sharded: {is_sharded}", tab.lab.run(Side::A).frame.nodes.len())
+    };
+    super::super::play_on(&mut tab.lab, 1_500);
+    description
+}
+
+/// Plays a few frames. Half of the time it pauses afterwards.
+pub(super) fn play_on(tab: &mut Tab, random: &mut Random) {
+    let (lab, frames) = (&mut tab.lab, 1 + random.below(3));
+    lab.workspace
+        .clock
+        .play_at(pick(random, &[60.0, 400.0, 900.0, 1_500.0, 3_000.0]) / (frames as f64 * 100.0));
+    lab.workspace.clock.playing = lab.run(Side::A).session.now() < END;
+    for _ in 0..frames {
+        lab.tick(100.0, &mut || true);
+    }
+    if random.chance(0.5) {
+        tab.does(Lab::pause);
+    }
+}
+
+fn any_node(tab: &Tab, random: &mut Random) -> NodeId {
+    pick(random, &tab.lab.run(Side::A).members())
+}
+
+fn act(tab: &mut Tab, action: &Action) -> String {
+    tab.does(|lab| lab.act_by_menu(action.clone()));
+    format!("{action:?}")
+}
+
+fn hit_the_leader(tab: &mut Tab, random: &mut Random) -> String {
+    let node = tab.lab.run(Side::A).leader().unwrap_or_else(|| any_node(tab, random));
+    let name = pick(random, &["crash", "pause", "isolate", "isolate"]);
+    tab.does(|lab| lab.open_menu(Target::Endpoint(node.into())));
+    let item = menu(&tab.lab).and_then(|menu| menu.items.into_iter().find(|item| item.name == name));
+    tab.does(|lab| {
+        item.iter().for_each(|item| lab.run_command(Side::A, &item.command));
+        lab.dismiss_menus();
+    });
+    format!("{name} {node:?}")
+}
+
+fn click_a_link(tab: &mut Tab, random: &mut Random) -> String {
+    let [a, b] = [(); 2].map(|()| any_node(tab, random));
+    if a != b {
+        tab.does(|lab| lab.toggle_link(a.into(), b.into()));
+    }
+    format!("{a:?}, {b:?}")
+}
+
+fn degrade(tab: &mut Tab, random: &mut Random) -> String {
+    let [node, other] = [(); 2].map(|()| any_node(tab, random));
+    let (run, loss) = (tab.lab.run(Side::A), pick(random, &[0.3, 0.3, 0.6, 0.0]));
+    let mut actions = vec![
+        Action::Slow(node, 100),
+        Action::SetClock(node, -400_000_000, 0),
+        Action::SlowDisk(node, Span::from_ms(600)),
+        Action::SetNetwork(LinkQuality { loss, ..run.scenario_now().network }),
+    ];
+    if let Some(link) = run.link(node.into(), other.into()) {
+        let action = Action::SetLink(link.a, link.b, LinkQuality { loss, round_trip: None, ..link.quality });
+        actions.extend([action.clone(), action]);
+    }
+    act(tab, &pick(random, &actions))
+}
+
+fn choose_mode(tab: &mut Tab, random: &mut Random) -> String {
+    let mode = pick(random, &modes(&tab.lab));
+    tab.does(|lab| lab.switch_mode(Side::A, mode));
+    mode.to_owned()
+}
+
+fn watch(tab: &mut Tab, random: &mut Random) -> String {
+    let client = ClientId(random.below(tab.lab.run(Side::A).names.clients.len() as u64) as u16);
+    let (is_last, which) = (random.chance(0.3), random.below(2) as usize);
+    tab.does(|lab| {
+        if lab.workspace.is_watching() && is_last {
+            lab.watch.stop(&mut lab.workspace);
+        } else if lab.workspace.can_watch() && lab.run(Side::A).is_present(client.into()) {
+            lab.watch.start(&mut lab.workspace);
+            let calls = lab.calls_for(lab.workspace.watched());
+            calls.get(which).into_iter().for_each(|call| lab.send_watched(client, *call));
+        }
+    });
+    format!("{client:?}, request {which}, last: {is_last}")
+}
+
+fn ask_why(tab: &mut Tab, _: &mut Random) -> String {
+    tab.does(|lab| match lab.status(Side::A).and_then(|status| status.why) {
+        Some(subject) if lab.why.subject().is_none() => {
+            lab.why.open_here(&mut lab.workspace, Side::A, subject)
+        }
+        _ => lab.why.close(&mut lab.workspace, Side::A),
+    });
+    String::new()
+}
+
+fn accept_an_offer(tab: &mut Tab, _: &mut Random) -> String {
+    tab.does(|lab| {
+        if lab.failover.label().is_some() {
+            lab.failover.accept(&mut lab.workspace);
+        } else if lab.story.list(&lab.workspace).is_some_and(|list| list.offer.is_some()) {
+            lab.accept_story_offer();
+        }
+    });
+    String::new()
+}

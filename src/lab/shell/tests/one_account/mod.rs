@@ -1,0 +1,117 @@
+//! The screen never contradicts itself, or the run's history.
+//!
+//! A random user plays with the lab (`gestures`). After each gesture and some frames, `rules` compares what the page would draw
+//! (`screen`) with a `recount` of the raw history. Nothing here imports from the run's account.
+
+mod gestures;
+mod recount;
+mod rules;
+mod screen;
+
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use netsplit_sim::random::{Purpose, stream};
+use netsplit_test_seeds::scaled;
+
+use super::returning::random_use::actions::pick;
+use super::returning::same_picture::assert_matches_its_link;
+use super::returning::tab::Tab;
+use super::*;
+use recount::Recount;
+use rules::{Finding, RULES};
+use screen::Screen;
+
+const GESTURES: usize = 8;
+
+#[derive(Default)]
+struct Tally {
+    frames: usize,
+    /// How often each rule had something to check, and how often each exception applied.
+    cases: BTreeMap<&'static str, usize>,
+    /// By rule: how often it was violated, and the first report.
+    contradictions: BTreeMap<&'static str, (usize, String)>,
+}
+
+impl Tally {
+    /// `earlier` is the screen before the last frames, unless the user has done something since.
+    fn check(&mut self, lab: &mut Lab, earlier: Option<&Screen>, log: &[String]) -> Screen {
+        self.frames += 1;
+        let screens = lab.workspace.runs.sides().iter().rev().map(|&side| {
+            let screen = Screen::of(lab, side);
+            let recount = Recount::of(lab.run(side), screen.window());
+            for (name, rule) in RULES {
+                match rule(&screen, &recount, earlier.filter(|_| side == Side::A)) {
+                    Finding::NoCase => {}
+                    Finding::Holds => *self.cases.entry(name).or_default() += 1,
+                    Finding::Exception(reason) => *self.cases.entry(reason).or_default() += 1,
+                    Finding::Violated(what) => self.report(name, &format!("{what}\n{screen}"), log),
+                }
+            }
+            screen
+        });
+        screens.reduce(|_, of_a| of_a).expect("there is a run")
+    }
+
+    fn report(&mut self, rule: &'static str, what: &str, log: &[String]) {
+        let report = || (0, format!("{what}\n  after: {}", log.join("; ")));
+        self.contradictions.entry(rule).or_insert_with(report).0 += 1;
+    }
+
+    fn use_lab(&mut self, seed: u64, log: &mut Vec<String>) {
+        let (mut tab, mut random) = (Tab::new(), stream(seed, Purpose::Trials, 0, 0));
+        log.push(format!("seed {seed}: {}", gestures::set_up(&mut tab, seed, &mut random)));
+        let weighted = gestures::weighted();
+        for _ in 0..GESTURES {
+            let (name, act) = pick(&mut random, &weighted);
+            let details = act(&mut tab, &mut random);
+            log.push(format!("{name} {details} at {} ms", tab.lab.run(Side::A).session.now().as_ms()));
+            let mut screen = self.check(&mut tab.lab, None, log);
+            for _ in 0..1 + random.below(3) {
+                gestures::play_on(&mut tab, &mut random);
+                screen = self.check(&mut tab.lab, Some(&screen), log);
+            }
+        }
+        log.push("compare with the link".to_owned());
+        tab.does(|lab| lab.scrub(lab.run(Side::A).session.now()));
+        tab.does(|lab| _ = (lab.why.dismiss(), lab.follow.dismiss()));
+        assert_matches_its_link(&mut tab.lab);
+        *self.cases.entry(rules::SAME_BY_LINK).or_default() += 1;
+    }
+
+    fn of(seeds: impl Iterator<Item = u64>) -> Self {
+        let mut tally = Self::default();
+        for seed in seeds {
+            let mut log = Vec::new();
+            if catch_unwind(AssertUnwindSafe(|| tally.use_lab(seed, &mut log))).is_err() {
+                tally.report(rules::SAME_BY_LINK, "It panicked: see above.", &log);
+            }
+        }
+        println!("{} frames: {:#?}", tally.frames, tally.cases);
+        for (rule, (count, first)) in &tally.contradictions {
+            println!("\nVIOLATED {count} times: {rule}\n{first}");
+        }
+        assert!(tally.contradictions.is_empty(), "the screen contradicts itself");
+        tally
+    }
+}
+
+#[test]
+fn a_few_gestures_cause_no_contradiction() {
+    Tally::of(0..2);
+}
+
+/// `NETSPLIT_SCREEN_SEEDS=40..41` replays one seed, and `make swarm` sets it to run many.
+#[test]
+#[ignore = "slow"]
+fn the_screen_never_contradicts_itself() {
+    let chosen = std::env::var("NETSPLIT_SCREEN_SEEDS").ok().map(|seeds| {
+        let (from, to) = seeds.split_once("..").expect("the seeds are a range, such as 0..500");
+        from.parse().expect("a seed is a number")..to.parse().expect("a seed is a number")
+    });
+    let seeds = chosen.unwrap_or(0..scaled(500));
+    let tally = Tally::of(seeds.clone());
+    for (name, _) in RULES.iter().filter(|_| seeds.end - seeds.start >= 100) {
+        assert!(tally.cases.contains_key(name), "no case has tested the rule: {name}");
+    }
+}

@@ -1,0 +1,534 @@
+//! The rules that every screen has to follow, and their exceptions.
+
+use netsplit_protocols::profile::Purpose;
+use netsplit_scenario::model::Step;
+use netsplit_sim::time::Span;
+
+use super::super::*;
+use super::recount::{Counts, Recount, is_acknowledged_write, is_change, is_fault_or_repair};
+use super::screen::{Gauge, Row, Screen};
+use crate::results::meters::numbers::Tone;
+use Finding::{Exception, Holds, NoCase, Violated};
+
+pub(super) enum Finding {
+    NoCase,
+    Holds,
+    /// With its reason.
+    Exception(&'static str),
+    Violated(String),
+}
+
+/// The last argument is the screen before the last frames.
+type Rule = fn(&Screen, &Recount<'_>, Option<&Screen>) -> Finding;
+
+pub(super) const RULES: [(&str, Rule); 21] = [
+    ("1a. the numbers share a window that ends now and spans no change", one_window),
+    ("1b. the meters equal their recount", meters_are_right),
+    ("1c. the cards' latencies equal their recount", latencies_are_right),
+    ("2. a card is red exactly if its client has an unserved request", red_cards),
+    ("3. availability is 100% exactly if no card is red", full_availability),
+    ("4. the caption mentions unserved requests exactly if a card is red", caption_names_red_cards),
+    ("5. without a successful write there is no write latency", no_latency_in_an_outage),
+    ("6. a card shows a stale read exactly if there is one", stale_cards),
+    ("7a. consistency isn't green after a loss", not_green_after_a_loss),
+    ("7b. no meter improves while a card is red", no_false_improvement),
+    ("8a. the caption starts with the worst consequence", worst_comes_first),
+    ("8b. a loss is still mentioned after a later fault", losses_are_remembered),
+    ("9. the counts of lost writes agree", counts_agree),
+    ("10a. every fault and repair has a step", story_is_complete),
+    ("10b. playing on changes no step's number or time", story_is_stable),
+    ("10c. a takeover's cause is listed before it", takeovers_have_causes),
+    ("11. a pause ends at the first acknowledged write that was sent after a fault", pauses_end_at_a_write),
+    ("12. there is one numbering, and a node has one name", one_numbering_and_one_name),
+    ("13. each active fault has a button that ends it", faults_have_buttons),
+    ("15. a pre-vote is called a pre-vote everywhere", pre_votes_agree),
+    ("16. the meter doesn't deny reads that the cards time", reads_are_not_denied),
+];
+pub(super) const SAME_BY_LINK: &str = "14. the link shows the same screen";
+
+const NO_WORKLOAD: &str =
+    "except: without a workload, the meters cover the whole run and a card its client's latest request";
+const REPLAY: &str = "except: a replay under another protocol compares the whole incident, and its caption starts with the gain";
+const RATES: &str =
+    "except: under load, availability is a fraction of the offered rate, which needs a longer window";
+const WATCHING: &str =
+    "except: while a key is watched, the caption and the cards are about the user's own requests";
+const EXPLAINS_A_CHANGE: &str =
+    "except: ordinary stale reads don't interrupt a note, or the effect of the user's drag or new node";
+const NOT_PLAIN: &str = "except: counters, sets, deletes and broadcasts have no stale reads to recount";
+
+fn require(holds: bool, what: impl FnOnce() -> String) -> Finding {
+    if holds { Holds } else { Violated(what()) }
+}
+
+fn has_any(text: &str, phrases: &[&str]) -> bool {
+    phrases.iter().any(|phrase| text.contains(phrase))
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_alphanumeric())
+}
+
+/// The number in front of some words, such as ` acknowledged write`.
+fn number_before(text: &str, phrase: &str) -> Option<usize> {
+    text[..text.find(phrase)?].rsplit(' ').next()?.replace(',', "").parse().ok()
+}
+
+fn is_close(shown: Option<f64>, counted: Option<f64>) -> bool {
+    shown.zip(counted).map_or(shown == counted, |(shown, counted)| (shown - counted).abs() < 1e-6)
+}
+
+fn one_window(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let (window, gauges) =
+        (recount.window, screen.latency.iter().chain([&screen.consistency, &screen.availability]));
+    let mut measured = gauges.filter(|gauge| gauge.now.metric.starts_with("meters."));
+    let spans = |step: &&Step| is_change(step) && step.at > window.from;
+    match recount.steps.iter().find(spans) {
+        _ if measured.any(|gauge| gauge.now.window != window) => Violated("The windows differ.".to_owned()),
+        _ if !recount.has_workload() => Exception(NO_WORKLOAD),
+        _ if screen.is_replay => Exception(REPLAY),
+        Some(step) => Violated(format!("It spans {step:?}.")),
+        None => require(window.to == screen.now && window.to.since(window.from) <= Span::from_s(6), || {
+            format!("{window:?}")
+        }),
+    }
+}
+
+fn meters_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let counted = [
+        ("meters.write_ms", recount.write_ms()),
+        ("meters.weighted_availability", recount.availability()),
+        (
+            if recount.has_plain_values() { "meters.weighted_fresh_reads" } else { "unchecked" },
+            recount.fresh_reads(),
+        ),
+    ];
+    let gauges = || screen.latency.iter().chain([&screen.consistency, &screen.availability]);
+    let wrong = counted.iter().find(|(metric, value)| {
+        gauges().any(|gauge| gauge.now.metric == *metric && !is_close(gauge.now.value(), *value))
+    });
+    require(wrong.is_none(), || format!("The recount is {wrong:?}."))
+}
+
+fn latencies_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let mut finding = NoCase;
+    // A refused proposal has no latency.
+    for card in screen.cards.iter().filter(|_| recount.run.session.purpose() != Purpose::Consensus) {
+        for shown in &card.latency {
+            finding = match recount.clients[card.client.index()][usize::from(shown.of_writes)].mean_ms() {
+                None if incident_start(screen).is_none()
+                    || !recount
+                        .steps
+                        .iter()
+                        .rfind(|step| is_change(step))
+                        .is_some_and(is_fault_or_repair) =>
+                {
+                    Exception(
+                        "except: after a drag or a setting, a card keeps its latency until it has a new one",
+                    )
+                }
+                counted if is_close(Some(shown.ms), counted) => Holds,
+                counted => {
+                    return Violated(format!(
+                        "{} shows {shown:?}, but the recount is {counted:?}.",
+                        card.name
+                    ));
+                }
+            };
+        }
+    }
+    finding
+}
+
+fn red_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    match screen.cards.iter().find(|card| card.is_red() != recount.is_unserved(card.client)) {
+        Some(_) if !recount.has_workload() => Exception(NO_WORKLOAD),
+        Some(card) => Violated(format!("{}’s card is wrong.", card.name)),
+        None if screen.has_red_card() => Holds,
+        None => NoCase,
+    }
+}
+
+fn full_availability(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let number = &screen.availability.now;
+    match number.value().is_some_and(|value| value < 1.0) == screen.has_red_card() {
+        true => require(!(screen.has_red_card() && number.text == "100"), || "It is rounded up.".to_owned()),
+        false if !recount.has_workload() => Exception(NO_WORKLOAD),
+        false if number.metric.is_empty() && screen.shows_load => Exception(RATES),
+        false if screen.cards.len() < recount.clients.len() && !screen.has_red_card() => {
+            Exception("except: a client that was removed has no card, but its last requests still count")
+        }
+        false => Violated("They disagree.".to_owned()),
+    }
+}
+
+/// These claim that requests of the window weren't served.
+const UNSERVED: [&str; 6] = [
+    "n’t being served",
+    "n’t served",
+    "can’t write",
+    "No write succeeds",
+    "failed or were late",
+    "failed or took over",
+];
+
+/// These say that the cluster or a shard can't serve now, which is known before any request is overdue.
+const OUTAGE: [&str; 23] = [
+    "No write can commit",
+    "There’s no ",
+    "no majority",
+    " a majority.",
+    "its majority",
+    "asks whether it could win",
+    "is asking for votes",
+    "is unreachable",
+    "are unreachable",
+    "Writes are refused",
+    "Keys stay locked",
+    "electing",
+    "failing over",
+    "has no ",
+    "have no ",
+    "too few backups",
+    "unavailable",
+    "unable to keep",
+    "cut off from",
+    "waiting for a handover",
+    "Throughput is",
+    "could serve",
+    "didn’t help",
+];
+
+fn caption_names_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let claims = || {
+        let sentences = screen
+            .caption
+            .split(". ")
+            .filter(|one| has_any(one, &UNSERVED) && !one.contains("earlier requests"));
+        // The cause can name other clients.
+        sentences.filter_map(|one| one.split(", because").next()?.split(" while ").next())
+    };
+    let named = screen
+        .cards
+        .iter()
+        .find(|card| !card.is_red() && claims().flat_map(words).any(|word| word == card.name));
+    match (claims().next().is_some(), screen.has_red_card()) {
+        _ if named.is_some() => Violated("It names a client that is served.".to_owned()),
+        (true, true) => Holds,
+        (false, false) => NoCase,
+        (false, true) if screen.is_replay => Exception(REPLAY),
+        (false, true) if screen.is_watching => Exception(WATCHING),
+        _ => Violated("The caption and the cards disagree.".to_owned()),
+    }
+}
+
+fn no_latency_in_an_outage(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let writes = || recount.clients.iter().map(|[_, writes]| writes);
+    let Some(latency) = &screen.latency else { return NoCase };
+    if writes().any(|own| own.successes > 0) || writes().all(|own| own.unserved == 0) {
+        return NoCase;
+    }
+    let (warning, has_rates) = (&screen.availability.warning, screen.availability.now.metric.is_empty());
+    let has_zero = has_rates || warning.is_empty() || warning.starts_with("writes 0%");
+    require(latency.now.unit.is_empty() && has_zero, || "The meters show successful writes.".to_owned())
+}
+
+fn stale_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let is_stale = |client: ClientId| recount.reads[client.index()].1 > 0;
+    // A card has room for one problem, and these are worse.
+    let cards = || screen.cards.iter().filter(|card| matches!(card.state, "ok" | "stale"));
+    let (number, has_stale) = (&screen.consistency.now, cards().any(|card| card.state == "stale"));
+    match cards().find(|card| (card.state == "stale") != is_stale(card.client)) {
+        Some(_) if !recount.has_workload() => Exception(NO_WORKLOAD),
+        Some(_) if !recount.has_plain_values() => Exception(NOT_PLAIN),
+        Some(_) if screen.is_watching => Exception(WATCHING),
+        Some(card) => Violated(format!("{}’s card is wrong.", card.name)),
+        None if has_stale && number.metric.starts_with("meters.") => {
+            require(number.value() < Some(1.0) && number.text != "100", || "Consistency is 100%.".to_owned())
+        }
+        None => NoCase,
+    }
+}
+
+fn not_green_after_a_loss(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let number = &screen.consistency.now;
+    if recount.losses().next().is_none() && !screen.lead.contains("be lost")
+        || !number.metric.starts_with("meters.")
+    {
+        return NoCase;
+    }
+    require(number.tone != Tone::Good, || "It is green.".to_owned())
+}
+
+fn no_false_improvement(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let shown = |gauge: &Gauge| {
+        let value = |text: &str| text.replace(',', "").parse::<f64>().ok();
+        value(&gauge.before.as_ref()?.text).zip(value(&gauge.now.text))
+    };
+    let is_fresher = shown(&screen.consistency).is_some_and(|(before, now)| now > before);
+    if is_fresher && recount.run.previous_protocol.is_some() {
+        return Exception(
+            "except: another protocol may trade availability for fresh reads, and the meters show both sides",
+        );
+    } else if !screen.has_red_card() {
+        let is_early = is_fresher && screen.consistency.is_measuring;
+        return if is_early {
+            Violated("Consistency improves before a request can be overdue.".to_owned())
+        } else {
+            NoCase
+        };
+    }
+    // A latency may fall only if both numbers are about the same clients.
+    let is_faster = screen.latency.as_ref().is_some_and(|gauge| {
+        let Some(before) = gauge.before.as_ref().filter(|before| !before.metric.is_empty()) else {
+            return false;
+        };
+        if recount.run.previous_protocol.is_some() {
+            // Its requests are in no history any more.
+            return false;
+        }
+        let earlier = Recount::of(recount.run, before.window);
+        let is_missing =
+            |(old, new): (&[Counts; 2], &[Counts; 2])| old[1].successes > 0 && new[1].successes == 0;
+        shown(gauge).is_some_and(|(before, now)| now < before)
+            && earlier.clients.iter().zip(&recount.clients).any(is_missing)
+    });
+    require(!is_fresher && !is_faster, || format!("Fresher: {is_fresher}, faster: {is_faster}."))
+}
+
+/// When the incident began, according to the story.
+fn incident_start(screen: &Screen) -> Option<Time> {
+    Some(screen.story.as_ref()?.1.first()?.at)
+}
+
+fn worst_comes_first(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let lead = &screen.lead;
+    // These are the worst, and `counts_agree` checks that a loss is real.
+    let is_loss = has_any(lead, &["violated", "forged", "inconsistent", "retracted", " lost"])
+        && !has_any(lead, &["replica", "majority"]);
+    let has_loss = incident_start(screen).is_some_and(|start| recount.losses().any(|at| at >= start));
+    let is_outage = has_any(lead, &UNSERVED) || has_any(&screen.text, &OUTAGE);
+    let is_overwrite = lead.contains("overwritten") && recount.has_overwrites();
+    let has_stale = screen.cards.iter().any(|card| card.state == "stale");
+    match () {
+        () if is_loss => require(
+            !screen.has_red_card()
+                || screen.is_watching
+                || screen.is_replay
+                || has_any(&screen.on_phone, &UNSERVED),
+            || format!("A phone doesn't say who is unserved: {}", screen.on_phone),
+        ),
+        () if !has_loss && !screen.has_red_card() && !has_stale => NoCase,
+        () if screen.is_replay => Exception(REPLAY),
+        () if has_loss && !screen.is_watching => Violated("It should start with the loss.".to_owned()),
+        () if screen.is_watching => {
+            require(!has_loss || screen.caption.contains("lost"), || "It hides the loss.".to_owned())
+        }
+        () if is_outage || is_overwrite && screen.text.contains("fault") => Holds,
+        () if screen.has_red_card() => Violated("It should start with the unserved clients.".to_owned()),
+        () if lead.contains("stale") => Holds,
+        () if !recount.steps.iter().rfind(|step| is_change(step)).is_some_and(is_fault_or_repair) => {
+            Exception(EXPLAINS_A_CHANGE)
+        }
+        () => Violated("It should start with the stale reads.".to_owned()),
+    }
+}
+
+fn losses_are_remembered(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    if !incident_start(screen).is_some_and(|start| recount.losses().any(|at| at < start)) {
+        NoCase
+    } else if screen.is_replay {
+        Exception(REPLAY)
+    } else if screen.is_watching {
+        Exception(WATCHING)
+    } else {
+        require(screen.caption.contains("lost earlier"), || "It has forgotten the loss.".to_owned())
+    }
+}
+
+fn counts_agree(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let (caption, (meter, hook), counted) = (&screen.caption, screen.lost, recount.losses().count());
+    let count =
+        |phrases: [&str; 2]| phrases.iter().find_map(|phrase| number_before(caption, phrase)).unwrap_or(0);
+    let now = count([" acknowledged write is lost", " acknowledged writes are lost"]);
+    let earlier = count([" acknowledged write was lost earlier", " acknowledged writes were lost earlier"]);
+    let on_cards: usize = screen
+        .cards
+        .iter()
+        .filter_map(|card| number_before(card.label.strip_prefix("lost ")?, " write"))
+        .sum();
+    let steps = screen.story.iter().flat_map(|(_, all)| all).filter(|row| row.text.ends_with(" lost"));
+    let in_story: usize = steps.filter_map(|row| number_before(&row.text, " acknowledged")).sum();
+    if meter < counted || meter > counted && !recount.has_overwrites() || hook < meter {
+        Violated(format!("The meter has {meter} and the hook {hook}, but the recount is {counted}."))
+    } else if meter == 0 {
+        if now + earlier + on_cards + in_story > 0 {
+            Violated("Nothing was lost.".to_owned())
+        } else {
+            NoCase
+        }
+    } else if screen.is_replay {
+        Exception(REPLAY)
+    } else if screen.is_watching {
+        Exception(WATCHING)
+    } else {
+        let has_story = incident_start(screen).is_some();
+        let agree = now + earlier == meter && on_cards <= now && (!has_story || in_story == now);
+        require(agree && !caption.contains("No acknowledged"), || {
+            format!(
+                "Now {now}, earlier {earlier}, on the meter {meter}, on cards {on_cards}, in the story {in_story}."
+            )
+        })
+    }
+}
+
+fn story_is_complete(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let Some((_, rows)) = &screen.story else { return NoCase };
+    let mut steps = recount.steps.iter().filter(|step| is_fault_or_repair(step));
+    let Some(start) = incident_start(screen) else {
+        // Any other change ends the story once service is steady, and a repair may have had nothing to repair.
+        let last = recount.steps.iter().rfind(|step| is_change(step));
+        let is_fault = last.is_some_and(|step| {
+            matches!(step.action, StepAction::Do(Action::Crash(_) | Action::Pause(_) | Action::Isolate(_)))
+        });
+        return if is_fault { Violated("There is no story.".to_owned()) } else { NoCase };
+    };
+    let missing = steps.find(|step| step.at >= start && rows.iter().all(|row| row.at != step.at));
+    let is_numbered =
+        (1..).zip(rows).all(|(number, row)| row.number == number) && rows.is_sorted_by_key(|row| row.at);
+    require(missing.is_none() && is_numbered, || format!("Missing: {missing:?}"))
+}
+
+fn story_is_stable(screen: &Screen, recount: &Recount<'_>, earlier: Option<&Screen>) -> Finding {
+    let Some((earlier, ((_, old), (_, new)))) =
+        earlier.and_then(|one| Some((one, one.story.as_ref().zip(screen.story.as_ref())?)))
+    else {
+        return NoCase;
+    };
+    let is_kept = |row: &Row| new.iter().any(|other| (other.number, other.at) == (row.number, row.at));
+    let has_changed = recount.steps.iter().any(|step| is_change(step) && step.at > earlier.now);
+    match old.iter().find(|row| !is_kept(row)) {
+        _ if old.is_empty() || screen.now < earlier.now => NoCase,
+        None => Holds,
+        // The script has begun another incident, or ended this one.
+        Some(_) if has_changed && new.first().is_none_or(|first| first.at > earlier.now) => NoCase,
+        Some(row) => Violated(format!("This step has changed: {row:?}")),
+    }
+}
+
+fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let Some((shown, all)) = &screen.story else { return NoCase };
+    let Some(takeover) =
+        shown.iter().rfind(|row| has_any(&row.text, &[" won ", " became the primary", " became the leader"]))
+    else {
+        return NoCase;
+    };
+    let old = recount.run.leader_at(Time(takeover.at.0 - 1));
+    let since = recount
+        .run
+        .takeovers()
+        .into_iter()
+        .map(|(at, _)| at)
+        .find(|at| *at < takeover.at)
+        .unwrap_or_default();
+    let stops_it = |step: &&Step| {
+        (since.max(all[0].at)..=takeover.at).contains(&step.at)
+            && matches!(step.action, StepAction::Do(Action::Crash(node) | Action::Pause(node) | Action::Wipe(node)) if Some(node) == old)
+    };
+    let Some(cause) = recount.steps.iter().rfind(stops_it) else { return NoCase };
+    require(shown.iter().any(|row| row.at == cause.at && row.number < takeover.number), || {
+        format!("It lacks {cause:?}.")
+    })
+}
+
+fn pauses_end_at_a_write(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let mut finding = NoCase;
+    for row in screen
+        .story
+        .iter()
+        .flat_map(|(_, all)| all)
+        .filter(|row| row.text.starts_with("Writes resumed") && !row.text.contains("shard"))
+    {
+        let writer =
+            recount.operations().iter().find(|one| one.returned_event == row.event).map(|one| one.client);
+        let is_included = |client: ClientId| row.text == "Writes resumed" || Some(client) == writer;
+        let first_after = |fault: Time| {
+            let later =
+                recount.operations().iter().filter(|one| one.invoked > fault && is_included(one.client));
+            later.filter(|one| is_acknowledged_write(one)).map(|one| one.returned_event).min()
+        };
+        let mut faults = recount.steps.iter().filter(|step| is_fault_or_repair(step));
+        if !faults.any(|fault| first_after(fault.at) == Some(row.event)) {
+            return Violated(format!("No pause ends at {row:?}."));
+        }
+        finding = Holds;
+    }
+    finding
+}
+
+fn one_numbering_and_one_name(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let (run, rows) = (recount.run, screen.story.iter().flat_map(|(shown, _)| shown));
+    let is_alone = |node: &NodeId| {
+        let site = |node: NodeId| run.frame.membership.get(node.index()).filter(|_| run.has_sites());
+        let mut others =
+            run.frame.nodes.iter().filter(|other| other.id != *node && run.is_present(other.id.into()));
+        run.is_present((*node).into())
+            && site(*node).is_some()
+            && others.all(|other| site(other.id) != site(*node))
+    };
+    let renamed: Vec<&str> = run
+        .frame
+        .nodes
+        .iter()
+        .map(|node| node.id)
+        .filter(is_alone)
+        .map(|node| run.names.node(node))
+        .collect();
+    // A step that moves, adds or removes a node can't call it by a city that it had, or that it shared.
+    let stays = |row: &&Row| !has_any(&row.text, &["Moved", "Added", "Removed"]);
+    let mut texts = [&screen.caption, &screen.present]
+        .into_iter()
+        .chain(rows.filter(stays).map(|row| &row.text))
+        .chain(screen.cards.iter().map(|card| &card.label))
+        .chain(screen.repairs.iter().map(|(label, _)| label));
+    let is_note = |text: &String| text.trim() == run.session.scenario().note;
+    let wrong = texts.find(|text| {
+        !is_note(text)
+            && words(text)
+                .any(|word| renamed.contains(&word) && run.names.sites.iter().all(|site| site != word))
+    });
+    require(screen.numberings <= 1 && wrong.is_none(), || {
+        format!("{} numberings, and the name in {wrong:?}", screen.numberings)
+    })
+}
+
+fn faults_have_buttons(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let (faults, actions) =
+        (recount.active_faults(), || screen.repairs.iter().flat_map(|(_, actions)| actions));
+    match faults.iter().find(|(_, ends)| !actions().any(ends)) {
+        Some((fault, _)) => Violated(format!("No button for {fault}.")),
+        None if !faults.is_empty() => Holds,
+        None if screen.repairs.is_empty() => NoCase,
+        None => Violated(format!("There is nothing to repair: {:?}", screen.repairs)),
+    }
+}
+
+fn pre_votes_agree(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    if !screen.caption.contains("pre-votes") || screen.tally.is_empty() {
+        return NoCase;
+    }
+    let is_vote = screen.present.contains("collecting votes");
+    require(!is_vote && screen.roles.iter().any(|role| role.contains("pre")), || {
+        format!("{:?}", screen.roles)
+    })
+}
+
+fn reads_are_not_denied(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let times_reads = screen.cards.iter().flat_map(|card| &card.latency).any(|latency| !latency.of_writes);
+    let Gauge { status, is_measuring, .. } = &screen.consistency;
+    if times_reads && !status.is_empty() && !is_measuring {
+        require(!status.contains("no reads"), || (*status).to_owned())
+    } else {
+        NoCase
+    }
+}

@@ -1,0 +1,216 @@
+//! Reads what the page would draw of one run, as plain values and words.
+
+use std::fmt;
+
+use netsplit_scenario::metrics::meters::Window;
+use netsplit_sim::ids::EventId;
+
+use super::super::returning::tab::Tab;
+use super::super::*;
+use crate::map::picture::ClientLatency;
+use crate::page::emphasis::{Screens, pieces, plain};
+use crate::results::meters::numbers::{Headline, Kind, Number};
+use crate::results::status::repairs::{self, Repair};
+use crate::results::status::{self, Status};
+use crate::results::why::lost_writes;
+use crate::story::step::Step;
+
+pub(super) struct Card {
+    pub(super) client: ClientId,
+    pub(super) name: String,
+    /// The value of `data-state`.
+    pub(super) state: &'static str,
+    pub(super) label: String,
+    pub(super) latency: Vec<ClientLatency>,
+}
+
+impl Card {
+    pub(super) fn is_red(&self) -> bool {
+        matches!(self.state, "waiting" | "timed-out" | "refused")
+    }
+}
+
+pub(super) struct Gauge {
+    pub(super) now: Number,
+    /// `None` in a comparison.
+    pub(super) before: Option<Number>,
+    pub(super) warning: String,
+    pub(super) status: &'static str,
+    pub(super) is_measuring: bool,
+}
+
+#[derive(Debug)]
+pub(super) struct Row {
+    pub(super) number: usize,
+    pub(super) at: Time,
+    pub(super) event: EventId,
+    pub(super) text: String,
+}
+
+pub(super) struct Screen {
+    pub(super) now: Time,
+    pub(super) cards: Vec<Card>,
+    /// The caption's first emphasized words, its whole first line, both of its lines, and the text on a phone.
+    pub(super) lead: String,
+    pub(super) text: String,
+    pub(super) caption: String,
+    pub(super) on_phone: String,
+    /// The latency of writes, if the meter has it.
+    pub(super) latency: Option<Gauge>,
+    pub(super) consistency: Gauge,
+    pub(super) availability: Gauge,
+    /// The meter's count, and `data-lost`.
+    pub(super) lost: (usize, usize),
+    /// The steps of “What happened” as it is shown, and with all of them unfolded. `None` where the page has no place for it.
+    pub(super) story: Option<(Vec<Row>, Vec<Row>)>,
+    /// Its last line, if that describes the present.
+    pub(super) present: String,
+    /// How many parts of the screen have numbers of their own.
+    pub(super) numberings: usize,
+    /// The label and the actions of each button that ends faults.
+    pub(super) repairs: Vec<(String, Vec<Action>)>,
+    /// The label of a candidate's tally, and the roles on the nodes' cards.
+    pub(super) tally: String,
+    pub(super) roles: Vec<String>,
+    pub(super) is_replay: bool,
+    pub(super) is_watching: bool,
+    pub(super) shows_load: bool,
+}
+
+const BUTTONS: [Repair; 2] = [Repair::Restart, Repair::Others];
+
+fn repairs(lab: &Lab, side: Side) -> Vec<(String, Vec<Action>)> {
+    let heal = status::can_heal(lab.run(side)).then(|| ("Heal".to_owned(), vec![Action::HealAll]));
+    BUTTONS
+        .into_iter()
+        .filter_map(|button| repairs::offer(&lab.workspace, side, button))
+        .chain(heal)
+        .collect()
+}
+
+/// Presses one of the buttons that end faults, if there is one.
+pub(super) fn press_a_repair(tab: &mut Tab, choice: usize) -> String {
+    let all = repairs(&tab.lab, Side::A);
+    let Some((label, _)) = all.get(choice % all.len().max(1)) else { return String::new() };
+    let is_it = |button: &Repair| {
+        repairs::offer(&tab.lab.workspace, Side::A, *button).is_some_and(|(own, _)| own == *label)
+    };
+    match BUTTONS.into_iter().find(is_it) {
+        Some(button) => tab.does(|lab| repairs::accept(&mut lab.workspace, Side::A, button)),
+        None => tab.does(|lab| _ = lab.act(Action::HealAll)),
+    }
+    label.clone()
+}
+
+fn rows(lab: &Lab) -> Vec<Row> {
+    let steps = lab.story.list(&lab.workspace).map(|list| list.steps).unwrap_or_default();
+    let row = |step: &Step| {
+        Some(Row { number: step.number, at: step.at, event: step.event?, text: plain(&step.text) })
+    };
+    steps.into_iter().filter_map(|(step, _)| row(step)).collect()
+}
+
+/// Leaves the list folded again.
+fn unfolded_rows(lab: &mut Lab) -> Vec<Row> {
+    let [all, _] = [true, false].map(|is_unfolded| {
+        lab.apply(|lab| lab.story.show_middle(&mut lab.workspace, is_unfolded));
+        rows(lab)
+    });
+    all
+}
+
+impl Screen {
+    pub(super) fn of(lab: &mut Lab, side: Side) -> Self {
+        let (picture, view) = (lab.picture(side), lab.meters_view());
+        let Status { text, detail, .. } = lab.status(side).expect("results are shown");
+        let (is_comparing, lost) = (lab.is_comparing(), lost_writes::count(lab.run_mut(side)));
+        let gauge = |Headline { number, other, warning, status, is_measuring, .. }: &Headline| Gauge {
+            now: other.as_ref().filter(|_| is_comparing && side == Side::A).unwrap_or(number).clone(),
+            before: other.clone().filter(|_| !is_comparing),
+            warning: if is_comparing { String::new() } else { warning.clone() },
+            status,
+            is_measuring: *is_measuring,
+        };
+        let [latency, consistency, availability] = view.meters.each_ref().map(|meter| &meter.headline);
+        let counted =
+            view.counts.iter().find(|count| count.side == side && count.metric == "thrown_away_writes");
+        let has_story = !is_comparing && !lab.follow.is_open();
+        let story = has_story.then(|| {
+            let is_folded = (1..).zip(rows(lab)).any(|(number, row)| row.number != number);
+            (rows(lab), if is_folded { unfolded_rows(lab) } else { rows(lab) })
+        });
+        let list = lab.story.list(&lab.workspace);
+        let last = list.as_ref().and_then(|list| list.steps.last()).filter(|(step, _)| step.event.is_none());
+        let has_numbers = list.as_ref().is_some_and(|list| list.has_numbers)
+            || !picture.steps.is_empty()
+            || !view.steps.is_empty();
+        let run = lab.run(side);
+        let cards = picture.clients.iter().map(|mark| Card {
+            client: mark.client,
+            name: mark.endpoint.name.clone(),
+            state: mark.trouble.map_or("ok", |trouble| trouble.id()),
+            label: mark.label.clone(),
+            latency: mark.latency.clone(),
+        });
+        let words = pieces(&text);
+        let strong = words.iter().skip_while(|piece| !piece.is_strong).take_while(|piece| piece.is_strong);
+        Self {
+            now: run.session.now(),
+            cards: cards.filter(|card| run.is_present(card.client.into())).collect(),
+            lead: strong.filter(|piece| piece.screens != Screens::Narrow).map(|piece| piece.text).collect(),
+            text: plain(&text),
+            caption: format!("{} {}", plain(&text), plain(&detail)),
+            on_phone: words
+                .iter()
+                .filter(|piece| piece.screens != Screens::Wide)
+                .map(|piece| piece.text)
+                .collect(),
+            latency: (latency.kind == Kind::Latency { of_writes: true }).then(|| gauge(latency)),
+            consistency: gauge(consistency),
+            availability: gauge(availability),
+            lost: (counted.map_or(0, |count| count.count), lost),
+            story,
+            present: last.map(|(step, _)| plain(&step.text)).unwrap_or_default(),
+            numberings: usize::from(has_numbers) + usize::from(lab.why.subject().is_some()),
+            repairs: repairs(lab, side),
+            tally: picture.tallies.first().map(|tally| tally.text.clone()).unwrap_or_default(),
+            roles: picture.nodes.iter().map(|mark| mark.badge.clone()).collect(),
+            is_replay: lab.replay.status(run).is_some(),
+            is_watching: lab.workspace.is_watching(),
+            shows_load: view.throughput.is_some(),
+        }
+    }
+
+    /// The window that the screen claims to show.
+    pub(super) fn window(&self) -> Window {
+        let has_rates = self.availability.now.metric.is_empty();
+        self.latency.as_ref().filter(|_| has_rates).unwrap_or(&self.availability).now.window
+    }
+
+    pub(super) fn has_red_card(&self) -> bool {
+        self.cards.iter().any(Card::is_red)
+    }
+}
+
+impl fmt::Display for Screen {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(
+            out,
+            "  at {} ms, from {} ms: {}",
+            self.now.as_ms(),
+            self.window().from.as_ms(),
+            self.caption
+        )?;
+        for card in &self.cards {
+            write!(out, "  {}: {} “{}”", card.name, card.state, card.label)?;
+        }
+        for gauge in self.latency.iter().chain([&self.consistency, &self.availability]) {
+            let before = gauge.before.as_ref().map(Number::shown).unwrap_or_default();
+            write!(out, "\n  {before} → {} {:?} {}", gauge.now.shown(), gauge.now.tone, gauge.warning)?;
+        }
+        for row in self.story.iter().flat_map(|(shown, _)| shown) {
+            write!(out, "\n  {}. {} ({} ms)", row.number, row.text, row.at.as_ms())?;
+        }
+        write!(out, "\n  {}", self.present)
+    }
+}
