@@ -1,7 +1,7 @@
 //! The sentences below the map while a key is watched.
 
 use netsplit_protocols::wording;
-use netsplit_sim::frame::Leaderless;
+use netsplit_sim::frame::{Leaderless, Status as NodeStatus};
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::setup::Home;
@@ -198,11 +198,25 @@ impl Words<'_> {
             count(&|copy| copy.op == Some(write.id)),
             count(&|copy| copy.logged.is_some_and(|(op, _)| op == write.id)),
         );
+        let is_down = |copy: &KeyCopy| self.run.frame.nodes[copy.node.index()].status == NodeStatus::Down;
+        // A crash empties a node's memory, but the write is still in the log on its disk.
+        let on_disk = count(&|copy| {
+            let log =
+                (is_down(copy) && copy.op != Some(write.id)).then(|| self.run.session.inspect(copy.node).log);
+            log.flatten().is_some_and(|log| log.entries.iter().any(|entry| entry.op == Some(write.id)))
+        });
+        let down = on_disk + count(&|copy| is_down(copy) && copy.op == Some(write.id));
+        let (stored, all) = (applied + logged + on_disk, self.values.copies.len());
         let rest = match self.old_copy() {
             _ if self.values.history.writes.last().is_some_and(|last| last.op != write.id) => {
                 texts::LATER_WRITES.to_owned()
             }
-            _ if logged > 0 => texts::stored_and_applied(applied + logged, self.values.copies.len(), applied),
+            _ if stored > applied && down > 0 => texts::stored_while_down(
+                stored,
+                all,
+                if down == 1 { texts::ONE.to_owned() } else { down.to_string() },
+            ),
+            _ if logged > 0 => texts::stored_and_applied(stored, all, applied),
             Some((old, true)) => texts::try_a_read(old),
             Some((old, false)) => texts::but(old),
             None if !self.values.next_owners.is_empty() => {

@@ -84,6 +84,8 @@ texts! {
     delete_of(client) = "{client}’s delete";
     update_of(client) = "{client}’s update";
     stored_and_applied(stored, all, applied) = "It is stored on {stored} of {all} nodes, and applied on {applied}.";
+    stored_while_down(stored, all, down) = "It is stored on {stored} of {all} nodes, {down} of them down.";
+    ONE = "one";
     no_majority(client, reached, voters) = "«{client}’s write wasn’t acknowledged,» and {reached} of {voters} nodes is no majority.⟦ The write may still take effect.⟧";
     read_failed_write(client, value, writer) = "«{client} read {value}, which is {writer}’s failed write.» It was never acknowledged, but it took effect anyway.";
     survived_takeover(node, write) = "«{node} took over, and {write} survived,» because it is in {node}’s log.";

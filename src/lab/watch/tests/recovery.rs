@@ -79,6 +79,20 @@ fn a_committed_value_never_vanishes_from_the_strip() {
 }
 
 #[test]
+fn a_crash_does_not_erase_a_stored_write() {
+    for crashed in [0, 1] {
+        let mut lab = watching("raft");
+        write(&mut lab, ADA);
+        lab.act(Action::Crash(NodeId(crashed)));
+        assert!(
+            caption(&mut lab).ends_with("stored on 3 of 3 nodes, one of them down."),
+            "{}",
+            caption(&mut lab)
+        );
+    }
+}
+
+#[test]
 fn a_write_that_survived_in_flight_can_be_lost() {
     let mut lab = watching("failover");
     write(&mut lab, ADA);
