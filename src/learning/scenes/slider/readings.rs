@@ -5,7 +5,6 @@ use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template;
 use netsplit_scenario::format::plain;
 use netsplit_scenario::format::tree::{Tree, Value, text_field};
-use netsplit_scenario::metrics::meters;
 use netsplit_scenario::{Problem, Session};
 
 use super::setup::{Round, Setup};
@@ -120,14 +119,10 @@ fn measure_run(
 }
 
 fn values(session: &mut Session, round: &Round, names: &[&String]) -> Vec<(String, f64)> {
-    let (from, to) = round.window;
-    let needs_meters = names.iter().any(|name| name.contains("meters."));
-    let meters = if needs_meters { session.window_metrics(meters::Window { from, to }) } else { Vec::new() };
-    let mut window = Window::since(session, from);
+    let mut window = Window::since(session, round.window.0);
     let value = |name: &&String| {
         let own = name.strip_prefix(SECOND).unwrap_or(name);
-        let metered = || meters.iter().find(|metric| metric.name == own)?.value;
-        Some(((*name).clone(), window.value(own).and_then(|value| value.number()).or_else(metered)?))
+        Some(((*name).clone(), window.value(own)?.number()?))
     };
     names.iter().filter_map(value).collect()
 }

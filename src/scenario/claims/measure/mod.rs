@@ -29,6 +29,7 @@
 //! - where a client has a job, `job.…` with `count`, `mean_ms`, `p50_ms`, `p99_ms`, `max_ms` of the rounds that ended in
 //!   the window, and `job.NAME.…` of those of one client;
 //! - `range.FIRST.LAST.…` with the measures of `client.NAME.…` for all operations about these keys, counted from 1;
+//! - `meters.…`: the metrics of the lab's meters, which count requests by their own rules ([`crate::metrics::meters`]);
 //! - `broken.CHECKER`: 1 if the guarantee is known to be violated by the end of the window, else 0;
 //!   in words, `verdict.CHECKER` and `witness.CHECKER`, the sentence that describes the violation;
 //! - the state at the end of the window (`end_state`): `leads.NODE`, 1 if it runs and acts as leader; `holds.NODE.KEY`, the value
@@ -56,7 +57,7 @@ use netsplit_sim::trace::{Event, EventKind};
 use crate::claims::template::Value;
 use crate::claims::texts;
 use crate::describe;
-use crate::metrics::{Metric, Point, WriteVisibility};
+use crate::metrics::{Metric, Point, WriteVisibility, meters};
 use crate::session::Session;
 
 /// A window of a run, which has been played to its end.
@@ -110,6 +111,10 @@ impl<'a> Window<'a> {
             ["seen", node, statistic] => self.seen(self.session.find(node)?.node()?, statistic),
             ["broken", checker] => self.violated(checker),
             ["leads" | "holds" | "told" | "unsure" | "noted", ..] => self.end_state(&parts),
+            ["meters", ..] => {
+                let metrics = self.session.window_metrics(meters::Window { from: self.from, to: self.to });
+                metrics.iter().find(|metric| metric.name == name)?.value
+            }
             ["balance", statistic] => self.balance(statistic),
             ["moved" | "available" | "load" | "keys" | "bytes" | "copies", _] => {
                 self.session.metrics().value(name)
