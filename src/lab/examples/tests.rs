@@ -1,6 +1,8 @@
 //! Tests the packing of the examples, and the statements in their notes that a condition can't express. The other
 //! statements are `checks` in `static/examples.toml`.
 
+mod answers;
+
 use std::fs;
 use std::path::Path;
 

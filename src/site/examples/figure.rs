@@ -58,6 +58,10 @@ impl<'a> Figure<'a> {
         path.replace("?&", "?").trim_end_matches(['?', '&']).to_owned()
     }
 
+    pub(crate) fn period(&self) -> Html {
+        html! { if let Some(period) = &self.played.period { <p class="period">{ period }</p> } }
+    }
+
     pub(crate) fn image(&self, links: &Links<'_>) -> Html {
         let bars = self.moment().picture.bars.iter().zip(&self.played.bars);
         let bars: String = bars.map(|((label, _), reading)| format!(" {label}: {}.", reading.text)).collect();

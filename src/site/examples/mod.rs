@@ -3,6 +3,7 @@
 pub(crate) mod answer;
 mod bars;
 pub(crate) mod figure;
+mod period;
 pub(crate) mod pictures;
 pub(crate) mod play;
 

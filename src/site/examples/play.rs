@@ -10,7 +10,8 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_scenes::runs::verify_claim;
 use serde::{Deserialize, Serialize};
 
-use super::answer::{Answer, Moment, Text};
+use super::answer::{Answer, Moment, PICTURES, Text};
+use super::period;
 use crate::cache::BuildCache;
 
 #[derive(Serialize, Deserialize)]
@@ -20,6 +21,8 @@ pub(crate) struct Played {
     /// The caption, with its numbers.
     pub(crate) say: String,
     pub(crate) bars: Vec<Reading>,
+    /// The sentence that says when its figures were measured, if it has any.
+    pub(crate) period: Option<String>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -46,9 +49,16 @@ fn play_all(answer: &Answer) -> Result<Vec<Played>, String> {
                 .collect::<String>()
         })?;
         for moment in moments {
-            played.push(measure(&answer.question, moment, &mut session, &mut |text, message| {
-                errors += &answer.error(text, message);
-            }));
+            let has_picture = played.len() < PICTURES;
+            played.push(measure(
+                &answer.question,
+                moment,
+                has_picture,
+                &mut session,
+                &mut |text, message| {
+                    errors += &answer.error(text, message);
+                },
+            ));
         }
     }
     // A misspelt measure would otherwise be drawn as a dash.
@@ -72,6 +82,7 @@ fn play_all(answer: &Answer) -> Result<Vec<Played>, String> {
 fn measure(
     title: &str,
     moment: &Moment,
+    has_picture: bool,
     session: &mut Session,
     report: &mut dyn FnMut(&Text, String),
 ) -> Played {
@@ -89,7 +100,9 @@ fn measure(
     let measured = |measure: &Measure| window.borrow_mut().value(&measure.name);
     let render =
         |text: &str| template::render(text, &measured).into_iter().map(|phrase| phrase.text).collect();
+    let mut shown = Vec::new();
     let syntax = template::measures(&moment.say.words, &mut |measure| {
+        shown.push(measure.name.clone());
         if measured(measure).is_none() {
             report(&moment.say, format!("{measure} has no value at this moment"));
         }
@@ -97,11 +110,18 @@ fn measure(
     syntax.unwrap_or_else(|message| report(&moment.say, message));
     let reading = |(_, bar): &(String, Text)| {
         let braced = format!("{{{}}}", bar.words);
-        template::measures(&braced, &mut |_| {}).unwrap_or_else(|message| report(bar, message));
+        template::measures(&braced, &mut |measure| shown.extend(has_picture.then(|| measure.name.clone())))
+            .unwrap_or_else(|message| report(bar, message));
         let expression = Expression::parse(bar.words.split(" as ").next().unwrap_or_default());
         let value =
             expression.ok().and_then(|expression| expression.value(&|measure| measured(measure)?.number()));
         Reading { value, text: if value.is_some() { render(&braced) } else { "–".to_owned() } }
     };
-    Played { code, say: render(&moment.say.words), bars: moment.picture.bars.iter().map(reading).collect() }
+    let bars = moment.picture.bars.iter().map(reading).collect();
+    Played {
+        code,
+        say: render(&moment.say.words),
+        bars,
+        period: period::sentence(&shown, moment.from, moment.at),
+    }
 }

@@ -49,7 +49,7 @@ pub(super) fn page(content: &Content, example: &Example) -> Option<Page> {
                 }
                 <div class="moments">{ for pictures.iter().map(|one| figure(&links, one)) }</div>
                 <section class="contrast">
-                    <div><h2>{ links.text_with_code(contrast.title()) }</h2><p>{ links.text_with_code(&contrast.played.say) }</p></div>
+                    <div><h2>{ links.text_with_code(contrast.title()) }</h2><p>{ links.text_with_code(&contrast.played.say) }</p>{ contrast.period() }</div>
                     <a class="action" href={links.to(&contrast.lab_path())}>{ "Try this setting" }</a>
                 </section>
                 <div class="answer-foot">
@@ -78,6 +78,7 @@ fn figure(links: &Links<'_>, figure: &Figure<'_>) -> Html {
                 <h2>{ links.text_with_code(figure.title()) }</h2>
                 <button data-copy-picture="" aria-live="polite" hidden=true>{ "Copy picture" }</button>
                 <p>{ links.text_with_code(&figure.played.say) }</p>
+                { figure.period() }
             </figcaption>
         </figure>
     }

@@ -8,7 +8,7 @@ use crate::cache::BuildCache;
 use crate::content::term_path;
 use crate::examples::{
     self,
-    answer::Answer,
+    answer::{Answer, PICTURES},
     play::{Played, play},
 };
 
@@ -60,6 +60,45 @@ fn an_answer_gets_its_numbers_and_links_from_the_run() {
     let (mut session, until, hash) = Session::open(&played[1].code).unwrap();
     session.seek(until, u64::MAX);
     assert_eq!((until.0, hash), (5_900_000_000, Some(session.hash())));
+}
+
+#[test]
+fn a_moment_with_figures_names_their_period() {
+    let period = |old: &str, new: &str, moment: usize| {
+        play_manual(old, new).unwrap().swap_remove(moment).period.unwrap_or_default().replace('\u{a0}', " ")
+    };
+    assert_eq!(period("", "", 1), "Measured from 2 s to 5.9 s.");
+    // The contrast has no picture, so only its caption can have figures.
+    let with_caption = |say: &str| period("Writes continue,", say, 3);
+    assert_eq!(with_caption("Writes continue,"), "");
+    assert_eq!(with_caption("{diverged_keys} keys differ,"), "Measured at 5.9 s.");
+    assert_eq!(with_caption("{thrown_away_writes} are lost,"), "Measured from 0 s to 5.9 s.");
+    assert_eq!(
+        with_caption("{thrown_away_writes} of {write.count} are lost,"),
+        "Measured from 2 s to 5.9 s. Lost writes are counted from the start."
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn every_moment_with_figures_has_its_period_on_the_page() {
+    for example in &content().examples {
+        let Some(answer) = &example.answer else { continue };
+        let page = &SITE[&format!("{}index.html", example.path())];
+        let mut captions = between(page, "<figcaption>", "</figcaption>");
+        captions.extend(between(page, "<section class=\"contrast\">", "</section>"));
+        assert_eq!(captions.len(), answer.moments.len(), "{}", example.id);
+        for (index, (moment, caption)) in answer.moments.iter().zip(captions).enumerate() {
+            let has_figures =
+                index < PICTURES && !moment.picture.bars.is_empty() || moment.say.words.contains('{');
+            assert_eq!(
+                caption.contains("<p class=\"period\">Measured "),
+                has_figures,
+                "{}: {caption}",
+                example.id
+            );
+        }
+    }
 }
 
 #[test]
