@@ -95,6 +95,8 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
     let html = html! {
         <div class="menu" ref={card.clone()} data-menu-of={element_id(target)} role="dialog" aria-label={menu.title.clone()} onkeydown={escape}>
             <header>
+                // The field renames the node itself, so it keeps the node's own name.
+                if let Some(city) = city(lab, side, target) { <h2 translate="no">{ city.to_owned() }</h2> }
                 if let Some(name) = lab.map(side).name_of(target) {
                     { name_field("name", texts::RENAME, name, handle.to(To::Each).enter(move |lab, side, name| topology::rename(&mut lab.workspace, side, target, &name))) }
                 } else { <h2>{ menu.title }</h2> }
@@ -120,6 +122,13 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
         </div>
     };
     Some(((target, ((subject, lab.maps[side].size()), cluster)), html))
+}
+
+/// The name that a node goes by, if that isn't the one in its field for renaming.
+fn city(lab: &Lab, side: Side, target: Target) -> Option<&str> {
+    let Target::Endpoint(endpoint) = target else { return None };
+    let name = lab.run(side).node_name(endpoint.node()?);
+    (lab.map(side).name_of(target)? != name).then_some(name)
 }
 
 /// Takes the rare items and the groups out of a menu. For a node or a client they go under “More”, and the State panel has the facts.
@@ -185,12 +194,19 @@ pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {
         locked.then(|| REASON.to_owned()).or_else(|| refusals::of_command(&lab.workspace, side, &command));
     let locked = refusal.is_some();
     let press = |command: Command| handle.press(move |lab, side| lab.run_command(side, &command));
+    let names = &lab.run(side).names;
+    // A hook has a node's own name, even where its button has the city.
+    let hook = |words: &str, action: &Action| match *action {
+        Action::Command(_, _, Some(node)) => names.node(node).to_owned(),
+        Action::Cut(a, b) | Action::Heal(a, b) => format!("{}–{}", names.endpoint(a), names.endpoint(b)),
+        _ => words.to_owned(),
+    };
     match command {
         Command::OneOf(of) if !locked => choices(
             name,
             text,
             hint,
-            of.into_iter().map(|(words, action)| (words, press(Command::One(action)))),
+            of.into_iter().map(|(words, action)| (hook(&words, &action), words, press(Command::One(action)))),
         ),
         command => single(name, text, refusal.unwrap_or(hint), locked, press(command)),
     }
@@ -202,17 +218,18 @@ pub(crate) fn single(name: &'static str, text: String, hint: String, disabled: b
     }
 }
 
+/// Each choice has its value of `data-choice`, its label and its action.
 pub(crate) fn choices(
     name: &'static str,
     text: String,
     hint: String,
-    of: impl Iterator<Item = (String, Press)>,
+    of: impl Iterator<Item = (String, String, Press)>,
 ) -> Html {
     html! {
         <div class="choices" role="group" aria-label={text.clone()}>
             <p><b>{ text }</b><span>{ hint }</span></p>
-            { for of.map(|(words, onclick)| html! {
-                <button type="button" class="item" data-action={name} data-choice={words.clone()} {onclick}>{ words }</button>
+            { for of.map(|(hook, words, onclick)| html! {
+                <button type="button" class="item" data-action={name} data-choice={hook} {onclick}>{ words }</button>
             }) }
         </div>
     }

@@ -98,7 +98,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
         <section class={if few { "timebar few" } else { "timebar" }} aria-label={texts::TIME}>
             <div class="scrub">
                 <svg class="track" ref={props.moving.track.clone()} preserveAspectRatio="none" aria-hidden="true">
-                    { for lab.shown_run().bands().iter().map(band) }
+                    { for lab.shown_run().bands().iter().map(|one| band(lab, one)) }
                     { for lab.shown_run().note_markers().iter().map(|note| stroke("note", note.at, "11", Some(&note.text))) }
                     { for lab.shown_run().session.scenario().bookmarks.iter().map(|mark| stroke("bookmark", mark.at, "0", Some(&mark.caption))) }
                     { for marks.iter().map(|mark| stroke(mark_class, mark.to, "0", None)) }
@@ -157,12 +157,17 @@ fn stroke(class: &'static str, at: Time, from: &'static str, says: Option<&str>)
     }
 }
 
-fn band(band: &FaultSpan) -> Html {
+fn band(lab: &Lab, band: &FaultSpan) -> Html {
+    let run = lab.shown_run();
+    let title = match band.endpoint.and_then(|endpoint| endpoint.node()) {
+        Some(node) => band.text.replacen(run.names.node(node), run.node_name(node), 1),
+        None => band.text.clone(),
+    };
     let (height, row) = (3.5, f64::from(band.category as u8));
     let (class, y) =
         (format!("band {}", band.category.class_and_label().0), (1.0 + height * row).to_string());
     let width = format!("{:.3}", band.to.since(band.from).as_ms().min(1e8));
     html! {
-        <rect {class} x={ms(band.from)} {width} {y} height={height.to_string()}><title>{ band.text.clone() }</title></rect>
+        <rect {class} x={ms(band.from)} {width} {y} height={height.to_string()}><title>{ title }</title></rect>
     }
 }

@@ -93,7 +93,7 @@ impl Card<'_> {
     }
 
     fn name(&self, node: NodeId) -> String {
-        self.lab.run(self.handle.side(self.lab)).names.node(node).to_owned()
+        self.lab.run(self.handle.side(self.lab)).node_name(node).to_owned()
     }
 
     fn choices(
@@ -103,8 +103,14 @@ impl Card<'_> {
         nodes: &[NodeId],
         action: impl Fn(&mut Lab, Side, NodeId) + Copy + 'static,
     ) -> Html {
-        let choice =
-            |&node: &NodeId| (self.name(node), self.handle.press(move |lab, side| action(lab, side, node)));
+        let names = &self.lab.run(self.handle.side(self.lab)).names;
+        let choice = |&node: &NodeId| {
+            (
+                names.node(node).to_owned(),
+                self.name(node),
+                self.handle.press(move |lab, side| action(lab, side, node)),
+            )
+        };
         if nodes.is_empty() {
             html! {}
         } else {

@@ -75,7 +75,7 @@ fn split_brain(run: &Run, miss: &Miss) -> Option<String> {
     let (new, lacking) = run.writes_to_discard()?;
     let mut nodes = run.frame.nodes.iter();
     let old = nodes.find(|node| node.replica.leads && node.status == NodeStatus::Up && node.id != new)?;
-    let [old, new] = [old.id, new].map(|node| run.names.endpoint(node.into()));
+    let [old, new] = [old.id, new].map(|node| run.node_name(node));
     let lacking = crate::units::count(lacking.len() as u64, texts::WRITE);
     Some(texts::split_brain(old, new, run.leader_word()?, lacking, lost))
 }

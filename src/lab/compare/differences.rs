@@ -2,9 +2,7 @@
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Step;
-use netsplit_scenario::model::names::Names;
 use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::protocol::About;
 
 use super::texts;
 use crate::run::Run;
@@ -50,7 +48,7 @@ fn all_settings(run: &Run) -> Vec<Setting> {
     for link in &scenario.links {
         let mut quality = link.quality.over(&scenario.network);
         let controls = list(AppliesFrom::Now, |form| controls::network(&mut quality, form));
-        let [a, b] = link.between.map(|endpoint| run.names.endpoint(endpoint));
+        let [a, b] = link.between.map(|endpoint| run.place_name(endpoint));
         add("", &texts::of_link(a, b), controls);
     }
     for client in (0..scenario.clients.len()).map(|client| ClientId(client as u16)) {
@@ -61,14 +59,13 @@ fn all_settings(run: &Run) -> Vec<Setting> {
 }
 
 pub(super) fn differences(runs: [&Run; 2]) -> Vec<Difference> {
-    let [first, second] = runs.map(|run| (run.session.scenario().clone(), run.session.about().clone()));
     let mut rows = differing(&all_settings(runs[0]), &all_settings(runs[1]));
     if runs[0].script().zip(runs[1].script()).is_some_and(|(a, b)| a.source != b.source) {
         let [what, a, b] = [texts::SOURCE, texts::FIRST_SOURCE, texts::SECOND_SOURCE].map(str::to_owned);
         rows.insert(0, Difference { what, a, b });
     }
-    rows.extend(scripts(&first, &second));
-    let (scenario, other) = (first.0, second.0);
+    rows.extend(scripts(runs[0], runs[1]));
+    let [scenario, other] = runs.map(|run| run.session.scenario().clone());
     let plain = |mut scenario: Scenario| {
         (scenario.title, scenario.note) = (String::new(), String::new());
         scenario.bookmarks.clear();
@@ -158,11 +155,11 @@ fn differing(a: &[Setting], b: &[Setting]) -> Vec<Difference> {
     rows.into_iter().map(named).collect()
 }
 
-fn scripts(a: &(Scenario, About), b: &(Scenario, About)) -> Option<Difference> {
-    let only = |(here, about): &(Scenario, About), (there, _): &(Scenario, About)| {
-        let mut rest: Vec<&Step> = there.script.iter().collect();
+fn scripts(a: &Run, b: &Run) -> Option<Difference> {
+    let only = |here: &Run, there: &Run| {
+        let mut rest: Vec<&Step> = there.session.scenario().script.iter().collect();
         let mut own: Vec<&Step> = Vec::new();
-        for step in &here.script {
+        for step in &here.session.scenario().script {
             match rest.iter().position(|known| *known == step) {
                 Some(place) => {
                     rest.remove(place);
@@ -170,13 +167,13 @@ fn scripts(a: &(Scenario, About), b: &(Scenario, About)) -> Option<Difference> {
                 None => own.push(step),
             }
         }
-        let names = Names::of(here);
+        let names = here.map_names();
         let mut words: Vec<String> = own
             .iter()
             .take(NAMED)
             .map(|step| {
                 texts::step_at(
-                    describe::step(&names, about, &step.action, describe::Phrasing::Past),
+                    describe::step(&names, here.session.about(), &step.action, describe::Phrasing::Past),
                     units::playhead(step.at),
                 )
             })

@@ -1,5 +1,6 @@
 //! The line under the map, which says what took most of the request's time, or why there is no trace.
 
+use netsplit_scenario::request_trace::words::Words;
 use netsplit_scenario::request_trace::{PartKind, RequestTrace, Spent};
 use netsplit_shards::route::Route;
 use netsplit_sim::time::Span;
@@ -19,8 +20,9 @@ impl Follow {
     pub fn caption(&self, run: &Run) -> Caption {
         let main = match self.followed() {
             Some(Followed::Traced(trace)) => {
-                let of_query = self.route().and_then(|route| of_query(run, trace, route));
-                return of_query.unwrap_or_else(|| of_trace(run, trace));
+                let names = run.map_names();
+                let of_query = self.route().and_then(|route| of_query(words(run, &names), trace, route));
+                return of_query.unwrap_or_else(|| of_trace(run, words(run, &names), trace));
             }
             Some(Followed::NotSent) => texts::NOT_SENT,
             Some(Followed::Gone) => texts::GONE,
@@ -49,16 +51,16 @@ impl Follow {
 }
 
 /// Names the shards that a query lacks, or else the slowest one. `None` if there is nothing to say about its shards.
-fn of_query(run: &Run, trace: &RequestTrace, route: &Route) -> Option<Caption> {
-    let Some(main) = route.describe_missing(trace, words(run)).into_iter().next() else {
+fn of_query(words: Words<'_>, trace: &RequestTrace, route: &Route) -> Option<Caption> {
+    let Some(main) = route.describe_missing(trace, words).into_iter().next() else {
         let slowest = route.describe_slowest().filter(|_| trace.stop.is_none());
         return slowest.map(|(main, detail)| Caption { main, detail });
     };
     let loss = trace.stop.as_ref().and_then(|stop| stop.lost.first());
-    Some(Caption { main, detail: loss.map(|loss| words(run).loss(loss)).unwrap_or_default() })
+    Some(Caption { main, detail: loss.map(|loss| words.loss(loss)).unwrap_or_default() })
 }
 
-fn of_trace(run: &Run, trace: &RequestTrace) -> Caption {
+fn of_trace(run: &Run, words: Words<'_>, trace: &RequestTrace) -> Caption {
     let largest = Spent::ALL.into_iter().max_by_key(|spent| trace.total(*spent)).unwrap_or(Spent::Waiting);
     let (part, total) = (units::span(trace.total(largest)), units::span(trace.latency()));
     let share = match trace.latency() {
@@ -67,7 +69,7 @@ fn of_trace(run: &Run, trace: &RequestTrace) -> Caption {
         _ if part == total => texts::took_nearly_all(subject(largest), total),
         _ => texts::took(subject(largest), part, total),
     };
-    if let Some(stop) = words(run).stop(trace).into_iter().next() {
+    if let Some(stop) = words.stop(trace).into_iter().next() {
         Caption { main: stop, detail: share }
     } else if trace.operation.is_from_cache() {
         Caption { main: texts::from_cache(run.names.client(trace.operation.client)), detail: String::new() }
@@ -79,7 +81,7 @@ fn of_trace(run: &Run, trace: &RequestTrace) -> Caption {
         let parts = trace.parts.iter().filter(|part| part.kind.spent() == largest);
         let longest = parts.max_by_key(|part| part.duration());
         let detail =
-            longest.map(|part| texts::longest(words(run).part(trace, part), units::span(part.duration())));
+            longest.map(|part| texts::longest(words.part(trace, part), units::span(part.duration())));
         Caption { main: share, detail: detail.unwrap_or_default() }
     }
 }
@@ -103,7 +105,7 @@ fn slowest_link(run: &Run, trace: &RequestTrace) -> Option<String> {
         let (a, b) = (hop.from.min(hop.to), hop.from.max(hop.to));
         let ends = match run.site_of(a).zip(run.site_of(b)).filter(|(a, b)| a != b) {
             Some((a, b)) => (run.names.site(a.min(b)), run.names.site(a.max(b))),
-            None => (run.names.endpoint(a), run.names.endpoint(b)),
+            None => (run.place_name(a), run.place_name(b)),
         };
         Some((ends, part.duration()))
     });

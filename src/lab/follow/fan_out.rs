@@ -49,7 +49,7 @@ impl FanOutRows {
         };
         let row = |index: usize| {
             let (branch, (label, mark)) =
-                (&route.branches[index], route.describe_branch(index, trace, words(run)));
+                (&route.branches[index], route.describe_branch(index, trace, words(run, &run.map_names())));
             ShardRow {
                 shard: Some((branch.label.clone(), branch.colour)),
                 label,

@@ -17,6 +17,7 @@ mod texts;
 mod tracking;
 pub mod waterfall;
 
+use netsplit_scenario::model::names::Names;
 use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_scenario::request_trace::words::Words;
 use netsplit_shards::headline::Headline;
@@ -106,7 +107,7 @@ impl Follow {
 
     /// The line above the map of a sharded cluster.
     pub(crate) fn headline(&self, run: &Run) -> Option<Headline> {
-        Some(self.route()?.headline(self.trace()?, words(run), !run.shows_ring()))
+        Some(self.route()?.headline(self.trace()?, words(run, &run.map_names()), !run.shows_ring()))
     }
 
     /// The number of the followed operation, if the run has it at the playhead.
@@ -189,6 +190,6 @@ fn steps(run: &Run) -> usize {
     run.session.scenario().script.len()
 }
 
-fn words(run: &Run) -> Words<'_> {
-    Words { names: &run.names, about: run.session.about(), history: run.session.cluster().history() }
+fn words<'a>(run: &'a Run, names: &'a Names) -> Words<'a> {
+    Words { names, about: run.session.about(), history: run.session.cluster().history() }
 }

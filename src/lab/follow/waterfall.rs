@@ -62,7 +62,8 @@ impl Bar {
 
 impl Waterfall {
     pub fn of(run: &Run, trace: &RequestTrace, route: Option<&Route>) -> Self {
-        let (words, operation) = (words(run), &trace.operation);
+        let names = run.map_names();
+        let (words, operation) = (words(run, &names), &trace.operation);
         let bar = |spent, start, duration| Bar::of(trace, spent, start, duration);
         let mut numbers = 1..;
         let row = |part: &Part| {
@@ -127,7 +128,7 @@ fn others(run: &Run, trace: &RequestTrace) -> Vec<String> {
     let early: fn(String) -> String = if is_fan_out(run, trace) { texts::fan_out } else { texts::early };
     let sentence = |look: Look, text: fn(String) -> String| {
         let names = routes.iter().filter(|route| route.look == look).map(|route| {
-            let (from, to) = (run.names.endpoint(route.from), run.names.endpoint(route.to));
+            let (from, to) = (run.place_name(route.from), run.place_name(route.to));
             if route.is_both_ways { texts::there_and_back(from, to) } else { texts::one_way(from, to) }
         });
         let names: Vec<String> = names.collect();

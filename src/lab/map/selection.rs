@@ -9,13 +9,13 @@ impl Map<'_> {
     pub fn describe_selection(&self) -> Option<String> {
         let cluster = self.run.session.cluster();
         Some(match self.run.selected? {
-            Selected::Target(Target::Endpoint(endpoint)) => self.run.names.endpoint(endpoint).to_owned(),
+            Selected::Target(Target::Endpoint(endpoint)) => self.run.place_name(endpoint).to_owned(),
             Selected::Target(Target::Site(site)) => self.run.names.site(site).to_owned(),
             Selected::Target(Target::Link(a, b)) => {
                 if self.is_cable(a, b) {
                     self.end_names(a, b).join("–")
                 } else {
-                    texts::link(self.run.names.link(a, b))
+                    texts::link(self.run.map_names().link(a, b))
                 }
             }
             Selected::Target(Target::Message(_)) | Selected::Message(_) => texts::A_MESSAGE.to_owned(),

@@ -44,7 +44,7 @@ fn node(workspace: &Workspace, side: Side, place: &Place) -> Plan {
     if scenario.group_size() != run.session.scenario().group_size() {
         return Plan::new(texts::RAISES_REPLICATION, Change::Replay(scenario.into()));
     }
-    Plan::new(says, Change::Join { name: scenario.nodes[id.index()].name.clone(), scenario: scenario.into() })
+    Plan::new(says, Change::Join { endpoint: id.into(), scenario: scenario.into() })
 }
 
 /// `None` if a new node has to be a member from the start.
@@ -84,8 +84,5 @@ fn client(run: &Run, place: &Place) -> Plan {
         client.home = Home::Nearest;
     }
     let id = scenario.join_client(client, now);
-    Plan::new(
-        texts::CLIENT_JOINS,
-        Change::Join { name: scenario.clients[id.index()].name.clone(), scenario: scenario.into() },
-    )
+    Plan::new(texts::CLIENT_JOINS, Change::Join { endpoint: id.into(), scenario: scenario.into() })
 }

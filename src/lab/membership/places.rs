@@ -71,7 +71,7 @@ pub fn suggested_places(run: &Run, newcomer: Newcomer) -> Vec<(String, Place)> {
         let members = run.members();
         let standby =
             run.frame.nodes.iter().find(|node| node.status == Status::Up && !members.contains(&node.id));
-        places.extend(standby.map(|node| (texts::standby(run.names.node(node.id)), Place::Standby(node.id))));
+        places.extend(standby.map(|node| (texts::standby(run.node_name(node.id)), Place::Standby(node.id))));
         // If sites say how many replicas they hold, a new site would hold none.
         let city =
             next_city(run).filter(|_| run.session.scenario().sites.iter().all(|site| site.replicas == 0));

@@ -3,7 +3,7 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::Joining;
 
 use super::texts;
@@ -32,7 +32,7 @@ pub(super) enum Change {
     /// The scenario has a newcomer, who is absent until the playhead.
     Join {
         scenario: Box<Scenario>,
-        name: String,
+        endpoint: Endpoint,
     },
     Replay(Box<Scenario>),
 }
@@ -86,9 +86,9 @@ impl Plan {
             Change::Reshape { node, is_join } => {
                 sharding.set_membership(workspace, side, Reach::ThisRun, node, is_join);
             }
-            Change::Join { scenario, name } => {
+            Change::Join { scenario, endpoint } => {
                 if workspace.edit_at_playhead(side, *scenario) {
-                    workspace.out.announce(texts::joins(name));
+                    workspace.out.announce(texts::joins(workspace.runs[side].place_name(endpoint)));
                 }
             }
             Change::Replay(scenario) => replay(workspace, side, &scenario),

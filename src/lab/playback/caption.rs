@@ -7,6 +7,7 @@ use netsplit_texts::capitalised;
 
 use super::texts;
 use crate::run::Run;
+use crate::run::events::describe_event;
 use crate::run::side::Side;
 use crate::units::{self, SPEEDS};
 use crate::workspace::Workspace;
@@ -41,7 +42,7 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
             carried if carried.is_empty() => String::new(),
             carried => texts::carrying(&carried),
         };
-        return texts::message(run.describe_message(flight), &carried, run.arrival(flight));
+        return texts::message(run.describe_message(flight, &run.map_names()), &carried, run.arrival(flight));
     }
     let cluster = run.session.cluster();
     if workspace.clock.playing && SPEEDS[workspace.clock.speed].0 > WORDS_UP_TO_MS * 1_000_000 {
@@ -63,7 +64,7 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
         .take(2_000)
         .find(|(_, event)| is_notable(event.kind) && run.is_visible(event));
     let Some((id, event)) = event else { return texts::NOTHING_YET.to_owned() };
-    let text = run.describe_event(id);
+    let text = describe_event(id, &run.session, &run.map_names());
     // Other events start with the name of a node or client, which keeps its case.
     let text = if matches!(event.kind, EventKind::Acted { .. }) { capitalised(&text) } else { text };
     text + "."

@@ -41,7 +41,7 @@ impl Run {
         if is_gesture && !is_no_op {
             self.describe_change(mark)
         } else {
-            self.session.describe_step(mark.step)
+            self.session.describe_step_with(mark.step, &self.map_names())
         }
     }
 
@@ -51,7 +51,7 @@ impl Run {
     }
 
     pub fn note_markers(&self) -> Vec<NoteMarker> {
-        let cluster = self.session.cluster();
+        let (cluster, names) = (self.session.cluster(), self.map_names());
         let latest = self.markers.latest(cluster.trace()).filter(|(_, event)| self.is_visible(event));
         let mark = |(id, event): (EventId, &Event)| NoteMarker {
             at: event.at,
@@ -59,7 +59,7 @@ impl Run {
                 // The message isn't described, because finding its send event for every marker would be too slow.
                 EventKind::Held { .. } => texts::MESSAGE_HELD.to_owned(),
                 EventKind::Released { .. } => texts::MESSAGE_RELEASED.to_owned(),
-                _ => describe::event(id, cluster, self.session.about(), &self.names),
+                _ => describe::event(id, cluster, self.session.about(), &names),
             },
         };
         latest.take(markers::NOTES).map(mark).collect()
@@ -77,7 +77,7 @@ pub(crate) fn describe_event(id: EventId, session: &Session, names: &Names) -> S
     if let Some(EventKind::Acted { index }) = cluster.trace().get(id.index()).map(|event| event.kind)
         && let Some(step) = session.step_of(index)
     {
-        return describe::with_reason(texts::action(session.describe_step(step)), id, cluster);
+        return describe::with_reason(texts::action(session.describe_step_with(step, names)), id, cluster);
     }
     describe::event(id, cluster, session.about(), names)
 }

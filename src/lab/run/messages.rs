@@ -5,7 +5,8 @@ use netsplit_sim::frame::FlightFrame;
 use netsplit_sim::ids::{MessageId, NodeId};
 
 use super::{Run, texts};
-use crate::{describe, units};
+use crate::describe::{self, Names};
+use crate::units;
 
 impl Run {
     pub(crate) fn flight(&self, message: MessageId) -> Option<&FlightFrame> {
@@ -13,9 +14,9 @@ impl Run {
     }
 
     /// Such as `Append from n1 to n2`.
-    pub fn describe_message(&self, flight: &FlightFrame) -> String {
+    pub fn describe_message(&self, flight: &FlightFrame, names: &Names) -> String {
         let kind = describe::message_kind(flight.label, self.session.about());
-        texts::message_from_to(kind, self.names.endpoint(flight.from), self.names.endpoint(flight.to))
+        texts::message_from_to(kind, names.endpoint(flight.from), names.endpoint(flight.to))
     }
 
     pub fn carried(&self, flight: &FlightFrame) -> String {

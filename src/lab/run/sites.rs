@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Step;
 use netsplit_scenario::model::cities::{CITIES, City};
-use netsplit_sim::ids::{Endpoint, SiteId};
+use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::{Coordinates, Site};
 
@@ -30,6 +30,11 @@ impl Run {
     /// The scenario with each node and client at its site at the playhead. Its script may be empty, so read the session's script.
     pub(crate) fn placed(&self) -> &Scenario {
         self.relocated.as_ref().unwrap_or(self.session.scenario())
+    }
+
+    /// The name that users read: see [`Self::place_name`]. Hooks and files use [`Self::names`].
+    pub fn node_name(&self, node: NodeId) -> &str {
+        self.place_name(node.into())
     }
 
     /// Like [`Self::placed`], at the time of a step of the script.

@@ -104,7 +104,7 @@ fn report_switch(workspace: &mut Workspace, side: Side, before: &About, dropped:
     } else if dropped.is_empty() {
         workspace.out.announce(texts::protocol_changed(title));
     } else {
-        let steps = left_out(&workspace.runs[side].names, before, dropped);
+        let steps = left_out(&workspace.runs[side].map_names(), before, dropped);
         workspace.report_removal(&texts::protocol_changed_without(title, steps));
     }
     if had.nodes > workspace.runs[side].session.scenario().nodes.len() {

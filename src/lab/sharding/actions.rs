@@ -100,8 +100,8 @@ impl Sharding {
         let before = steps(workspace);
         self.reshape(workspace, side, Reshape::Split(at));
         if let Some((receiver, owners)) = crowded.filter(|_| steps(workspace) > before) {
-            let names = &workspace.runs[side].names;
-            let text = texts::halves_stay(names.node(owners[0]), names.node(receiver));
+            let run = &workspace.runs[side];
+            let text = texts::halves_stay(run.node_name(owners[0]), run.node_name(receiver));
             if workspace.act_in_group(side, Reach::ThisRun, Action::Reshape(Reshape::Assign(at, owners))) {
                 workspace.out.notify(Tone::Plain, text);
             }
@@ -114,7 +114,7 @@ impl Sharding {
         }
         let run = &workspace.runs[side];
         if would_lose_a_change(run) {
-            return workspace.out.notify(Tone::Bad, texts::shard_map_is_down(run.names.node(NodeId(0))));
+            return workspace.out.notify(Tone::Bad, texts::shard_map_is_down(run.node_name(NodeId(0))));
         }
         let why = layout_now(run).and_then(|mut layout| layout.reshape(&change).err());
         let seen = run.session.cluster().trace().len();
@@ -233,7 +233,7 @@ impl Sharding {
         }
         let Some(shards) = workspace.runs[side].shards() else { return };
         let Some(held) = shards.holder(key) else { return };
-        let name = workspace.runs[side].names.node(to);
+        let name = workspace.runs[side].node_name(to);
         let mut owners = held.shard.members.clone();
         if !shards.map.nodes.contains(&to) {
             return workspace.out.notify(Tone::Plain, texts::is_on_standby(name));
@@ -288,7 +288,7 @@ impl Sharding {
         if is_only_controller(&workspace.runs[side], node) {
             return workspace
                 .out
-                .notify(Tone::Plain, texts::has_to_stay(workspace.runs[side].names.node(node)));
+                .notify(Tone::Plain, texts::has_to_stay(workspace.runs[side].node_name(node)));
         }
         let is_down = |frame: &NodeFrame| frame.id == node && frame.status == Status::Down;
         self.change(

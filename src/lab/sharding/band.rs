@@ -71,7 +71,7 @@ fn overview(run: &Run, shards: &Shards<'_>) -> Headline {
         && let Some(shard) = shards.holder(key)
     {
         line.aside = match shard.shard.members.first().filter(|_| run.shows_ring()) {
-            Some(node) => texts::hot_key_on(describe::key(key), run.names.node(*node)),
+            Some(node) => texts::hot_key_on(describe::key(key), run.node_name(*node)),
             None => texts::hot_key_in(describe::key(key), &shard.label),
         };
     } else if run.shows_ring() && run.moves.keys.len() > DOTTED_KEYS {
@@ -94,7 +94,13 @@ fn subject(run: &Run) -> Option<(Key, bool)> {
 /// The location of the key or the shard that the user points at, has selected or is watching.
 pub fn location(workspace: &Workspace, side: Side) -> Option<Headline> {
     let run = &workspace.runs[side];
-    headline::location(&run.shards()?, subject(run)?, &run.names, form(run), workspace.shows_results(side))
+    headline::location(
+        &run.shards()?,
+        subject(run)?,
+        &run.map_names(),
+        form(run),
+        workspace.shows_results(side),
+    )
 }
 
 /// The colour of the one shard that the headline names.

@@ -14,14 +14,14 @@ pub fn shown(workspace: &Workspace, side: Side) -> Option<&Moves> {
 }
 
 pub fn headline(workspace: &Workspace, side: Side) -> Option<Headline> {
-    moves::headline(shown(workspace, side)?, &workspace.runs[side].names)
+    moves::headline(shown(workspace, side)?, &workspace.runs[side].map_names())
 }
 
 /// `None` unless a change is recent, and while the throughput meter needs the room. In a comparison, each run has a row.
 pub fn meters(workspace: &Workspace) -> Option<Meters> {
     let of = |side: Side| {
         let run = &workspace.runs[side];
-        Meters::of(shown(workspace, side)?, &run.names, &run.scheme()?)
+        Meters::of(shown(workspace, side)?, &run.map_names(), &run.scheme()?)
     };
     let own = of(Side::A).filter(|_| !workspace.shows_load())?;
     if workspace.runs.is_comparing() { own.beside(of(Side::B)?) } else { Some(own) }

@@ -25,7 +25,7 @@ pub fn ring(run: &Run, shows_results: bool, Size { width, height }: Size) -> Opt
         node: run.pointed.node.or(run.selected_node()),
         lit_shards: run.lit_shards(),
     };
-    Ring::new(Source { shards: &shards, moves, health, names: &run.names, focus }, width, height)
+    Ring::new(Source { shards: &shards, moves, health, names: &run.map_names(), focus }, width, height)
 }
 
 /// Switches between the ring and the bar.

@@ -19,7 +19,7 @@ impl Lab {
         let news = results
             .and_then(|results| health::headline(&shards, results, run.session.names()))
             .or_else(|| {
-                netsplit_shards::load::headline(&run.load, &run.names)
+                netsplit_shards::load::headline(&run.load, &run.map_names())
                     .filter(|_| self.workspace.shows_results(side))
             })
             .or_else(|| health::repair_headline(&shards, results?))

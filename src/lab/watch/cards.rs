@@ -124,7 +124,7 @@ fn show_crdt(run: &Run, values: &Values, copy: &KeyCopy, has_cards: bool, shown:
         let cell = |(origin, own, newest): (NodeId, (i64, usize), _)| {
             (
                 ValueTile::new(own.0.to_string(), if own == newest { Look::Plain } else { Look::Old }),
-                run.names.node(origin).to_owned(),
+                run.node_name(origin).to_owned(),
             )
         };
         shown.tiles.iter_mut().for_each(|tile| tile.look = label.1);

@@ -123,7 +123,7 @@ impl Workspace {
                 if let Some(step) =
                     session.scenario().script.iter().rposition(|step| step.at <= session.now())
                 {
-                    self.out.announce(session.describe_step(step));
+                    self.out.announce(session.describe_step_with(step, &self.runs[side].map_names()));
                 }
                 self.refresh(side);
                 let Some(Err(problem)) = there else { return true };

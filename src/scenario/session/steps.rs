@@ -1,8 +1,10 @@
 //! Adds script steps to a session, and describes the steps played so far, including those that had no effect.
 
+use netsplit_sim::action::Action;
 use netsplit_sim::ids::EventId;
 use netsplit_sim::protocol::Promotion;
 use netsplit_sim::revision::LaterFix;
+use netsplit_sim::sites::SiteAction;
 use netsplit_sim::trace::EventKind;
 
 use super::Session;
@@ -42,12 +44,29 @@ impl Session {
 
     /// Describes a step of the script, such as `cut n1–n2`.
     pub fn describe_step(&self, step: usize) -> String {
-        let Some(done) = self.runner.scenario.script.get(step) else { return String::new() };
-        self.describe_played(step, &done.action, self.no_op_steps().all(|no_op| no_op != step))
+        self.describe_step_with(step, self.names())
     }
 
-    fn describe_played(&self, step: usize, action: &StepAction, had_effect: bool) -> String {
-        let (names, phrasing) = (self.names(), Phrasing::of_played(had_effect));
+    /// Like [`Self::describe_step`], with other names, such as those of the nodes' sites. A step that moves a site, or moves an
+    /// endpoint to another site, keeps the scenario's names, because a name that comes from a place doesn't survive the move.
+    pub fn describe_step_with(&self, step: usize, names: &describe::Names) -> String {
+        let Some(done) = self.runner.scenario.script.get(step) else { return String::new() };
+        let is_move = matches!(
+            done.action,
+            StepAction::Do(Action::Relocate(..) | Action::Site(_, SiteAction::Move(_)))
+        );
+        let names = if is_move { self.names() } else { names };
+        self.describe_played(step, &done.action, names, self.no_op_steps().all(|no_op| no_op != step))
+    }
+
+    fn describe_played(
+        &self,
+        step: usize,
+        action: &StepAction,
+        names: &describe::Names,
+        had_effect: bool,
+    ) -> String {
+        let phrasing = Phrasing::of_played(had_effect);
         let waits =
             self.runner.cluster.waiting_commands().any(|event| self.step_of_event(event) == Some(step));
         let is_forced = |id: &str| {

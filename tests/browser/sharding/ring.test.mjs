@@ -45,8 +45,8 @@ for (const [screen, options] of sample('devices', [['a laptop', {}], ['a phone',
     await finished(page).waitFor();
     await play(page, false);
     assert.ok((await run(page)).ns > before.ns);
-    assert.deepEqual(await headline(page), ['6 of 24 keys moved to n4', 'Modulo would move 19.']);
-    assert.equal(await finished(page).innerText(), '6 of 24 keys moved to n4. Modulo would move 19.');
+    assert.deepEqual(await headline(page), ['6 of 24 keys moved to Mumbai', 'Modulo would move 19.']);
+    assert.equal(await finished(page).innerText(), '6 of 24 keys moved to Mumbai. Modulo would move 19.');
     assert.equal(await dots(page, '.arrived').count(), 6);
     assert.match(await page.getAttribute('[data-node="n4"]', 'aria-label'), /6 keys/);
     assert.ok((await page.locator('[data-ring] .ring-arc.moving').count()) > 0);

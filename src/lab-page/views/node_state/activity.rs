@@ -23,7 +23,7 @@ pub(super) fn messages(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
                 <button type="button" id={(copy == 0).then(|| element_id(target))} data-message={flight.message.0.to_string()}
                     data-held={flight.held.is_some().to_string()} aria-haspopup="dialog"
                     onclick={handle.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target))}>
-                    <span><b>{ lab.shown_run().describe_message(flight) }</b><i>{
+                    <span><b>{ lab.shown_run().describe_message(flight, &lab.shown_run().names) }</b><i>{
                         if carried.is_empty() { arrival } else { format!("{carried} · {arrival}") }
                     }</i></span>
                 </button>

@@ -139,9 +139,9 @@ fn a_request_sent_while_paused_is_played_to_its_end_and_described() {
     let hops = waterfall.rows.iter().filter_map(|row| Some((row.number?, row.label.as_str())));
     assert_eq!(
         hops.collect::<Vec<_>>(),
-        [(1, "Ada to n1"), (2, "n1 to n2"), (3, "n2 to n1"), (4, "n1 to Ada")]
+        [(1, "Ada to Ashburn"), (2, "Ashburn to London"), (3, "London to Ashburn"), (4, "Ashburn to Ada")]
     );
-    assert_eq!(waterfall.others, ["Not waited for (dashed arrows): n1 to n3 and back."]);
+    assert_eq!(waterfall.others, ["Not waited for (dashed arrows): Ashburn to Tokyo and back."]);
     let caption = lab.follow.caption(run);
     assert!(caption.main.starts_with("The network took "), "{caption:?}");
     assert!(caption.detail.starts_with("2 messages between Ashburn and London took "), "{caption:?}");
@@ -166,7 +166,7 @@ fn a_failed_request_shows_its_loss_and_where_it_stopped() {
     let lost = arrows.iter().map(|arrow| &arrow.route).filter(|route| route.look == Look::Lost);
     assert_eq!(lost.map(|route| (route.from, route.to)).collect::<Vec<_>>(), [(node(1), node(3))]);
     let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.follow.route());
-    assert!(waterfall.stop.iter().any(|sentence| sentence.contains("from n1 to n3 was lost")));
+    assert!(waterfall.stop.iter().any(|sentence| sentence.contains("from Ashburn to Tokyo was lost")));
     let caption = lab.follow.caption(lab.run(Side::A));
     assert!(caption.main == waterfall.stop[0] && caption.detail.starts_with("Waiting took "), "{caption:?}");
 }
@@ -201,7 +201,7 @@ fn the_map_and_the_waterfall_agree_in_every_example_and_at_every_size() {
         );
         for (width, height) in [(820.0, 480.0), (390.0, 300.0)] {
             lab.resize(Size { width, height });
-            let (Arrows { arrows, .. }, names) = (arrows(&lab), &lab.run(Side::A).names);
+            let (Arrows { arrows, .. }, names) = (arrows(&lab), lab.run(Side::A).map_names());
             for row in waterfall.rows.iter().filter(|row| row.bar.spent == Spent::Network) {
                 let number = row.number.expect("a message has a number");
                 let arrow = arrows.iter().find(|arrow| arrow.route.numbers.contains(&number));

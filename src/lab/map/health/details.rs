@@ -24,7 +24,7 @@ impl Map<'_> {
             ReplicaState::Diverged(writes) => texts::diverged(texts::writes(writes)),
             state => self.state_description(node, state),
         };
-        menu.fact(&texts::replica(self.run.names.node(node.id)), state);
+        menu.fact(&texts::replica(self.run.node_name(node.id)), state);
         menu.leading_facts = menu.facts.len();
         if let Some(code) = SHARDING.get().filter(|_| self.run.shows_shards()) {
             (code.add_shard_facts)(self, node.id, menu);

@@ -54,8 +54,8 @@ impl MapState {
         } else if self.is_dragging_chip() {
             self.cancel(workspace);
         } else if self.grabbed {
-            let names = &workspace.runs[self.side].names;
-            let text = texts::put_back(self.moving.map_or("", |(endpoint, _)| names.endpoint(endpoint)));
+            let run = &workspace.runs[self.side];
+            let text = texts::put_back(self.moving.map_or("", |(endpoint, _)| run.place_name(endpoint)));
             self.revert_drag(workspace);
             workspace.out.announce(text);
         } else {
@@ -64,7 +64,7 @@ impl MapState {
     }
 
     fn grab_or_drop(&mut self, workspace: &mut Workspace, endpoint: Endpoint) {
-        let name = workspace.runs[self.side].names.endpoint(endpoint).to_owned();
+        let name = workspace.runs[self.side].place_name(endpoint).to_owned();
         if self.grabbed {
             self.finish_drag(workspace);
             return workspace.out.announce(texts::dropped(self.read(workspace).spoken_position(endpoint)));

@@ -117,7 +117,7 @@ impl Map<'_> {
     pub(crate) fn end_names(&self, a: Endpoint, b: Endpoint) -> [&str; 2] {
         [a, b].map(|end| match self.card_of(end) {
             Some(site) if self.is_cable(a, b) => self.run.names.site(site),
-            _ => self.run.names.endpoint(end),
+            _ => self.run.place_name(end),
         })
     }
 

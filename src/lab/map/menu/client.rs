@@ -53,11 +53,11 @@ impl Map<'_> {
         self.isolation(id.into(), &mut menu);
         menu.items.iter_mut().for_each(|item| item.is_under_more = RARE_ITEMS.contains(&item.name));
         self.add_client_facts(id, &mut menu);
-        menu.fact(texts::TALKS_TO, self.run.names.node(self.fallback_node(id).unwrap_or(client.home)));
+        menu.fact(texts::TALKS_TO, self.run.node_name(self.fallback_node(id).unwrap_or(client.home)));
         menu.fact(texts::WAITS_FOR, units::count(client.pending as u64, texts::OPERATION));
         let history = self.run.session.cluster().history();
         if let Some(last) = client.last.and_then(|last| history.operations.get(last.index())) {
-            menu.fact(texts::LAST, describe::outcome(last, history, &self.run.names));
+            menu.fact(texts::LAST, describe::outcome(last, history, &self.run.map_names()));
         }
         Some(menu)
     }

@@ -110,7 +110,7 @@ impl Map<'_> {
         let (mut whole, mut cut) = (Vec::new(), Vec::new());
         let links = self.in_cable(a, b).into_iter().filter_map(|(a, b)| self.run.link(a, b));
         for LinkFrame { a, b, cut_forward, cut_back, .. } in links.filter(|link| link.b.node().is_some()) {
-            let name = format!("{}–{}", self.run.names.endpoint(a), self.run.names.endpoint(b));
+            let name = format!("{}–{}", self.run.place_name(a), self.run.place_name(b));
             if cut_forward || cut_back {
                 cut.push((name, Action::Heal(a, b)));
             } else {
@@ -131,8 +131,10 @@ impl Map<'_> {
         }
         menu.item("drop", texts::DROP, texts::DROP_HINT, Action::DropMessage(id));
         menu.item("duplicate", texts::DUPLICATE, texts::DUPLICATE_HINT, Action::DuplicateMessage(id));
-        let names = &self.run.names;
-        menu.fact(texts::ROUTE, texts::from_to(names.endpoint(flight.from), names.endpoint(flight.to)));
+        menu.fact(
+            texts::ROUTE,
+            texts::from_to(self.run.place_name(flight.from), self.run.place_name(flight.to)),
+        );
         let carried = self.run.carried(flight);
         if !carried.is_empty() {
             menu.fact(texts::CARRIES, carried);

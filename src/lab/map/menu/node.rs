@@ -22,7 +22,7 @@ const DISK_DELAY: Span = Span::from_ms(50);
 impl Map<'_> {
     pub(super) fn node_menu(&self, id: NodeId) -> Option<Menu> {
         let node = self.run.frame.nodes.get(id.index())?;
-        let mut menu = Menu::new(texts::node(self.run.names.node(id)));
+        let mut menu = Menu::new(texts::node(self.run.node_name(id)));
         menu.items.extend(self.failover_item(node));
         let handover = self.handover_item(node).filter(|_| menu.items.is_empty());
         if node.status == Status::Paused {
@@ -112,7 +112,7 @@ impl Map<'_> {
         Some(Item::new(
             "make-leader",
             texts::make_leader(role),
-            texts::instead_of(run.names.node(leader)),
+            texts::instead_of(run.node_name(leader)),
             action,
         ))
     }
@@ -207,7 +207,7 @@ impl Map<'_> {
         };
         if !up.is_empty() {
             let hint = match up[..] {
-                [node] => texts::crash_last_node_hint(self.run.names.node(node.id)),
+                [node] => texts::crash_last_node_hint(self.run.node_name(node.id)),
                 _ => texts::crash_region_hint(count(&up)),
             };
             menu.item("crash-region", texts::CRASH_REGION, hint, all(&up, Action::Crash));
@@ -229,7 +229,7 @@ impl Map<'_> {
                 .map(|node| node.id)
                 .filter(|other| *other != id && self.run.is_present((*other).into()));
             let effect = if command.target {
-                let to = |node: NodeId| (self.run.names.node(node).to_owned(), send(Some(node)));
+                let to = |node: NodeId| (self.run.node_name(node).to_owned(), send(Some(node)));
                 Command::OneOf(others.map(to).collect())
             } else {
                 Command::One(send(None))

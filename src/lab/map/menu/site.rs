@@ -41,8 +41,8 @@ impl Map<'_> {
         let count = |nodes: &[NodeId]| units::count(nodes.len() as u64, texts::NODE);
         if !up.is_empty() {
             let hint = match up[..] {
-                [node] if down.is_empty() => texts::crash_only_node_hint(self.run.names.node(node)),
-                [node] => texts::crash_last_node_hint(self.run.names.node(node)),
+                [_] if down.is_empty() => texts::CRASH_ONLY_NODE_HINT.to_owned(),
+                [node] => texts::crash_last_node_hint(self.run.node_name(node)),
                 _ => texts::crash_region_hint(count(&up)),
             };
             menu.item("lose-site", texts::crash_site(name), hint, site_action(SiteAction::Lose));

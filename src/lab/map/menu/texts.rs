@@ -89,7 +89,7 @@ texts! {
     SETTINGS = "Protocol settings";
     HARDWARE = "Hardware";
     CRASH_REGION = "Crash its region";
-    crash_only_node_hint(node) = "its only node, {node}";
+    CRASH_ONLY_NODE_HINT = "its only node";
     crash_last_node_hint(node) = "its last running node, {node}";
     crash_region_hint(nodes) = "{nodes} at the same time, as in a power outage";
     RESTART_REGION = "Restart its region";

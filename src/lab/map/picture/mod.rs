@@ -282,7 +282,8 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         compass: map.compass(),
         has_shops: map.run.has_shops(),
         is_tiled: map.is_tiled(),
-        leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &map.run.names)),
+        leaderless: leaderless
+            .map_or_else(String::new, |why| describe::leaderless(why, &map.run.map_names())),
         scale: (scale_pixels, units::km(scale_km)),
         swipe: map.state.swipe,
         ghost: ghost(map),
@@ -321,7 +322,7 @@ fn ghost(map: Map<'_>) -> Option<Ghost> {
         map.recent_drag().filter(|drag| drag.left.is_none() && drag.site.is_some() == map.shows_world())?;
     let (place, label) = match drag.site {
         Some((site, old)) => (project(old), texts::was(map.run.site_title(site, old))),
-        None => (drag.origin, texts::was_here(map.run.names.endpoint(drag.endpoint))),
+        None => (drag.origin, texts::was_here(map.run.place_name(drag.endpoint))),
     };
     let (mut from, to) = (map.state.view.point(place), map.point_of(drag.endpoint));
     if map.is_tiled() {

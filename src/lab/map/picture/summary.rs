@@ -100,10 +100,10 @@ impl Map<'_> {
     }
 
     fn column_text(&self, node: &NodeFrame, column: &Column) -> String {
-        let names = &self.run.names;
         let named = column.facts.iter().take(NAMED).map(|fact| match fact.shape {
             Shape::Lock(key) => describe::key(key),
-            _ => facts::fact(fact, names),
+            Shape::Node(node) => format!("{} {}", fact.text, self.run.node_name(node)),
+            _ => facts::fact(fact, &self.run.names),
         });
         let mut text = named.collect::<Vec<_>>().join(", ");
         if column.facts.len() > NAMED {

@@ -221,7 +221,7 @@ impl Map<'_> {
         let (client, id) = (&self.run.frame.clients[mark.client.index()], Endpoint::from(mark.client));
         mark.area = self.tile_area(id);
         let Some(node) = self.node_in_use(client).filter(|_| mark.area.is_some()) else { return };
-        let (name, tile) = (self.run.names.node(node), self.tile_area(node.into()).unwrap_or_default());
+        let (name, tile) = (self.run.node_name(node), self.tile_area(node.into()).unwrap_or_default());
         let is_pointed_at =
             Rect::around(self.curve(node.into(), id).from, NEAR_TILE, NEAR_TILE).overlap(&tile) > 0.0;
         mark.has_moved = node != client.home;

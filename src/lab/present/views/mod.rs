@@ -110,15 +110,16 @@ impl Present {
         let is_hidden = self.hides() || began.is_some_and(|at| at < self.showing.begins);
         let moves = &if is_hidden { run.moves.without_change() } else { run.moves.clone() };
         let health = if self.hides() { &Health::default() } else { &run.shard_health };
-        let source = Source { shards: &shards, moves, health, names: &run.names, focus: Focus::default() };
+        let names = &run.map_names();
+        let source = Source { shards: &shards, moves, health, names, focus: Focus::default() };
         let (width, height) = RINGS[usize::from(is_comparing)];
         let node = |node: &NodeFrame| {
             let keys = moves.node(node.id);
             let is_shown = moves.members.contains(&node.id) || keys.has_changed();
-            is_shown.then(|| (short_name(run.names.node(node.id)), keys))
+            is_shown.then(|| (short_name(names.node(node.id)), keys))
         };
         Some(Keys {
-            says: moves::headline(moves, &run.names).unwrap_or_default().title,
+            says: moves::headline(moves, names).unwrap_or_default().title,
             ring: Ring::new(source, width, height),
             nodes: run.frame.nodes.iter().filter_map(node).collect(),
         })

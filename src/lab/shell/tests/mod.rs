@@ -34,6 +34,7 @@ mod long_runs;
 mod manual_actions;
 mod moving_keys;
 mod one_account;
+mod names;
 mod partitions;
 mod playhead;
 mod playing;

@@ -169,7 +169,7 @@ fn keys_wait_while_the_new_node_is_unreachable() {
     settle(&mut lab);
     lab.act(Action::Isolate(NodeId(3).into()));
     play_on(&mut lab, 2_000);
-    assert_eq!([&summary(&lab).title, &counts(&lab)[3]], ["6 of 24 keys move to n4", "joining: 6 keys"]);
+    assert_eq!([&summary(&lab).title, &counts(&lab)[3]], ["6 of 24 keys move to Mumbai", "joining: 6 keys"]);
     let meters = moves::meters(&lab.workspace).expect("the change is recent");
     assert_eq!((meters.to_copy, meters.meanwhile.as_str()), (11, "6 that move, 5 for other replicas"));
     assert!(lab.run(Side::A).moves.node(NodeId(3)).dots.is_empty());
@@ -221,7 +221,7 @@ fn the_count_is_hidden_from_a_class_and_from_a_single_node() {
     lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
     assert_eq!(moves::headline(&lab.workspace, Side::A), None);
     lab.run_mut(Side::A).viewpoint = None;
-    assert_eq!(summary(&lab).title, "6 of 24 keys moved to n4");
+    assert_eq!(summary(&lab).title, "6 of 24 keys moved to Mumbai");
     lab.apply(|lab| lab.present.start(&mut lab.workspace));
     assert_eq!(moves::headline(&lab.workspace, Side::A), None);
 }

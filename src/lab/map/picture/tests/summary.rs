@@ -134,7 +134,7 @@ fn a_paused_lock_holder_keeps_its_old_token_while_another_worker_gets_the_lock()
     write(&mut lab, 2, 7);
     play_until(&mut lab, 2, "waits for lock");
     play_until(&mut lab, 2, "token 1");
-    assert_eq!(lines(&lab)[1], "token 1 to n3");
+    assert_eq!(lines(&lab)[1], "token 1 to Tokyo");
     assert!(lab.act(Action::Pause(NodeId(2))));
     write(&mut lab, 0, 8);
     play_until(&mut lab, 0, "highest token");
