@@ -103,7 +103,7 @@ impl Run {
     /// Such as `moved Tokyo to Delhi`, with the names that the map showed when the change was made.
     pub(crate) fn describe_change(&self, change: Change) -> String {
         if !self.session.scenario().script[change.step].action.roles().is_empty() {
-            return self.session.describe_step(change.step);
+            return self.session.describe_step_with(change.step, &self.map_names());
         }
         let placed = self.session.scenario().placed_after(change.step);
         let (step, mut names) = (&placed.script[change.step], self.names_before(change));
@@ -209,7 +209,11 @@ impl Run {
 fn describe_loss(quality: &Overrides, links: String) -> Option<String> {
     let loss =
         quality.loss.filter(|loss| *quality == Overrides { loss: Some(*loss), ..Overrides::default() })?;
-    Some(if loss > 0.0 { texts::set_loss(links, units::percent(loss)) } else { texts::ended_loss(links) })
+    Some(if loss > 0.0 {
+        texts::set_loss(units::tick(loss * 100.0), links)
+    } else {
+        texts::ended_loss(links)
+    })
 }
 
 /// Whether a step continues the gesture of the step with this index.

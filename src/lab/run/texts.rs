@@ -31,8 +31,8 @@ texts! {
     restored_replication(link) = "stopped delaying replication on {link}";
     changed_link(link) = "changed the link {link}";
     ALL_LINKS = "all links";
-    set_loss(links, percent) = "set the message loss on {links} to {percent}";
-    ended_loss(links) = "ended the message loss on {links}";
+    set_loss(percent, links) = "set {percent}% loss on {links}";
+    ended_loss(links) = "ended the loss on {links}";
     set_load(rate) = "set the load to {rate} requests a second";
     CHANGED_THE_LOAD = "changed the load";
     dropped(message) = "dropped the {message}";

@@ -33,8 +33,9 @@ impl Lab {
         self.replay.tick(workspace, &mut self.why, real_ms);
         self.story.tick(workspace, real_ms);
         let (run, clock) = (&mut workspace.runs[Side::A], &workspace.clock);
+        let names = run.map_names();
         let news =
-            self.announcer.follow(&mut run.session, &run.names, run.viewpoint, clock.playing, clock.clock_ms);
+            self.announcer.follow(&mut run.session, &names, run.viewpoint, clock.playing, clock.clock_ms);
         workspace.out.extend(news.map(Effect::Announce));
         if let Some(tools) = self.teaching_tools {
             (tools.tick)(self);

@@ -63,7 +63,7 @@ pub(super) fn caption(run: &Run, record: &Record) -> Option<String> {
         matches!(why, Leaderless::Election | Leaderless::Next(_) | Leaderless::CutOff { .. })
     })?;
     let (node, (votes, needed)) = leading_candidate(run)?;
-    let name = run.place_name(node.into());
+    let name = run.node_name(node);
     let is_pre_vote = record.campaigns.of(node)?.is_pre_vote;
     Some(if is_pre_vote {
         texts::asks_for_pre_votes(name, votes, needed)
@@ -130,7 +130,7 @@ pub(super) fn draw(map: Map<'_>, record: &Record, is_slow: bool, picture: &mut M
                 && run.frame.nodes[other.index()].replica.term == node.replica.term
         });
         if let Some(other) = vote.filter(|_| covers_state) {
-            mark.label = texts::voted(run.place_name(other.into()));
+            mark.label = texts::voted(run.node_name(other));
         } else if mark.label.is_empty() && !is_candidate {
             mark.label = if left > 0.0 { texts::TIMER_RUNS } else { texts::HAS_TIMED_OUT }.to_owned();
         }

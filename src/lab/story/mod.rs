@@ -39,6 +39,8 @@ use telling::Told;
 
 /// Without an incident, the list has only this many of a link's latest changes.
 const MOST_CHANGES: usize = 5;
+/// More numbers than this would crowd the map and the meters.
+const MOST_MARKS: usize = 7;
 /// Up to this speed, a viewer can follow the timers and the votes.
 const SLOW: Span = Span::from_ms(250);
 
@@ -170,7 +172,7 @@ impl Story {
         self.kept.as_ref().map_or(&self.steps, |(_, steps)| steps)
     }
 
-    /// The steps that have happened by the playhead.
+    /// The latest steps that have happened by the playhead.
     pub(crate) fn numbered(&self, workspace: &Workspace) -> impl Iterator<Item = &Step> {
         let run = &workspace.runs[Side::A];
         let (now, is_shown) = (
@@ -180,7 +182,9 @@ impl Story {
                 && !run.is_guided
                 && workspace.page.assignment().is_none(),
         );
-        self.steps().iter().filter(move |step| is_shown && step.event.is_some() && step.at <= now)
+        let past =
+            &self.steps()[..self.steps().partition_point(|step| step.event.is_some() && step.at <= now)];
+        past[past.len().saturating_sub(MOST_MARKS)..].iter().filter(move |_| is_shown)
     }
 
     pub fn is_shown(&self, workspace: &Workspace) -> bool {

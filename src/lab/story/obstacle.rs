@@ -31,26 +31,22 @@ pub(super) fn find(run: &Run, record: &Record) -> Option<(String, Option<Offer>)
         Some(Leaderless::Waits { reached, needed, .. }) => {
             texts::too_few_backups(units::count(needed.into(), texts::BACKUP), reached)
         }
-        Some(Leaderless::OldLog { node, .. }) => texts::log_is_old(run.place_name(node.into())),
-        Some(Leaderless::Held(leader)) => texts::holds_on(run.place_name(leader.into())),
-        Some(Leaderless::Yields(node, to)) => {
-            texts::yields(run.place_name(node.into()), run.place_name(to.into()))
-        }
-        Some(Leaderless::Split(one, other)) => {
-            texts::compete(run.place_name(one.into()), run.place_name(other.into()))
-        }
+        Some(Leaderless::OldLog { node, .. }) => texts::log_is_old(run.node_name(node)),
+        Some(Leaderless::Held(leader)) => texts::holds_on(run.node_name(leader)),
+        Some(Leaderless::Yields(node, to)) => texts::yields(run.node_name(node), run.node_name(to)),
+        Some(Leaderless::Split(one, other)) => texts::compete(run.node_name(one), run.node_name(other)),
         Some(Leaderless::NoController) => texts::NO_CONTROLLER.to_owned(),
         Some(Leaderless::Reconfiguring) => texts::WAITS_FOR_CONTROLLER.to_owned(),
         Some(Leaderless::NoneInSync | Leaderless::TooFewInSync { .. }) => texts::TOO_FEW_IN_SYNC.to_owned(),
         Some(Leaderless::InDoubt { coordinator, .. }) => {
-            texts::waits_for_coordinator(run.place_name(coordinator.into()))
+            texts::waits_for_coordinator(run.node_name(coordinator))
         }
         Some(Leaderless::Election | Leaderless::Next(_) | Leaderless::CutOff { .. }) => {
             match leading_candidate(run) {
                 Some((node, _)) if record.campaigns.of(node).is_some_and(|one| one.is_pre_vote) => {
-                    texts::collects_pre_votes(run.place_name(node.into()))
+                    texts::collects_pre_votes(run.node_name(node))
                 }
-                Some((node, _)) => texts::collects_votes(run.place_name(node.into())),
+                Some((node, _)) => texts::collects_votes(run.node_name(node)),
                 None => texts::TIMERS_RUN.to_owned(),
             }
         }
@@ -83,7 +79,7 @@ fn without_takeover(run: &Run, record: &Record) -> Option<(String, Option<Offer>
             .recovery()
             .without_pre_vote
             .map(|setting| Offer { label: texts::WITHOUT_PRE_VOTE, setting });
-        return Some((texts::pre_vote_prevents(run.place_name(campaign.node.into())), offer));
+        return Some((texts::pre_vote_prevents(run.node_name(campaign.node)), offer));
     }
     let (reached, voters) = reached_voters(run, leader);
     let has_elections = run.frame.nodes[leader.index()].replica.ballot.is_some();

@@ -161,7 +161,9 @@ fn of_nodes(run: &Run, record: &Record, phases: &Phases) -> Vec<Step> {
     add(&terms, &|entry| matches!(entry.happening, Happening::TimedOut(_)), &|names, group| match group[0]
         .happening
     {
-        Happening::TimedOut(Some(silence)) => texts::timed_out_after(names, units::span(silence)),
+        Happening::TimedOut(Some(silence)) if group.len() == 1 => {
+            texts::timed_out_after(names, units::span(silence))
+        }
         _ => texts::timed_out(names),
     });
     let is_noted = |role| move |entry: &Entry| entry.happening == Happening::Noted(role);
@@ -188,7 +190,7 @@ fn of_nodes(run: &Run, record: &Record, phases: &Phases) -> Vec<Step> {
                 let Entry { node, happening: Happening::CatchesUp(mechanism), .. } = group[0] else {
                     unreachable!("only catch-ups are grouped")
                 };
-                texts::catches_up(run.place_name(node.into()), run.mechanism_name(mechanism))
+                texts::catches_up(run.node_name(node), run.mechanism_name(mechanism))
             },
         );
     }
@@ -219,7 +221,7 @@ fn node_names(run: &Run, group: &[Entry]) -> String {
 }
 
 fn takeover(run: &Run, entry: &Entry, role: &str, is_latest: bool) -> String {
-    let (name, view) = (run.place_name(entry.node.into()), &run.frame.nodes[entry.node.index()].replica);
+    let (name, view) = (run.node_name(entry.node), &run.frame.nodes[entry.node.index()].replica);
     // A thinned trace has no messages to count.
     let Happening::TookOver { votes: Some(votes @ 2..), was_split } = entry.happening else {
         return texts::became(name, role);
@@ -282,7 +284,7 @@ fn of_clients(run: &Run, phases: &Phases) -> Vec<Step> {
     let mut switches: Vec<_> = clients.filter_map(|client| switch(run, client.id)).collect();
     switches.put_in_order_by_key(|(request, _)| request.returned_event);
     for group in phases.group(&switches, |(request, _)| request.returned_event) {
-        let (first, [old, new]) = (group[0].0, group[0].1.map(|node| run.place_name(node.into())));
+        let (first, [old, new]) = (group[0].0, group[0].1.map(|node| run.node_name(node)));
         let names = client_names(run, &group.iter().map(|(request, _)| request.client).collect::<Vec<_>>());
         let is_alike = group.iter().all(|(_, nodes)| *nodes == group[0].1);
         let text = if is_alike { texts::switched(names, old, new) } else { texts::switched_nodes(names) };

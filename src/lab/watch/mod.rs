@@ -122,7 +122,7 @@ impl Watch {
         if let Some(last) = finding::requests(run, values).next_back()
             && std::mem::replace(&mut self.announced, found) != found
         {
-            let outcome = || describe::outcome(last, run.session.cluster().history(), &run.names);
+            let outcome = || describe::outcome(last, run.session.cluster().history(), &run.map_names());
             workspace.out.announce(caption(run).map_or_else(outcome, |status| plain(&status.text)));
         }
     }

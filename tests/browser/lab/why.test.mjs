@@ -66,7 +66,7 @@ test('a crash offers failover and a restart, which fit on a phone', async () => 
   await failover.click();
   await page.locator('[data-notice]', { hasText: 'Replayed from the start' }).waitFor();
   await failover.waitFor({ state: 'detached' });
-  await page.getByRole('button', { name: 'Restart n1', exact: true }).click();
+  await page.getByRole('button', { name: 'Restart Ashburn', exact: true }).click();
   await control(page, 'restart-replicas').waitFor({ state: 'detached' });
   assertClean(page);
   await closePage(page);

@@ -40,7 +40,7 @@ fn assert_shown(lab: &mut Lab, miss: &Miss, id: &str) {
     let (meter, part) = parts.find(|(_, part)| Some(part.kind) == miss.meter).expect(id);
     let warns = !miss.when.is_empty() && meter.headline.warning.ends_with(&miss.when);
     assert!(
-        matches!(part.number.tone, "failed" | "stale") || warns && part.number.tone != "good",
+        matches!(part.number.tone.class(), "failed" | "stale") || warns && part.number.tone.class() != "good",
         "{id}: {miss:?}"
     );
 }

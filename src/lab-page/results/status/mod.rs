@@ -18,6 +18,8 @@ use crate::widgets::prelude::*;
 
 /// How long a button keeps its place after a click, so that a second click can't hit its neighbour.
 const HOLD_MS: u32 = 1_000;
+/// In characters. A longer sentence may wrap.
+const ONE_LINE: usize = 50;
 
 /// In a comparison there is one sentence for each run. The buttons that stay longest come last, so that they don't move
 /// when another button appears or disappears.
@@ -135,10 +137,11 @@ fn sentence(lab: &mut Lab, side: Side, handle: &Handle, words: &mut String) -> H
     let open = why.map(|subject| {
         for_side(side, handle).press(move |lab, side| lab.why.open_here(&mut lab.workspace, side, subject))
     });
+    let has_three_lines = !detail.is_empty() && plain(&text).chars().count() > ONE_LINE;
     let names = lab.run(side).session.names();
     html! {
         <>
-            <p data-status={tone} data-lost={lost}>
+            <p class={has_three_lines.then_some("three-lines")} data-status={tone} data-lost={lost}>
                 if lab.is_comparing() { { texts::of_side(side.letter()) } }
                 { marked(&text, names) }
                 if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }

@@ -3,7 +3,7 @@
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{ClientId, NodeId};
 
-use super::{ReplicaState, Trouble, texts};
+use super::{ReplicaState, texts};
 use crate::map::Map;
 use crate::map::menu::model::Menu;
 use crate::map::sharding_code::SHARDING;
@@ -43,13 +43,11 @@ impl Map<'_> {
         menu.leading_facts = own;
     }
 
-    /// The stale read that the client shows, with the value that it missed; otherwise its latest read.
+    /// The latest stale read of “now”, with the value that it missed; otherwise its latest read.
     fn last_read(&self, client: ClientId) -> Option<String> {
         let (history, latest) =
             (self.run.session.cluster().history(), self.state.health.writes.clients.get(client.index())?);
-        let stale = latest.stale.filter(|op| {
-            latest.read == Some(*op) || self.client_trouble(client) == Some(Trouble::Stale(*op))
-        });
+        let stale = self.run.account.clients.get(client.index())?.stale;
         let read = history.operations.get(stale.or(latest.read)?.index())?;
         let key = read.call.key();
         let got = match read.outcome {

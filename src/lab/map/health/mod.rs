@@ -39,10 +39,7 @@ impl Health {
             Some((known, _)) if known == snapshot => return,
             _ => {}
         }
-        self.writes.follow(run.session.cluster(), run.frame.clients.len(), run.is_scripted());
-        if !run.session.has_registers() {
-            self.writes.clients.iter_mut().for_each(|latest| latest.stale = None);
-        }
+        self.writes.follow(run.session.cluster(), run.frame.clients.len());
         self.divergence.follow(run, &self.writes);
         let uncommitted = replica::uncommitted(run, &self.writes);
         self.replicas = replica::states(run, &self.writes, &self.divergence, &uncommitted);

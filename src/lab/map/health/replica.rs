@@ -7,9 +7,10 @@ use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 
-use super::writes::{Acknowledged, Latest, Writes, bit, is_write};
+use super::writes::{Acknowledged, Writes, bit, is_write};
 use super::{reach, texts};
 use crate::run::Run;
+use crate::run::account::clients::ClientState;
 use crate::run::large_cluster::{is_large_cluster, longest_delay};
 use crate::run::replicas::held_version;
 
@@ -313,9 +314,9 @@ pub(super) fn states(
 /// delay, which says more.
 fn lagging(run: &Run, writes: &Writes, divergence: &Divergence) -> Vec<NodeId> {
     let operations = &run.session.cluster().history().operations;
-    let server = |latest: &Latest| {
-        let (read, node) = (&operations[latest.stale?.index()], latest.stale_from?);
-        let is_recent = run.account.stale.binary_search(&read.id).is_ok();
+    let server = |client: &ClientState| {
+        let read = &operations[client.stale?.index()];
+        let node = (*writes.responders.get(read.id.index())?)?;
         // A write that is lost, or that another primary has accepted, isn't in flight.
         let mut gone =
             divergence.writes.iter().chain(run.session.cluster().losses().iter().map(|loss| &loss.op));
@@ -323,13 +324,12 @@ fn lagging(run: &Run, writes: &Writes, divergence: &Divergence) -> Vec<NodeId> {
         let leads = run.leader_word().is_some()
             && run.frame.nodes.get(node.index())?.replica.leads
             && !divergence.writes.is_empty();
-        (is_recent
-            && !leads
+        (!leads
             && !gone.any(|op| is_missed(&operations[op.index()]))
             && run.is_replica_of(run.frame.nodes.get(node.index())?, read.call.key()))
         .then_some(node)
     };
-    writes.clients.iter().filter_map(server).filter(|_| !run.has_only_manual_requests()).collect()
+    run.account.clients.iter().filter_map(server).filter(|_| !run.has_only_manual_requests()).collect()
 }
 
 /// The broadcast replicas that miss no write, and yet differ in a key. A key with a write after `due` doesn't count, because

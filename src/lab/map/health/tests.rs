@@ -77,8 +77,7 @@ fn a_healthy_cluster_is_up_to_date_under_every_protocol() {
             let mut behind = 0;
             for _ in 0..40 {
                 play_on(&mut lab, 100);
-                let has_stale_reads =
-                    lab.maps[Side::A].health.writes.clients.iter().any(|one| one.stale.is_some());
+                let has_stale_reads = !lab.run(Side::A).account.stale.is_empty();
                 let is_healthy = |state: &str| state == "up-to-date" || state == "lagging" && has_stale_reads;
                 behind += replicas(&lab).iter().filter(|state| !is_healthy(state)).count();
                 assert!(
@@ -195,23 +194,6 @@ fn without_a_leader_both_sides_keep_falling_behind() {
         // These settings allow stale reads without any fault.
         assert!(replicas(&lab).iter().all(|state| ["up-to-date", "lagging"].contains(state)));
     }
-}
-
-#[test]
-fn a_stale_read_is_one_that_the_metrics_count() {
-    let mut lab = running(world("quorum", &[("r", "1"), ("w", "1")]));
-    isolate(&mut lab, 2);
-    let mut shown = 0;
-    for _ in 0..100 {
-        play_on(&mut lab, 100);
-        let points = lab.run_mut(Side::A).session.metrics().points().to_vec();
-        for (client, latest) in (0..).map(ClientId).zip(&lab.maps[Side::A].health.writes.clients) {
-            let last = points.iter().rfind(|point| point.client == client && point.versions_behind > Some(0));
-            assert_eq!(latest.stale, last.map(|point| point.op));
-        }
-        shown += usize::from(clients(&lab)[2] == "stale");
-    }
-    assert!(shown > 30, "{shown}");
 }
 
 #[test]

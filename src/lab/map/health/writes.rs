@@ -1,7 +1,6 @@
 //! An index of the acknowledged writes, and of each client's latest requests. It follows the trace.
 
 use netsplit_scenario::metrics::meters::is_served;
-use netsplit_scenario::metrics::staleness::AcknowledgedWrites;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId, OpId, Version};
@@ -23,7 +22,6 @@ pub(super) struct KeyWrites {
     /// Whether the key is a counter or a set, where a new write doesn't replace the old ones.
     pub(super) accumulates: bool,
     pub(super) is_set: bool,
-    for_staleness: AcknowledgedWrites,
 }
 
 impl KeyWrites {
@@ -40,9 +38,6 @@ pub(super) struct Latest {
     /// The successful write that began last.
     pub(super) written: Option<OpId>,
     pub(super) read: Option<OpId>,
-    pub(super) stale: Option<OpId>,
-    /// The node that responded to the stale read. `None` if the client used its cache.
-    pub(super) stale_from: Option<NodeId>,
     /// The node whose message arrived last.
     heard_from: Option<NodeId>,
 }
@@ -57,10 +52,11 @@ pub(super) struct Writes {
     pub(super) first_pending: usize,
     /// By operation: one bit for each node that has applied it.
     applied: Vec<u64>,
+    /// By operation: the node that responded to a read. `None` if the client used its cache.
+    pub(super) responders: Vec<Option<NodeId>>,
     /// By operation.
     lost: Vec<bool>,
     events_seen: usize,
-    is_scripted: bool,
     pub(super) losses_seen: usize,
 }
 
@@ -74,12 +70,12 @@ pub(super) fn bit(node: NodeId) -> u64 {
 }
 
 impl Writes {
-    pub(super) fn follow(&mut self, cluster: &Cluster, clients: usize, is_scripted: bool) {
-        self.is_scripted = is_scripted;
+    pub(super) fn follow(&mut self, cluster: &Cluster, clients: usize) {
         let history = cluster.history();
         let operations = &history.operations;
         self.clients.resize(clients, Latest::default());
         self.applied.resize(operations.len(), 0);
+        self.responders.resize(operations.len(), None);
         self.lost.resize(operations.len(), false);
         for (_, event) in cluster.trace().numbered(self.events_seen) {
             match event.kind {
@@ -134,26 +130,13 @@ impl Writes {
         match (operation.outcome, operation.version) {
             (Outcome::Written | Outcome::Swapped, Some(version)) => {
                 let write = Acknowledged { op, call: operation.call, version, at };
-                key.for_staleness.add(operation, version, at);
                 let place = key.acknowledged.len() - key.newer_than(Some(version)).len();
                 key.acknowledged.insert(place, write);
                 self.acknowledged.push(write);
             }
             (Outcome::Read(None), _) | (Outcome::Read(_) | Outcome::Values(_), Some(_)) => {
                 latest.read = Some(op);
-                // The metrics know this too, but they are too slow to refresh in every frame.
-                let staleness = if self.is_scripted {
-                    AcknowledgedWrites::staleness_in_real_time
-                } else {
-                    AcknowledgedWrites::staleness
-                };
-                if !key.accumulates
-                    && operation.query.is_none()
-                    && staleness(&key.for_staleness, operation).versions > 0
-                {
-                    latest.stale = Some(op);
-                    latest.stale_from = operation.node.and(latest.heard_from);
-                }
+                self.responders[op.index()] = operation.node.and(latest.heard_from);
             }
             _ => {}
         }

@@ -296,7 +296,7 @@ impl<'a> Marks<'a> {
         let spoken = [
             &texts::spoken_client(
                 map.located_name(client.id.into()),
-                map.run.names.node(fallback.unwrap_or(client.home)),
+                map.run.node_name(fallback.unwrap_or(client.home)),
             )[..],
             &latency.iter().map(|one| one.spoken()).collect::<Vec<_>>().join(", "),
             &trouble.map(|trouble| health::client_label(map.run, client.id, trouble)).unwrap_or_default(),

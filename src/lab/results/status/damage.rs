@@ -49,7 +49,7 @@ fn violation(damage: &Damage) -> Option<Status> {
 }
 
 fn losses(run: &Run, Damage { lost, doomed, .. }: &Damage) -> Option<Status> {
-    let name = |node: NodeId| run.place_name(node.into());
+    let name = |node: NodeId| run.node_name(node);
     let role = run.leader_word().unwrap_or(texts::PRIMARY);
     let Some((_, latest)) = lost.last() else {
         let (leader, writes) = doomed.as_ref()?;

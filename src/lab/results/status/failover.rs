@@ -202,6 +202,6 @@ impl Trial {
         });
         let node = served.min_by_key(|one| one.call.kind() != CallKind::Read)?.node?;
         let other_site = run.site_of(node.into()).filter(|site| Some(*site) != run.site_of(client.into()));
-        Some(other_site.map_or(run.place_name(node.into()), |site| run.names.site(site)))
+        Some(other_site.map_or(run.node_name(node), |site| run.names.site(site)))
     }
 }

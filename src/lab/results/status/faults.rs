@@ -87,7 +87,7 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
         ),
         (_, _, Some(read), _) => stale(texts::fault_and_stale(name), read),
         (.., Some((leader, role))) if commits && took_over(run, faults).is_some() => {
-            Status::new(Tone::Plain, texts::failed_over(name, run.place_name(leader.into()), role))
+            Status::new(Tone::Plain, texts::failed_over(name, run.node_name(leader), role))
         }
         (.., Some((leader, role))) if commits && !missing.is_empty() => Status::new(
             Tone::Failed,

@@ -9,8 +9,7 @@ use crate::run::Run;
 use crate::units;
 
 pub(super) fn without_leader(run: &Run, why: Leaderless) -> String {
-    let (name, role) =
-        (|node: NodeId| run.place_name(node.into()), run.leader_word().unwrap_or(texts::PRIMARY));
+    let (name, role) = (|node: NodeId| run.node_name(node), run.leader_word().unwrap_or(texts::PRIMARY));
     let verb = |leader| run.lost_contact(&[leader], &unreachable_from(run, leader));
     match why {
         Leaderless::Waits { leader, needed, .. } => {
@@ -51,7 +50,7 @@ pub(super) fn two_leaders(run: &Run) -> Option<Status> {
     let new = run.leader().filter(|_| run.leader_word().is_some())?;
     let mut nodes = run.frame.nodes.iter();
     let old = nodes.find(|node| node.replica.leads && node.status == NodeStatus::Up && node.id != new)?;
-    let [old, new] = [old.id, new].map(|node| run.place_name(node.into()));
+    let [old, new] = [old.id, new].map(|node| run.node_name(node));
     Some(if run.has_primary() {
         Status::new(Tone::Plain, texts::two_primaries(old, new))
     } else {

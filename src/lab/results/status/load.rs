@@ -112,7 +112,7 @@ fn effect(run: &mut Run) -> Option<Effect> {
     }
     let now = run.session.now();
     let measure = |run: &mut Run, window: Window| Throughput::of(&run.session.requests(window), window, now);
-    let name = |node: NodeId| run.place_name(node.into());
+    let name = |node: NodeId| run.node_name(node);
     let (change, added, before) = if let Some(earlier) = run.earlier_throughput() {
         (texts::adding(name(earlier.added?)), earlier.added, earlier.throughput)
     } else {

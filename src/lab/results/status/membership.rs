@@ -11,7 +11,7 @@ use crate::run::Run;
 pub(super) fn sentence(run: &Run) -> Option<String> {
     let change = run.session.cluster().member_changes().min_by_key(|change| change.node)?;
     let (node, has_leaders) = (change.node, run.session.profile().coordinator != Coordinator::AnyReplica);
-    let (name, role) = (run.place_name(node.into()), run.leader_word().unwrap_or(texts::PRIMARY));
+    let (name, role) = (run.node_name(node), run.leader_word().unwrap_or(texts::PRIMARY));
     let is_up = |one: NodeId| run.frame.nodes[one.index()].status == Up;
     let reaches =
         |other: NodeId| other != node && is_up(other) && run.is_connected(node.into(), other.into());
@@ -23,7 +23,7 @@ pub(super) fn sentence(run: &Run) -> Option<String> {
             (!run.voters().into_iter().any(reaches)).then(|| texts::REACHES_NO_PEER.to_owned())
         }
         Some(leader) if needs_node && !reaches(leader) => {
-            Some(texts::cant_reach_leader(role, run.place_name(leader.into())))
+            Some(texts::cant_reach_leader(role, run.node_name(leader)))
         }
         _ if run.has_primary() && !change.is_join => None,
         Some(_) if run.frame.leaderless.is_none() || run.has_primary() => None,

@@ -28,7 +28,7 @@ use self::sharding_code::SHARDING;
 use super::replay::Replay;
 use crate::examples;
 use crate::map::MapState;
-use crate::page::emphasis::{Screens, for_screen, lead};
+use crate::page::emphasis::{Screens, for_screen, lead, plain};
 use crate::run::Run;
 use crate::run::account::Consequence;
 use crate::run::causes::faults::Faults;
@@ -83,7 +83,7 @@ impl Status {
     /// Puts a milder status into the second line.
     fn over(self, other: Option<Self>) -> Self {
         let Self { text, detail, why, .. } = other.unwrap_or_default();
-        Self { why: self.why.or(why), ..self.and(&text).and(&detail) }
+        Self { why: self.why.or(why), ..self.and(&plain(&text)).and(&detail) }
     }
 
     fn about(self, why: Option<Subject>) -> Self {

@@ -23,7 +23,7 @@ pub(super) fn status(run: &Run) -> Option<Status> {
     let bystanders =
         moves.keys.iter().filter(|key| key.moves() && key.from != node && key.to != node).count();
     let end: fn(&KeyMove) -> NodeId = if is_join { |key| key.from } else { |key| key.to };
-    let (name, partners) = (run.place_name(node.into()), named(run, &moves.nodes_of_moved(end)));
+    let (name, partners) = (run.node_name(node), named(run, &moves.nodes_of_moved(end)));
     let text = match (is_join, moves.follows_ring) {
         _ if change.moved == 0 => return None,
         _ if bystanders > 0 => texts::bystanders_move(
@@ -64,5 +64,5 @@ fn named(run: &Run, nodes: &[NodeId]) -> String {
     if nodes.len() > NAMED {
         return texts::other_nodes(nodes.len());
     }
-    listed(&nodes.iter().map(|node| run.place_name((*node).into()).to_owned()).collect::<Vec<_>>())
+    listed(&nodes.iter().map(|node| run.node_name(*node).to_owned()).collect::<Vec<_>>())
 }

@@ -30,9 +30,8 @@ pub fn offer(workspace: &Workspace, side: Side, repair: Repair) -> Option<(Strin
     let nodes = run.frame.nodes.iter().filter(|node| run.is_present(node.id.into()));
     let mut all: Vec<(String, Vec<Action>)> = match repair {
         Repair::Restart => {
-            let restart = |node: &NodeFrame| {
-                (texts::restart(run.place_name(node.id.into())), vec![Action::Restart(node.id)])
-            };
+            let restart =
+                |node: &NodeFrame| (texts::restart(run.node_name(node.id)), vec![Action::Restart(node.id)]);
             nodes.filter(|node| node.status == NodeStatus::Down).map(restart).collect()
         }
         Repair::Others => nodes.flat_map(|node| of_node(run, node)).chain(of_links(run)).collect(),
@@ -48,24 +47,19 @@ pub fn offer(workspace: &Workspace, side: Side, repair: Repair) -> Option<(Strin
 }
 
 fn of_node(run: &Run, node: &NodeFrame) -> Vec<(String, Vec<Action>)> {
-    let (id, name, first) =
-        (node.id, run.place_name(node.id.into()), &run.session.setup().nodes[node.id.index()]);
+    let (id, name, first) = (node.id, run.node_name(node.id), &run.session.setup().nodes[node.id.index()]);
     let (_, ahead_ns, drift_ppm) = run.clock_setting(id, run.session.now());
     // A clock that was wrong from the start is a part of the scenario.
     let has_wrong_clock =
         ![(0, 0), (first.clock_skew_ns, first.clock_drift_ppm)].contains(&(ahead_ns, drift_ppm));
-    let faults: [(bool, fn(&str) -> String, Action); 5] = [
-        (node.status == NodeStatus::Paused, |name| texts::resume(name), Action::Resume(id)),
-        (node.slow > 1, |name| texts::speed_up(name), Action::Slow(id, 1)),
-        (node.disk_delay > Span::ZERO, |name| texts::fix_disk(name), Action::SlowDisk(id, Span::ZERO)),
-        (has_wrong_clock, |name| texts::fix_clock(name), Action::SetClock(id, 0, 0)),
-        (node.lie.is_some(), |name| texts::make_honest(name), Action::Lie(id, None)),
+    let faults = [
+        (node.status == NodeStatus::Paused).then(|| (texts::resume(name), Action::Resume(id))),
+        (node.slow > 1).then(|| (texts::speed_up(name), Action::Slow(id, 1))),
+        (node.disk_delay > Span::ZERO).then(|| (texts::fix_disk(name), Action::SlowDisk(id, Span::ZERO))),
+        has_wrong_clock.then(|| (texts::fix_clock(name), Action::SetClock(id, 0, 0))),
+        node.lie.map(|_| (texts::make_honest(name), Action::Lie(id, None))),
     ];
-    faults
-        .into_iter()
-        .filter(|(is_active, ..)| *is_active)
-        .map(|(_, label, action)| (label(name), vec![action]))
-        .collect()
+    faults.into_iter().flatten().map(|(label, action)| (label, vec![action])).collect()
 }
 
 fn of_links(run: &Run) -> Option<(String, Vec<Action>)> {

@@ -45,7 +45,7 @@ pub(super) fn sentence(run: &Run, key: Key) -> Option<String> {
         several => all.insert(0, texts::have_bought(listed(several), seat)),
     }
     if let Some(shop) = holders.iter().position(Option::is_none) {
-        all.push(texts::has_not_heard(run.names.node(shops[shop].id)));
+        all.push(texts::has_not_heard(run.node_name(shops[shop].id)));
     } else if holders.iter().any(|holder| *holder != holders[0]) {
         all.push(texts::SHOPS_DISAGREE.to_owned());
     } else if let [Some(winner), _, ..] = &holders[..] {

@@ -74,7 +74,7 @@ pub(super) fn status(run: &Run, faults: &Faults<'_>) -> Option<Status> {
         Status::new(Tone::Failed, text).about(Some(Subject::Unserved(requests[0])))
     });
     if let Some((leader, role)) = took_over(run, faults) {
-        status.text += &texts::has_taken_over(run.place_name(leader.into()), role);
+        status.text += &texts::has_taken_over(run.node_name(leader), role);
     }
     Some(status)
 }

@@ -26,6 +26,8 @@ pub(crate) enum Service {
 pub(crate) struct ClientState {
     pub(crate) reads: Service,
     pub(crate) writes: Service,
+    /// Its latest stale read.
+    pub(crate) stale: Option<OpId>,
     /// The problem on its card.
     pub(crate) trouble: Option<Trouble>,
 }
@@ -188,8 +190,8 @@ pub(super) fn states(run: &Run) -> (Vec<ClientState>, Vec<OpId>) {
             .or_else(|| overwritten(&damage.overwritten))
             .or(stale.last().copied().map(Trouble::Stale))
             .or_else(|| overwritten(&damage.raced));
-        all_stale.extend(stale);
-        ClientState { reads, writes, trouble }
+        all_stale.extend(&stale);
+        ClientState { reads, writes, stale: stale.last().copied(), trouble }
     };
     let states = (0..).map(ClientId).zip(by_client).map(state).collect();
     all_stale.put_in_order();

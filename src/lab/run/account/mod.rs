@@ -44,7 +44,7 @@ struct Landmarks {
     faults_and_repairs: usize,
     leaderless: Option<Leaderless>,
     /// Each node's status, and unless it has a role in each of several shards, its role and its votes.
-    nodes: Vec<(Status, &'static str, Option<(u32, u32)>)>,
+    nodes: Vec<(Status, &'static str, Option<u32>)>,
 }
 
 #[derive(Default)]
@@ -115,7 +115,7 @@ impl Run {
         let is_sharded = self.session.is_sharded();
         let nodes = self.frame.nodes.iter().map(|node| match &node.replica {
             _ if is_sharded => (node.status, "", None),
-            view => (node.status, view.role, view.ballot.and_then(|ballot| ballot.votes)),
+            view => (node.status, view.role, view.ballot.and_then(|ballot| Some(ballot.votes?.0))),
         });
         let landmarks = Landmarks {
             faults_and_repairs: self.account.incidents.faults_and_repairs,

@@ -126,11 +126,8 @@ pub(super) fn outage(run: &Run) -> Option<Status> {
     let problem = match state.cause {
         Cause::NoMajority => {
             if let ([left], 1) = (&group.members_that_are(NodeStatus::Up)[..], group.shards.len()) {
-                reason = texts::only_one_is_left(
-                    run.place_name((*left).into()),
-                    worst.replicas / 2 + 1,
-                    worst.replicas,
-                );
+                reason =
+                    texts::only_one_is_left(run.node_name(*left), worst.replicas / 2 + 1, worst.replicas);
             }
             group.pick(texts::lost_its_majority(&name), texts::lost_their_majorities(&name))
         }
@@ -239,7 +236,7 @@ fn moved_clients(run: &Run) -> String {
             .filter(|node| is_usable(*node))
         {
             names.push(run.names.client(client.id).to_owned());
-            last = run.place_name(node.into());
+            last = run.node_name(node);
         }
     }
     match &names[..] {

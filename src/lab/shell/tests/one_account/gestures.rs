@@ -12,6 +12,8 @@ use crate::setup::headline::{self, Phrase};
 
 /// No run is played past this, so that opening its link stays fast.
 const END: Time = Time(30_000_000_000);
+/// A set keeps growing, and each round of gossip sends all of it.
+const END_WITH_SETS: Time = Time(5_000_000_000);
 
 /// The gestures that this test shares with the test of undo.
 const SHARED: [&str; 8] = ["scrub", "fault", "drag", "protocol", "add", "remove", "undo", "compare"];
@@ -66,7 +68,9 @@ pub(super) fn play_on(tab: &mut Tab, random: &mut Random) {
     lab.workspace
         .clock
         .play_at(pick(random, &[60.0, 400.0, 900.0, 1_500.0, 3_000.0]) / (frames as f64 * 100.0));
-    lab.workspace.clock.playing = lab.run(Side::A).session.now() < END;
+    let run = lab.run(Side::A);
+    let has_sets = run.session.scenario().clients.iter().any(|client| client.mix.insert > 0);
+    lab.workspace.clock.playing = run.session.now() < if has_sets { END_WITH_SETS } else { END };
     for _ in 0..frames {
         lab.tick(100.0, &mut || true);
     }

@@ -1,8 +1,9 @@
 //! The screen never contradicts itself, or the run's history.
 //!
 //! A random user plays with the lab (`gestures`). After each gesture and some frames, `rules` compares what the page would draw
-//! (`screen`) with a `recount` of the raw history. Nothing here imports from the run's account.
+//! (`screen`) with a `recount` of the raw history. Nothing here imports from the run's account. `cases` has single examples.
 
+mod cases;
 mod gestures;
 mod recount;
 mod rules;

@@ -13,6 +13,9 @@ use crate::run::Run;
 
 const DEADLINE: Span = Span::from_s(1);
 
+/// Whether an action ends a fault.
+type Ends = Box<dyn Fn(&Action) -> bool>;
+
 /// One client's reads, or its writes.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Counts {
@@ -180,9 +183,8 @@ impl<'a> Recount<'a> {
     }
 
     /// Each fault that the script has begun and not ended, and a test for the actions that end it.
-    pub(super) fn active_faults(&self) -> Vec<(String, Box<dyn Fn(&Action) -> bool>)> {
-        let (mut all, setup) =
-            (Vec::<(String, Box<dyn Fn(&Action) -> bool>)>::new(), self.run.session.setup());
+    pub(super) fn active_faults(&self) -> Vec<(String, Ends)> {
+        let (mut all, setup) = (Vec::<(String, Ends)>::new(), self.run.session.setup());
         for node in self.run.frame.nodes.iter().filter(|node| self.run.is_present(node.id.into())) {
             let (id, first) = (node.id, &setup.nodes[node.id.index()]);
             let has_exact_clock = (first.clock_skew_ns, first.clock_drift_ppm) == (0, 0);

@@ -1,0 +1,150 @@
+//! Cases that the random user meets too rarely, or whose exact words matter.
+
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{Key, SiteId, Value};
+use netsplit_sim::setup::LinkQuality;
+use netsplit_sim::sites::SiteAction;
+
+use super::*;
+use crate::results::status::repairs::{self, Repair};
+use crate::{examples, setup};
+
+fn three_cities(mode: &str) -> Lab {
+    let mut lab = lab();
+    lab.apply(|lab| setup::examples::open(&mut lab.workspace, examples::place_of("three-cities")));
+    lab.switch_mode(Side::A, mode);
+    settle(&mut lab);
+    lab
+}
+
+fn after(lab: &mut Lab, action: Action, ms: u64) -> Screen {
+    assert!(lab.act(action));
+    play_on(lab, ms);
+    Screen::of(lab, Side::A)
+}
+
+fn steps(screen: &Screen) -> Vec<&str> {
+    screen.story.iter().flat_map(|(shown, _)| shown).map(|row| row.text.as_str()).collect()
+}
+
+const ISOLATE_ASHBURN: Action = Action::Site(SiteId(0), SiteAction::CutOff);
+
+#[test]
+fn a_loss_stays_first_through_repairs_and_is_mentioned_after_the_next_fault() {
+    let mut lab = three_cities("failover");
+    after(&mut lab, ISOLATE_ASHBURN, 2_000);
+    after(&mut lab, Action::Crash(NodeId(0)), 500);
+    after(&mut lab, Action::HealAll, 500);
+    let screen = after(&mut lab, Action::Restart(NodeId(0)), 9_000);
+    let lost = screen.lost.0;
+    assert!(lost > 1 && screen.lead == format!("{lost} acknowledged writes are lost"), "{screen}");
+    assert!(
+        ["The network healed", "Ashburn restarted"].iter().all(|step| steps(&screen).contains(step)),
+        "{screen}"
+    );
+    let screen = after(&mut lab, Action::Crash(NodeId(2)), 5_000);
+    assert!(screen.caption.contains(&format!("{lost} acknowledged writes were lost earlier.")), "{screen}");
+}
+
+#[test]
+fn a_crash_of_the_primary_does_not_raise_consistency() {
+    let mut lab = three_cities("read-replicas");
+    let has_stale_reads = |_: &u32| {
+        play_on(&mut lab, 500);
+        Screen::of(&mut lab, Side::A).consistency.now.value() < Some(1.0)
+    };
+    assert!((0..40).find(has_stale_reads).is_some());
+    let screen = after(&mut lab, Action::Crash(NodeId(0)), 4_000);
+    let Screen { consistency, .. } = &screen;
+    assert!(consistency.now.value() == Some(1.0) && consistency.now.unit.is_empty(), "{screen}");
+    assert_eq!(consistency.warning, "not comparable");
+}
+
+#[test]
+fn ending_the_loss_of_messages_is_a_repair_and_ends_the_caption_about_it() {
+    let mut lab = three_cities("synchronous");
+    let quality = LinkQuality { loss: 0.6, ..lab.run(Side::A).scenario_now().network };
+    let screen = after(&mut lab, Action::SetLink(n(1), n(3), quality), 9_000);
+    assert_eq!(
+        screen.repairs.iter().map(|(label, _)| label.as_str()).collect::<Vec<_>>(),
+        ["End message loss"]
+    );
+    lab.apply(|lab| repairs::accept(&mut lab.workspace, Side::A, Repair::Others));
+    play_on(&mut lab, 3_000);
+    let screen = Screen::of(&mut lab, Side::A);
+    assert!(
+        steps(&screen)[0] == "Set 60% loss on Ashburn–Tokyo"
+            && steps(&screen).contains(&"Ended the loss on Ashburn–Tokyo"),
+        "{screen}"
+    );
+    assert!(screen.repairs.is_empty() && !screen.caption.contains("drop"), "{screen}");
+}
+
+#[test]
+fn a_long_list_folds_its_middle_but_keeps_the_cause_of_a_takeover() {
+    let mut lab = three_cities("raft");
+    let slow_down = |lab: &mut Lab, times: u32| {
+        (2..2 + times).for_each(|slow| _ = after(lab, Action::Slow(NodeId(1), slow), 10))
+    };
+    slow_down(&mut lab, 8);
+    after(&mut lab, Action::Crash(NodeId(0)), 10);
+    slow_down(&mut lab, 8);
+    play_on(&mut lab, 3_000);
+    let screen = Screen::of(&mut lab, Side::A);
+    let (shown, all) = screen.story.as_ref().unwrap();
+    assert!(shown.len() == 9 && all.len() > 19, "{screen}");
+    assert_eq!((shown[2].number, shown[2].text.as_str()), (9, "Ashburn, the leader, crashed"));
+}
+
+#[test]
+fn a_replay_under_another_protocol_compares_the_whole_incident() {
+    let mut lab = three_cities("failover");
+    let start = lab.run(Side::A).session.now();
+    after(&mut lab, ISOLATE_ASHBURN, 3_000);
+    after(&mut lab, Action::HealAll, 5_000);
+    lab.switch_mode(Side::A, "raft");
+    settle(&mut lab);
+    let screen = Screen::of(&mut lab, Side::A);
+    let old = screen.consistency.before.as_ref().unwrap();
+    assert!(
+        screen.caption.contains(" lost writes → 0")
+            && old.window == screen.window()
+            && old.window.from == start,
+        "{screen}"
+    );
+    assert!(
+        old.value() < Some(0.9)
+            && screen.consistency.now.text == "100"
+            && screen.availability.now.value() < Some(0.9),
+        "{screen}"
+    );
+}
+
+#[test]
+fn the_cards_wait_for_the_panels_unless_a_fault_changes_the_map() {
+    let mut lab = three_cities("synchronous");
+    lab.workspace.clock.play_at(10.0);
+    (lab.workspace.clock.playing, lab.workspace.clock.paces_snapshots) = (true, true);
+    let news = lab.news();
+    assert!(lab.act(ISOLATE_ASHBURN) && lab.news() > news);
+    frames(&mut lab, 300);
+    assert!(!Screen::of(&mut lab, Side::A).has_red_card());
+    lab.take_snapshot();
+    let screen = Screen::of(&mut lab, Side::A);
+    assert!(screen.has_red_card() && screen.window().to == screen.now, "{screen}");
+}
+
+#[test]
+fn an_election_keeps_its_pace_during_a_request_and_one_skip_ends_both() {
+    let mut lab = three_cities("raft");
+    (lab.workspace.page.reduced_motion, lab.workspace.clock.stays_paused) = (false, false);
+    lab.apply(|lab| lab.watch.start(&mut lab.workspace));
+    lab.act(Action::Crash(NodeId(0)));
+    let of_election = lab.slowdown();
+    lab.apply(|lab| lab.send_watched(ClientId(1), Call::Write { key: Key::QUIET, value: Value::FRESH }));
+    assert!(of_election.is_some() && lab.slowdown() == of_election, "{of_election:?}");
+    lab.apply(Lab::skip);
+    assert_eq!(lab.slowdown(), None);
+    lab.apply(|lab| lab.send_watched(ClientId(2), Call::Read { key: Key::QUIET }));
+    assert_eq!(lab.slowdown().as_deref(), Some("20× slower"), "a later request is slowed down again");
+}
