@@ -148,7 +148,7 @@ fn a_node_doesnt_help_a_hot_shard_until_the_shard_is_split() {
     play_on(&mut lab, 2_000);
     assert_eq!(
         said(&mut lab),
-        "Adding n5 didn’t help, because it has no shard yet. Split A, so that n5 can take one half."
+        "Adding n5 didn’t help, because it has no shard yet. Split A, so that n5 can take one half. Some requests from Ada failed or were late."
     );
     assert!(lab.act(Action::Reshape(Reshape::Split(Key(4)))));
     play_on(&mut lab, 3_000);

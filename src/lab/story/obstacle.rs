@@ -7,7 +7,7 @@ use super::record::{Happening, Record};
 use super::texts;
 use crate::results::status::pause::shard_names;
 use crate::run::Run;
-use crate::run::account::pauses::Scope;
+use crate::run::account::pauses::{Pause, Scope};
 use crate::units;
 
 /// A replay with one setting changed.
@@ -58,13 +58,10 @@ pub(super) fn find(run: &Run, record: &Record) -> Option<(String, Option<Offer>)
 }
 
 fn still_paused(run: &Run) -> Option<String> {
-    let is_paused =
-        |scope| run.account.pauses.iter().any(|pause| pause.scope == scope && pause.end.is_none());
-    let shards = shard_names(run, &|index| is_paused(Scope::Shard(index))).map(texts::shard_is_paused);
-    shards.or_else(|| {
-        (is_paused(Scope::Cluster) && run.leader_word().is_none())
-            .then(|| texts::NO_WRITE_SUCCEEDS.to_owned())
-    })
+    let open = || run.account.pauses.iter().filter(|pause| pause.end.is_none());
+    let is_general = run.leader_word().is_none() && open().any(|pause| pause.scope == Scope::Cluster);
+    let shards = shard_names(run, &mut open().filter_map(Pause::shard)).map(texts::shard_is_paused);
+    shards.or(is_general.then(|| texts::NO_WRITE_SUCCEEDS.to_owned()))
 }
 
 fn without_takeover(run: &Run, record: &Record) -> Option<(String, Option<Offer>)> {

@@ -8,12 +8,18 @@ use netsplit_sim::time::Time;
 
 use super::election::{needs_leader, patience};
 use crate::run::Run;
+use crate::run::changes::is_change;
 
 /// In real time. An election may never end.
 const LONGEST_MS: f64 = 8_000.0;
 /// The real time that the silence before an election takes, and that a repair takes at most.
 const SILENCE_S: f64 = 1.8;
 const REPAIR_S: f64 = 3.0;
+
+fn is_after_request(run: &Run) -> bool {
+    let mut steps = run.session.scenario().script.iter();
+    steps.rfind(|step| step.at <= run.session.now()).is_some_and(|step| !is_change(&step.action))
+}
 
 #[derive(Default)]
 pub(super) struct SlowMotion {
@@ -30,7 +36,7 @@ pub(super) struct SlowMotion {
 
 impl SlowMotion {
     pub(super) fn on_gesture(&mut self) {
-        (self.election_ms, self.is_after_gesture, self.has_acted) = (None, true, true);
+        (self.is_after_gesture, self.has_acted) = (true, true);
     }
 
     pub(super) fn skip(&mut self) {
@@ -40,7 +46,8 @@ impl SlowMotion {
     pub(super) fn follow(&mut self, run: &Run, is_replay: bool, repair: Option<Range<Time>>) {
         let is_wanted = |by_user: bool| is_replay || by_user && !self.was_skipped;
         let needs_leader = run.incident().start().is_some() && needs_leader(run);
-        if !needs_leader {
+        // A further change ends the slow motion, but a request for the watched key doesn't.
+        if !needs_leader || self.is_after_gesture && self.needed_leader && !is_after_request(run) {
             self.election_ms = None;
         } else if !self.needed_leader && is_wanted(self.is_after_gesture) {
             self.election_ms = Some(0.0);

@@ -8,7 +8,7 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::{ClientId, Endpoint, EventId, NodeId};
+use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, NodeId};
 use netsplit_sim::setup::{Failover, Home};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
@@ -204,11 +204,12 @@ fn shard_takeovers(run: &Run, group: &[Entry], phases: &Phases) -> Step {
     let to =
         phases.0.get(next).map_or(run.session.now(), |event| Time(run.time_of(*event).0.saturating_sub(1)));
     let shards = run.shards().map(|shards| shards.shards).unwrap_or_default();
-    let has_new_leader = |index: usize| {
-        let [old, new] = [from, to].map(|at| run.shard_timeline.state(shards[index].first, at).leader);
+    let has_new_leader = |key: &Key| {
+        let [old, new] = [from, to].map(|at| run.shard_timeline.state(*key, at).leader);
         old != new && group.iter().any(|entry| Some(entry.node) == new)
     };
-    let taken = shard_names(run, &has_new_leader).unwrap_or_else(|| texts::A_SHARD.to_owned());
+    let taken = shard_names(run, &mut shards.iter().map(|shard| shard.first).filter(has_new_leader))
+        .unwrap_or_else(|| texts::A_SHARD.to_owned());
     let names = node_names(run, group);
     Step::new(run, group[0].event, texts::took_over_shard(names, taken)).on(group[0].node)
 }
@@ -242,15 +243,16 @@ fn takeover(run: &Run, entry: &Entry, role: &str, is_latest: bool) -> String {
 fn of_clients(run: &Run, phases: &Phases) -> Vec<Step> {
     let (pauses, mut steps) = (&run.account.pauses, Vec::new());
     let ended = |is_it: &dyn Fn(&Pause) -> bool| {
-        let mut ends: Vec<(EventId, Scope)> =
-            pauses.iter().filter(|one| is_it(one)).filter_map(|one| Some((one.end?.0, one.scope))).collect();
+        let mut ends: Vec<(EventId, Pause)> =
+            pauses.iter().filter(|one| is_it(one)).filter_map(|one| Some((one.end?.0, *one))).collect();
         ends.put_in_order_by_key(|(event, _)| *event);
         ends
     };
-    let resumed = |(event, _): (EventId, Scope)| Step::new(run, event, texts::RESUMED.to_owned());
-    steps.extend(ended(&|pause| pause.scope == Scope::Cluster).into_iter().map(resumed));
-    for group in phases.group(&ended(&|pause| matches!(pause.scope, Scope::Shard(_))), |(event, _)| *event) {
-        let shards = shard_names(run, &|index| group.iter().any(|(_, scope)| *scope == Scope::Shard(index)));
+    for (event, _) in ended(&|pause| pause.scope == Scope::Cluster) {
+        steps.push(Step::new(run, event, texts::RESUMED.to_owned()));
+    }
+    for group in phases.group(&ended(&|pause| pause.shard().is_some()), |(event, _)| *event) {
+        let shards = shard_names(run, &mut group.iter().filter_map(|(_, pause)| pause.shard()));
         steps.extend(shards.map(|shards| Step::new(run, group[0].0, texts::shard_resumed(shards))));
     }
     // During a pause of the cluster, every client's writes pause.
@@ -261,8 +263,8 @@ fn of_clients(run: &Run, phases: &Phases) -> Vec<Step> {
         matches!(pause.scope, Scope::Client(_)) && !pauses.iter().any(overlaps)
     };
     for group in phases.group(&ended(&is_own), |(event, _)| *event) {
-        let client = |(_, scope): &(EventId, Scope)| {
-            if let Scope::Client(client) = scope { Some(*client) } else { None }
+        let client = |(_, pause): &(EventId, Pause)| {
+            if let Scope::Client(client) = pause.scope { Some(client) } else { None }
         };
         let text =
             texts::client_resumed(client_names(run, &group.iter().filter_map(client).collect::<Vec<_>>()));

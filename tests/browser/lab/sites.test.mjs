@@ -67,7 +67,6 @@ test('four presses cut off the leader of Raft, and its old entries are seen to g
   await play(page, true);
   await page.getByText(/[Ww]rites paused for/).first().waitFor();
   await page.waitForFunction(() => document.querySelectorAll('[data-node][data-leads="true"]').length === 1);
-  // The outcome stays, but Why? is offered only while the failures are recent.
   await page.waitForFunction((ms) => Number(document.querySelector('#stage').dataset.runTimeNs) > (ms + 1000) * 1e6, later);
   await play(page, false);
   await settled(page);

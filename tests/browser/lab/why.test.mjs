@@ -72,6 +72,19 @@ test('a crash offers failover and a restart, which fit on a phone', async () => 
   await closePage(page);
 });
 
+test('a button ends a pause, and a long list of steps unfolds', async () => {
+  const slowdowns = Array.from({ length: 18 }, (_, n) => `{ at_ms = ${3000 + n}, action = "slow", node = "n2", times = ${19 - n} }`);
+  const page = await open(cities('name = "quorum"', `${slowdowns.join(', ')}, { at = "4s", action = "pause", node = "n3" }`));
+  await page.getByRole('button', { name: 'Resume Tokyo', exact: true }).click();
+  await page.locator('[data-story-step]', { hasText: 'Resumed Tokyo' }).waitFor();
+  await control(page, 'end-faults').waitFor({ state: 'detached' });
+  assert.equal(await page.locator('[data-story-step="9"]').count(), 0);
+  await control(page, 'story-unfold').click();
+  await page.locator('[data-story-step="9"]').waitFor();
+  assertClean(page);
+  await closePage(page);
+});
+
 test('on the first screen, Raft and its clients recover from the crash of the leader', async () => {
   const page = await openPage(site.browser, site.url, { viewport: { width: 1280, height: 720 }, newcomer: true, reducedMotion: 'no-preference' });
   await waitForApp(page);

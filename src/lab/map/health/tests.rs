@@ -110,7 +110,7 @@ fn synchronous_writes_stay_uncommitted_on_the_primary_and_the_backup_alike() {
             .client_trouble(ClientId(0))
             .map(|trouble| client_label(lab.run(Side::A), ClientId(0), trouble))
             .as_deref(),
-        Some("writes waiting 2 s")
+        Some("writes waiting 3 s")
     );
     play_on(&mut lab, 3_000);
     assert_eq!(clients(&lab), ["timed-out"; 3]);

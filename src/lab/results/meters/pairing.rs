@@ -49,7 +49,7 @@ impl Headline {
         let shared = match_clients(of_writes, [(&mut first, before), (&mut self.number, &self.reading)]);
         // A mean that has lost its slowest clients is compared with the earlier mean of the same clients.
         if self.number.is_partial
-            && self.number.estimate.is_some()
+            && self.number.tone == Tone::Latency
             && self.number.value() < first.value()
             && self.lacks_clients()
         {

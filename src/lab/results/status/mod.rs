@@ -128,11 +128,10 @@ pub(crate) fn status(
     Some(status.after(&damage::other_losses(run)))
 }
 
-/// The caption of a watched key comes second if other writes are lost.
+/// The caption of a watched key comes second if an incident has lost other writes.
 pub(crate) fn after_losses(run: &Run, caption: Status) -> Status {
-    match damage::status(run)
-        .filter(|_| run.account.worst() <= Consequence::Loss && caption.tone != Tone::Lost)
-    {
+    let has_loss = run.account.worst() <= Consequence::Loss && run.incident().start().is_some();
+    match damage::status(run).filter(|_| has_loss && caption.tone != Tone::Lost) {
         Some(damage) => {
             with_present(damage, Some(lead(&caption.text)).filter(|lead| !lead.is_empty()), caption)
         }

@@ -1,6 +1,7 @@
 //! Says how long writes paused in an incident, and whether any acknowledged write was lost.
 
 use netsplit_checkers::Verdict;
+use netsplit_sim::ids::Key;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Span;
 
@@ -8,6 +9,8 @@ use super::{Status, Tone, texts};
 use crate::run::Run;
 use crate::run::account::Consequence;
 use crate::run::account::pauses::{Pause, Scope};
+use crate::run::causes::Subject;
+use crate::run::causes::unserved::is_unserved;
 use crate::setup::headline::listed;
 use crate::units;
 
@@ -23,11 +26,12 @@ pub(crate) fn duration(span: Span) -> String {
     }
 }
 
-/// Such as `shard A`, `shards A and I` or `5 shards`. `None` if there are none.
-pub(crate) fn shard_names(run: &Run, is_included: &dyn Fn(usize) -> bool) -> Option<String> {
-    let shards = run.shards()?.shards;
-    let labels: Vec<String> =
-        shards.into_iter().filter(|shard| is_included(shard.place)).map(|shard| shard.label).collect();
+/// The shards of some keys, such as `shard A`, `shards A and I` or `5 shards`. `None` if there are none.
+pub(crate) fn shard_names(run: &Run, keys: &mut dyn Iterator<Item = Key>) -> Option<String> {
+    let shards = run.shards()?;
+    let places: Vec<usize> = keys.filter_map(|key| shards.map.owner_index(key)).collect();
+    let included = shards.shards.into_iter().filter(|shard| places.contains(&shard.place));
+    let labels: Vec<String> = included.map(|shard| shard.label).collect();
     match labels.len() {
         0 => None,
         1 => Some(texts::one_shard(&labels[0])),
@@ -49,7 +53,7 @@ pub(super) fn status(run: &mut Run) -> Option<Status> {
             _ => None,
         }
     });
-    let shards = shard_names(run, &|index| pauses.iter().any(|pause| pause.scope == Scope::Shard(index)));
+    let shards = shard_names(run, &mut pauses.iter().filter_map(Pause::shard));
     let is_several = pauses.iter().filter(|pause| !is_of_client(pause)).count() > 1;
     let time = general.map(duration).map(|time| if is_several { texts::up_to(time) } else { time });
     let text = match (time, slowest, shards) {
@@ -58,7 +62,9 @@ pub(super) fn status(run: &mut Run) -> Option<Status> {
         (Some(time), None, _) => texts::paused(time),
         (None, slowest, _) => slowest.map(|(client, time)| texts::client_paused(client, time))?,
     };
-    Some(Status::new(Tone::Failed, text + no_loss(run)))
+    let mut requests = run.operations_from(run.incident().start()?).iter();
+    let why = requests.rfind(|one| is_unserved(one, run.session.now())).map(|one| Subject::Unserved(one.id));
+    Some(Status::new(Tone::Failed, text + no_loss(run)).about(why))
 }
 
 /// A further sentence, if the check confirms it.

@@ -103,12 +103,15 @@ impl Service {
         if counted.is_empty() {
             counted.extend(earlier.iter().filter(has_result).copied().filter(|one| !has_succeeded(one)));
         }
-        let failed = counted.iter().rfind(|one| ended(one).is_some() && !one.succeeded).map(|one| {
+        // A timeout that is longer than the window ends no request that counts, so earlier requests name the problem too.
+        let is_waiting = counted.iter().any(|one| ended(one).is_none());
+        let named = if is_waiting { requests } else { &counted };
+        let waiting = named.iter().find(|one| ended(one).is_none()).filter(|_| is_waiting);
+        let failed = named.iter().rfind(|one| ended(one).is_some() && !one.succeeded).map(|one| {
             let is_refused =
                 run.operation(one.op).is_some_and(|one| matches!(one.outcome, Outcome::Refused(_)));
             if is_refused { Trouble::Refused(one.op) } else { Trouble::TimedOut(one.op) }
         });
-        let waiting = counted.iter().find(|one| ended(one).is_none());
         // The user has seen the response to their own request, however long it took.
         let late = counted.iter().rfind(|one| took(one) > DEADLINE && run.axis_span.is_some());
         let slow = waiting

@@ -4,7 +4,7 @@
 
 use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
 use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::ids::{ClientId, EventId, NodeId};
+use netsplit_sim::ids::{ClientId, EventId, Key, NodeId};
 use netsplit_sim::time::{Span, Time};
 
 use super::incident::{ChangeKind, STEADY};
@@ -17,8 +17,8 @@ pub(crate) enum Scope {
     /// Only without shards.
     Cluster,
     Client(ClientId),
-    /// With its index in the shard map.
-    Shard(usize),
+    /// With its first key.
+    Shard(Key),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +29,13 @@ pub(crate) struct Pause {
     pub(crate) length: Span,
     /// The acknowledgement that ended it, and the time from which requests were no longer held up.
     pub(crate) end: Option<(EventId, Time)>,
+}
+
+impl Pause {
+    /// A key of the shard whose writes paused.
+    pub(crate) fn shard(&self) -> Option<Key> {
+        if let Scope::Shard(key) = self.scope { Some(key) } else { None }
+    }
 }
 
 /// Empty without a workload, because a pause would then measure when the user happened to write.
@@ -46,12 +53,18 @@ pub(super) fn find(run: &Run) -> Vec<Pause> {
     let writes =
         Writes { run, limit, writers: earlier.map(|one| one.client).collect(), takeovers: run.takeovers() };
     let mut pauses = Vec::new();
-    match run.shard_map() {
+    // Keys may move later, and that mustn't change a pause that has ended.
+    let surveys = &run.session.cluster().activity().surveys;
+    let survey = surveys.get(surveys.partition_point(|survey| survey.at < start).saturating_sub(1));
+    match survey.map(|survey| &survey.map).filter(|_| run.session.is_sharded()) {
         Some(map) => {
             for (index, shard) in map.shards.iter().enumerate() {
+                let Some(first) = map.owners.iter().position(|owner| usize::from(*owner) == index) else {
+                    continue;
+                };
                 let includes = |write: &Operation| map.owner_index(write.call.key()) == Some(index);
                 writes.add_pauses(
-                    Scope::Shard(index),
+                    Scope::Shard(Key(first as u32)),
                     &includes,
                     &|node| shard.members.contains(&node),
                     &mut pauses,

@@ -77,7 +77,7 @@ fn a_crashed_leader_is_replaced_in_slow_motion_and_each_step_can_be_revisited() 
             &mut lab,
             &[
                 "crashed",
-                "of silence",
+                "timed out",
                 won,
                 "Writes resumed",
                 "Ada switched from Ashburn to London",

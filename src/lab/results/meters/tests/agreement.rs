@@ -246,7 +246,11 @@ impl Facts<'_> {
         let has = |number: &Number, client| self.latency_ms(client, of_writes, number.window).is_some();
         for number in &shown {
             // The earlier mean may leave out the clients that are unserved now.
-            let is_matched = number.metric.is_empty() && !headline.number.metric.is_empty();
+            let samples = |client| self.latency_ms(client, of_writes, number.window);
+            let is_of_all = mean(self.clients().filter_map(samples))
+                .zip(number.value())
+                .is_some_and(|(a, b)| (a - b).abs() < 1e-6);
+            let is_matched = number.metric.is_empty() && number.is_partial && !is_of_all;
             let clients = self.clients().filter(|client| !is_matched || has(&headline.number, *client));
             self.assert_value(
                 number,

@@ -54,10 +54,13 @@ fn two_crashes_take_down_one_shard_and_restarting_both_brings_it_back() {
         detail(&mut lab),
         "Some requests from 3 clients failed or were late. Ada and Bo moved to other nodes."
     );
-    for _ in 0..10 {
-        play_on(&mut lab, 200);
-        assert_eq!(red_clients(&lab), [0; 0], "most of each client’s requests are served");
-    }
+    play_on(&mut lab, 2_000);
+    let cards = lab.picture(Side::A).clients;
+    assert!(!red_clients(&lab).is_empty(), "a client that is served only in part is red too");
+    assert!(
+        red_clients(&lab).iter().all(|client| cards[*client as usize].label.ends_with("% served")),
+        "{cards:?}"
+    );
     assert_eq!(
         repairs::offer(&lab.workspace, Side::A, Repair::Restart).map(|(label, _)| label).as_deref(),
         Some("Restart both")

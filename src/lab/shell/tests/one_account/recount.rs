@@ -233,11 +233,9 @@ fn is_stale(all: &[Operation], read: &Operation) -> bool {
             && one.version.is_some()
     };
     let writes = || all.iter().filter(is_known);
-    let is_source = |one: &&Operation| match (one.call, read.outcome) {
-        (Call::Write { value, .. }, Outcome::Read(Some(found))) if value == found => true,
-        _ => one.version == read.version,
-    };
-    let source = writes().find(is_source);
+    // After a wipe, two writes can have the same version.
+    let has_its_value = |one: &&Operation| matches!(read.outcome, Outcome::Read(found @ Some(_)) if one.call.writes() == found);
+    let source = writes().find(has_its_value).or_else(|| writes().find(|one| one.version == read.version));
     writes().filter(|one| one.returned_event < read.invoked_event).any(|one| {
         one.version > read.version || source.is_some_and(|source| source.returned_event < one.invoked_event)
     })

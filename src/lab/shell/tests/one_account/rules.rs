@@ -484,8 +484,10 @@ fn one_numbering_and_one_name(screen: &Screen, recount: &Recount<'_>, _: Option<
         .filter(is_alone)
         .map(|node| run.names.node(node))
         .collect();
-    // A step that moves, adds or removes a node can't call it by a city that it had, or that it shared.
-    let stays = |row: &&Row| !has_any(&row.text, &["Moved", "Added", "Removed"]);
+    let is_move =
+        |step: &Step| matches!(step.action, StepAction::Do(Action::Relocate(..) | Action::Reshape(_)));
+    // The steps have the names that the map showed at their time, and a node that joins or leaves a city changes those.
+    let stays = |_: &&Row| !recount.steps.iter().any(is_move);
     let mut texts = [&screen.caption, &screen.present]
         .into_iter()
         .chain(rows.filter(stays).map(|row| &row.text))

@@ -128,7 +128,7 @@ impl Screen {
             now: other.as_ref().filter(|_| is_comparing && side == Side::A).unwrap_or(number).clone(),
             before: other.clone().filter(|_| !is_comparing),
             warning: if is_comparing { String::new() } else { warning.clone() },
-            status,
+            status: if is_comparing { "" } else { status },
             is_measuring: *is_measuring,
         };
         let [latency, consistency, availability] = view.meters.each_ref().map(|meter| &meter.headline);
