@@ -73,7 +73,7 @@ test('a crash offers failover and a restart, which fit on a phone', async () => 
 });
 
 test('a button ends a pause, and a long list of steps unfolds', async () => {
-  const slowdowns = Array.from({ length: 18 }, (_, n) => `{ at_ms = ${3000 + n}, action = "slow", node = "n2", times = ${19 - n} }`);
+  const slowdowns = Array.from({ length: 18 }, (_, n) => `{ at_ms = ${3000 + n}, action = "slow", node = "n2", times = ${18 - n} }`);
   const page = await open(cities('name = "quorum"', `${slowdowns.join(', ')}, { at = "4s", action = "pause", node = "n3" }`));
   await page.getByRole('button', { name: 'Resume Tokyo', exact: true }).click();
   await page.locator('[data-story-step]', { hasText: 'Resumed Tokyo' }).waitFor();

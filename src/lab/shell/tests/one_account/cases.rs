@@ -84,7 +84,7 @@ fn ending_the_loss_of_messages_is_a_repair_and_ends_the_caption_about_it() {
 fn a_long_list_folds_its_middle_but_keeps_the_cause_of_a_takeover() {
     let mut lab = three_cities("raft");
     let slow_down = |lab: &mut Lab, times: u32| {
-        (2..2 + times).for_each(|slow| _ = after(lab, Action::Slow(NodeId(1), slow), 10))
+        (2..2 + times).for_each(|slow| _ = after(lab, Action::Slow(NodeId(1), slow), 10));
     };
     slow_down(&mut lab, 8);
     after(&mut lab, Action::Crash(NodeId(0)), 10);

@@ -148,7 +148,7 @@ fn watch(tab: &mut Tab, random: &mut Random) -> String {
 fn ask_why(tab: &mut Tab, _: &mut Random) -> String {
     tab.does(|lab| match lab.status(Side::A).and_then(|status| status.why) {
         Some(subject) if lab.why.subject().is_none() => {
-            lab.why.open_here(&mut lab.workspace, Side::A, subject)
+            lab.why.open_here(&mut lab.workspace, Side::A, subject);
         }
         _ => lab.why.close(&mut lab.workspace, Side::A),
     });
