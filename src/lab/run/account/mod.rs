@@ -15,6 +15,7 @@ use netsplit_sim::frame::{Leaderless, Status};
 use netsplit_sim::ids::OpId;
 
 use super::Run;
+use super::values::Values;
 use clients::{ClientState, Trouble};
 use damage::Damage;
 use incident::Incidents;
@@ -45,6 +46,8 @@ struct Landmarks {
     leaderless: Option<Leaderless>,
     /// Each node's status, and unless it has a role in each of several shards, its role and its votes.
     nodes: Vec<(Status, &'static str, Option<u32>)>,
+    /// Of the watched key: how many requests the user has sent, how many of them have ended, and how many writes are gone.
+    watched: [usize; 3],
 }
 
 #[derive(Default)]
@@ -121,12 +124,16 @@ impl Run {
             faults_and_repairs: self.account.incidents.faults_and_repairs,
             leaderless: self.frame.leaderless,
             nodes: nodes.collect(),
+            watched: self.values.as_ref().map_or([0; 3], |Values { history, losses, .. }| {
+                let ended = history.requests.iter().filter_map(|op| self.operation(*op)?.returned);
+                [history.requests.len(), ended.count(), losses.len()]
+            }),
         };
         let is_news = landmarks != self.account.landmarks;
         self.account.landmarks = landmarks;
         self.account.news += u64::from(is_news);
-        // Single requests and their values are drawn in every frame.
-        if is_news || !may_hold || self.values.is_some() || self.axis_span.is_none() {
+        // Without a workload, the map draws each request's result as soon as it has one.
+        if is_news || !may_hold || self.axis_span.is_none() {
             self.take_snapshot();
         }
     }

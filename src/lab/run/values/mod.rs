@@ -62,7 +62,7 @@ pub(crate) struct Values {
     pub(crate) shard: Option<usize>,
     /// The nodes that will become replicas when that shard has moved.
     pub(crate) next_owners: Vec<NodeId>,
-    losses: Vec<Loss>,
+    pub(super) losses: Vec<Loss>,
     /// How many writes of all keys were overwritten and discarded when `losses` was collected.
     counted: (usize, usize),
 }
