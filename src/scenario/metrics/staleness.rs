@@ -21,6 +21,7 @@ pub struct Staleness {
 #[derive(Clone, Copy, Debug)]
 struct Write {
     version: Version,
+    value: Option<Value>,
     invoked: EventId,
     acknowledged: EventId,
     at: Time,
@@ -47,7 +48,9 @@ impl AcknowledgedWrites {
         if let Call::Write { value, .. } = write.call {
             self.by_value.insert(value, write.returned_event);
         }
-        let write = Write { version, invoked: write.invoked_event, acknowledged: write.returned_event, at };
+        let value = write.call.writes();
+        let write =
+            Write { version, value, invoked: write.invoked_event, acknowledged: write.returned_event, at };
         let place = self.by_version.partition_point(|other| other.version < version);
         if place < self.by_version.len() {
             self.overtaken.push(write);
@@ -104,11 +107,18 @@ impl AcknowledgedWrites {
                 since = Some(since.map_or(write.at, |since| since.min(write.at)));
             }
         };
-        if let Some(source) = lower.last().filter(|write| Some(write.version) == read.version) {
+        // A node that has lost its disk uses its versions again, so the value has to tell such writes apart.
+        let mut same = lower.iter().rev().take_while(|write| Some(write.version) == read.version);
+        let has_its_value =
+            |write: &&Write| write.value.is_some() && read.outcome == Outcome::Read(write.value);
+        if let Some(source) = same.clone().find(has_its_value).or(same.next()) {
             let later =
                 self.overtaken.iter().rev().take_while(|write| write.acknowledged > source.acknowledged);
             later
-                .filter(|write| write.version < source.version)
+                .filter(|write| {
+                    write.version < source.version
+                        || write.version == source.version && write.value != source.value
+                })
                 .for_each(|write| count_if_between(source.acknowledged, write));
         } else if let Outcome::Read(Some(value)) = read.outcome
             && let Some(&source) = self.by_value.get(&value)
@@ -170,6 +180,19 @@ mod tests {
         assert_eq!(read(Some(3), 45), (1, 500));
         assert_eq!(read(None, 45), (4, 3_500));
         assert_eq!(read(None, 5), (0, 0));
+    }
+
+    #[test]
+    fn a_version_that_is_used_again_after_a_wipe_is_told_apart_by_its_value() {
+        let mut all = AcknowledgedWrites::default();
+        for (counter, value, invoked) in [(2, 1, 1), (1, 2, 11), (2, 3, 21)] {
+            let call = Call::Write { key: Key(0), value: Value(value) };
+            let write = Operation { call, ..operation(Some(counter), invoked, invoked + 5) };
+            all.add(&write, write.version.unwrap(), write.returned.unwrap());
+        }
+        let read =
+            |value| Operation { outcome: Outcome::Read(Some(Value(value))), ..operation(Some(2), 30, 31) };
+        assert_eq!([3, 1].map(|value| all.staleness(&read(value)).versions), [0, 2]);
     }
 
     #[test]

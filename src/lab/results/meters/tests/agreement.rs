@@ -296,7 +296,9 @@ impl Facts<'_> {
                 let last = [ended().next_back(), ended().max_by_key(|one| one.returned_event)];
                 let has_failed =
                     last.iter().all(|one| one.is_some_and(|one| !is_served(one))) && last[0] == last[1];
-                if let Some(failed) = last[0].filter(|_| has_failed) {
+                // A failure from before the latest change says nothing about now.
+                let is_recent = |one: &&Operation| one.returned >= Some(self.run.account.windows.recent.from);
+                if let Some(failed) = last[0].filter(|_| has_failed).filter(is_recent) {
                     let mut shards = self.run.shard_health.shards.iter();
                     let has_shard =
                         shards.any(|shard| shard.state.unserved.iter().any(|set| !set.contains(*client)));
