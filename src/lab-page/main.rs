@@ -29,6 +29,7 @@ mod shell;
 #[cfg(not(target_arch = "wasm32"))]
 mod stills;
 mod story;
+mod trade;
 mod unfinished;
 mod views;
 mod watch;

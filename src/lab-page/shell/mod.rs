@@ -164,6 +164,9 @@ impl Component for Shell {
         let embedded = embed_foot(&lab);
         let embeds_diagram = matches!(route, Route::Embed(_, Embedded::Diagram));
         let has_crash = lab.shown_run().frame.nodes.iter().any(|node| node.status == Status::Down);
+        // A followed request takes the whole column.
+        let trade_tools = lazy::here().filter(|_| has_tools && !lab.follow.is_open());
+        let (button, has_table) = if trade_tools.is_some() { lab.trade.look() } else { (None, false) };
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
@@ -181,6 +184,8 @@ impl Component for Shell {
             lab.workspace.is_watching().then_some("watching"),
             lab.story.has_room().then_some("from-link"),
             lab.story.is_shown(&lab.workspace).then_some("with-story"),
+            button.map(|_| "with-trade"),
+            has_table.then_some("with-designs"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),
             lab.assignment().map(|_| "with-goals"),
@@ -249,6 +254,7 @@ impl Component for Shell {
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
                         if has_tools && !lab.follow.is_open() { { steps() }{ for SHARDING.get().map(|code| (code.move_meters)(&page)) } }
                         if lab.follow.is_open() { { follow::waterfall_frame(&page) } } else if lab.shows_meters() { <Meters handle={page.clone()} /> }
+                        if let Some(tools) = trade_tools { { (tools.designs_table)(&page) }{ (tools.trade_button)(&page) } }
                         // Here they don't move the map when they come and go.
                         if has_tools { { notices() } }
                     </div>
@@ -498,13 +504,13 @@ impl Shell {
             if self.handle.read().is_replaying_script() { SCRIPT_REPLAY_BUDGET_MS } else { FRAME_BUDGET_MS };
         let mut has_time = || platform::clock_ms() - began < budget_ms;
         let was_rebuilding = self.handle.read().clock().rebuilding;
-        let had_offer = self.handle.read().failover.label().is_some();
+        let trade = self.handle.read().trade.look();
         self.handle.write().workspace.clock.paces_snapshots = true;
         let effects = self.handle.write().tick(passed, &mut has_time);
         // Show the result of a replay immediately, because no more frames may follow.
         self.frame_rate.dirty |= !effects.is_empty()
             || (was_rebuilding && !self.handle.read().clock().rebuilding)
-            || had_offer != self.handle.read().failover.label().is_some();
+            || trade != self.handle.read().trade.look();
         self.perform(ctx, effects);
 
         let moves = self.handle.read().is_animating();

@@ -13,8 +13,7 @@ use crate::widgets::prelude::*;
 #[component]
 pub(crate) fn StoryList(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let Some(List { earlier, steps, played, has_numbers, can_go_back, offer }) =
-        lab.story.list(&lab.workspace)
+    let Some(List { earlier, steps, played, has_numbers, can_go_back }) = lab.story.list(&lab.workspace)
     else {
         return html! { if lab.story.has_room() && lab.page().is_embedded() { <div class="story gone"></div> } };
     };
@@ -49,9 +48,6 @@ pub(crate) fn StoryList(HandleProps { handle }: &HandleProps) -> Html {
             { button(Icon::CLOSE, texts::DISMISS, "story-close", false, handle.press(|lab, _| lab.story.dismiss(&mut lab.workspace))) }
             if let Some(earlier) = earlier { <p>{ earlier }</p> }
             <div class="steps"><ol>{ for steps.iter().enumerate().map(row) }</ol></div>
-            if let Some(label) = offer {
-                <button type="button" class="story-offer" data-control="story-offer" onclick={handle.press(|lab, _| lab.accept_story_offer())}>{ label }</button>
-            }
         </section>
     }
 }

@@ -6,7 +6,7 @@ use netsplit_scenario::{Scenario, link};
 
 use super::panels::Panel;
 use super::route::{Embedded, Route, Tool};
-use super::suffix::{REQUEST, SHARE, Suffix, TAB};
+use super::suffix::{BEFORE, REQUEST, SHARE, Suffix, TAB};
 use crate::examples;
 use crate::on_demand::has_script;
 
@@ -53,10 +53,10 @@ impl Needs {
             example.map(|example| Self::of_run(&example.scenario())).unwrap_or_default()
         };
         // A tab or “Why?” fetches the tools when it is drawn. But a followed request needs them to find its trace, and the
-        // diagram needs them to read its settings.
+        // diagram and the table of two designs need them to read their settings.
         let view = Suffix::of(hash);
-        let needs_tools =
-            view.get(REQUEST).or(view.get(SHARE)).is_some() || view.get(TAB) == Some(Panel::SPACE_TIME.0);
+        let needs_tools = [REQUEST, SHARE, BEFORE].iter().any(|name| view.get(name).is_some())
+            || view.get(TAB) == Some(Panel::SPACE_TIME.0);
         let route = Route::parse(hash);
         let linked = match &route {
             // The lab reports a damaged link when it opens it.

@@ -21,6 +21,7 @@ pub enum JobQueue {
     Models,
     Sweep(u8),
     AllModes,
+    Trials,
     FaultSearch(u8),
     Evidence,
     RealSystems,

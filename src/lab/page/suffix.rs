@@ -16,6 +16,9 @@ pub(crate) const NO_TAB: &str = "none";
 pub(crate) const FULL: &str = "full";
 /// The subject of the open “Why?”.
 pub(crate) const WHY: &str = "why";
+/// The code of the design that the table compares the run with, and the table's period in nanoseconds.
+pub(crate) const BEFORE: &str = "before";
+pub(crate) const PERIOD: &str = "period";
 /// The runs of a comparison that the controls change and the panels show.
 pub(crate) const SIDE: &str = "side";
 /// The selected node.
@@ -90,9 +93,17 @@ impl Suffix {
     }
 
     pub(crate) fn without(&self, names: &[&str]) -> Self {
+        self.filter(&|name| !names.contains(&name))
+    }
+
+    pub(crate) fn only(&self, names: &[&str]) -> Self {
+        self.filter(&|name| names.contains(&name))
+    }
+
+    fn filter(&self, keeps: &dyn Fn(&str) -> bool) -> Self {
         let mut kept = Self::default();
         for (part, (name, _)) in self.0.split('&').zip(self.parts()) {
-            if !name.is_empty() && !names.contains(&name) {
+            if !name.is_empty() && keeps(name) {
                 kept.add_flag(part);
             }
         }

@@ -11,7 +11,7 @@ use super::{Present, Step};
 use crate::page::SlideMode;
 use crate::page::downloads::Needs;
 use crate::page::panels::Panel;
-use crate::page::suffix::{FULL, KEY, REQUEST, Suffix, TAB, WHY};
+use crate::page::suffix::{BEFORE, FULL, KEY, PERIOD, REQUEST, Suffix, TAB, WHY};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
@@ -22,10 +22,11 @@ const LONGEST: usize = 2_000;
 /// With more nodes, an enlarged map would have to leave out their names and states.
 const FEW_NODES: usize = 3;
 
-/// The view in a pasted or stored suffix. A presentation loads every module, so their names are left out.
+/// The view in a pasted or stored suffix. A presentation loads every module, so their names are left out. It has no
+/// table of two designs.
 pub(super) fn read(suffix: &str) -> String {
     let suffix = Suffix(suffix.chars().filter(char::is_ascii_graphic).take(LONGEST).collect());
-    suffix.without(&Needs::SCRIPTING.with_tools().modules()).0
+    suffix.without(&Needs::SCRIPTING.with_tools().modules()).without(&[BEFORE, PERIOD]).0
 }
 
 pub(super) fn of(slide: &Slide) -> Suffix {

@@ -47,32 +47,34 @@ fn fit_nodes(workspace: &Workspace, side: Side, protocol: &str) -> Scenario {
 
 /// Returns whether the mode was changed.
 pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &ReplicationMode) -> bool {
-    // An assignment's goals were set for the plain presets, and it may forbid other changes.
-    let is_free = workspace.page.assignment().is_none();
-    switch_mode(
-        workspace,
-        side,
-        mode,
-        if is_free { ReplicationMode::led_by_first_node } else { ReplicationMode::over },
-    )
+    switch_mode(workspace, side, mode, usual_conversion(workspace))
 }
 
 type Convert = fn(&ReplicationMode, &Scenario) -> (Scenario, Vec<Step>);
 
-pub(crate) fn switch_mode(
-    workspace: &mut Workspace,
+/// An assignment's goals were set for the plain presets, and it may forbid other changes.
+pub(crate) fn usual_conversion(workspace: &Workspace) -> Convert {
+    if workspace.page.assignment().is_none() {
+        ReplicationMode::led_by_first_node
+    } else {
+        ReplicationMode::over
+    }
+}
+
+/// The run's scenario under a mode, and the steps that only the old protocol had.
+pub(crate) fn under_mode(
+    workspace: &Workspace,
     side: Side,
     mode: &ReplicationMode,
     convert: Convert,
-) -> bool {
+) -> (Scenario, Vec<Step>) {
     let (mut old, session) = (fit_nodes(workspace, side, mode.protocol), &workspace.runs[side].session);
     let is_free = workspace.page.assignment().is_none() && workspace.runs[side].locks().is_empty();
     // Both runs of a comparison need the same order of nodes.
     if is_free && !workspace.runs.is_comparing() {
         first_leader::move_to_front(&mut old);
     }
-    let had = Had::of(session.scenario());
-    let (before, (mut scenario, dropped)) = (session.about().clone(), convert(mode, &old));
+    let (mut scenario, dropped) = convert(mode, &old);
     if is_free
         && (session.profile().merges_states || DATA_TYPES.contains(&mode.id))
         && let Ok(built) =
@@ -87,6 +89,18 @@ pub(crate) fn switch_mode(
             scenario.title.clear();
         }
     }
+    (scenario, dropped)
+}
+
+pub(crate) fn switch_mode(
+    workspace: &mut Workspace,
+    side: Side,
+    mode: &ReplicationMode,
+    convert: Convert,
+) -> bool {
+    let session = &workspace.runs[side].session;
+    let (had, before) = (Had::of(session.scenario()), session.about().clone());
+    let (scenario, dropped) = under_mode(workspace, side, mode, convert);
     workspace.begin_undo_group();
     workspace
         .edit_from_start(side, scenario)

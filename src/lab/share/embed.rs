@@ -8,6 +8,7 @@ use crate::page::Page;
 use crate::page::downloads::Needs;
 use crate::page::panels::Panel;
 use crate::page::route::{Embedded, Route};
+use crate::page::suffix::{BEFORE, PERIOD};
 use crate::page::suffix::{FULL, REQUEST, WHY};
 use crate::run::Run;
 use crate::setup::headline::note;
@@ -89,6 +90,9 @@ pub fn whole_page(page: &Page) -> Option<String> {
         Route::Embed(code, _) => &Route::Run(code.clone()),
         route => route,
     };
+    // An embed has no room for the table of two designs, so the lab shows it.
+    let suffix =
+        if page.route.is_embed() { page.mode.view.only(&[BEFORE, PERIOD]).after("") } else { String::new() };
     (page.is_embedded() && !page.is_part)
-        .then(|| format!("{}{}", page.base.trim_end_matches(EMBED_QUERY), route.print()))
+        .then(|| format!("{}{}{suffix}", page.base.trim_end_matches(EMBED_QUERY), route.print()))
 }

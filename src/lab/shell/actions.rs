@@ -1,6 +1,5 @@
 //! The user's actions that involve more than one feature.
 
-use netsplit_experiments::replication_modes::ReplicationMode;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, NodeId};
@@ -9,7 +8,6 @@ use super::Lab;
 use crate::geometry::Point;
 use crate::map::menu::model::Command;
 use crate::on_demand::Opaque;
-use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::results::meters::with_meters;
 use crate::run::selection::{Selected, Target};
@@ -148,16 +146,16 @@ impl Lab {
         }
     }
 
-    pub(crate) fn replay_under(&mut self, rule: &ReplicationMode) {
-        let switch = |workspace: &mut Workspace| protocol::choose_mode(workspace, Side::A, rule);
-        self.replay.after_switch(&mut self.workspace, &mut self.why, &switch);
-    }
-
-    /// Replays the run under the protocol that the “Why?” panel offers.
-    pub fn accept_offer(&mut self, side: Side) {
-        if let Some(offer) = self.why.offer(&mut self.workspace, side) {
-            self.replay_under(offer.rule);
-            self.workspace.out.push(Effect::Show("status"));
+    /// Performs the offer of the trade button. Under another design, it replays the incident.
+    pub fn accept_trade(&mut self) {
+        if self.trade.offer().is_none() {
+            return;
+        }
+        let was_playing = self.why.dismiss().map_or(self.clock().playing, |inquiry| inquiry.was_playing);
+        if let Some(period) = self.trade.accept(&mut self.workspace) {
+            // The features have to drop their state of the old run before the replay starts.
+            self.deliver_events();
+            self.replay.play_incident(&mut self.workspace, [period.sent().from, period.end()], was_playing);
         }
     }
 
@@ -166,15 +164,6 @@ impl Lab {
         self.why.dismiss();
         self.follow.dismiss();
         self.story.replay(&mut self.workspace);
-    }
-
-    /// Replays the incident without the setting that prevented a takeover.
-    pub fn accept_story_offer(&mut self) {
-        if let Some(period) = self.story.accept_offer(&mut self.workspace) {
-            // The features have to drop their state of the old run before the replay starts.
-            self.deliver_events();
-            self.story.replay_changed(&mut self.workspace, period);
-        }
     }
 
     /// Opens the failure that the search found, replays it, and ends with “Why?”.

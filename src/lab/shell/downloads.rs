@@ -62,8 +62,9 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
             if lab.page().shows_all_modes() {
                 lab.all_modes.update(&mut lab.workspace);
             }
-            lab.failover.tick(&lab.workspace);
         }
+        let is_held = lab.is_holding() || lab.why.subject().is_some();
+        lab.trade.tick(&mut lab.workspace, is_held);
         lab.present.tick(&mut lab.workspace);
         lab.explain_slide();
     },

@@ -138,7 +138,7 @@ impl Lab {
         let side = runs.shown_side();
         clock.playing
             || clock.rebuilding
-            || self.failover.is_searching()
+            || self.trade.is_preparing()
             || self.follow.is_advancing()
             || page.is_open(Panel::EVENTS) && self.views[side].events.is_behind(&runs[side])
     }

@@ -56,7 +56,6 @@ use crate::results::checks::Checks;
 use crate::results::meters::Meters;
 use crate::results::models::Models;
 use crate::results::replay::Replay;
-use crate::results::status::failover::FailoverOffer;
 use crate::results::why::Why;
 use crate::run::side::{PerSide, Side};
 use crate::setup::Setup;
@@ -65,6 +64,7 @@ use crate::setup::timeouts;
 use crate::sharding::actions::Sharding;
 use crate::share::Share;
 use crate::story::Story;
+use crate::trade::Trade;
 use crate::unfinished::Unfinished;
 use crate::views::Views;
 use crate::watch::Watch;
@@ -88,7 +88,7 @@ pub struct Lab {
     pub follow: Follow,
     pub watch: Watch,
     pub replay: Replay,
-    pub failover: FailoverOffer,
+    pub trade: Trade,
     later_changes: LaterChanges,
     titles: Titles,
     pub share: Share,
@@ -210,7 +210,7 @@ impl Lab {
             follow: Follow::default(),
             watch: Watch::default(),
             replay: Replay::default(),
-            failover: FailoverOffer::default(),
+            trade: Trade::default(),
             later_changes: LaterChanges::default(),
             titles: Titles::default(),
             share: Share::default(),
@@ -351,12 +351,12 @@ impl Lab {
             self.later_changes.withdraw(&mut self.workspace.out);
         }
         if matches!(event, Event::Replaced | Event::Rewritten(_) | Event::Acted(_)) {
-            self.failover = FailoverOffer::default();
             timeouts::withdraw_outdated_offer(&mut self.workspace);
         }
         match *event {
             Event::Replaced => {
                 self.reset(Side::A);
+                self.trade.reset();
                 self.headline.dismiss_menu();
                 self.why.dismiss();
                 self.follow.dismiss();

@@ -22,6 +22,7 @@ impl Lab {
             JobQueue::Sweep(_) => self.sweep.on_report(report, clock.clock_ms, out),
             JobQueue::FaultSearch(_) => self.fault_search.on_report(out, page, report),
             JobQueue::AllModes => self.all_modes.on_report(report),
+            JobQueue::Trials => self.trade.on_report(&mut self.workspace, report),
             JobQueue::Evidence => self.evidence.on_report(out, report),
             JobQueue::RealSystems => self.real_systems.on_report(out, report),
             JobQueue::History => self.history.on_report(out, report),
@@ -45,7 +46,8 @@ impl Lab {
     /// A worker ended too early. `unstarted` has its tasks if it never loaded.
     pub fn on_worker_lost(&mut self, queue: JobQueue, unstarted: Vec<Task>) {
         self.workspace.out.push(Effect::Stop(queue));
-        if unstarted.is_empty() {
+        // The next fault starts new trials anyway.
+        if unstarted.is_empty() || queue == JobQueue::Trials {
             return self.on_report(queue, Report::Failed(texts::BROKE_OFF.to_owned()));
         }
         match queue {
@@ -83,7 +85,7 @@ impl Lab {
                 // The whole class has been resumed above.
                 Task::TestSolution(_) => {}
                 // The next frame asks again.
-                Task::Judge { .. } => {}
+                Task::Judge { .. } | Task::Try { .. } => {}
             }
         }
     }

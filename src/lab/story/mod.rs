@@ -30,7 +30,6 @@ use crate::run::Run;
 use crate::run::side::Side;
 use crate::units::SPEEDS;
 use crate::workspace::Workspace;
-use obstacle::Offer;
 use record::Record;
 use replay::Replay;
 use slow_motion::SlowMotion;
@@ -48,7 +47,6 @@ const SLOW: Span = Span::from_ms(250);
 pub struct Story {
     record: Record,
     steps: Vec<Step>,
-    offer: Option<Offer>,
     /// The account's snapshot that the steps are from.
     derived: Option<u64>,
     /// The playhead and the steps from before the user went back.
@@ -77,7 +75,6 @@ pub struct List<'a> {
     pub has_numbers: bool,
     /// False if a link locks the time.
     pub can_go_back: bool,
-    pub offer: Option<&'static str>,
 }
 
 impl Story {
@@ -147,14 +144,13 @@ impl Story {
         if run.incident().start().is_none() || workspace.runs.is_comparing() {
             let told = self.link.as_deref().unwrap_or_default();
             let latest = (1..).zip(&told[told.len().saturating_sub(MOST_CHANGES)..]);
-            (self.steps, self.offer) = (latest.map(|(number, change)| change.step(number)).collect(), None);
+            self.steps = latest.map(|(number, change)| change.step(number)).collect();
             return;
         }
-        let (obstacle, offer) = obstacle::find(run, &self.record).unzip();
+        let obstacle = obstacle::find(run, &self.record);
         let (of_key, mut present): (Vec<Step>, Vec<Step>) =
             of_key(run).into_iter().partition(|step| step.event.is_some());
-        (self.steps, self.offer) =
-            (steps::list(run, &self.record, of_key, self.is_unfolded), offer.flatten());
+        self.steps = steps::list(run, &self.record, of_key, self.is_unfolded);
         let number = self.steps.last().map_or(1, |last| last.number + 1);
         self.steps.extend(
             present.pop().or(obstacle.map(|text| Step::now(run, text))).map(|step| Step { number, ..step }),
@@ -207,10 +203,6 @@ impl Story {
             played: steps.partition_point(|step| step.at <= run.session.now()),
             has_numbers: !self.yields_numbers,
             can_go_back: replay::can_go_back(workspace),
-            offer: self
-                .offer
-                .filter(|_| run.locks().is_empty() && self.kept.is_none())
-                .map(|offer| offer.label),
         })
     }
 

@@ -10,23 +10,9 @@ use crate::run::Run;
 use crate::run::account::pauses::{Pause, Scope};
 use crate::units;
 
-/// A replay with one setting changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Offer {
-    pub(super) label: &'static str,
-    /// The ids of the parameter and of its choice.
-    pub(super) setting: (&'static str, &'static str),
-}
-
-pub(super) fn find(run: &Run, record: &Record) -> Option<(String, Option<Offer>)> {
+pub(super) fn find(run: &Run, record: &Record) -> Option<String> {
     let text = match run.frame.leaderless {
-        Some(Leaderless::ByHand) => {
-            let setting = run.session.recovery().automatic_failover.filter(|_| run.voters().len() > 2);
-            return Some((
-                texts::FAILOVER_IS_MANUAL.to_owned(),
-                setting.map(|setting| Offer { label: texts::WITH_FAILOVER, setting }),
-            ));
-        }
+        Some(Leaderless::ByHand) => texts::FAILOVER_IS_MANUAL.to_owned(),
         Some(Leaderless::NoMajority { reached, members, .. }) => texts::no_majority(reached, members),
         Some(Leaderless::Waits { reached, needed, .. }) => {
             texts::too_few_backups(units::count(needed.into(), texts::BACKUP), reached)
@@ -50,11 +36,9 @@ pub(super) fn find(run: &Run, record: &Record) -> Option<(String, Option<Offer>)
                 None => texts::TIMERS_RUN.to_owned(),
             }
         }
-        None => {
-            return still_paused(run).map(|text| (text, None)).or_else(|| without_takeover(run, record));
-        }
+        None => return still_paused(run).or_else(|| without_takeover(run, record)),
     };
-    Some((text, None))
+    Some(text)
 }
 
 fn still_paused(run: &Run) -> Option<String> {
@@ -64,22 +48,17 @@ fn still_paused(run: &Run) -> Option<String> {
     shards.or(is_general.then(|| texts::NO_WRITE_SUCCEEDS.to_owned()))
 }
 
-fn without_takeover(run: &Run, record: &Record) -> Option<(String, Option<Offer>)> {
+fn without_takeover(run: &Run, record: &Record) -> Option<String> {
     let (leader, role) = run.leader().zip(run.leader_word())?;
     if record.entries.iter().any(|entry| matches!(entry.happening, Happening::TookOver { .. })) {
         return None;
     }
     let mut campaigns = run.frame.nodes.iter().filter_map(|node| record.campaigns.of(node.id));
     if let Some(campaign) = campaigns.find(|one| one.is_pre_vote) {
-        let offer = run
-            .session
-            .recovery()
-            .without_pre_vote
-            .map(|setting| Offer { label: texts::WITHOUT_PRE_VOTE, setting });
-        return Some((texts::pre_vote_prevents(run.node_name(campaign.node)), offer));
+        return Some(texts::pre_vote_prevents(run.node_name(campaign.node)));
     }
     let (reached, voters) = reached_voters(run, leader);
     let has_elections = run.frame.nodes[leader.index()].replica.ballot.is_some();
     (has_elections && reached < voters && 2 * reached > voters)
-        .then(|| (texts::keeps_majority(role, reached, voters), None))
+        .then(|| texts::keeps_majority(role, reached, voters))
 }

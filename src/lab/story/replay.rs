@@ -1,6 +1,6 @@
 //! Goes back to a step, and plays an incident or a link again.
 
-use netsplit_scenario::model::{Lock, ParameterValue, StepAction};
+use netsplit_scenario::model::Lock;
 use netsplit_sim::time::Time;
 
 use super::pace::Pace;
@@ -14,9 +14,8 @@ use crate::workspace::Workspace;
 pub(super) struct Replay {
     pace: Pace,
     changes: Vec<Told>,
-    /// It pauses here, unless it has other settings than the run that the user saw.
+    /// It pauses here.
     until: Time,
-    pauses: bool,
 }
 
 pub(super) fn can_go_back(workspace: &Workspace) -> bool {
@@ -46,10 +45,6 @@ impl Story {
         let Some(first) = self.steps().first().filter(|_| can_go_back(workspace)) else { return };
         let from = if self.link.is_some() { Time::ZERO } else { first.at };
         let until = self.keep_list(workspace);
-        self.play(workspace, from, until, true);
-    }
-
-    fn play(&mut self, workspace: &mut Workspace, from: Time, until: Time, pauses: bool) {
         let mut changes = telling::changes(&workspace.runs, until);
         changes.retain(|change| change.from >= from);
         let pace = Pace::new(&workspace.runs[Side::A], &workspace.clock, changes.len());
@@ -58,30 +53,7 @@ impl Story {
         workspace.clock.playing = true;
         workspace.out.announce(texts::REPLAYING);
         workspace.out.push(Effect::Show("stage"));
-        self.replay = Some(Replay { pace, changes, until, pauses });
-    }
-
-    /// Changes the setting that prevented a takeover. Returns the period to give to [`Self::replay_changed`].
-    pub(crate) fn accept_offer(&self, workspace: &mut Workspace) -> Option<(Time, Time)> {
-        let (run, (id, choice)) = (&workspace.runs[Side::A], self.offer?.setting);
-        let (period, mut scenario) =
-            ((run.incident().start()?, run.session.now()), run.session.scenario().clone());
-        scenario.protocol.parameters.insert(id.to_owned(), ParameterValue::Choice(choice.to_owned()));
-        scenario.script.retain_mut(|step| {
-            let StepAction::Configure { parameters, partitioning, .. } = &mut step.action else {
-                return true;
-            };
-            parameters.remove(id).is_none() || !parameters.is_empty() || !partitioning.is_empty()
-        });
-        workspace.begin_undo_group();
-        workspace.edit(Side::A, scenario).then(|| {
-            workspace.example = None;
-            period
-        })
-    }
-
-    pub(crate) fn replay_changed(&mut self, workspace: &mut Workspace, (from, until): (Time, Time)) {
-        self.play(workspace, from, until, false);
+        self.replay = Some(Replay { pace, changes, until });
     }
 
     /// The slow motion that an election or a repair asks for.
@@ -93,10 +65,8 @@ impl Story {
 
     pub(crate) fn skip(&mut self, workspace: &mut Workspace) {
         self.slow_motion.skip();
-        if let Some(replay) = self.replay.as_ref().filter(|replay| replay.pauses) {
+        if let Some(replay) = &self.replay {
             workspace.seek(Side::A, replay.until);
-        } else {
-            self.replay = None;
         }
     }
 
@@ -116,11 +86,7 @@ impl Story {
         }
         self.slow_motion.tick(if workspace.clock.playing { real_ms } else { 0.0 });
         let now = workspace.runs[Side::A].session.now();
-        if self
-            .replay
-            .take_if(|replay| now >= replay.until)
-            .is_some_and(|replay| replay.pauses && now == replay.until)
-        {
+        if self.replay.take_if(|replay| now >= replay.until).is_some_and(|replay| now == replay.until) {
             workspace.clock.pause();
             workspace.out.announce(texts::REPLAY_ENDED);
         }

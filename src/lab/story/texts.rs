@@ -58,8 +58,6 @@ texts! {
     shard_is_paused(shards) = "«Writes are paused» on {shards}";
     pre_vote_prevents(node) = "«Pre-vote» kept {node} from starting an election";
     keeps_majority(role, reached, voters) = "The {role} «keeps its majority»: {reached} of {voters} nodes";
-    WITH_FAILOVER = "Replay with automatic failover";
-    WITHOUT_PRE_VOTE = "Replay without pre-vote";
 }
 
 // Captions.

@@ -7,6 +7,7 @@ mod scripts;
 #[cfg(test)]
 mod tests;
 mod texts;
+pub mod trial;
 
 use std::collections::VecDeque;
 
@@ -33,6 +34,7 @@ use netsplit_gradebook::assignment::{Assignment, open};
 use crate::on_demand::has_scripting;
 use crate::run::script::budget;
 pub use scripts::{LINE_EVENTS, ScriptLines, TurnEffect};
+use trial::{Period, Trials};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Task {
@@ -53,6 +55,12 @@ pub enum Task {
         round: u32,
         link: String,
         cuts_off_leader: bool,
+    },
+    /// Plays each link through the same period. The report includes `round`.
+    Try {
+        round: u32,
+        links: Vec<String>,
+        period: Period,
     },
     /// Checks a run against every consistency model, up to an instant.
     Judge {
@@ -123,6 +131,11 @@ pub enum Report {
         round: u32,
         table: Box<all_modes::Table>,
     },
+    /// For each link. `None` if it is invalid, or needs too many events.
+    Tried {
+        round: u32,
+        outcomes: Vec<Option<trial::Outcome>>,
+    },
     RealSystems(Box<Comparison>),
     Judged {
         until_ns: u64,
@@ -189,6 +202,7 @@ enum ActiveTask {
     Sweep { sweep: Box<Sweep>, jobs: VecDeque<u32>, run: Option<(u32, Box<Run>)> },
     Measure(String, Effort),
     CompareModes { round: u32 },
+    Try { round: u32, trials: Box<Trials> },
     CompareRealSystems,
     Judge { link: String, until: Time },
     Export { session: Box<Session>, until: Time, format: String },
@@ -250,6 +264,9 @@ impl Worker {
                     ActiveTask::CompareModes { round }
                 })
             }
+            Task::Try { round, links, period } => {
+                ActiveTask::Try { round, trials: Trials::new(links, period).into() }
+            }
             Task::CompareRealSystems => ActiveTask::CompareRealSystems,
             Task::Judge { link, until_ns } => ActiveTask::Judge { link, until: Time(until_ns) },
             Task::Export { link, until_ns, format } => match begin(&link) {
@@ -306,6 +323,13 @@ impl Worker {
                 vec![Report::Marked { round, mark }]
             }
             ActiveTask::CompareModes { round } => self.compare_modes(round),
+            ActiveTask::Try { round, mut trials } => match trials.advance(SLICE) {
+                Some(outcomes) => vec![Report::Tried { round, outcomes }, Report::Done],
+                None => {
+                    self.task = Some(ActiveTask::Try { round, trials });
+                    Vec::new()
+                }
+            },
             ActiveTask::TestSolution(solution, testing) => self.test_solution(solution, testing),
             ActiveTask::Search { searcher, next, .. } if next >= searcher.runs() => vec![Report::Done],
             ActiveTask::Search { searcher, next: run, of } => {

@@ -82,6 +82,8 @@ impl Task {
             }
             // The modes replace the script.
             Self::CompareModes { .. } => false,
+            // A scripted run gets no trials.
+            Self::Try { .. } => false,
             Self::Mark { .. } | Self::Measure { .. } | Self::CompareRealSystems | Self::Open { .. } => false,
         }
     }

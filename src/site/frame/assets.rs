@@ -84,6 +84,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/follow",
     "lab/watch",
     "lab/story",
+    "lab/trade",
     "lab/results/guarantees",
     "lab/fallbacks",
     "lab/print",

@@ -61,10 +61,10 @@ test('a crash offers failover and a restart, which fit on a phone', async () => 
   // The first click loads the tools, which try out failover.
   await page.locator('[data-status]').click();
   const failover = control(page, 'offer-failover');
-  assert.equal(await failover.textContent(), 'Let Ada use London replays the run');
+  assert.equal(await failover.textContent(), 'Let Ada use London');
   await assertGood(page, '#status');
   await failover.click();
-  await page.locator('[data-notice]', { hasText: 'Replayed from the start' }).waitFor();
+  await page.locator('[data-designs="final"]').waitFor();
   await failover.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Restart Ashburn', exact: true }).click();
   await control(page, 'restart-replicas').waitFor({ state: 'detached' });
@@ -115,16 +115,17 @@ test('a stale read shows three numbered bars, and the same numbers on the map, a
   }
 });
 
-test('lost writes are replayed with Raft, which loses none', async () => {
+test('lost writes are replayed with a design that loses none', async () => {
   const page = await open(LOST, { reducedMotion: 'no-preference' });
   await says(page, /writes are lost/);
   const lost = await page.getAttribute('[data-lost]', 'data-lost');
   await askWhy(page);
   assert.equal(await page.getAttribute('#why [data-lost]', 'data-lost'), lost);
-  await page.getByRole('button', { name: /Replay with Raft/ }).click();
-  await says(page, /Replaying the same faults/);
+  await page.locator('[data-trade-details]', { hasText: `lost writes fall from ${lost} to 0` }).waitFor();
+  await page.getByRole('button', { name: 'Keep every write' }).click();
+  await page.locator('[data-designs="counting"]').waitFor();
   await hurry(page, 5);
-  await says(page, `${lost} lost writes → 0`);
+  await page.locator('[data-designs="final"]').waitFor();
   assert.equal(await page.locator('[data-lost]').count(), 0);
   assertClean(page);
   await closePage(page);

@@ -37,7 +37,7 @@ export const BUDGETS = [
   { name: 'the list of exercises', limit: 108_000, paths: () => ['exercises/', 'exercises/node-api/'], ready: 'h1' },
   { name: 'the glossary', limit: 108_000, paths: () => ['glossary/', ...longest(matching(/^glossary\/.+/))], ready: 'h1' },
   { name: 'an example', limit: 120_000, paths: () => ['examples/', ...heaviestExample()], ready: 'h1' },
-  { name: 'the lab', limit: 1_090_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'the lab', limit: 1_100_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 /** A reader's way through the course: each stage, a leaderless protocol, practice and an exercise. */

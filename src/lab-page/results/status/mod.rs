@@ -25,8 +25,8 @@ const ONE_LINE: usize = 50;
 /// when another button appears or disappears.
 #[component]
 pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
-    // The buttons at the time of the last click: whether Heal was shown, and the offers of a repair and of failover.
-    let held = use_state(|| (false, None::<Html>, None::<Html>));
+    // The buttons at the time of the last click: whether Heal was shown, and the offers of a repair.
+    let held = use_state(|| (false, None::<Html>));
     let release = use_mut_ref(|| None::<Timeout>);
     let speech = use_mut_ref(Speech::default);
     let lab = &mut *handle.write();
@@ -49,20 +49,18 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
     let buttons = repair_buttons(lab, handle);
     let has_two_repairs = buttons.len() > 1;
     let restart = (!buttons.is_empty()).then(|| buttons.into_iter().collect::<Html>());
-    let failover = lazy::here().and_then(|tools| (tools.failover_button)(lab, handle));
     let can_heal = status::can_heal(lab.run(side));
     let hold = {
-        let (held, buttons) = (held.setter(), (can_heal, restart.clone(), failover.clone()));
+        let (held, buttons) = (held.setter(), (can_heal, restart.clone()));
         move |_: MouseEvent| {
             let held = held.clone();
             held.set(buttons.clone());
             // Replacing the timer cancels that of an earlier click.
-            *release.borrow_mut() = Some(Timeout::new(HOLD_MS, move || held.set((false, None, None))));
+            *release.borrow_mut() = Some(Timeout::new(HOLD_MS, move || held.set((false, None))));
         }
     };
     let (shows_heal, restart) = (can_heal || held.0, restart.or_else(|| held.1.clone()));
-    let failover = failover.or_else(|| held.2.clone());
-    let is_crowded = failover.is_some() || has_two_repairs || shows_heal && restart.is_some();
+    let is_crowded = has_two_repairs || shows_heal && restart.is_some();
     html! {
         <section class={classes!("status", is_crowded.then_some("many-offers"), restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), shows_heal.then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
@@ -73,7 +71,6 @@ pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
                     <button type="button" class="pill main" data-control="watch-offer" onclick={handle.press(|lab, _| lab.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
                 }
                 { for code.filter(|_| !lab.workspace.is_watching()).map(|code| (code.status_button)(lab, handle)) }
-                { for failover }
                 { for restart.clone() }
                 if shows_heal {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
@@ -105,16 +102,6 @@ fn repair_buttons(lab: &Lab, handle: &Handle) -> Vec<Html> {
         .into_iter()
         .filter_map(button)
         .collect()
-}
-
-pub(crate) fn failover_button(lab: &Lab, handle: &Handle) -> Option<Html> {
-    let label = lab.failover.label()?;
-    let onclick = handle.press(|lab, _| lab.failover.accept(&mut lab.workspace));
-    Some(html! {
-        <button type="button" class="pill two-lines" data-control="offer-failover" title={texts::FAILOVER_SAYS} {onclick}>
-            { label }{ " " }<small>{ texts::REPLAYS }</small>
-        </button>
-    })
 }
 
 /// Also appends the sentence to `words`, for screen readers.

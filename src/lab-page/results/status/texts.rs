@@ -6,8 +6,6 @@ texts! {
     STATUS = "Status";
     HEAL = "Heal";
     HEAL_SAYS = "Reconnect every link that is cut";
-    REPLAYS = "replays the run";
-    FAILOVER_SAYS = "Turn on client failover, and replay the run from the start";
     RESET = "Reset";
     RESET_SAYS = "Remove the faults and other changes from this run";
     SKIP = "Skip";

@@ -14,9 +14,7 @@ use crate::widgets::prelude::*;
 
 #[component]
 pub(crate) fn WhyContent(HandleProps { handle }: &HandleProps) -> Html {
-    let (explanation, offer) = handle.look(|lab, side| {
-        (lab.why.explanation(&mut lab.workspace, side), lab.why.offer(&mut lab.workspace, side))
-    });
+    let explanation = handle.look(|lab, side| lab.why.explanation(&mut lab.workspace, side));
     let Some(Explanation { title, bars, says, terms, .. }) = explanation else {
         return html! { if !handle.read().clock().rebuilding { <p>{ texts::NOTHING_TO_EXPLAIN }</p> } };
     };
@@ -30,15 +28,7 @@ pub(crate) fn WhyContent(HandleProps { handle }: &HandleProps) -> Html {
                 <ol>{ for (1..).zip(&bars).map(|(number, one)| bar(number, one, names)) }</ol>
                 <p aria-hidden="true">{ for ticks(&bars).into_iter().map(tick) }{ texts::NOT_TO_SCALE }</p>
             </div>
-            <div class="why-foot">
-                <p>{ marked(&says, names) }{ " " }{ terms }</p>
-                if let Some(offer) = offer {
-                    <p class="offer">
-                        <button type="button" class="pill" data-control="replay" onclick={handle.press(|lab, side| lab.accept_offer(side))}>{ offer.label }</button>
-                        <small>{ offer.price }</small>
-                    </p>
-                }
-            </div>
+            <p class="why-foot">{ marked(&says, names) }{ " " }{ terms }</p>
             { handle.look(details::details) }
         </>
     }

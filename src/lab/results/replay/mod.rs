@@ -163,12 +163,30 @@ impl Replay {
     }
 
     /// Plays a part of the run within a few seconds, and pauses at its end.
-    pub(crate) fn play_part(&mut self, workspace: &mut Workspace, [from, until]: [Time; 2]) {
+    pub(crate) fn play_part(&mut self, workspace: &mut Workspace, part: [Time; 2]) {
+        self.play(workspace, part, false);
+    }
+
+    /// Like [`Self::play_part`], from just before the first fault. A run that was playing plays on afterwards.
+    pub(crate) fn play_incident(
+        &mut self,
+        workspace: &mut Workspace,
+        [first, until]: [Time; 2],
+        was_playing: bool,
+    ) {
+        self.play(
+            workspace,
+            [just_before(first, until), until],
+            was_playing && !workspace.page.reduced_motion,
+        );
+    }
+
+    fn play(&mut self, workspace: &mut Workspace, [from, until]: [Time; 2], was_playing: bool) {
         workspace.seek(Side::A, if workspace.page.reduced_motion { until } else { from });
         let purpose = Purpose::Watch;
         self.start(
             workspace,
-            Playing { purpose, from, until, was_playing: false, changes: 0, result: None, played_on_ms: 0.0 },
+            Playing { purpose, from, until, was_playing, changes: 0, result: None, played_on_ms: 0.0 },
         );
     }
 

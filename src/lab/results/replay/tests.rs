@@ -16,14 +16,8 @@ use crate::shell::tests::{play_on, settle};
 use crate::{Effect, Lab};
 
 fn switch(lab: &mut Lab, protocol: &str) {
-    lab.apply(|lab| {
-        lab.replay_under(
-            replication_modes::MODES
-                .iter()
-                .find(|rule| rule.protocol == protocol)
-                .expect("it is on the menu"),
-        );
-    });
+    let mode = replication_modes::MODES.iter().find(|mode| mode.protocol == protocol);
+    lab.switch_mode(Side::A, mode.expect("it is on the menu").id);
 }
 
 /// Runs frames until the run stops, and counts them.

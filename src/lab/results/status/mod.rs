@@ -1,7 +1,6 @@
 //! The status line under the map: the account's worst consequence with its cause, and a second line for the next one.
 
 mod damage;
-pub mod failover;
 mod faults;
 pub mod health;
 mod leaders;

@@ -28,9 +28,6 @@ texts! {
     END_LOSS = "End message loss";
     FIX_NETWORK = "Fix the network";
     end_faults(count) = "End {count} faults";
-    let_use(clients, place) = "Let {clients} use {place}";
-    OTHER_NODES = "other nodes";
-    replayed_with_failover(clients) = "Replayed from the start, with failover turned on for {clients}.";
 
     // Lost and overwritten writes
     will_be_lost(writes, will, role, leader) = "«{writes} {will} be lost», because the new {role}⟦, {leader},⟧ lacks the data.";

@@ -10,7 +10,6 @@ pub mod explanation;
 pub mod log_divergence;
 pub mod lost_writes;
 pub(crate) mod necessity;
-pub mod offer;
 mod shard;
 mod symptom;
 #[cfg(test)]
@@ -33,7 +32,6 @@ use crate::run::causes::Subject;
 use crate::run::side::{PerSide, Side};
 use crate::workspace::Workspace;
 use necessity::Necessity;
-use offer::Offer;
 
 #[derive(Default)]
 pub struct Why {
@@ -42,8 +40,6 @@ pub struct Why {
     divergence: PerSide<Option<(Time, NodeId, u64)>>,
     /// The faults that the last subject depends on. Finding them takes several replays, so they are kept.
     necessity: PerSide<Option<(Question, Necessity)>>,
-    /// The same for the protocol that is offered.
-    offer: PerSide<Option<(Question, Option<Offer>)>>,
 }
 
 /// A subject, the moment when it became known, and the edit revision of the run.
@@ -138,7 +134,7 @@ impl Why {
     }
 
     pub(crate) fn invalidate(&mut self, side: Side) {
-        (self.divergence[side], self.necessity[side], self.offer[side]) = (None, None, None);
+        (self.divergence[side], self.necessity[side]) = (None, None);
     }
 
     /// The panel explains one moment of one run, so it closes when the user plays, scrubs or changes anything.

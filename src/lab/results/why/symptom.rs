@@ -1,4 +1,4 @@
-//! Recognizes an anomaly in another run, such as a replay without a fault or under another protocol.
+//! Recognizes an anomaly in another run, such as a replay without one of its faults.
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::metrics::meters::Window;

@@ -168,7 +168,6 @@ fn a_stale_read_in_a_partition_shows_the_cut_the_write_and_the_read() {
         "This is expected: R + W is not greater than N, so a read can miss the latest write."
     );
     assert_eq!(lab.badges(Side::A).len(), 3);
-    assert!(lab.why.offer(&mut lab.workspace, Side::A).expect("Raft prevents it").label.contains("Raft"));
 }
 
 #[test]
@@ -225,16 +224,13 @@ fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it()
 }
 
 #[test]
-fn an_unserved_write_names_what_it_waits_for_and_a_protocol_that_would_serve_it() {
+fn an_unserved_write_names_what_it_waits_for() {
     let mut lab = three_cities(SYNCHRONOUS);
     isolate(&mut lab, TOKYO, 3_000);
     let (of_ada, of_chie) = (latest_unserved(&lab, "Ada"), latest_unserved(&lab, "Chie"));
     lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, Subject::Unserved(of_ada)));
     let why = lab.why.explanation(&mut lab.workspace, Side::A).expect("it is explained");
     assert_eq!(bars(&why)[2], "Ashburn: waits for Tokyo");
-    assert!(
-        lab.why.offer(&mut lab.workspace, Side::A).expect("Ashburn has a majority").label.contains("Raft")
-    );
     lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, Subject::Unserved(of_chie)));
     assert!(
         lab.why
@@ -243,30 +239,22 @@ fn an_unserved_write_names_what_it_waits_for_and_a_protocol_that_would_serve_it(
             .says
             .contains("because Tokyo can’t reach the primary.")
     );
-    let offer = lab.why.offer(&mut lab.workspace, Side::A).expect("one replica is enough for some protocols");
-    assert!(
-        !offer.label.contains("Raft") && offer.price.contains("doesn’t guarantee linearizability"),
-        "{}",
-        offer.label
-    );
 }
 
 #[test]
-fn no_protocol_is_offered_against_a_wiped_disk() {
+fn a_loss_is_blamed_on_a_wiped_disk() {
     let mut lab = three_cities(ASYNCHRONOUS);
     isolate(&mut lab, ASHBURN, 1_000);
     lab.act(Action::Wipe(NodeId(0)));
     play_on(&mut lab, 1_000);
     let why = explained(&mut lab, Subject::Violation("no-lost-writes"));
     assert!(why.says.starts_with("Ashburn’s disk was wiped"), "{}", why.says);
-    let offer = lab.why.offer(&mut lab.workspace, Side::A).map(|offer| offer.label);
-    assert!(offer.as_ref().is_none_or(|label| !label.contains("Raft")), "{offer:?}");
 }
 
 #[test]
 #[ignore = "slow"]
-fn everything_is_explained_under_every_protocol_and_each_offer_prevents_it() {
-    let mut offers = 0;
+fn everything_is_explained_under_every_protocol() {
+    let mut explanations = 0;
     for scenario in all_protocols() {
         for fault in all_faults() {
             let played = || {
@@ -287,21 +275,11 @@ fn everything_is_explained_under_every_protocol_and_each_offer_prevents_it() {
                 assert!((1..=5).contains(&why.bars.len()) && !why.says.is_empty(), "{about}: {why:?}");
                 assert!(why.bars.iter().all(|bar| bar.edges[1] - bar.edges[0] > 0.19), "{about}: {why:?}");
                 assert!(!why.terms.contains("bug"), "{about}: {why:?}");
-                let Some(guarantee) =
-                    why.guarantee.filter(|_| lab.why.offer(&mut lab.workspace, Side::A).is_some())
-                else {
-                    continue;
-                };
-                lab.apply(|lab| lab.accept_offer(Side::A));
-                settle(&mut lab);
-                assert_eq!(lab.run(Side::A).session.now(), Time(6_000_000_000), "{about}");
-                assert!(witness(lab.run_mut(Side::A), guarantee.checker()).is_none(), "{about}");
-                assert!(lab.run_mut(Side::A).session.lost_writes().overwritten.is_empty(), "{about}");
-                offers += 1;
+                explanations += 1;
             }
         }
     }
-    assert!(offers > 20, "{offers}");
+    assert!(explanations > 20, "{explanations}");
 }
 
 #[test]

@@ -115,14 +115,6 @@ texts! {
     NO_FAULT = "Delay";
     OPERATOR = "Operator";
 
-    replay_with(protocol) = "Replay with {protocol}";
-    PRICE_MAJORITY = "In return, every write waits for a majority.";
-    PRICE_LEADER = "In return, writes go through one leader.";
-    PRICE_BACKUPS = "In return, writes wait for backups.";
-    PRICE_STALE_READS = "Reads can still be stale.";
-    PRICE_MINORITY = "It needs only a majority, but elections take time.";
-    PRICE_CONSISTENCY = "It doesn’t guarantee linearizability.";
-
     throughput_is_limited(reason, advice) = " Throughput is limited, because {reason}. {advice}";
 
     // Shards

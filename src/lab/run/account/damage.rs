@@ -30,8 +30,7 @@ pub(crate) struct Damage {
 }
 
 impl Damage {
-    pub(super) fn of(run: &mut Run) -> Self {
-        let since = run.account.incidents.latest_start();
+    pub(crate) fn since(run: &mut Run, since: Time) -> Self {
         let [of_incident, of_window] =
             [since, run.account.windows.recent.from].map(|at| run.first_event_from(at));
         let losses = run.lost_writes();

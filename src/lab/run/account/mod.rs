@@ -13,6 +13,7 @@ pub(crate) mod windows;
 use netsplit_scenario::metrics::meters::{Reading, Request, Window};
 use netsplit_sim::frame::{Leaderless, Status};
 use netsplit_sim::ids::OpId;
+use serde::{Deserialize, Serialize};
 
 use super::Run;
 use super::values::Values;
@@ -23,7 +24,7 @@ use pauses::Pause;
 use windows::Windows;
 
 /// What the faults have done, from the worst to the mildest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Consequence {
     /// A forged value, or a violation of the protocol's own property.
     Violation,
@@ -144,7 +145,7 @@ impl Run {
         (self.account.windows, self.account.requests) = Windows::with_requests(self);
         let Account { requests, windows, .. } = &self.account;
         self.account.reading = Reading::of(requests, self.names.clients.len(), windows.recent);
-        self.account.damage = Damage::of(self);
+        self.account.damage = Damage::since(self, self.account.incidents.latest_start());
         (self.account.clients, self.account.stale) = clients::states(self);
         self.account.snapshot += 1;
         self.account.news += u64::from(cards != self.account.card_states());

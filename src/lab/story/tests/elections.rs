@@ -111,7 +111,7 @@ fn a_minority_cant_win_and_skip_ends_the_slow_motion_for_good() {
 }
 
 #[test]
-fn a_setting_that_prevents_a_takeover_is_named_and_can_be_replayed_without() {
+fn a_setting_that_prevents_a_takeover_is_named() {
     let isolation = vec![Action::Site(SiteId(2), SiteAction::CutOff), Action::HealAll];
     for (mode, actions, reason) in [
         ("raft", isolation, "Pre-vote kept Tokyo"),
@@ -123,10 +123,6 @@ fn a_setting_that_prevents_a_takeover_is_named_and_can_be_replayed_without() {
             play_on(&mut lab, 4_000);
         }
         assert!(told(&mut lab).concat().contains(reason), "{:?}", told(&mut lab));
-        lab.apply(Lab::accept_story_offer);
-        settle(&mut lab);
-        play_on(&mut lab, 10_000);
-        assert!(told(&mut lab).concat().contains(" won "), "{:?}", told(&mut lab));
     }
 }
 

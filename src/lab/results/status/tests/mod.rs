@@ -1,6 +1,6 @@
 //! The status line, checked against what the clients see.
 
-mod offers;
+pub(crate) mod offers;
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};

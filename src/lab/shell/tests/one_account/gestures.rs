@@ -7,7 +7,7 @@ use netsplit_sim::time::Span;
 use super::super::returning::random_use::actions::{Act, CHANGES, open_example, pick};
 use super::super::returning::tab::Tab;
 use super::super::*;
-use super::screen;
+use super::{offers, screen};
 use crate::setup::headline::{self, Phrase};
 
 /// No run is played past this, so that opening its link stays fast.
@@ -18,6 +18,8 @@ const END_WITH_SETS: Time = Time(5_000_000_000);
 /// The gestures that this test shares with the test of undo.
 const SHARED: [&str; 8] = ["scrub", "fault", "drag", "protocol", "add", "remove", "undo", "compare"];
 
+pub(super) const ACCEPT: &str = "accept an offer";
+
 const OWN: &[(&str, u64, Act)] = &[
     ("hit the leader", 10, hit_the_leader),
     ("click a link", 4, click_a_link),
@@ -26,7 +28,8 @@ const OWN: &[(&str, u64, Act)] = &[
     ("protocol", 2, choose_mode),
     ("watch", 2, watch),
     ("why", 3, ask_why),
-    ("accept an offer", 2, accept_an_offer),
+    ("fail over", 1, fail_over),
+    (ACCEPT, 4, accept_an_offer),
 ];
 
 /// Each gesture as often as its weight says.
@@ -100,6 +103,25 @@ fn hit_the_leader(tab: &mut Tab, random: &mut Random) -> String {
     format!("{name} {node:?}")
 }
 
+/// A takeover needs the right mode and some time, so the other gestures rarely cause one.
+fn fail_over(tab: &mut Tab, random: &mut Random) -> String {
+    let mode = pick(random, &["raft", "failover"]);
+    tab.does(|lab| lab.switch_mode(Side::A, mode));
+    play_on(tab, random);
+    let fault = hit_the_leader(tab, random);
+    play_on(tab, random);
+    format!("{mode}, {fault}")
+}
+
+/// Without a fault, there is rarely an offer.
+fn accept_an_offer(tab: &mut Tab, random: &mut Random) -> String {
+    if tab.lab.run(Side::A).incident().start().is_none() {
+        pick(random, &[hit_the_leader, click_a_link])(tab, random);
+    }
+    play_on(tab, random);
+    offers::accept(tab)
+}
+
 fn click_a_link(tab: &mut Tab, random: &mut Random) -> String {
     let [a, b] = [(); 2].map(|()| any_node(tab, random));
     if a != b {
@@ -151,17 +173,6 @@ fn ask_why(tab: &mut Tab, _: &mut Random) -> String {
             lab.why.open_here(&mut lab.workspace, Side::A, subject);
         }
         _ => lab.why.close(&mut lab.workspace, Side::A),
-    });
-    String::new()
-}
-
-fn accept_an_offer(tab: &mut Tab, _: &mut Random) -> String {
-    tab.does(|lab| {
-        if lab.failover.label().is_some() {
-            lab.failover.accept(&mut lab.workspace);
-        } else if lab.story.list(&lab.workspace).is_some_and(|list| list.offer.is_some()) {
-            lab.accept_story_offer();
-        }
     });
     String::new()
 }

@@ -5,6 +5,7 @@
 
 mod cases;
 mod gestures;
+mod offers;
 mod recount;
 mod rules;
 mod screen;
@@ -66,6 +67,9 @@ impl Tally {
         for _ in 0..GESTURES {
             let (name, act) = pick(&mut random, &weighted);
             let details = act(&mut tab, &mut random);
+            if name == gestures::ACCEPT && !details.is_empty() {
+                *self.cases.entry(rules::OFFERS_ARE_KEPT).or_default() += 1;
+            }
             log.push(format!("{name} {details} at {} ms", tab.lab.run(Side::A).session.now().as_ms()));
             let mut screen = self.check(&mut tab.lab, None, log);
             for _ in 0..1 + random.below(3) {
@@ -112,7 +116,8 @@ fn the_screen_never_contradicts_itself() {
     });
     let seeds = chosen.unwrap_or(0..scaled(500));
     let tally = Tally::of(seeds.clone());
-    for (name, _) in RULES.iter().filter(|_| seeds.end - seeds.start >= 100) {
+    let names = RULES.iter().map(|(name, _)| name).chain([&rules::OFFERS_ARE_KEPT]);
+    for name in names.filter(|_| seeds.end - seeds.start >= 100) {
         assert!(tally.cases.contains_key(name), "no case has tested the rule: {name}");
     }
 }

@@ -11,7 +11,7 @@ use netsplit_sim::time::Span;
 use super::super::*;
 use crate::run::Run;
 
-const DEADLINE: Span = Span::from_s(1);
+pub(super) const DEADLINE: Span = Span::from_s(1);
 
 /// Whether an action ends a fault.
 type Ends = Box<dyn Fn(&Action) -> bool>;
@@ -226,7 +226,7 @@ impl<'a> Recount<'a> {
 
 /// Whether it missed a write that was acknowledged before it began, and that has a higher version than its value or
 /// began after that value was acknowledged.
-fn is_stale(all: &[Operation], read: &Operation) -> bool {
+pub(super) fn is_stale(all: &[Operation], read: &Operation) -> bool {
     let is_known = |one: &&Operation| {
         one.call.key() == read.call.key()
             && matches!(one.outcome, Outcome::Written | Outcome::Swapped)

@@ -40,10 +40,11 @@ pub(super) const RULES: [(&str, Rule); 21] = [
     ("10c. a takeover's cause is listed before it", takeovers_have_causes),
     ("11. a pause ends at the first acknowledged write that was sent after a fault", pauses_end_at_a_write),
     ("12. there is one numbering, and a node has one name", one_numbering_and_one_name),
-    ("13. each active fault has a button that ends it", faults_have_buttons),
+    ("13a. each active fault has a button that ends it", faults_have_buttons),
     ("15. a pre-vote is called a pre-vote everywhere", pre_votes_agree),
     ("16. the meter doesn't deny reads that the cards time", reads_are_not_denied),
 ];
+pub(super) const OFFERS_ARE_KEPT: &str = "13b. an accepted offer gives the totals on its label";
 pub(super) const SAME_BY_LINK: &str = "14. the link shows the same screen";
 
 const NO_WORKLOAD: &str =

@@ -1,0 +1,60 @@
+//! The trade button with its small line, and the table of two designs.
+
+mod texts;
+
+use netsplit_lab::trade::table::{Cell, Row, Table};
+
+use crate::widgets::icons::{Icon, button};
+use crate::widgets::prelude::*;
+use crate::widgets::translate_unless_number;
+
+/// The values of `data-design`.
+const DESIGNS: [&str; 2] = ["previous", "current"];
+
+#[component]
+pub(crate) fn TradeButton(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
+    let is_ready = lab.trade.offer().is_some();
+    let Some(offer) = lab.trade.offer().or(lab.trade.accepted()) else { return Html::default() };
+    // A disabled button would lose the keyboard's focus.
+    html! {
+        <div class="trade">
+            <button type="button" class="pill main" data-control={is_ready.then_some(offer.control)} aria-disabled={(!is_ready).then_some("true")}
+                aria-describedby="trade-details" onclick={handle.press(|lab, _| lab.accept_trade())}>{ offer.label.clone() }</button>
+            <p id="trade-details" data-trade-details="">{ offer.details.clone() }</p>
+        </div>
+    }
+}
+
+#[component]
+pub(crate) fn DesignsTable(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
+    let Some(Table { period, caption, designs, rows, is_counting }) = lab.trade.table(lab.run(Side::A))
+    else {
+        return Html::default();
+    };
+    let heading =
+        |(name, design): (String, &'static str)| html! { <th scope="col" data-design={design}>{ name }</th> };
+    html! {
+        <section class="designs" aria-label={texts::BOTH_DESIGNS}>
+            <table data-designs={if is_counting { "counting" } else { "final" }} data-from-ns={period.from_ns.to_string()} data-to-ns={period.until_ns.to_string()}>
+                <thead><tr>
+                    <td>{ button(Icon::CLOSE, texts::CLOSE, "designs-close", false, handle.press(|lab, _| lab.trade.close_table(&mut lab.workspace))) }<span>{ caption }</span></td>
+                    { for designs.into_iter().zip(DESIGNS).map(heading) }
+                </tr></thead>
+                <tbody>{ for rows.into_iter().map(row) }</tbody>
+            </table>
+        </section>
+    }
+}
+
+fn row(Row { id, title, meter, cells }: Row) -> Html {
+    let cell = |(Cell { value, text, note, tone }, design): (Cell, &'static str)| {
+        html! {
+            <td class={tone.class()} data-design={design} data-value={value.map(|value| value.to_string())}>
+                <b translate={translate_unless_number(&text)}>{ text.clone() }</b>{ " " }<small>{ note }</small>
+            </td>
+        }
+    };
+    html! { <tr data-total={id}><th scope="row">{ title }{ " " }<small>{ meter }</small></th>{ for cells.into_iter().zip(DESIGNS).map(cell) }</tr> }
+}

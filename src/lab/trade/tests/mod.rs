@@ -1,0 +1,250 @@
+//! The offers of the trade button. The test that the screen never contradicts itself recounts their totals.
+
+mod settings;
+mod table;
+
+use netsplit_experiments::replication_modes::MODES;
+use netsplit_scenario::model::{Lock, Step, StepAction};
+use netsplit_sim::action::{Action, Lie};
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::{Span, Time};
+
+use super::offer::PREFERRED;
+use crate::map::health::tests::running;
+use crate::page::effect::Effect;
+use crate::page::job_queue::JobQueue;
+use crate::results::why::tests::{ASHBURN, ASYNCHRONOUS, TOKYO, failed_over, heal, isolate, three_cities};
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
+use crate::shell::tests::{lab, play_on, play_to, settle};
+use crate::worker::{Worker, report_bytes, report_of, task_bytes, task_of};
+use crate::{Lab, examples, setup};
+
+/// Pauses, and lets a worker try the remedies. It starts the search again, because other helpers drop the page's effects.
+pub(crate) fn try_remedies(lab: &mut Lab) {
+    lab.pause();
+    settle(lab);
+    lab.tick(0.0, &mut || true);
+    (lab.trade.search, lab.trade.seen) = (None, None);
+    let goals = lab.trade.goals.clone();
+    let mut effects = lab.tick(0.0, &mut || true);
+    if lab.trade.goals.is_empty() {
+        lab.trade.goals = goals;
+    }
+    while lab.is_animating() {
+        effects.extend(lab.tick(0.0, &mut || true));
+    }
+    for effect in effects {
+        let (mut worker, Effect::Work(JobQueue::Trials, task)) = (Worker::default(), effect) else {
+            continue;
+        };
+        worker.begin(task_of(&task_bytes(&task)).expect("it is a task"));
+        while worker.is_busy() {
+            for report in worker.work() {
+                lab.apply(|lab| {
+                    lab.on_report(
+                        JobQueue::Trials,
+                        report_of(&report_bytes(&report)).expect("it is a report"),
+                    )
+                });
+            }
+        }
+    }
+    lab.tick(0.0, &mut || true);
+}
+
+/// The button's label, or nothing.
+pub(crate) fn offered(lab: &mut Lab) -> String {
+    try_remedies(lab);
+    lab.trade.offer().map(|offer| offer.label.clone()).unwrap_or_default()
+}
+
+/// Presses the button. The tests ask for reduced motion, so the run is at the end of the replay afterwards.
+pub(crate) fn press(lab: &mut Lab) {
+    assert!(lab.trade.offer().is_some(), "nothing is offered");
+    lab.apply(Lab::accept_trade);
+    settle(lab);
+}
+
+fn first_screen(at_ms: u64) -> Lab {
+    let mut lab = lab();
+    assert!(lab.load(examples::ALL[examples::place_of("three-cities")].scenario()));
+    play_to(&mut lab, Time::ZERO + Span::from_ms(at_ms));
+    lab
+}
+
+fn cut_off_tokyo() -> Lab {
+    let mut lab = first_screen(5_000);
+    isolate(&mut lab, TOKYO, 2_000);
+    lab
+}
+
+fn details(lab: &Lab) -> &str {
+    lab.trade.offer().map_or("", |offer| &offer.details)
+}
+
+/// The previous design's value and the current one's.
+fn row(lab: &Lab, id: &str) -> [f64; 2] {
+    let table = lab.trade.table(lab.run(Side::A)).expect("the table is open");
+    let row = table.rows.into_iter().find(|row| row.id == id).expect("it has this row");
+    row.cells.map(|cell| cell.value.unwrap_or(f64::NAN))
+}
+
+#[test]
+fn the_preferred_modes_exist() {
+    assert!(PREFERRED.iter().all(|id| MODES.iter().any(|mode| mode.id == *id)));
+}
+
+#[test]
+fn the_button_alternates_between_the_two_sides_of_the_trade() {
+    let mut lab = cut_off_tokyo();
+    assert_eq!(offered(&mut lab), "Keep serving");
+    let promised = details(&lab).replace('\u{a0}', " ");
+    press(&mut lab);
+    let ([failed, now_failed], [_, stale], [_, lost]) =
+        (row(&lab, "failed"), row(&lab, "stale"), row(&lab, "lost"));
+    assert!(failed > 50.0 && now_failed == 0.0 && stale > 10.0 && lost > 0.0, "{promised}");
+    assert_eq!(
+        promised,
+        format!(
+            "Replays this run with multi-leader (last write wins). From 5.0 s to 10.0 s, failed requests fall from {failed} to 0, \
+             but lost writes rise from 0 to {lost} after a heal and stale reads rise from 0 to {stale}."
+        )
+    );
+    assert_eq!(offered(&mut lab), "Keep reads fresh");
+    press(&mut lab);
+    let unserved: Vec<bool> =
+        lab.run(Side::A).account.clients.iter().map(|one| one.unserved().is_some()).collect();
+    assert_eq!((row(&lab, "stale"), unserved), ([stale, 0.0], vec![false, false, true]));
+    assert_eq!(offered(&mut lab), "Keep serving");
+}
+
+/// Cuts a link of the first screen, and presses the button until the table has failed requests beside stale reads.
+fn clicks_to_the_trade(link: [u16; 2], at_ms: u64) -> usize {
+    let (mut lab, mut labels) = (first_screen(at_ms), Vec::new());
+    lab.toggle_link(NodeId(link[0]).into(), NodeId(link[1]).into());
+    for clicks in 2..8 {
+        // The user waits until there is a button.
+        let label =
+            (0..10).map(|_| (play_on(&mut lab, 1_500), offered(&mut lab)).1).find(|label| !label.is_empty());
+        labels.push(format!("{label:?}: {}", details(&lab)));
+        assert!(label.is_some(), "{link:?} at {at_ms} ms: {labels:?}");
+        press(&mut lab);
+        if lab.trade.look().1 && row(&lab, "failed")[0] > 0.0 && row(&lab, "stale")[1] > 0.0 {
+            return clicks;
+        }
+        try_remedies(&mut lab);
+    }
+    panic!("{link:?} at {at_ms} ms: {labels:?}")
+}
+
+#[test]
+#[ignore = "slow"]
+fn whichever_link_is_cut_first_the_trade_is_at_most_four_clicks_away() {
+    for link in [[0, 1], [0, 2], [1, 2]] {
+        for at_ms in (0..netsplit_test_seeds::scaled(20)).map(|time| 1_000 + time * 1_337) {
+            assert!(clicks_to_the_trade(link, at_ms) <= 4, "{link:?} at {at_ms} ms");
+        }
+    }
+}
+
+#[test]
+fn a_masked_cut_offers_to_cut_a_site_off() {
+    let mut lab = first_screen(5_000);
+    lab.toggle_link(NodeId(1).into(), NodeId(2).into());
+    assert_eq!(offered(&mut lab), "Cut Tokyo off");
+    press(&mut lab);
+    play_on(&mut lab, 2_000);
+    assert_eq!(offered(&mut lab), "Keep serving");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_cut_after_ten_minutes_gets_its_offer() {
+    let mut lab = first_screen(600_000);
+    isolate(&mut lab, TOKYO, 2_000);
+    assert_eq!(offered(&mut lab), "Keep serving");
+}
+
+#[test]
+fn writes_are_kept_whether_they_will_be_lost_or_are_lost() {
+    let mut lab = failed_over();
+    for is_healed in [false, true] {
+        assert_eq!(offered(&mut lab), "Keep every write");
+        assert_eq!(details(&lab).contains("to 0 after a heal"), !is_healed, "{}", details(&lab));
+        heal(&mut lab, 2_000);
+    }
+    let lost = lab.run_mut(Side::A).session.lost_writes().discarded.len();
+    try_remedies(&mut lab);
+    press(&mut lab);
+    assert_eq!(row(&lab, "lost"), [lost as f64, 0.0]);
+}
+
+#[test]
+fn no_mode_is_offered_against_a_wiped_disk_because_none_guarantees_anything_then() {
+    let mut lab = three_cities(ASYNCHRONOUS);
+    isolate(&mut lab, ASHBURN, 1_000);
+    lab.act(Action::Wipe(NodeId(0)));
+    play_on(&mut lab, 1_000);
+    assert!(!lab.run(Side::A).account.damage.lost.is_empty());
+    assert_ne!(offered(&mut lab), "Keep every write");
+}
+
+#[test]
+fn forged_reads_are_not_fresh() {
+    let mut lab = first_screen(0);
+    lab.apply(|lab| lab.choose_entry(Side::A, setup::headline::Phrase::Nodes, "5"));
+    lab.switch_mode(Side::A, "quorum");
+    play_on(&mut lab, 2_000);
+    assert!(lab.act(Action::Lie(NodeId(0), Some(Lie::Colluding))));
+    play_on(&mut lab, 3_000);
+    assert_eq!(offered(&mut lab), "Keep reads fresh");
+    assert!(details(&lab).starts_with("Replays this run with Byzantine quorums."), "{}", details(&lab));
+}
+
+#[test]
+fn nothing_is_offered_if_the_design_recovers_by_itself_or_a_later_step_repairs_it() {
+    let mut lab = first_screen(0);
+    lab.switch_mode(Side::A, "raft");
+    play_on(&mut lab, 5_000);
+    lab.act(Action::Crash(NodeId(0)));
+    play_on(&mut lab, 1_300);
+    assert!(lab.run(Side::A).account.unserved_clients() > 0);
+    assert_eq!(offered(&mut lab), "");
+
+    let mut scenario = first_screen(0).run(Side::A).session.scenario().clone();
+    let at = |ms, action| Step { at: Time::ZERO + Span::from_ms(ms), action: StepAction::Do(action) };
+    scenario.script = vec![at(2_500, Action::Crash(NodeId(2))), at(4_100, Action::Restart(NodeId(2)))];
+    let mut lab = running(scenario);
+    assert!(lab.run(Side::A).account.unserved_clients() > 0);
+    assert_eq!(offered(&mut lab), "");
+}
+
+#[test]
+fn there_is_no_trade_in_a_comparison_under_a_lock_or_for_another_purpose() {
+    let mut compared = cut_off_tokyo();
+    compared.start_comparison();
+    let mut scenario = cut_off_tokyo().run(Side::A).session.scenario().clone();
+    scenario.locked = [Lock::Protocol].into_iter().collect();
+    let mut locked = running(scenario);
+    play_on(&mut locked, 3_000);
+    let mut lock = cut_off_tokyo();
+    lock.switch_mode(Side::A, "paxos");
+    for lab in [&mut compared, &mut locked, &mut lock] {
+        assert_eq!(offered(lab), "");
+        assert!(lab.run(Side::A).account.unserved_clients() > 0);
+    }
+}
+
+#[test]
+fn a_worker_that_does_not_load_causes_no_notice() {
+    let mut lab = cut_off_tokyo();
+    let effects: Vec<Effect> = (0..30).flat_map(|_| lab.tick(0.0, &mut || true)).collect();
+    let tasks = effects
+        .into_iter()
+        .filter_map(|effect| if let Effect::Work(_, task) = effect { Some(task) } else { None });
+    let tasks: Vec<_> = tasks.collect();
+    assert_eq!(tasks.len(), 1);
+    lab.apply(|lab| lab.on_worker_lost(JobQueue::Trials, tasks));
+    assert!(lab.workspace.out.notices().is_empty() && lab.trade.offer().is_none());
+}

@@ -1,0 +1,64 @@
+// The trade button, and the table of two designs.
+
+import assert from 'node:assert/strict';
+
+import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, play } from '../support/lab.mjs';
+import { test } from '../support/tiers.mjs';
+
+const site = useSite();
+
+async function firstScreen(options) {
+  const page = await openPage(site.browser, site.url, { newcomer: true, ...options });
+  await waitForApp(page);
+  await hurry(page, 5);
+  return page;
+}
+
+/** The previous design's total and the current one's, once the table has stopped counting. */
+const totals = async (page, row) => {
+  const cells = page.locator(`[data-designs="final"] [data-total="${row}"] [data-design]`);
+  await cells.first().waitFor();
+  return cells.evaluateAll((all) => all.map((cell) => Number(cell.getAttribute('data-value'))));
+};
+
+test('the keyboard makes the trade and keeps its focus, and a reload and Undo work', async () => {
+  const page = await firstScreen({ viewport: { width: 1280, height: 720 }, reducedMotion: 'no-preference' });
+  await page.locator('[data-link="n2-n3"]').press('Enter');
+  await control(page, 'cut-off').press('Enter');
+  await control(page, 'trade').filter({ hasText: 'Keep serving' }).waitFor();
+  const promised = await page.textContent('[data-trade-details]');
+  await control(page, 'trade').press('Enter');
+  const [failed, stale] = [await totals(page, 'failed'), await totals(page, 'stale')];
+  assert.ok(promised.includes(`failed requests fall from ${failed[0]} to ${failed[1]}`), promised);
+  assert.ok(failed[0] > 0 && stale[0] === 0 && stale[1] > 0, `${failed} failed, and ${stale} were stale`);
+  await page.locator('[data-control="trade"]:focus', { hasText: 'Keep reads fresh' }).waitFor();
+  await assertGood(page, '.results');
+
+  await page.waitForURL(/before=/);
+  await page.reload();
+  assert.deepEqual(await totals(page, 'failed'), failed);
+  await control(page, 'undo').click();
+  await page.locator('#word-rule', { hasText: 'synchronous replication' }).waitFor();
+  await page.locator('[data-designs]').waitFor({ state: 'detached' });
+  assertClean(page);
+  await closePage(page);
+});
+
+test('on a phone with reduced motion, the result opens paused, and the map stays where it is', async () => {
+  const page = await firstScreen({ viewport: { width: 390, height: 844 }, touch: true, colorScheme: 'dark' });
+  const map = await page.locator('#stage').boundingBox();
+  await page.locator('[data-link="n2-n3"]').press('Enter');
+  await control(page, 'cut-off').tap();
+  await play(page, true);
+  await control(page, 'trade').tap();
+  assert.ok((await totals(page, 'stale'))[1] > 0);
+  await page.locator('[data-playing="false"]').waitFor();
+  await control(page, 'trade').waitFor();
+  assert.deepEqual(await page.locator('#stage').boundingBox(), map);
+  await assertGood(page, '.results');
+  await control(page, 'designs-close').tap();
+  await page.locator('[data-meter="availability"]').waitFor();
+  assertClean(page);
+  await closePage(page);
+});
