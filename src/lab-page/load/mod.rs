@@ -1,4 +1,4 @@
-//! The row of controls below the map: the load, the choice of keys, and the Add button.
+//! The row of controls below the map: the load, the choice of keys, “Watch one key” and Add.
 
 #[cfg(test)]
 mod tests;
@@ -10,6 +10,7 @@ use netsplit_lab::sharding::actions::can_change_membership;
 use netsplit_lab::workspace::locks::{Lock, REASON};
 
 use crate::membership;
+use crate::widgets::buttons::phone_item;
 use crate::widgets::lazy::{self, SHARDING};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
@@ -24,30 +25,35 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
         let can_add = membership::can_add(lab) && !workspace.is_watching();
         (workspace.shows_load(), load::can_toggle(workspace), has_shards, can_add)
     });
+    let can_watch = crate::watch::can_start(&handle.read());
     let class =
         classes!("control-row", is_open.then_some("open"), (!is_open && !has_shards).then_some("alone"));
     html! {
         <>
-        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || can_toggle || can_add)}>
+        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || can_toggle || can_add || can_watch)}>
             if can_toggle {
-                <button type="button" class="text load-name" data-control="load" aria-expanded={is_open.to_string()}
+                <button type="button" class="text map-link load-name" data-control="load" aria-expanded={is_open.to_string()}
                     title={if is_open { texts::HIDE } else { texts::SHOW }} onclick={handle.press(|lab, _| load::toggle(&mut lab.workspace))}>
                     { if is_open { texts::LOAD } else { texts::CHANGE_THE_LOAD } }
                 </button>
             } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
             { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
-            <div class="row-buttons">{ for SHARDING.get().map(|code| (code.row_buttons)(handle)) }{ for can_add.then(|| membership::button(handle)) }</div>
+            <div class="row-buttons">{ for can_watch.then(|| crate::watch::start_button(handle)) }{ for SHARDING.get().map(|code| (code.row_buttons)(handle)) }{ for can_add.then(|| membership::button(handle)) }</div>
         </div>
         { for membership::bar(handle) }
         </>
     }
 }
 
-pub(crate) fn buttons(handle: &Handle) -> Html {
+/// A phone has no room for these links on the map, so its More menu has them.
+pub(crate) fn menu_items(lab: &Lab, handle: &Handle) -> Html {
+    let add = handle.press(|lab, _| lab.add_bar.toggle());
     html! {
         <>
-            if handle.read().map(Side::A).is_tiled() { { crate::watch::start_button(handle, &|_| "in-row") } }
-            { crate::sharding::band::split_button(handle) }
+            if membership::can_add(lab) { { phone_item("more-add", texts::ADD, add) } }
+            if load::can_toggle(&lab.workspace) && !lab.workspace.shows_load() {
+                { phone_item("more-load", texts::CHANGE_THE_LOAD, handle.press(|lab, _| load::toggle(&mut lab.workspace))) }
+            }
         </>
     }
 }

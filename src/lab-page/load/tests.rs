@@ -28,12 +28,12 @@ fn slide(lab: &mut Lab, position: &str) {
 #[test]
 fn the_first_screen_hides_the_load_until_it_is_asked_for() {
     let (mut lab, controls, meters) = shown(page("#/example/three-cities"), "closed");
-    assert_eq!((&*controls, &*meters), ("load add-node", "latency consistency availability"));
+    assert_eq!((&*controls, &*meters), ("load watch-key add-node", "latency consistency availability"));
     load::toggle(&mut lab.workspace);
     play(&mut lab, 170);
     slide(&mut lab, "6");
     let (lab, controls, meters) = shown(lab, "open");
-    assert_eq!(controls, "load load-rate load-keys add-node");
+    assert_eq!(controls, "load load-rate load-keys watch-key add-node");
     assert_eq!(meters, "throughput latency consistency availability");
     let (_, meters) = picture(lab, "meters");
     assert!(meters.contains("data-control=\"set-capacity\""));

@@ -5,6 +5,7 @@ use netsplit_texts::texts;
 texts! {
     CONTROLS = "Load and nodes";
     LOAD = "Load";
+    ADD = "Add a node or a client";
     CHANGE_THE_LOAD = "Change the load";
     SHOW = "Show the load’s controls and the throughput meter";
     HIDE = "Hide the load’s controls and the throughput meter";

@@ -1,14 +1,13 @@
-//! The background: the map of the world and its compass, the sides of a partition, and the cards of the sites.
+//! The background: the map of the world, the sides of a partition, and the cards of the sites.
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::cards::{SIGN, SiteCard};
 use netsplit_lab::map::layout::tiles::COUNT_LINE;
-use netsplit_lab::map::north::Compass;
 use netsplit_lab::map::picture::{Ghost, MapPicture};
 
 use crate::browser::platform::{element_id, file_address};
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{circle, line, path, px, rect, text, translate};
+use crate::widgets::shapes::{circle, line, path, px, rect, text};
 
 /// Sides share these tints, because a rift separates them anyway.
 const TINTS: [&str; 3] = ["land side-0", "land side-1", "land side-2"];
@@ -35,19 +34,7 @@ pub(crate) fn ground(picture: &MapPicture) -> Html {
                     transform={format!("matrix({:.6} {:.6} {:.6} {:.6} {:.1} {:.1})", across.x, across.y, down.x, down.y, corner.x, corner.y)} />
             }
             <g>{ for picture.lands.borders.iter().map(|[from, to]| line("rift", *from, *to)) }</g>
-            { for picture.compass.map(compass) }
         </>
-    }
-}
-
-/// A needle with an upright N at its tip.
-fn compass(Compass { at, north }: Compass) -> Html {
-    html! {
-        <g class="compass" data-north={px(north)} transform={format!("{} rotate({})", translate(at), px(north))}>
-            { circle("", Point::ZERO, 19.0) }
-            { path("needle", "M0-2 5 14 0 10-5 14z".to_owned()) }
-            <path d="M-3 4v-8l6 8v-8" transform={format!("translate(0 -10) rotate({})", px(-north))} />
-        </g>
     }
 }
 

@@ -1,28 +1,27 @@
-//! A client on the map: a label with its name and its read and write latencies, and any problem below them.
+//! A client on the map: its face, its name, and either its problem or its read and write latencies.
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::Trouble;
-use netsplit_lab::map::layout::detail::{CLIENT_LINES, text_width};
+use netsplit_lab::map::layout::detail::{CLIENT_LINES, FACE_ROOM, text_width};
 use netsplit_lab::map::picture::{ClientMark, MapPicture};
 
+use super::portrait::portrait;
 use super::{menu_button, texts};
 use crate::browser::platform::element_id;
 use crate::widgets::lazy::SHARDING;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{fitted, px, rect, symbol, translate};
+use crate::widgets::shapes::{px, rect, translate};
 
-pub(crate) const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
-/// The width of the person icon, including the gap after it.
-const ICON: f64 = 18.0;
+const FACE: f64 = 23.0;
+const CORNER: f64 = 16.0;
 const FONT_SIZE: f64 = 16.0;
 const LATENCY_SIZE: f64 = 15.0;
-/// Latencies are abbreviated rather than set smaller than this, which is 11 px on a phone.
+/// Latencies are abbreviated and problems take two lines, rather than being set smaller than this. It is 11 px on a phone.
 const SMALLEST_SIZE: f64 = 14.1;
-/// The maximum width of the last line. A longer one gets a smaller font.
-const LABEL_ROOM: f64 = 110.0;
+const LINE: f64 = 15.5;
 
 pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
-    let (endpoint, (first, second)) = (&mark.endpoint, CLIENT_LINES);
+    let endpoint = &mark.endpoint;
     let scale = if picture.is_tiled { 1.0 } else { picture.detail.client_scale() };
     let class = classes!(
         "site",
@@ -35,28 +34,24 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
         picture.dimmed.contains(&mark.client.into()).then_some("dimmed"),
     );
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.client.into()));
-    let (heading, width) = heading(mark, picture.detail.latency_room(picture.size));
-    let side = width.max(text_width(&mark.label, FONT_SIZE).min(LABEL_ROOM)) / 2.0 + 7.0;
-    let (more, corner) = (if mark.label.is_empty() { 0.0 } else { second / 2.0 }, 10.0);
     let (body, corner, (heading, label, reach)) = match mark.area.zip(SHARDING.get()) {
         Some((area, code)) => {
             (area.centred_on(Point::default()), area.half_height().min(15.0), (code.client)(mark, area))
         }
         None => {
-            let label = fitted("outcome", first / 2.0 + second - 5.0, &mark.label, FONT_SIZE, LABEL_ROOM);
-            // The hit area extends below the label, so that it is large enough for a finger.
-            let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 3.0), side, second + 1.0);
-            (Rect::around(Point::new(0.0, more), side, first / 2.0 + more), corner, (heading, label, reach))
+            let (body, content) = content(mark, picture.detail.latency_room(picture.size));
+            // Three lines of text need squarer corners.
+            (body, if body.height > 2.0 * FACE { CORNER } else { FACE }, content)
         }
     };
     let area = |margin: f64| body.grown(margin);
     let button = if picture.is_tiled {
         Point::new(body.half_width(), -body.half_height())
     } else {
-        Point::new(side + 16.0, -10.0)
+        Point::new(body.right() + 16.0, -10.0)
     };
     let label = match (mark.trouble, handle) {
-        (Some(trouble), Some(handle)) => {
+        (Some(trouble), Some(handle)) if !mark.is_small || picture.is_tiled => {
             let (onclick, onkeydown) = handle
                 .press_or_key(move |lab, side| lab.why.open(&mut lab.workspace, side, trouble.subject()));
             html! {
@@ -86,29 +81,56 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
     }
 }
 
-/// The icon, the name and the latencies, centred on the origin, and their width. The latencies get at most `room`.
-fn heading(mark: &ClientMark, room: f64) -> (Html, f64) {
-    let name = text_width(&mark.endpoint.name, FONT_SIZE);
-    let lines: Vec<[String; 2]> = mark.latency.iter().map(|one| one.words(room / SMALLEST_SIZE)).collect();
-    let ems = lines.iter().map(|words| text_width(&words.concat(), 1.0)).fold(1.0, f64::max);
-    let size = LATENCY_SIZE.min(room / ems);
-    // Beside the latencies, the icon is above the name to save width.
-    let (width, icon, icon_scale, name_at) = if lines.is_empty() {
-        (ICON + name, Point::new(7.0 - f64::midpoint(ICON, name), 0.0), 1.0, Point::new(ICON / 2.0, 5.5))
-    } else {
-        let x = -f64::midpoint(10.0, ems * size);
-        (name.max(ICON) - 2.0 * x, Point::new(x, -8.0), 0.75, Point::new(x, 13.0))
-    };
-    let baselines = if lines.len() == 1 { [5.0; 2] } else { [-3.0, 13.0] };
-    let line = |([start, now], y): ([String; 2], f64)| {
-        html! { <tspan x={px(width / 2.0)} y={px(y)}>{ start }<tspan class="latency">{ now }</tspan></tspan> }
+/// A problem in one line, or in two if it would be too small to read.
+fn problem_lines(label: &str, room: f64) -> Vec<&str> {
+    match label.split_once(' ').filter(|_| text_width(label, SMALLEST_SIZE) > room) {
+        Some((first, rest)) => vec![first, rest],
+        None => vec![label],
+    }
+}
+
+/// The label's outline, then the face with the name and the latencies, the problem, and the area that explains the problem.
+/// The text gets at most `room`.
+fn content(mark: &ClientMark, room: f64) -> (Rect, (Html, Html, Rect)) {
+    let (name, has_latencies) =
+        (&mark.endpoint.name, mark.trouble.is_none() && !mark.is_small && !mark.latency.is_empty());
+    let mut latencies: Vec<[String; 2]> =
+        mark.latency.iter().filter(|_| has_latencies).map(|one| one.words(room / SMALLEST_SIZE)).collect();
+    let mut problem = Vec::new();
+    if has_latencies && !mark.label.is_empty() {
+        // Any other label takes the line of the reads.
+        latencies.drain(..latencies.len() - 1);
+        latencies.insert(0, [mark.label.clone(), String::new()]);
+    } else if !mark.is_small && !mark.label.is_empty() {
+        problem = problem_lines(&mark.label, room);
+    }
+    let ems = latencies
+        .iter()
+        .map(|words| text_width(&words.concat(), 1.0))
+        .chain(problem.iter().map(|line| text_width(line, 1.05)));
+    let ems = ems.fold(1.0, f64::max);
+    let size = if has_latencies { LATENCY_SIZE } else { FONT_SIZE }.min(room / ems).max(SMALLEST_SIZE);
+    let (width, lines) =
+        ((ems * size).max(text_width(name, FONT_SIZE)), (latencies.len() + problem.len()) as f64);
+    let height = (LINE * (lines + 1.0) + 5.5).max(2.0 * FACE);
+    let body =
+        Rect::around(Point::new(0.0, CLIENT_LINES.1 / 2.0), f64::midpoint(width, FACE_ROOM), height / 2.0);
+    let (x, top) = (body.x + 2.0 * FACE + 2.0, body.centre().y - LINE * lines / 2.0 + 5.0);
+    let line = |index: usize, content: Html| html! { <tspan x={px(x)} y={px(top + LINE * (index + 1) as f64)}>{ content }</tspan> };
+    let latency = |(index, [start, now]): (usize, [String; 2])| {
+        line(index, html! { <>{ start }<tspan class="latency">{ now }</tspan></> })
     };
     let heading = html! {
         <>
-            { symbol("person", PERSON, icon, icon_scale) }
-            <text translate="no" class="name" x={px(name_at.x)} y={px(name_at.y)}>{ mark.endpoint.name.clone() }</text>
-            if !lines.is_empty() { <text translate="no" class="latencies" font-size={px(size)}>{ for lines.into_iter().zip(baselines).map(line) }</text> }
+            { portrait(mark.portrait, Point::new(body.x + FACE - 2.0, body.centre().y), FACE) }
+            <text translate="no" class="at-start" x={px(x)} y={px(top)} font-size={px(FONT_SIZE)}>{ name.clone() }</text>
+            if has_latencies { <text translate="no" class="latencies at-start" font-size={px(size)}>{ for latencies.into_iter().enumerate().map(latency) }</text> }
         </>
     };
-    (heading, width)
+    let words = |(index, words): (usize, &&str)| {
+        line(index, html! { <>{ (*words).to_owned() }{ (index + 1 < problem.len()).then_some(" ") }</> })
+    };
+    let label = html! { if !problem.is_empty() { <text class="outcome at-start" font-size={px(size)}>{ for problem.iter().enumerate().map(words) }</text> } };
+    // It extends below the label, so that it is large enough for a finger.
+    (body, (heading, label, Rect::new(x, top + 3.0, width + 4.0, 34.0)))
 }

@@ -9,11 +9,11 @@ use netsplit_lab::map::picture::values::{CacheMark, ClientValues, send_hook};
 use netsplit_lab::run::values::Look;
 use netsplit_sim::history::Call;
 
-use super::client::PERSON;
+use super::portrait::portrait;
 use super::{menu_button, texts};
 use crate::browser::platform::element_id;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{fitted, rect, symbol, text, translate};
+use crate::widgets::shapes::{fitted, rect, text, translate};
 use crate::widgets::value_tile::{side_by_side, width};
 
 const TILE: f64 = 28.0;
@@ -62,9 +62,9 @@ pub(super) fn card(
                 { rect("halo", body.grown(3.0), 13.0) }{ rect("body", body, 10.0) }
             </g>
             <g aria-hidden="true">
-                { symbol("person", PERSON, Point::new(inner.x + 6.0, -1.0), 0.9) }
-                { text("who", inner.x + 16.0, 5.0, &name) }
-                { results(values, inner.right(), inner.width - 20.0 - text_width(&name, 16.0)) }
+                { portrait(mark.portrait, Point::new(inner.x + 2.0, -2.0), 14.0) }
+                { text("who", inner.x + 19.0, 5.0, &name) }
+                { results(values, inner.right(), inner.width - 23.0 - text_width(&name, 16.0)) }
                 { for values.cache.iter().map(|one| cache(one, Rect::new(inner.x, 19.0, inner.width, CACHE_ROW - 4.0))) }
             </g>
             { for values.buttons.iter().enumerate().map(button) }

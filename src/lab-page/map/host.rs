@@ -99,7 +99,6 @@ impl MapHost {
                 canvas={self.canvas.clone()} ground={self.element.clone()} band={SHARDING.get().map(|code| (code.band)(&handle)).unwrap_or_default()}>
                 { crate::results::status::why_badges(&handle) }
                 { crate::follow::map_layer(&handle) }
-                if self.prefix.is_empty() && !picture.is_tiled { { crate::watch::start_button(&handle, &|lab| lab.map(Side::A).free_corner(picture)) } }
                 if let Some(carried) = &self.carried {
                     <svg class="layer carried" viewBox={format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height)} aria-hidden="true">
                         { carried.clone() }</svg>

@@ -11,6 +11,7 @@ pub(crate) mod input;
 mod link;
 pub(crate) mod menu;
 mod node;
+pub(crate) mod portrait;
 mod summary;
 pub(crate) mod texts;
 pub(crate) mod tiles;
@@ -72,7 +73,7 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
             { props.band.clone() }
             <div class={classes!("stage", props.picture.is_tiled.then_some("with-tiles"), has_many_sites.then_some("many-sites"))} id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
-                aria-label={texts::MAP_HELP}>
+                data-north={props.picture.north.map(px)} aria-label={texts::MAP_HELP}>
                 <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.picture) }</svg>
                 <svg class="layer links" viewBox={view_box.clone()} role="group" aria-label={texts::LINKS}>
                     { lower_layer(&props.picture, prefix) }

@@ -123,11 +123,16 @@ fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
     if picture.detail != Detail::Cards {
         let has_badge = mark.shown.as_ref().is_some_and(|shown| shown.sets.contains(&true));
         let note = if mark.has_crown || has_badge { "" } else { &queue };
-        let name = if mark.cell.below > BELOW_NAMELESS_DISC { name } else { "" };
-        return html! { <><g translate="no">{ text("name", 0.0, 28.0, name) }</g>{ text("queue", 0.0, -19.0, note) }</> };
+        let label = match mark.housing {
+            _ if mark.cell.below <= BELOW_NAMELESS_DISC => Html::default(),
+            // The card's header has its name.
+            Housing::Site => fitted("badge", 28.0, &mark.badge, 12.0, 2.0 * side + 14.0),
+            _ => html! { <g translate="no">{ text("name", 0.0, 28.0, name) }</g> },
+        };
+        return html! { <>{ label }{ text("queue", 0.0, -19.0, note) }</> };
     }
     let has_header = mark.housing == Housing::Card;
-    let parts = [if has_header { "" } else { name }, &mark.badge, &queue];
+    let parts = [if mark.housing == Housing::Shared { name } else { "" }, &mark.badge, &queue];
     // A long role drops the dots before its font shrinks.
     let is_long =
         netsplit_lab::map::layout::detail::text_width(&joined(&parts, " · "), 13.0) > 2.0 * side - 8.0;

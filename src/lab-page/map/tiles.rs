@@ -7,11 +7,11 @@ use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::{Form, Tile};
 use netsplit_shards_page::tile::label;
 
-use super::client::PERSON;
+use super::portrait::portrait;
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{px, symbol, translate};
+use crate::widgets::shapes::{px, translate};
 
-/// The room for the person icon, and the margin at each end of a client's label.
+/// The room for the face, and the margin at each end of a client's label.
 const ICON: f64 = 18.0;
 const MARGIN: f64 = 8.0;
 /// A higher label has two lines, and a narrower one has only the name.
@@ -43,11 +43,11 @@ pub(crate) fn carried_chip(lab: &Lab, side: Side) -> Option<Html> {
     lab.map(side).carried().as_ref().map(netsplit_shards_page::carried::view)
 }
 
-/// The inside of a client's label, centred on the origin: its icon and name, and its trouble with the area of that text.
+/// The inside of a client's label, centred on the origin: its face and name, and its trouble with the area of that text.
 pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
     let (width, height) = (area.width - 2.0 * MARGIN, area.height);
     if width < ICON {
-        return (symbol("person", PERSON, Point::default(), 0.75), Html::default(), Rect::default());
+        return (portrait(mark.portrait, Point::default(), 9.0), Html::default(), Rect::default());
     }
     let (has_two_lines, is_roomy) = (height > ONE_LINE, area.width >= ONLY_NAME);
     let latencies = ClientLatency::on_one_line(&mark.latency);
@@ -93,7 +93,7 @@ pub(crate) fn client(mark: &ClientMark, area: Rect) -> (Html, Html, Rect) {
     };
     let heading = html! {
         <>
-            { symbol("person", PERSON, Point::new(whole.area.x - ICON + 7.0, first.centre().y), 0.9) }
+            { portrait(mark.portrait, Point::new(whole.area.x - ICON + 5.0, first.centre().y), 10.5) }
             <text class="at-start" x={px(name.area.x)} y={px(name.baseline())} font-size={px(name.size)}>
                 { name.text.clone() }<tspan class="latency">{ latency }</tspan>
             </text>

@@ -19,7 +19,7 @@ pub(crate) fn can_add(Lab { workspace, .. }: &Lab) -> bool {
 
 pub(crate) fn button(handle: &Handle) -> Html {
     html! {
-        <button type="button" id={BUTTON} class="pill add" data-control="add-node" title={texts::ADD_HINT}
+        <button type="button" id={BUTTON} class="text map-link add" data-control="add-node" title={texts::ADD_HINT}
             aria-expanded={handle.read().add_bar.chosen().is_some().to_string()} onclick={handle.press(|lab, _| lab.add_bar.toggle())}>
             { texts::ADD }
         </button>

@@ -53,7 +53,7 @@ pub(crate) const MARKS: &[(&str, &str)] = &[
         "A node. A tick means that it is up to date, a wave that it has just served a stale read, and a number counts writes: those it is missing, or those that are uncommitted or diverged.",
     ),
     ("card", "A node or a site. A site is a city or a data centre."),
-    ("person", "A client, with its latency or its current problem."),
+    ("face", "A client, with its latencies or its current problem."),
     ("crown", "The node believes that it is the leader."),
     (
         "line",

@@ -1,8 +1,10 @@
-//! The lab's row below the site's header: the run's name, the way out of a mode, the examples, sharing, and a menu with the rest.
+//! The lab's row below the site's header: the run's name, the way out of a mode, Reset, the examples, sharing, and a menu with the rest.
 
+use netsplit_lab::results::reset;
 use netsplit_lab::setup::topology;
 
 use super::texts;
+use crate::widgets::buttons::phone_item;
 use crate::widgets::fields::name_field;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::lazy;
@@ -15,6 +17,8 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
     let (route, theme) = (&lab.page().route, lab.page().theme.next());
     let theme_words = texts::colours(lab.page().theme.name(), theme.name());
     let presents = lab.present.is_on() || lab.present.is_preparing();
+    let reset =
+        reset::can_reset(&lab.workspace).then(|| handle.press(|lab, _| reset::reset(&mut lab.workspace)));
     html! {
         <section class="top" aria-label={texts::LAB_CONTROLS}>
             if lab.page().has_tools() {
@@ -22,6 +26,9 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
             }
             <div class="tools">
                 { lazy::here().map(|tools| (tools.exit)(handle)).unwrap_or_default() }
+                if let Some(onclick) = reset.clone() {
+                    <button type="button" data-control="reset" title={texts::RESET_SAYS} {onclick}>{ texts::RESET }</button>
+                }
                 if lab.page().has_tools() && lab.assignment().is_none() {
                     <label class="examples">{ texts::EXAMPLES }{ icon(Icon::EXPAND) }{ example_menu(lab, handle) }</label>
                 }
@@ -31,6 +38,8 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 // The browser closes it on Escape or a click elsewhere. Its list of changed runs is part of the tools.
                 <button type="button" data-control="more" popovertarget="more" onclick={handle.press(|_, _| _ = lazy::wanted())}>{ texts::MORE }</button>
                 <div class="menu-more" id="more" popover="auto">
+                    { for reset.map(|onclick| phone_item("more-reset", texts::RESET, onclick)) }
+                    if lab.page().has_tools() { { crate::load::menu_items(lab, handle) } }
                     <button type="button" class="share-button" data-control="present" popovertarget="more" popovertargetaction="hide"
                         aria-expanded={presents.to_string()} onclick={handle.press(|lab, _| lab.present.toggle_preparing())}>
                         { texts::PRESENT }{ icon(Icon::PRESENT) }

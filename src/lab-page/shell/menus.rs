@@ -89,9 +89,10 @@ fn move_focus(keys: &mut MenuKeys, selector: &str, event: &KeyboardEvent) -> Opt
     for button in (0..found.length()).filter_map(|index| found.get(index)) {
         let button: HtmlElement = button.unchecked_into();
         let label = label(&button);
-        // The only button without text is the close button, which isn't an entry.
-        if !label.is_empty() {
-            entries.push(Entry { label, is_collapsed: collapsed_group(&button).is_some() });
+        // The only button without text is the close button, which isn't an entry. Some entries are only for phones.
+        let is_collapsed = collapsed_group(&button).is_some();
+        if !label.is_empty() && (is_collapsed || button.offset_height() > 0) {
+            entries.push(Entry { label, is_collapsed });
             buttons.push(button);
         }
     }

@@ -10,6 +10,7 @@ pub(crate) mod frame_rate;
 pub(crate) mod texts;
 
 pub(crate) mod caption;
+mod column;
 pub(crate) mod header;
 pub(crate) mod menus;
 pub(crate) mod modules;
@@ -29,6 +30,7 @@ use netsplit_lab::page::downloads::Needs;
 use netsplit_lab::page::effect::Effect;
 use netsplit_lab::page::outbox::Tone;
 use netsplit_lab::page::route::Embedded;
+use netsplit_lab::results::status::long_note;
 use netsplit_lab::shell::Download;
 use netsplit_scenario::Session;
 use netsplit_sim::frame::Status;
@@ -55,7 +57,7 @@ use crate::story;
 use crate::watch::WatchBar;
 use crate::watch::rows::ClientRows;
 use crate::widgets::handle::Request;
-use crate::widgets::lazy::{self, SCRIPTING, SHARDING, Services};
+use crate::widgets::lazy::{self, SCRIPTING, Services};
 use crate::widgets::prelude::*;
 use events::BrowserEvent;
 
@@ -165,8 +167,8 @@ impl Component for Shell {
         let embeds_diagram = matches!(route, Route::Embed(_, Embedded::Diagram));
         let has_crash = lab.shown_run().frame.nodes.iter().any(|node| node.status == Status::Down);
         // A followed request takes the whole column.
-        let trade_tools = lazy::here().filter(|_| has_tools && !lab.follow.is_open());
-        let (button, has_table) = if trade_tools.is_some() { lab.trade.look() } else { (None, false) };
+        let (has_table, has_headline) =
+            (lab.trade.look().1 && !lab.follow.is_open(), column::has_headline(&lab));
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
@@ -184,7 +186,6 @@ impl Component for Shell {
             lab.workspace.is_watching().then_some("watching"),
             lab.story.has_room().then_some("from-link"),
             lab.story.is_shown(&lab.workspace).then_some("with-story"),
-            button.map(|_| "with-trade"),
             has_table.then_some("with-designs"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),
@@ -233,10 +234,11 @@ impl Component for Shell {
                         if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) }{ steps() } }
                         if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
-                            <StatusLine handle={page.clone()} />
-                            if lab.follow.is_open() { { follow::caption_frame(&page) } }
+                            if let Some(note) = long_note(&lab.workspace) { <p class="run-note">{ note }</p> }
+                            if !has_headline { <StatusLine handle={page.clone()} /> }
+                            if lab.follow.is_open() && !has_headline { { follow::caption_frame(&page) } }
                             <Caption handle={handle.clone()} />
-                            // Otherwise the list is above the meters.
+                            // Otherwise the list is in the column.
                             if !has_tools && !embeds_diagram { { steps() } }
                             if !route.is_page() && !has_tools { { notices() } }
                         </div>
@@ -252,9 +254,10 @@ impl Component for Shell {
                         if has_tools { { script_errors() } }
                         if has_tools { { revision::offer(&lab, &page) } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
-                        if has_tools && !lab.follow.is_open() { { steps() }{ for SHARDING.get().map(|code| (code.move_meters)(&page)) } }
-                        if lab.follow.is_open() { { follow::waterfall_frame(&page) } } else if lab.shows_meters() { <Meters handle={page.clone()} /> }
-                        if let Some(tools) = trade_tools { { (tools.designs_table)(&page) }{ (tools.trade_button)(&page) } }
+                        if lab.follow.is_open() {
+                            if has_headline { { follow::caption_frame(&page) } }
+                            { follow::waterfall_frame(&page) }
+                        } else if has_tools { <column::ResultColumn handle={page.clone()} /> } else if lab.shows_meters() { <Meters handle={page.clone()} /> }
                         // Here they don't move the map when they come and go.
                         if has_tools { { notices() } }
                     </div>

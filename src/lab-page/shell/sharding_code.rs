@@ -9,7 +9,7 @@ use crate::results::meters;
 use crate::sharding::band;
 use crate::widgets::lazy::{SHARDING, ShardingCode};
 use crate::widgets::panel::view;
-use crate::{follow, load, ring};
+use crate::{follow, ring};
 
 pub(crate) static CODE: ShardingCode = ShardingCode {
     band: band::band,
@@ -18,7 +18,7 @@ pub(crate) static CODE: ShardingCode = ShardingCode {
     client: tiles::client,
     legend: netsplit_shards_page::tile::legend,
     carried_chip: tiles::carried_chip,
-    row_buttons: load::buttons,
+    row_buttons: crate::sharding::band::split_button,
     add_bar: view::<controls::AddBar>,
     add_layer: controls::map_layer,
     membership_item: controls::menu_item,

@@ -14,6 +14,8 @@ texts! {
     HELP_WITH_KEY = "Help (?)";
     HELP = "Help";
     MORE = "More";
+    RESET = "Reset";
+    RESET_SAYS = "Remove the faults and other changes from this run";
     NAME_THIS_RUN = "Name this run";
     EXAMPLES = "Examples";
     LEAVE_ASSIGNMENT = "Leave assignment";

@@ -7,15 +7,16 @@ use std::process::ExitCode;
 
 use netsplit_geometry::text_width;
 use netsplit_lab::geometry::{Point, Rect, Size};
-use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::map::picture::values::ClientValues;
+use netsplit_lab::map::picture::{MapPicture, Portrait};
 use netsplit_lab::run::values::Look;
 use netsplit_lab::shell::still::Still;
+use netsplit_scenes::faces::{self, Mood};
 
-use crate::map::client::PERSON;
+use crate::map::portrait::portrait;
 use crate::share::picture::{map_shapes, write};
 use crate::widgets::prelude::*;
-use crate::widgets::shapes::{symbol, text};
+use crate::widgets::shapes::text;
 use crate::widgets::value_tile::{side_by_side, width};
 
 const USAGE: &str = "expected ADDRESS WIDTH HEIGHT [--small [CLIENT…]]";
@@ -73,6 +74,7 @@ fn markup(shapes: &Html) -> String {
 fn row(values: &ClientValues) -> Html {
     let cache =
         values.cache.iter().filter(|cache| !cache.tiles.is_empty()).map(|cache| ("cached", &cache.tiles));
+    let face = Portrait { character: faces::character(&values.name, 0), mood: Mood::Calm };
     let mut x = 44.0 + text_width(&values.name, FONT).max(36.0);
     let mut parts = Vec::new();
     for (verb, tiles) in values.results.iter().map(|(verb, tiles)| (*verb, tiles)).chain(cache) {
@@ -85,7 +87,7 @@ fn row(values: &ClientValues) -> Html {
         parts.push(html! { <>{ text("word", x, 5.0, verb) }{ side_by_side(tiles, area) }{ text(remark, area.right() + 5.0, 5.0, remark) }</> });
         x = area.right() + text_width(remark, FONT) + 14.0;
     }
-    html! { <>{ symbol("person", PERSON, Point::new(17.0, -1.0), 0.9) }{ text("who", 29.0, 5.0, &values.name) }
+    html! { <>{ portrait(face, Point::new(14.0, -1.0), 12.0) }{ text("who", 29.0, 5.0, &values.name) }
     if parts.is_empty() { { text("idle", x, 5.0, "no request yet") } } else { { for parts } }</> }
 }
 

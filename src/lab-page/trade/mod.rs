@@ -18,11 +18,11 @@ pub(crate) fn TradeButton(HandleProps { handle }: &HandleProps) -> Html {
     let Some(offer) = lab.trade.offer().or(lab.trade.accepted()) else { return Html::default() };
     // A disabled button would lose the keyboard's focus.
     html! {
-        <div class="trade">
-            <button type="button" class="pill main" data-control={is_ready.then_some(offer.control)} aria-disabled={(!is_ready).then_some("true")}
+        <>
+            <button type="button" class="pill main offer" data-control={is_ready.then_some(offer.control)} aria-disabled={(!is_ready).then_some("true")}
                 aria-describedby="trade-details" onclick={handle.press(|lab, _| lab.accept_trade())}>{ offer.label.clone() }</button>
             <p id="trade-details" data-trade-details="">{ offer.details.clone() }</p>
-        </div>
+        </>
     }
 }
 

@@ -11,17 +11,15 @@ use crate::membership;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 
-/// `place` returns the class that positions it.
-pub(crate) fn start_button(handle: &Handle, place: &dyn Fn(&Lab) -> &'static str) -> Html {
-    let lab = handle.read();
+pub(crate) fn can_start(lab: &Lab) -> bool {
     let is_busy = lab.workspace.is_watching() || lab.follow.is_open() || lab.assignment().is_some();
+    lab.page().has_tools() && lab.workspace.can_watch() && !is_busy
+}
+
+pub(crate) fn start_button(handle: &Handle) -> Html {
     html! {
-        if lab.page().has_tools() && lab.workspace.can_watch() && !is_busy {
-            <button type="button" id="watch" class={classes!("pill", "watch-start", place(&lab))} data-control="watch-key" title={texts::WATCH_SAYS}
-                onclick={handle.to(To::A).press(|lab, _| lab.watch.start(&mut lab.workspace))}>
-                <span class="if-wide">{ texts::WATCH_ONE_KEY }</span><span class="if-narrow">{ texts::WATCH }</span>
-            </button>
-        }
+        <button type="button" id="watch" class="text map-link watch-start" data-control="watch-key" title={texts::WATCH_SAYS}
+            onclick={handle.to(To::A).press(|lab, _| lab.watch.start(&mut lab.workspace))}>{ texts::WATCH_ONE_KEY }</button>
     }
 }
 

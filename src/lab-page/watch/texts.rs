@@ -4,7 +4,6 @@ use netsplit_texts::texts;
 
 texts! {
     WATCH_ONE_KEY = "Watch one key";
-    WATCH = "Watch";
     WATCH_SAYS = "Show a key’s value at every replica, and write and read it yourself";
     WATCHING = "Watching";
     DONE = "Done";

@@ -14,6 +14,11 @@ pub(crate) fn link(name: impl Into<AttrValue>, words: impl Into<AttrValue>, oncl
     html! { <button type="button" class="text" data-control={name.into()} {onclick}>{ words.into() }</button> }
 }
 
+/// An entry of the More menu that only a phone shows.
+pub(crate) fn phone_item(name: &'static str, words: &'static str, onclick: Press) -> Html {
+    html! { <button type="button" class="on-phone" data-control={name} popovertarget="more" popovertargetaction="hide" {onclick}>{ words }</button> }
+}
+
 pub(crate) fn toggle(
     name: impl Into<AttrValue>,
     words: impl Into<AttrValue>,

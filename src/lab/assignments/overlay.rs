@@ -61,6 +61,9 @@ impl Assignments {
         for miss in self.shown_misses(workspace).iter().rev() {
             for meter in view.meters.iter_mut().chain(&mut view.throughput) {
                 mark_meter(meter, miss, self.shown_test.is_some());
+                if meter.parts().any(|(part, _)| Some(part.kind) == miss.meter) {
+                    view.missed = Some(meter.kind);
+                }
             }
             if miss.is_about_lost_writes() {
                 view.counts.clear();

@@ -178,7 +178,7 @@ impl MapState {
     }
 
     /// Whether a node, a client or a site is being moved.
-    pub(crate) fn is_dragging(&self) -> bool {
+    pub fn is_dragging(&self) -> bool {
         self.moving.is_some()
     }
 

@@ -1,4 +1,4 @@
-//! Keeps north up where the sites allow it, and places a compass where they don't.
+//! Keeps north up where the sites allow it.
 //!
 //! The [projection](crate::run::projection) has north up only around Europe and Africa. It turns and stretches the other
 //! continents, so the view reverses that distortion around the middle of the sites.
@@ -7,27 +7,13 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 
 use super::Map;
-use super::picture::endpoint_areas;
-use crate::geometry::{Orientation, Point, Rect, Size};
+use crate::geometry::{Orientation, Point};
 use crate::run::Run;
-use crate::run::projection::{EDGE_KM, difference, project, sum, unproject};
+use crate::run::projection::{difference, project, sum, unproject};
 
 /// Sites that are farther apart have no north in common. This is just enough for Asia, from Tel Aviv to Tokyo.
 const CONTINENT_KM: f64 = 9_300.0;
 const KM_PER_DEGREE: f64 = 111.2;
-/// North counts as up within this many degrees, because meridians converge on any map of a continent.
-const UPRIGHT: f64 = 40.0;
-/// Half the room that the compass needs.
-const RADIUS: f64 = 24.0;
-/// The compass stays this far above and below the corners, which have the map's buttons.
-const CORNER: f64 = 76.0;
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Compass {
-    pub at: Point,
-    /// The direction of north at that point, in degrees clockwise from up.
-    pub north: f64,
-}
 
 /// How far a place moves on the projection for each kilometre that it goes east, and south.
 fn axes(at: Coordinates) -> [Point; 2] {
@@ -58,38 +44,12 @@ pub(super) fn orientation(run: &Run) -> Orientation {
 }
 
 impl Map<'_> {
-    /// In degrees clockwise from up.
-    fn north_at(&self, place: Coordinates) -> f64 {
-        let south = self.state.view.orientation.apply(axes(place)[1]);
-        libm::atan2(-south.x, south.y).to_degrees()
-    }
-
-    /// `None` without a world map, or if north is up at every site and in the middle of the view.
-    pub(super) fn compass(&self) -> Option<Compass> {
+    /// In the middle of the view, in degrees clockwise from up. `None` without a world map.
+    pub(super) fn north(&self) -> Option<f64> {
         self.world()?;
-        let (view, Size { width, height }) = (self.state.view, self.state.size);
-        let is_upright = |place| self.north_at(place).abs() <= UPRIGHT;
-        if is_upright(unproject(view.place(view.middle))) && places(self.run).into_iter().all(is_upright) {
-            return None;
-        }
-        let mut taken = endpoint_areas(*self);
-        taken.extend(self.tile_plan().and_then(|plan| plan.legend));
-        let sides = [CORNER, height / 2.0, height - CORNER];
-        let middle = [height - RADIUS, RADIUS, height / 2.0];
-        let (mut best, mut least) = (None, f64::MAX);
-        for (x, rows) in
-            [(RADIUS, sides), (width - RADIUS, sides), (width / 2.0, middle), (width / 3.0, middle)]
-        {
-            for y in rows {
-                let at = Point::new(x, y);
-                let covered: f64 =
-                    taken.iter().map(|area| area.overlap(&Rect::around(at, RADIUS, RADIUS))).sum();
-                if covered < least && view.place(at).distance_km(Position::default()) < f64::from(EDGE_KM) {
-                    (best, least) = (Some(at), covered);
-                }
-            }
-        }
-        best.map(|at| Compass { at, north: self.north_at(unproject(view.place(at))) })
+        let view = self.state.view;
+        let south = view.orientation.apply(axes(unproject(view.place(view.middle)))[1]);
+        Some(libm::atan2(-south.x, south.y).to_degrees())
     }
 }
 
@@ -100,6 +60,7 @@ mod tests {
 
     use super::*;
     use crate::Lab;
+    use crate::geometry::Size;
     use crate::page::keystroke::MapKey;
     use crate::run::selection::Target;
     use crate::run::side::Side;
@@ -130,7 +91,7 @@ mod tests {
             let [from, to] = [0, 1].map(|site| view.point(project(sites[site])));
             assert!(to.x > from.x && to.y < from.y, "{cities:?}: {from:?} {to:?}");
             assert_eq!(view.place(to), project(sites[1]));
-            assert_eq!(lab.picture(Side::A).compass, None, "{cities:?}");
+            assert!(lab.picture(Side::A).north.is_some_and(|north| north.abs() < 40.0), "{cities:?}");
         }
     }
 
@@ -155,19 +116,6 @@ mod tests {
         }
         let moved = lab.map(Side::A).point_of(node) - before;
         assert!(moved.y < -10.0 && moved.x.abs() < 2.0, "{moved:?}");
-    }
-
-    #[test]
-    fn three_continents_have_a_compass_in_a_free_place_that_points_north() {
-        let lab = in_cities(&["Ashburn", "London", "Tokyo"]);
-        let Compass { at, north } = lab.picture(Side::A).compass.expect("America lies on its side");
-        assert!(endpoint_areas(lab.map(Side::A)).iter().all(|area| area.distance(at) >= RADIUS));
-        let ahead = at + (20.0 * libm::sin(north.to_radians()), -20.0 * libm::cos(north.to_radians()));
-        let [from, to] = [at, ahead].map(|point| unproject(lab.maps[Side::A].view().place(point)));
-        assert!(
-            to.latitude > from.latitude + 2.0 && (to.longitude - from.longitude).abs() < 0.5,
-            "{from:?} {to:?}"
-        );
     }
 
     #[test]

@@ -53,6 +53,27 @@ pub(crate) fn lead(text: &str) -> String {
     for_screen(text, Screens::Narrow).split(['«', '»']).nth(1).unwrap_or_default().to_owned()
 }
 
+/// The emphasized clause that a sentence starts with, and the rest. Both keep their markup. `None` if there is no such clause.
+pub fn split_lead(text: &str) -> Option<[String; 2]> {
+    let [wide, narrow] = [Screens::Wide, Screens::Narrow].map(|screens| {
+        let text = for_screen(text, screens);
+        let (lead, rest) = text.strip_prefix('«')?.split_once('»')?;
+        let (mark, rest) = rest.split_at(usize::from(rest.starts_with([',', ':', '.'])));
+        let is_clause = !mark.is_empty()
+            || lead.ends_with('.')
+            || [" while ", " because "].iter().any(|word| rest.starts_with(word));
+        is_clause.then(|| [format!("«{lead}{mark}»"), rest.trim_start().to_owned()])
+    });
+    let (wide, narrow) = wide.zip(narrow)?;
+    Some([0, 1].map(|part| {
+        if wide[part] == narrow[part] {
+            wide[part].clone()
+        } else {
+            format!("⟦{}⟧⦃{}⦄", wide[part], narrow[part])
+        }
+    }))
+}
+
 /// Splits a text at the names of nodes and clients, and says of each part whether it is a name.
 /// A name in lower-case letters, such as “clients”, may be an ordinary word of the sentence, so it doesn't count.
 pub fn split_at_names<'a>(text: &'a str, names: &Names) -> Vec<(&'a str, bool)> {
@@ -78,6 +99,16 @@ pub fn split_at_names<'a>(text: &'a str, names: &Names) -> Vec<(&'a str, bool)> 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_lead_keeps_its_punctuation_on_both_screens() {
+        let split = split_lead("«No write can commit»⟦, because⟧⦃:⦄ Tokyo is down.").unwrap();
+        assert_eq!(
+            split,
+            ["⟦«No write can commit,»⟧⦃«No write can commit:»⦄", "⟦because Tokyo is down.⟧⦃Tokyo is down.⦄"]
+        );
+        assert_eq!(split_lead("«Drag a node» or «click a link»."), None);
+    }
 
     #[test]
     fn only_whole_names_are_split_off() {

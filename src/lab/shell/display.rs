@@ -13,6 +13,7 @@ use crate::page::panels::Panel;
 use crate::playback::caption;
 use crate::present::list::{self, View};
 use crate::results::meters::MetersView;
+use crate::results::status::result::Headline;
 use crate::results::status::{self, Status};
 use crate::results::why::badges::badges;
 use crate::run::Run;
@@ -140,6 +141,12 @@ impl Lab {
             (tools.mark_status)(self, &mut status);
         }
         Some(status)
+    }
+
+    /// Run A's status, as the lab's column shows it.
+    pub fn result_headline(&mut self) -> Option<Headline> {
+        let status = self.status(Side::A)?;
+        Some(Headline::new(self.run(Side::A), status, self.trade.removed(self.run(Side::A))))
     }
 
     /// False during a gesture, and for the captions of scenes, replays and a watched key, which announce themselves.

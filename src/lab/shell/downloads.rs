@@ -63,7 +63,8 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
                 lab.all_modes.update(&mut lab.workspace);
             }
         }
-        let is_held = lab.is_holding() || lab.why.subject().is_some();
+        // “Why?” may be the click that loads the tools.
+        let is_held = lab.is_holding() || lab.why.subject().is_some() && lab.trade.has_looked();
         lab.trade.tick(&mut lab.workspace, is_held);
         lab.present.tick(&mut lab.workspace);
         lab.explain_slide();

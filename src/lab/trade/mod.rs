@@ -19,6 +19,7 @@ use crate::page::job_queue::JobQueue;
 use crate::page::outbox::Tone;
 use crate::page::suffix::{self, Suffix};
 use crate::run::Run;
+use crate::run::account::Consequence;
 use crate::run::side::Side;
 use crate::worker::trial::{Outcome, Period};
 use crate::worker::{Report, Task};
@@ -87,6 +88,25 @@ impl Trade {
     pub fn look(&self) -> (Option<bool>, bool) {
         let button = self.offer.as_ref().or(self.accepted.as_ref()).map(|_| self.offer.is_some());
         (button, self.designs.as_ref().is_some_and(|designs| designs.outcomes.is_some()))
+    }
+
+    /// The worst consequence that only the table's previous design has. `None` until its replay has passed the faults.
+    pub(crate) fn removed(&self, run: &Run) -> Option<Consequence> {
+        let [before, after] =
+            self.designs.as_ref().filter(|one| one.changed <= run.session.now())?.outcomes.as_ref()?;
+        let (old, new) = (before.totals(), after.totals());
+        // A loss that needs the trial's repair was never on the screen.
+        let candidates = [
+            (Consequence::Loss, before.worst <= Consequence::Overwrite && old.lost > 0 && new.lost == 0),
+            (Consequence::Unserved, !before.serves_everyone() && after.serves_everyone()),
+            (Consequence::Stale, old.stale > 0 && new.stale == 0),
+        ];
+        candidates.into_iter().find_map(|(consequence, is_removed)| is_removed.then_some(consequence))
+    }
+
+    /// False until it has seen the run and the worker's latest report.
+    pub(crate) fn has_looked(&self) -> bool {
+        self.seen.is_some_and(|(snapshot, _)| snapshot != u64::MAX)
     }
 
     /// Whether it needs more frames, even if the run is paused.

@@ -77,6 +77,7 @@ impl Goal {
         let is_unserved = |outcome: &Outcome, client: &ClientId| outcome.clients[client.index()].is_unserved;
         match (self, remedy) {
             (_, Remedy::NoPreVote(_)) => false,
+            (_, Remedy::Mode(_)) if after.is_overkill => false,
             (Self::Availability, _) if new.failed >= old.failed => false,
             (Self::Availability, Remedy::ClientFailover(clients)) => {
                 clients.iter().any(|one| is_unserved(before, one))
@@ -154,7 +155,7 @@ pub(super) fn describe(period: Period) -> String {
 }
 
 /// The goal's own count, and then the two worst things that get worse.
-fn gain_and_price(goal: Option<Goal>, before: &Outcome, after: &Outcome) -> String {
+pub(super) fn gain_and_price(goal: Option<Goal>, before: &Outcome, after: &Outcome) -> String {
     let (period, old, new) = (before.period, before.totals(), after.totals());
     let counts = [
         (Goal::Durability, texts::LOST_WRITES, old.lost, new.lost, before.needs_repair || after.needs_repair),
@@ -178,6 +179,15 @@ fn gain_and_price(goal: Option<Goal>, before: &Outcome, after: &Outcome) -> Stri
     ];
     let worse = counts.iter().filter(|(_, _, old, new, _)| new > old).map(change);
     let price = worse.chain(latencies.into_iter().filter_map(slowdown)).take(2).reduce(texts::and);
+    // A lucky trial mustn't make a weaker design look free.
+    let risk = match (
+        before.keeps_writes && !after.keeps_writes,
+        before.keeps_reads_fresh && !after.keeps_reads_fresh,
+    ) {
+        (true, _) => Some(texts::RISKS_WRITES),
+        (_, is_weaker) => is_weaker.then_some(texts::RISKS_FRESHNESS),
+    };
+    let price = price.or(risk.map(str::to_owned));
     match (counts.iter().find(|(own, ..)| Some(*own) == goal).map(change), price) {
         (Some(gain), Some(price)) => texts::gain_but_price(describe(period), gain, price),
         (Some(change), None) | (None, Some(change)) => texts::only(describe(period), change),

@@ -26,6 +26,8 @@ texts! {
     rise(what, from, to) = "{what} rise from {from} to {to}";
     after_a_heal(change) = "{change} after a heal";
     take_instead(requests, new, old) = "{requests} take {new} instead of {old}";
+    RISKS_WRITES = "it no longer guarantees that writes are kept";
+    RISKS_FRESHNESS = "it no longer guarantees linearizability";
     LOST_WRITES = "lost writes";
     FAILED_REQUESTS = "failed requests";
     STALE_READS = "stale reads";

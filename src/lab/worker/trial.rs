@@ -98,6 +98,8 @@ pub struct Outcome {
     /// These two are what the design guarantees under the run's faults.
     pub(crate) keeps_reads_fresh: bool,
     pub(crate) keeps_writes: bool,
+    /// Whether the design is for Byzantine nodes, although the run has none.
+    pub(crate) is_overkill: bool,
 }
 
 impl Outcome {
@@ -188,6 +190,11 @@ fn measure(run: &mut Run, period: Period) -> Outcome {
         takeovers: run.takeovers().iter().filter(|(at, _)| at.0 >= period.from_ns).count(),
         keeps_reads_fresh: guarantees(Promise::Linearizable.checker()).0,
         keeps_writes: guarantees(Promise::NoLostWrites.checker()).0,
+        is_overkill: run
+            .frame
+            .nodes
+            .iter()
+            .all(|node| node.replica.byzantine_limit.is_some() && node.lie.is_none()),
     }
 }
 

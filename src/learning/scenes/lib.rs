@@ -16,6 +16,7 @@
 //! | [`dialogue`] | the current sentence and buttons, for all kinds of scenes |
 //! | [`theatre`] | plays a drawn scene, records it, and lays out its picture |
 //! | `drawings` | turn a snapshot into shapes, one file each |
+//! | [`faces`] | the heads of the cast, which the lab draws too |
 //! | [`diagram`] | plays a scene on the editable space-time diagram |
 //! | [`slider`] | plays a scene with one slider, whose stops are runs |
 //! | [`cluster`] | plays a guided run on the lab's cluster |
@@ -32,6 +33,7 @@ pub mod course;
 pub mod diagram;
 pub mod dialogue;
 mod drawings;
+pub mod faces;
 pub mod player;
 pub mod runs;
 pub mod scene;

@@ -74,8 +74,14 @@ impl<'a> Impairments<'a> {
         sums
     }
 
-    /// Zero if no link is worse than at the start.
+    /// Zero if no link is worse than at the start. The network's fractions count once for each link.
     pub fn total(&self) -> f64 {
+        let ends = (self.scenario.nodes.len() + self.scenario.clients.len()) as f64;
+        let of_network: f64 = Self { network: self.network, ..Self::new(self.scenario) }.sum();
+        self.sum() + of_network * (ends * (ends - 1.0) / 2.0 - 1.0).max(0.0)
+    }
+
+    fn sum(&self) -> f64 {
         self.by_fault().iter().map(|(_, sum)| sum).sum()
     }
 

@@ -84,6 +84,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/follow",
     "lab/watch",
     "lab/story",
+    "lab/results/column",
     "lab/trade",
     "lab/results/guarantees",
     "lab/fallbacks",

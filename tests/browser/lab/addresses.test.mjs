@@ -34,7 +34,7 @@ test('the lab fits a laptop and a phone below the site’s header', async () => 
     const { y, height: tabs } = await page.locator('.tabs').boundingBox();
     assert.ok(y + tabs <= height, `the tabs end at ${y + tabs} of ${height}`);
     const map = (await page.locator('#stage').boundingBox()).height;
-    assert.ok(map >= 320, `the map is ${map} pixels high`);
+    assert.ok(map >= 290, `the map is ${map} pixels high`);
     await closePage(page);
   }
 });

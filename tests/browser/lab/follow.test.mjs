@@ -37,7 +37,7 @@ test('a request is sent while paused, followed, reloaded and closed, and a faile
   const totals = await page.locator('[data-spent]').evaluateAll((all) => all.map((one) => Number(one.getAttribute('data-value'))));
   assert.equal(totals.reduce((a, b) => a + b), Number(await page.getAttribute('[data-request]', 'data-value')));
   assert.equal(await page.locator('.dimmed [data-client="Bo"]').count(), 1);
-  assert.equal(await page.locator('.meters').count(), 0);
+  assert.equal(await page.locator('.meter-list').count(), 0);
   await assertGood(page, '.waterfall');
 
   await page.waitForFunction(() => /\?request=0(&|$)/.test(location.hash));
@@ -45,7 +45,7 @@ test('a request is sent while paused, followed, reloaded and closed, and a faile
   await waitForApp(page);
   await page.waitForSelector('[data-request="0"]');
   await page.keyboard.press('Escape');
-  await page.waitForSelector('.meters');
+  await page.waitForSelector('.meter-list');
 
   await settled(page);
   await page.click('[data-client="Ada"]');

@@ -42,7 +42,7 @@ test('every panel opens between the map and its tab, covers nothing, and scales 
   for (const [width, height] of [[1280, 720], [1920, 1080]]) {
     const page = await open({ viewport: { width, height } });
     await play(page, false);
-    const meters = await box(page, '.meters');
+    const meters = await box(page, '.meter-list');
     // The table of all modes opens beside the map instead, which all-modes.test.mjs checks.
     for (const name of sample('panels', PANELS.filter((one) => one !== 'modes'), (one) => ['inside', 'spacetime', 'setup'].includes(one))) {
       await openTool(page, name);
@@ -50,7 +50,7 @@ test('every panel opens between the map and its tab, covers nothing, and scales 
       assert.ok(map.height > height / 5 && map.y + map.height <= panel.y, `${name}: ${JSON.stringify([map, panel])}`);
       assert.ok(panel.y + panel.height <= tabs.y + 1 && tabs.y + tabs.height <= height + 1, name);
       assert.ok(!overlap(panel, meters), name);
-      assert.deepEqual(await box(page, '.meters'), meters, name);
+      assert.deepEqual(await box(page, '.meter-list'), meters, name);
       assert.match(await page.locator('.panel-head > p').textContent(), /^[A-Z].{15,}\.$/, name);
     }
     assert.ok(await page.locator('.tabs').evaluate((tabs) => tabs.scrollWidth <= tabs.clientWidth), 'every tab is in view');
@@ -78,21 +78,21 @@ test('a panel is dragged taller, keeps its height after a reload, and can replac
   assert.equal((await box(page, '#panel')).height, taller.height);
   for (let step = 0; step < 3; step++) await control(page, 'panel-height').press('ArrowUp');
   await page.locator('#stage').waitFor({ state: 'hidden' });
-  assert.ok((await box(page, '#panel')).height > 500 && await page.locator('.meters').isVisible());
+  assert.ok((await box(page, '#panel')).height > 500 && await page.locator('.meter-list').isVisible());
   await control(page, 'panel-enlarge').click();
   await page.locator('[data-node]').first().waitFor();
   assertClean(page);
   await closePage(page);
 });
 
-test('a notice covers neither the map nor the line below it', async () => {
+test('a notice covers neither the map nor the headline', async () => {
   for (const [width, height] of sample('screens with a notice', [[1280, 720], [844, 390], [390, 844]])) {
     const page = await open({ viewport: { width, height } });
     await play(page, false);
     await page.evaluate(() => { location.hash = '#/lab/1.nonsense'; });
     const notice = await box(page, '[data-notice]');
     assert.ok(notice.y >= 0 && notice.y + notice.height <= height, `in view at ${width}: ${JSON.stringify(notice)}`);
-    for (const part of ['#stage', '.status', '.headline']) assert.ok(!overlap(notice, await box(page, part)), `${part} at ${width}`);
+    for (const part of ['#stage', '#status', '.headline']) assert.ok(!overlap(notice, await box(page, part)), `${part} at ${width}`);
     await closePage(page);
   }
 });

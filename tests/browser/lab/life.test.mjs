@@ -195,7 +195,7 @@ for (const theme of sample('themes in print', ['light', 'dark'], (theme) => them
       const sites = [...document.querySelectorAll('#stage .site')].map((site) => site.getBoundingClientRect());
       return {
         paper: ink('body', 'backgroundColor'),
-        inks: [ink('body', 'color'), ink('.site .name', 'fill'), ink('.link .wire', 'stroke')],
+        inks: [ink('body', 'color'), ink('.client text', 'fill'), ink('.link .wire', 'stroke')],
         whole: sites.every((site) => site.left >= stage.left && site.right <= stage.right && site.top >= stage.top && site.bottom <= stage.bottom),
         wide: document.documentElement.scrollWidth,
       };

@@ -46,7 +46,7 @@ journey('a cut that blocks synchronous writes shows on every replica and every c
   const page = await open(world(SYNCHRONOUS, [['n1', 'Ada'], ['n2', 'Bo']]));
   assert.deepEqual(await states(page, 'data-node'), ['uncommitted', 'unreachable', 'uncommitted']);
   assert.deepEqual(await states(page, 'data-client'), ['waiting', 'waiting', 'waiting']);
-  assert.match(await words(page, 'n1'), /^\+\d+uncommittedn1 · primary$/);
+  assert.match(await words(page, 'n1'), /^\+\d+uncommittedprimary$/);
   assert.equal(await words(page, 'Ada'), 'Adawrites waiting 3 s');
   assert.equal(await page.locator('[data-limiting]').count(), 0);
   assertClean(page);
@@ -112,7 +112,7 @@ test('on a phone, the map’s buttons cover none of nine cities’ cards', async
   await page.locator('[data-node="n1"]').click();
   await page.getByText('Crash', { exact: true }).click();
   const covered = () => page.evaluate(() => {
-    const buttons = [...document.querySelectorAll('[data-control="load"], .pill.add, .watch-start')].map((button) => button.getBoundingClientRect());
+    const buttons = [...document.querySelectorAll('.map-link')].map((button) => button.getBoundingClientRect());
     return [...document.querySelectorAll('#stage :is(.floor, .client .body)')].filter((card) => {
       const { left, right, top, bottom } = card.getBoundingClientRect();
       return buttons.some((button) => button.left < right && left < button.right && button.top < bottom && top < button.bottom);

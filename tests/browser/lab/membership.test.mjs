@@ -35,7 +35,7 @@ for (const [input, options, activate] of sample('input devices', [
     await activate(page.locator(input === 'keyboard' ? '[data-link="n1-n2"]' : '[data-menu="n1-n2"]').first());
     if (input !== 'keyboard') await activate(page.locator('.menu [data-action="cut"]'));
     await control(page, 'mend').waitFor();
-    await activate(control(page, 'add-node'));
+    for (const name of input === 'touch' ? ['more', 'more-add'] : ['add-node']) await activate(control(page, name));
     await expect(page.locator('#add-effect')).toContainText('joins now');
     await activate(page.locator('[data-add-at="London"]'));
     await page.locator('[data-node="n6"][data-state="behind"]').waitFor();

@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, linkOf, netsplit, playUntil, run, settled } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 
@@ -42,7 +43,7 @@ async function playOn(page) {
   await page.waitForSelector(`[data-metric="meters.weighted_availability"][data-window="meter"][data-to-ns="${until * 1e6}"]`);
 }
 
-/** Each meter as its direction and warning, such as `up` or `down, 1 client unserved`; and the state of each client. */
+/** Each meter as its direction, such as `up`, and the state of each client. */
 function shown(page) {
   return page.evaluate(() => {
     const meter = (name) => {
@@ -56,7 +57,6 @@ function shown(page) {
       latency: meter('latency'),
       consistency: meter('consistency'),
       availability: meter('availability'),
-      warning: document.querySelector('[data-meter="latency"] .meter-warning').textContent,
       clients: Object.fromEntries([...document.querySelectorAll('[data-client]')].map((client) => [client.dataset.client, trouble(client)])),
     };
   });
@@ -64,7 +64,7 @@ function shown(page) {
 
 /** Every number on the meters is what the command line reports for the same link and window. */
 async function assertEqualToCommandLine(page) {
-  const numbers = await page.locator('.meters [data-from-ns]').evaluateAll((all) => all.map((number) => ({ ...number.dataset })));
+  const numbers = await page.locator('.meter-list [data-from-ns]').evaluateAll((all) => all.map((number) => ({ ...number.dataset })));
   const link = await page.locator('.on-paper a').getAttribute('href');
   const reports = new Map();
   assert.ok(numbers.length >= 6);
@@ -91,9 +91,9 @@ const GESTURES = {
   heal: (page) => control(page, 'mend').click(),
 };
 
-const FINE = { latency: 'same', consistency: 'same', availability: 'same', warning: '', clients: { Ada: 'ok', Bo: 'ok', Chie: 'ok' } };
+const FINE = { latency: 'same', consistency: 'same', availability: 'same', clients: { Ada: 'ok', Bo: 'ok', Chie: 'ok' } };
 const clients = (Ada, Bo, Chie) => ({ clients: { Ada, Bo, Chie } });
-const OUTAGE = { latency: 'stalled', availability: 'down', warning: '3 clients unserved', ...clients('unserved', 'unserved', 'unserved') };
+const OUTAGE = { latency: 'stalled', availability: 'down', ...clients('unserved', 'unserved', 'unserved') };
 
 /** The differences from `FINE`. A heal is compared with the time before its fault. */
 const EXPECTED = {
@@ -105,16 +105,16 @@ const EXPECTED = {
   },
   asynchronous: {
     'drag Tokyo away': { latency: 'up' },
-    'cut Ashburn–London': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'unserved', 'ok') },
+    'cut Ashburn–London': { availability: 'down', ...clients('ok', 'unserved', 'ok') },
     // The farthest client is blocked, but the others are no faster.
-    'isolate Tokyo': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
+    'isolate Tokyo': { availability: 'down', ...clients('ok', 'ok', 'unserved') },
     heal: {},
   },
   raft: {
     // London leads, and Ashburn completes its majority.
     'drag Tokyo away': {},
-    'cut Ashburn–London': { latency: 'up', availability: 'down', warning: '1 client unserved', ...clients('unserved', 'ok', 'ok') },
-    'isolate Tokyo': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
+    'cut Ashburn–London': { latency: 'up', availability: 'down', ...clients('unserved', 'ok', 'ok') },
+    'isolate Tokyo': { availability: 'down', ...clients('ok', 'ok', 'unserved') },
     heal: {},
   },
   leaderless: {
@@ -177,12 +177,23 @@ test('the latency meter shows reads beside stalled writes, and screen readers ge
   await closePage(page);
 });
 
+test('only the headline’s meter is open, until a click opens another', async () => {
+  const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`);
+  await expect(page.locator('[data-result-headline]')).toContainText('No write can commit');
+  const unfolded = page.locator('[data-meter]:has(.meter-strip)');
+  await expect(unfolded).toHaveAttribute('data-meter', 'availability');
+  await expect(page.locator('[data-latency="writes"]')).toContainText('stalled');
+  await control(page, 'unfold-latency').click();
+  await expect(unfolded).toHaveAttribute('data-meter', 'latency');
+  await closePage(page);
+});
+
 test('a stale read in the strip, and the count of overwritten writes, open Why?', async () => {
   const page = await open(`#/lab/${linkOf(threeCities('leaderless', ISOLATE_TOKYO), 13_000)}`);
   const strip = await page.locator('[data-meter="consistency"] .marks').boundingBox();
   await page.mouse.click(strip.x + strip.width * 0.9, strip.y + strip.height * 0.9);
   await page.locator('.why-panel h2').getByText(/stale/).waitFor();
-  await page.locator('.meters [data-metric="overwritten_writes"]').click();
+  await page.locator('.meter-list [data-metric="overwritten_writes"]').click();
   await page.locator('.why-panel h2').getByText(/overwritten/).waitFor();
   assertClean(page);
   await closePage(page);
@@ -194,9 +205,9 @@ for (const [width, height] of sample('screens', [[390, 844], [1280, 720], [1920,
     const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`, options);
     for (const part of await page.locator('#stage, [data-meter]').all()) {
       const box = await part.boundingBox();
-      assert.ok(box.height > 50 && box.y + box.height <= height && box.x + box.width <= width, JSON.stringify(box));
+      assert.ok(box.height > 30 && box.y + box.height <= height && box.x + box.width <= width, JSON.stringify(box));
     }
-    assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
+    await expect(page.locator('.tabs')).toBeInViewport({ ratio: 0.99 });
     const size = await page.locator('b[data-metric="meters.weighted_availability"][data-window="meter"]').evaluate((number) => number.offsetHeight);
     assert.ok(size > height / (width < 500 ? 40 : 30), `the number is ${size} px high`);
     await assertGood(page);

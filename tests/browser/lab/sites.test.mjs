@@ -30,13 +30,13 @@ test('an incident with lost writes is rebuilt, named and shared', async () => {
   const doomed = await page.locator('[data-lost] dd').textContent();
   await control(page, 'why-close').click();
   await control(page, 'mend').click();
-  await page.locator('#status').getByText(/(is|are) lost$/).waitFor();
+  await page.locator('#status').getByText(/(is|are) lost[,:.]$/).locator('visible=true').waitFor();
   await play(page, false);
   assert.deepEqual(await accessibilityProblems(page), []);
   await type(page, 'title', 'Last Friday');
   await control(page, 'share').click();
   const colleague = await openPage(site.browser, await control(page, 'link').inputValue(), { newcomer: true });
-  await colleague.locator('#status').getByText(/(is|are) lost$/).waitFor();
+  await colleague.locator('#status').getByText(/(is|are) lost[,:.]$/).locator('visible=true').waitFor();
   await control(colleague, 'why').click();
   assert.ok((await colleague.locator('[data-lost] dd').first().textContent()).startsWith(doomed));
   assert.equal(await control(colleague, 'title').inputValue(), 'Last Friday');

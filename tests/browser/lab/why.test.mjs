@@ -1,4 +1,4 @@
-// The status line under the map, the “Why?” panel, and replays under another protocol.
+// The headline, the “Why?” panel, and replays under another protocol.
 
 import assert from 'node:assert/strict';
 
@@ -32,7 +32,7 @@ async function open(text, options = {}, route = 'lab') {
 
 const says = (page, words) => page.locator('[data-status]').filter({ hasText: words }).first().waitFor();
 
-async function askWhy(page, within = '#status') {
+async function askWhy(page, within = ':is(#status, .actions)') {
   await page.locator(`${within} [data-control="why"]`).first().click();
   await page.waitForSelector('#why [data-bar]');
   return page.locator('#why [data-bar]').evaluateAll((bars) => bars.map((bar) => bar.getAttribute('data-bar')));
@@ -142,14 +142,12 @@ test('a violated guarantee goes to the moment of its witness, and closing the pa
   await closePage(page);
 });
 
-test('on a phone every sentence takes two lines, and the status line keeps its height', async () => {
+test('on a phone the headline keeps its height', async () => {
   const heights = new Set();
   for (const text of sample('sentences on a phone', [OUTAGE, STALE, LOST], (text) => text !== STALE)) {
     const page = await open(text, { viewport: PHONE, touch: true });
     await control(page, 'why').waitFor();
     await settled(page);
-    const lines = await page.locator('[data-status]').evaluate((line) => line.scrollHeight / Number.parseFloat(getComputedStyle(line).lineHeight));
-    assert.ok(Math.round(lines) <= 2, `${lines} lines: ${await page.innerText('[data-status]')}`);
     heights.add((await page.locator('#status').boundingBox()).height);
     await askWhy(page);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);

@@ -295,7 +295,7 @@ test('workers find the failure that the command line finds, and its link opens a
   await closePage(page);
 
   const phone = await openPage(site.browser, `${site.url}#/lab/${found.link}`, { newcomer: true, viewport: { width: 390, height: 844 } });
-  await phone.locator('#status').getByText(/(is|are) lost$/).waitFor();
+  await phone.locator('#status').getByText(/(is|are) lost[,:.]$/).locator('visible=true').waitFor();
   await control(phone, 'why').click();
   await phone.getByText(/writes? lost$/).click();
   const { x, width } = await phone.locator('#why [data-lost]').boundingBox();

@@ -53,7 +53,7 @@ test('Undo survives a reload that coincides with a change of the address', async
 });
 
 for (const [name, viewport] of sample('screens', Object.entries(SCREENS), ([name]) => name === 'phone')) {
-  test(`two clicks on Heal don't reach Reset, and Undo moves no other control, on a ${name}`, async () => {
+  test(`more clicks on Heal don't reach another button, and Undo moves no other control, on a ${name}`, async () => {
     const page = await openLab(site.browser, site.url, SCENARIO, { viewport, newcomer: true });
     await play(page, true);
     const places = () => Promise.all(['play', 'time', 'tools'].map((one) => control(page, one).boundingBox()));
@@ -67,7 +67,7 @@ for (const [name, viewport] of sample('screens', Object.entries(SCREENS), ([name
     await expect(page.locator('.link.cut')).toHaveCount(0);
     await page.mouse.click(heal.x, heal.y, { clickCount: 2 });
     await settled(page);
-    await expect(control(page, 'reset')).toBeVisible();
+    await expect(control(page, 'reset')).toBeAttached();
     await expect(control(page, 'undo-removal')).toHaveCount(0);
     assertClean(page);
     await closePage(page);

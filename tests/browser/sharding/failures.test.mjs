@@ -17,7 +17,7 @@ journey('one shard loses its majority, and serves again after “Restart both”
   await waitForApp(page);
   await page.waitForSelector('[data-availability="B"][data-condition="unavailable"]');
   assert.equal(await page.locator('[data-headline]').textContent(), '12 of 60 keys unavailable');
-  assert.match(await page.locator('[data-status]').innerText(), /^Shard B has lost its majority: only n9 is left/);
+  assert.match(await page.locator('[data-status]').innerText(), /^Shard B has lost its majority:\sonly n9 is left/);
   const last = await page.locator('[data-availability="F"]').boundingBox();
   assert.ok(last && last.height >= 16 && last.y + last.height <= 720, `the last row is at ${JSON.stringify(last)}`);
 

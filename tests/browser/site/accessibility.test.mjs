@@ -64,7 +64,7 @@ test('the main path’s pages have large enough targets, and keep their cues in 
   for (const [path, selector, property, value, pseudo] of [
     ['book/1/', '.main-path progress', 'outline-style', 'solid'],
     ['book/1/utilisation/', '.sl-legend span', 'forced-color-adjust', 'none', '::before'],
-    ['lab/#/challenge/shop', '.task ~ .meters .meter-numbers', 'forced-color-adjust', 'none'],
+    ['lab/#/challenge/shop', '.task ~ .meter-list .meter-numbers', 'forced-color-adjust', 'none'],
     ['exercises/count-once/', '[data-control="run-tests"]', 'border-top-style', 'solid'],
   ]) {
     await page.goto(site.url + path);

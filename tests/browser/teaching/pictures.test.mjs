@@ -27,7 +27,7 @@ clients = [
 script = [
   { at_ms = 300, action = "cut-one-way", from = "n1", to = "n2" },
   { at_ms = 400, action = "cut-one-way", from = "n4", to = "n1" },
-  { at_ms = 1500, action = "crash", node = "n3" },
+  { at_ms = 1000, action = "crash", node = "n3" },
 ]
 `;
 

@@ -1,6 +1,7 @@
-//! Draws the three meters under their shared time axis.
+//! Draws the three meters under their shared time axis. The lab's column has them as a [`list`].
 
 pub(crate) mod capacity;
+pub(crate) mod list;
 pub(crate) mod shards;
 #[cfg(test)]
 mod tests;
@@ -59,7 +60,7 @@ fn with_values(view: MetersView, picture: Html, price: &str, handle: &Handle) ->
             <details data-control="all-keys">
                 <summary>{ texts::ALL_KEYS }{ for counts.iter().map(|count| html! { <>{ " " }<b>{ count.text.clone() }</b></> }) }</summary>
                 <div class="meters"><div class="meters-grid">
-                    { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), one, axis, &counts, before, handle)) }
+                    { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), Form::Plain, one, axis, &counts, before, handle)) }
                 </div></div>
             </details>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
@@ -81,12 +82,12 @@ pub(crate) fn draw(
         counts,
         spoken,
         offers_play,
+        ..
     }: MetersView,
     handle: &Handle,
 ) -> Html {
     let lab = handle.read();
     let chosen = lab.guided.meters(&lab.workspace);
-    let has_before = before.is_some() && meters.iter().any(|meter| meter.headline.other.is_some());
     let has_throughput = throughput.is_some();
     let meters = throughput
         .into_iter()
@@ -102,30 +103,34 @@ pub(crate) fn draw(
         if has_throughput && one.is_dispensable(&counts) {
             // Screen readers and scripts still find its number.
             let no_strip = Some((Html::default(), true));
-            html! { <div class="unseen">{ meter(no_strip, one, axis, &counts, before, handle) }</div> }
+            html! { <div class="unseen">{ meter(no_strip, Form::Plain, one, axis, &counts, before, handle) }</div> }
         } else {
-            meter(rows(one.kind), one, axis, &counts, before, handle)
+            meter(rows(one.kind), Form::Plain, one, axis, &counts, before, handle)
         }
     };
-    let listed = if lab.story.is_shown(&lab.workspace) { lab.story.steps() } else { &[] };
-    let unlisted =
-        flags.iter().rev().filter(|flag| listed.iter().all(|step| step.flag.as_ref() != Some(&flag.title)));
     let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="0.9em">{ label }</text> };
     html! {
         <section class={classes!("meters", has_throughput.then_some("with-throughput"))} aria-label={texts::METERS}>
-            <div class={classes!("meters-grid", by_shard.is_some().then_some("sharded"), has_before.then_some("two-columns"))}>
+            <div class={classes!("meters-grid", by_shard.is_some().then_some("sharded"))}>
                 <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
-                    { for unlisted.map(flag) }
-                    <g aria-hidden="true">{ for steps.iter().map(step) }</g>
+                    { marks(&lab, &flags, &steps) }
                     if let Some((x, title)) = moment { <text class="moment" x={percent(x)} dx="-1em" y="2.25em" data-flag={title}>{ title }</text> }
                 </svg>
                 { for meters.map(draw_meter) }
-                if offers_play { { play_offer(handle) } } else if has_before { <p class="meter-columns" aria-hidden="true">{ for before }{ " → " }{ texts::NOW }</p> }
+                if offers_play { { play_offer(handle) } }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
         </section>
     }
+}
+
+/// The numbers of the story's steps, and a flag for each other change.
+fn marks(lab: &Lab, flags: &[Flag], steps: &[StepMark]) -> Html {
+    let listed = if lab.story.is_shown(&lab.workspace) { lab.story.steps() } else { &[] };
+    let unlisted =
+        flags.iter().rev().filter(|flag| listed.iter().all(|step| step.flag.as_ref() != Some(&flag.title)));
+    html! { <>{ for unlisted.map(flag) }<g aria-hidden="true">{ for steps.iter().map(step) }</g></> }
 }
 
 fn play_offer(handle: &Handle) -> Html {
@@ -206,11 +211,11 @@ fn numbers(meter: &Meter, before: Option<&'static str>, handle: &Handle) -> Html
         _ => None,
     };
     let Some(reads) = &meter.reads else {
-        return html! { <p class="meter-numbers" data-latency={hook(&meter.headline)}>{ of(&meter.headline, "") }</p> };
+        return html! { <p class={classes!("meter-numbers", meter.headline.is_unchanged.then_some("same"))} data-latency={hook(&meter.headline)}>{ of(&meter.headline, "") }</p> };
     };
     let part = |((headline, caption), suffix): ((&Headline, &'static str), &str)| {
         html! {
-            <p class={classes!("meter-part", headline.is_measuring.then_some("measuring"))} data-latency={hook(headline)}>
+            <p class={classes!("meter-part", headline.is_unchanged.then_some("same"), headline.is_measuring.then_some("measuring"))} data-latency={hook(headline)}>
                 <small class="meter-caption">{ caption }</small>{ of(headline, suffix) }
             </p>
         }
@@ -222,9 +227,17 @@ fn numbers(meter: &Meter, before: Option<&'static str>, handle: &Handle) -> Html
     }
 }
 
+/// The forms in the list have further content.
+enum Form {
+    Plain,
+    Open(Html),
+    Folded(Html),
+}
+
 /// `rows` is the markup for shards, and whether it replaces the strip.
 fn meter(
     rows: Option<(Html, bool)>,
+    form: Form,
     meter: Meter,
     axis: Window,
     counts: &[Count],
@@ -256,11 +269,16 @@ fn meter(
         }
     };
     let counts = if kind == Kind::Consistency { counts } else { &[] };
+    let (is_folded, more) = match form {
+        Form::Plain => (false, Html::default()),
+        Form::Open(more) => (false, more),
+        Form::Folded(more) => (true, more),
+    };
     let warns = !(warning.is_empty() && counts.is_empty());
     let is_uneventful = kind == Kind::Consistency && !strip.has_marks();
     let (rows, replaces_strip) = rows.unwrap_or_default();
     html! {
-        <div class={classes!("meter", is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), is_uneventful.then_some("uneventful"))} data-meter={name}>
+        <div class={classes!("meter", is_folded.then_some("folded"), (!counts.is_empty()).then_some("with-counts"), is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), is_uneventful.then_some("uneventful"))} data-meter={name}>
             <h2>{ title }</h2>
             <p class={classes!("meter-subtitle", is_plain.then_some("brief"))}>{ subtitle }</p>
             { numbers }
@@ -269,8 +287,9 @@ fn meter(
             </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { rows }
-            if !replaces_strip { { self::strip(strip, kind, axis, handle) } }
-            if kind == Kind::Throughput { { for SHARDING.get().map(|code| (code.capacity_offer)(handle)) } }
+            { more }
+            if !replaces_strip && !is_folded { { self::strip(strip, kind, axis, handle) } }
+            if kind == Kind::Throughput && !is_folded { { for SHARDING.get().map(|code| (code.capacity_offer)(handle)) } }
         </div>
     }
 }

@@ -17,6 +17,7 @@ texts! {
     BY_SHARD = "by shard";
     BY_CLIENT = "by client";
     run(letter) = "Run {letter}";
+    open(meter) = "Open the meter: {meter}";
     WHY = "Why?";
     why_of(meter) = "{meter}: why?";
 }

@@ -1,14 +1,15 @@
-//! The status line under the map, and the frame of the “Why?” panel that opens in its place.
+//! The status line under the map of an embed or a slide, the parts that it shares with the lab's column, and the frame of the
+//! “Why?” panel.
 
 pub(crate) mod texts;
 
 use gloo::timers::callback::Timeout;
 use netsplit_lab::page::emphasis::{Piece, Screens, pieces, plain, split_at_names};
-use netsplit_lab::results::reset;
 use netsplit_lab::results::status::repairs::{self, Repair};
 use netsplit_lab::results::status::speech::Speech;
 use netsplit_lab::results::status::{self, Status, Tone};
 use netsplit_lab::results::why::lost_writes;
+use netsplit_lab::run::causes::Subject;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::action::Action;
 
@@ -21,68 +22,102 @@ const HOLD_MS: u32 = 1_000;
 /// In characters. A longer sentence may wrap.
 const ONE_LINE: usize = 50;
 
+/// The buttons that end faults.
+pub(crate) struct Repairs {
+    pub(crate) buttons: Html,
+    /// For clicks on the row that has them.
+    pub(crate) hold: Callback<MouseEvent>,
+    /// Whether Heal is among them, and how many others there are.
+    has_heal: bool,
+    others: usize,
+}
+
+impl Repairs {
+    pub(crate) fn is_empty(&self) -> bool {
+        !self.has_heal && self.others == 0
+    }
+}
+
+#[hook]
+pub(crate) fn use_repairs(handle: &Handle) -> Repairs {
+    // The buttons at the time of the last click: whether Heal was shown, and the others.
+    let held = use_state(|| (false, Vec::<Html>::new()));
+    let release = use_mut_ref(|| None::<Timeout>);
+    let lab = handle.read();
+    let (can_heal, others) = (status::can_heal(lab.shown_run()), repair_buttons(&lab, handle));
+    let hold = {
+        let (held, buttons) = (held.setter(), (can_heal, others.clone()));
+        Callback::from(move |_: MouseEvent| {
+            let held = held.clone();
+            held.set(buttons.clone());
+            // Replacing the timer cancels that of an earlier click.
+            *release.borrow_mut() = Some(Timeout::new(HOLD_MS, move || held.set((false, Vec::new()))));
+        })
+    };
+    let (has_heal, others) = (can_heal || held.0, if others.is_empty() { held.1.clone() } else { others });
+    let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
+    let buttons = html! {
+        <>
+            <>{ for others.iter().cloned() }</>
+            if has_heal {
+                <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
+            }
+        </>
+    };
+    Repairs { buttons, hold, has_heal, others: others.len() }
+}
+
+/// Returns a function that draws the live region for the status in words.
+#[hook]
+pub(crate) fn use_speech() -> impl FnOnce(&Lab, String) -> Html {
+    let speech = use_mut_ref(Speech::default);
+    move |lab: &Lab, words: String| {
+        let (session, clock) = (&lab.shown_run().session, lab.clock());
+        let steps = session.scenario().script.iter().filter(|step| step.at <= session.now()).count();
+        let words = if lab.announces_status() { words } else { String::new() };
+        let spoken = speech.borrow_mut().follow(words, steps, clock.clock_ms, clock.playing).to_owned();
+        html! { <span class="unseen" aria-live="polite" data-status-spoken="">{ spoken }</span> }
+    }
+}
+
+/// The fix for a watched key with its price, and the button that follows a request through shards.
+pub(crate) fn offers(lab: &Lab, handle: &Handle) -> Html {
+    let code = SHARDING.get().filter(|_| lab.shown_run().shows_shards() && !lab.workspace.is_watching());
+    html! {
+        <>
+            if let Some(price) = lab.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price, lab.shown_run().session.names()) }</p> }
+            if let Some(label) = lab.watch.offer() {
+                <button type="button" class="pill main offer" data-control="watch-offer" onclick={handle.press(|lab, _| lab.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
+            }
+            { for code.map(|code| (code.status_button)(lab, handle)) }
+        </>
+    }
+}
+
 /// In a comparison there is one sentence for each run. The buttons that stay longest come last, so that they don't move
 /// when another button appears or disappears.
 #[component]
 pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
-    // The buttons at the time of the last click: whether Heal was shown, and the offers of a repair.
-    let held = use_state(|| (false, None::<Html>));
-    let release = use_mut_ref(|| None::<Timeout>);
-    let speech = use_mut_ref(Speech::default);
+    let Repairs { buttons, hold, has_heal, others } = use_repairs(handle);
+    let speech = use_speech();
     let lab = &mut *handle.write();
-    let side = lab.shown_side();
-    if lab.why.subject().is_some() || !lab.workspace.shows_results(side) {
+    if lab.why.subject().is_some() || !lab.workspace.shows_results(lab.shown_side()) {
         return Html::default();
     }
-
     let mut words = String::new();
     let each: Html =
         lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, handle, &mut words)).collect();
-    if !lab.announces_status() {
-        words.clear();
-    }
-    let (session, clock) = (&lab.run(side).session, lab.clock());
-    let steps = session.scenario().script.iter().filter(|step| step.at <= session.now()).count();
-    let spoken = speech.borrow_mut().follow(words, steps, clock.clock_ms, clock.playing).to_owned();
-    let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
-    let code = SHARDING.get().filter(|_| lab.run(side).shows_shards());
-    let buttons = repair_buttons(lab, handle);
-    let has_two_repairs = buttons.len() > 1;
-    let restart = (!buttons.is_empty()).then(|| buttons.into_iter().collect::<Html>());
-    let can_heal = status::can_heal(lab.run(side));
-    let hold = {
-        let (held, buttons) = (held.setter(), (can_heal, restart.clone()));
-        move |_: MouseEvent| {
-            let held = held.clone();
-            held.set(buttons.clone());
-            // Replacing the timer cancels that of an earlier click.
-            *release.borrow_mut() = Some(Timeout::new(HOLD_MS, move || held.set((false, None))));
-        }
-    };
-    let (shows_heal, restart) = (can_heal || held.0, restart.or_else(|| held.1.clone()));
-    let is_crowded = has_two_repairs || shows_heal && restart.is_some();
+    let class = classes!(
+        "status",
+        (others + usize::from(has_heal) > 1).then_some("many-offers"),
+        (others > 0).then_some("can-restart"),
+        status::is_tall(lab.shown_run()).then_some("tall"),
+        has_heal.then_some("can-heal")
+    );
     html! {
-        <section class={classes!("status", is_crowded.then_some("many-offers"), restart.is_some().then_some("can-restart"), status::is_tall(lab.run(side)).then_some("tall"), shows_heal.then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
-            if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
-            <div class="status-row" onclick={hold}>
-                { each }
-                if let Some(price) = lab.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price, lab.run(side).session.names()) }</p> }
-                if let Some(label) = lab.watch.offer() {
-                    <button type="button" class="pill main" data-control="watch-offer" onclick={handle.press(|lab, _| lab.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
-                }
-                { for code.filter(|_| !lab.workspace.is_watching()).map(|code| (code.status_button)(lab, handle)) }
-                { for restart.clone() }
-                if shows_heal {
-                    <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
-                }
-                if reset::can_reset(&lab.workspace) {
-                    <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
-                } else if lab.page().has_tools() && lab.workspace.is_watching() && (shows_heal || restart.is_some()) {
-                    // An example can open with a fault, and Reset mustn't appear where Heal was.
-                    <button type="button" class="pill reserved" disabled=true>{ texts::RESET }</button>
-                }
-            </div>
-            <span class="unseen" aria-live="polite" data-status-spoken="">{ spoken }</span>
+        <section {class} id="status" tabindex="-1" aria-label={texts::STATUS} data-result-headline="">
+            <div class="status-row" onclick={hold}>{ each }{ offers(lab, handle) }{ buttons }</div>
+            { speech(lab, words) }
         </section>
     }
 }
@@ -105,40 +140,53 @@ fn repair_buttons(lab: &Lab, handle: &Handle) -> Vec<Html> {
 }
 
 /// Also appends the sentence to `words`, for screen readers.
-fn sentence(lab: &mut Lab, side: Side, handle: &Handle, words: &mut String) -> Html {
+pub(crate) fn sentence(lab: &mut Lab, side: Side, handle: &Handle, words: &mut String) -> Html {
     let Status { text, detail, tone, why, .. } = lab.status(side).unwrap_or_default();
     if lab.is_comparing() {
         words.push(' ');
         words.push_str(&texts::of_side(side.letter()));
     }
     words.push_str(&plain(&text));
-    let tone = match tone {
+    let lost = lost(lab, side);
+    let has_three_lines = !detail.is_empty() && plain(&text).chars().count() > ONE_LINE;
+    let names = lab.run(side).session.names();
+    html! {
+        <>
+            <p class={has_three_lines.then_some("three-lines")} data-status={tone_name(tone)} data-lost={lost}>
+                if lab.is_comparing() { { texts::of_side(side.letter()) } }
+                { marked(&text, names) }
+                if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }
+            </p>
+            { why_or_skip(lab, side, why, handle) }
+        </>
+    }
+}
+
+pub(crate) fn tone_name(tone: Tone) -> &'static str {
+    match tone {
         Tone::Plain => "plain",
         Tone::Latency => "latency",
         Tone::Stale => "stale",
         Tone::Lost => "lost",
         Tone::Failed => "failed",
-    };
-    let lost =
-        Some(lost_writes::count(lab.run_mut(side))).filter(|count| *count > 0).map(|count| count.to_string());
-    let open = why.map(|subject| {
+    }
+}
+
+/// The value of `data-lost`.
+pub(crate) fn lost(lab: &mut Lab, side: Side) -> Option<String> {
+    Some(lost_writes::count(lab.run_mut(side))).filter(|count| *count > 0).map(|count| count.to_string())
+}
+
+pub(crate) fn why_or_skip(lab: &Lab, side: Side, why: Option<Subject>, handle: &Handle) -> Html {
+    let open = |subject| {
         for_side(side, handle).press(move |lab, side| lab.why.open_here(&mut lab.workspace, side, subject))
-    });
-    let has_three_lines = !detail.is_empty() && plain(&text).chars().count() > ONE_LINE;
-    let names = lab.run(side).session.names();
+    };
     html! {
-        <>
-            <p class={has_three_lines.then_some("three-lines")} data-status={tone} data-lost={lost}>
-                if lab.is_comparing() { { texts::of_side(side.letter()) } }
-                { marked(&text, names) }
-                if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }
-            </p>
-            if let Some(slowdown) = lab.slowdown().filter(|_| side == Side::A) {
-                <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.skip())}>
-                    { texts::SKIP }{ " " }<small>{ slowdown }</small>
-                </button>
-            } else if let Some(onclick) = open { { why_button(onclick) } }
-        </>
+        if let Some(slowdown) = lab.slowdown().filter(|_| side == Side::A) {
+            <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.skip())}>
+                { texts::SKIP }{ " " }<small>{ slowdown }</small>
+            </button>
+        } else if let Some(subject) = why { { why_button(open(subject)) } }
     }
 }
 

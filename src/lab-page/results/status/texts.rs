@@ -6,8 +6,6 @@ texts! {
     STATUS = "Status";
     HEAL = "Heal";
     HEAL_SAYS = "Reconnect every link that is cut";
-    RESET = "Reset";
-    RESET_SAYS = "Remove the faults and other changes from this run";
     SKIP = "Skip";
     WHY = "Why?";
     CLOSE = "Close the explanation";

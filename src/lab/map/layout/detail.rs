@@ -45,8 +45,11 @@ const LOWEST_FOR_CARDS: f64 = 350.0;
 const MOST_WATCHED_AS_CARDS: usize = 6;
 /// Without sites, this many nodes keep their names however small the map is.
 const ALWAYS_NAMED: usize = 16;
-/// The heights of the two parts of a client's label, at full size: its name with its latencies, and its trouble.
+/// A client's label is as high as both together, at full size. Its position is in the middle of the first.
 pub const CLIENT_LINES: (f64, f64) = (36.0, 16.0);
+
+/// The width of a label besides its text: the face and the margins.
+pub const FACE_ROOM: f64 = 54.0;
 
 /// How far a shape extends from its position.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -95,14 +98,18 @@ impl Detail {
 
     /// The width of the latencies on a client's label, at full size. A small map needs the room for its cards.
     pub fn latency_room(self, map: Size) -> f64 {
-        if self == Self::Cards && map.width >= 700.0 && map.height >= LOWEST_FOR_CARDS { 114.0 } else { 86.0 }
+        match map.width {
+            700.0.. if self == Self::Cards && map.height >= LOWEST_FOR_CARDS => 112.0,
+            340.0.. => 82.0,
+            _ => 64.0,
+        }
     }
 
     /// The extent of a client, with room for its longest label.
     fn client(self, name: &str, latency_room: Option<f64>) -> Extent {
         let (scale, (first, second)) = (self.client_scale(), CLIENT_LINES);
-        let beside_name = latency_room.map_or(92.0, |room| room + 20.0);
-        let side = f64::midpoint(beside_name, text_width(name, 16.0)).max(60.0);
+        let text = latency_room.unwrap_or(76.0).max(text_width(name, 16.0));
+        let side = f64::midpoint(FACE_ROOM, text);
         Extent { side: side * scale, above: first / 2.0 * scale, below: (first / 2.0 + second) * scale }
     }
 }

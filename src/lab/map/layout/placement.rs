@@ -25,8 +25,9 @@ const GAP: f64 = 5.0;
 const CLIENTS_IN_ROW: usize = 3;
 /// The most iterations for pushing neighbours apart.
 const STEPS: usize = 60;
-/// The lower right corner of the lab's map, which has “Add”, “Change the load” and the button that zooms to fit.
-const CONTROLS: Size = Size { width: 220.0, height: 32.0 };
+/// The lower right corner of the lab's map, which has its links and the button that zooms to fit. A phone has one link there.
+const CONTROLS: [Size; 2] = [Size { width: 340.0, height: 32.0 }, Size { width: 160.0, height: 32.0 }];
+const NARROW: f64 = 480.0;
 /// A card that has moved farther than this gets a pin.
 const PIN_FROM: f64 = 20.0;
 
@@ -221,8 +222,10 @@ impl Map<'_> {
     }
 
     /// The size of the lower right corner that the map's buttons cover.
-    pub(crate) fn controls_corner(&self) -> Size {
-        if self.workspace.page.route.is_lab() && !self.run.is_watched { CONTROLS } else { Size::default() }
+    fn controls_corner(&self) -> Size {
+        let corner = CONTROLS[usize::from(self.state.size.width < NARROW)];
+        let is_on_map = !self.run.is_watched && !self.workspace.runs.is_comparing();
+        if self.workspace.page.route.is_lab() && is_on_map { corner } else { Size::default() }
     }
 
     fn put_on_cards(&self, points: &mut [Point]) -> Vec<SiteCard> {

@@ -1,11 +1,10 @@
-//! The room that watching a key takes: a card for each client, and a corner for the button that starts it.
+//! The room that watching a key takes: a card for each client.
 
 use netsplit_sim::ids::{ClientId, Key};
 
 use super::detail::Extent;
-use crate::geometry::{Point, Rect, Size};
+use crate::geometry::Point;
 use crate::map::Map;
-use crate::map::picture::{MapPicture, endpoint_areas};
 use crate::run::values::Values;
 
 const NARROWEST_FOR_CARDS: f64 = 600.0;
@@ -21,7 +20,6 @@ pub const MOST_CARDS: usize = 4;
 const MOST_NODES_WITH_CARDS: usize = 9;
 /// The height of a card's row for the cache.
 pub const CACHE_ROW: f64 = 38.0;
-const BUTTON: Size = Size { width: 150.0, height: 48.0 };
 
 pub fn client_card(has_cache: bool) -> Extent {
     Extent { side: 106.0, above: 21.0, below: 57.0 + if has_cache { CACHE_ROW } else { 0.0 } }
@@ -93,26 +91,5 @@ impl Map<'_> {
     pub(super) fn is_only_in_row(&self, client: ClientId) -> bool {
         let has_nodes = |site| self.run.placed().nodes_at(site).next().is_some();
         self.state.is_still || self.has_only_rows() && self.card_of(client.into()).is_some_and(has_nodes)
-    }
-
-    /// The class of the corner in which “Watch one key” covers the least.
-    pub fn free_corner(&self, picture: &MapPicture) -> &'static str {
-        let mut taken = endpoint_areas(*self);
-        taken.extend(picture.links.iter().filter_map(|link| link.limit.as_ref()?.area));
-        taken.extend(
-            picture.faults.iter().map(|tag| tag.area).chain(picture.tolerance.iter().map(|note| note.area)),
-        );
-        let far = Point::new(picture.size.width - BUTTON.width, picture.size.height - BUTTON.height);
-        let corners = [("top-left", 0.0, 0.0), ("top-right", far.x, 0.0), ("bottom-left", 0.0, far.y)];
-        let covered = |&(_, x, y): &(&str, f64, f64)| {
-            let button = Rect::new(x, y, BUTTON.width, BUTTON.height);
-            taken.iter().map(|area| area.overlap(&button)).sum::<f64>() as u64
-        };
-        // Inside a site, the first corner has the way out.
-        corners
-            .into_iter()
-            .skip(picture.inside.is_some().into())
-            .min_by_key(covered)
-            .map_or("", |(name, ..)| name)
     }
 }

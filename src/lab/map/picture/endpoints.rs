@@ -1,6 +1,7 @@
 //! The marks of nodes and clients on the map.
 
 use netsplit_experiments::replication_modes;
+use netsplit_scenes::faces::{self, Mood};
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
@@ -13,6 +14,7 @@ use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::on_demand::Opaque;
+use crate::run::account::clients::ClientState;
 use crate::run::values::colours::{Seen, last_seen};
 use netsplit_shards::load::NodeLoad;
 use netsplit_shards::tile::Tile;
@@ -78,9 +80,19 @@ pub struct NodeMark {
     pub lit: bool,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Portrait {
+    /// See [`faces::character`].
+    pub character: usize,
+    pub mood: Mood,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientMark {
     pub client: ClientId,
+    pub portrait: Portrait,
+    /// Whether the map is so crowded that it has only its face and its name.
+    pub is_small: bool,
     pub endpoint: EndpointMark,
     /// Of its reads, then of its writes, if it has made any. Empty while it is not served.
     pub latency: Vec<ClientLatency>,
@@ -107,6 +119,8 @@ pub(super) struct Marks<'a> {
     conceals: bool,
     shows_values: bool,
     leader_term: Option<u64>,
+    /// Whether the leader's term would only distract from a problem.
+    hides_term: bool,
     is_multi_leader: bool,
 }
 
@@ -118,6 +132,8 @@ impl<'a> Marks<'a> {
             watched: map.workspace.watched(),
             conceals: map.hides_results(),
             shows_values: map.run.values.is_some(),
+            hides_term: map.has_problem()
+                && map.run.frame.nodes.iter().filter(|node| node.replica.leads).count() == 1,
             is_multi_leader: replication_modes::is_multi_leader(&map.run.session),
             leader_term: map.run.leader().and_then(|leader| map.run.frame.nodes[leader.index()].replica.term),
         }
@@ -219,7 +235,8 @@ impl<'a> Marks<'a> {
             &queue,
         ];
         let spoken = joined(&spoken, ", ");
-        let shows_term = node.replica.term > Some(0) && (leads || node.replica.term != self.leader_term);
+        let shows_term = node.replica.term > Some(0)
+            && (leads && !self.hides_term || node.replica.term != self.leader_term);
         NodeMark {
             status: node.status,
             state,
@@ -289,9 +306,7 @@ impl<'a> Marks<'a> {
             None if self.shows_values => saw.clone(),
             // Among tiles, the route has its own line.
             None if map.tile_plan().is_some() => String::new(),
-            None => {
-                fallback.map_or_else(String::new, |node| texts::now_uses(map.run.place_name(node.into())))
-            }
+            None => fallback.map_or_else(String::new, |node| texts::via(map.run.place_name(node.into()))),
         };
         let spoken = [
             &texts::spoken_client(
@@ -303,8 +318,21 @@ impl<'a> Marks<'a> {
             &if saw.is_empty() { saw } else { texts::last(saw) },
         ];
         let endpoint = self.endpoint(client.id.into(), joined(&spoken, ", "));
+        let has_successes = |state: &ClientState| state.reads.has_successes() || state.writes.has_successes();
+        let mood = match trouble {
+            None if is_served
+                && map.run.account.clients.get(client.id.index()).is_some_and(has_successes) =>
+            {
+                Mood::Glad
+            }
+            None | Some(Trouble::Waiting { .. }) => Mood::Calm,
+            Some(Trouble::Stale(_) | Trouble::Forged(_)) => Mood::Startled,
+            Some(_) => Mood::Sad,
+        };
         ClientMark {
             client: client.id,
+            portrait: Portrait { character: faces::character(&endpoint.name, client.id.index()), mood },
+            is_small: false,
             endpoint,
             latency,
             label,
@@ -334,6 +362,22 @@ impl<'a> Marks<'a> {
             Seen::Refused => health::texts::REFUSED.to_owned(),
             Seen::Unanswered => health::texts::TIMED_OUT.to_owned(),
         }
+    }
+}
+
+/// With many clients, only the one with the worst problem keeps its text.
+pub(super) fn shrink_crowd(clients: &mut [ClientMark]) {
+    const MOST_WITH_TEXT: usize = 6;
+    let severity = |client: &ClientMark| match client.trouble? {
+        Trouble::Forged(_) | Trouble::Lost { .. } => Some(3),
+        Trouble::Stale(_) | Trouble::Overwritten { .. } => Some(1),
+        _ => Some(2),
+    };
+    if clients.len() > MOST_WITH_TEXT {
+        let worst = clients.iter().rev().max_by_key(|client| severity(client)).map(|client| client.client);
+        clients
+            .iter_mut()
+            .for_each(|client| client.is_small = Some(client.client) != worst && !client.endpoint.selected);
     }
 }
 

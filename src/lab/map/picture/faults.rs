@@ -268,7 +268,7 @@ fn position(map: Map<'_>, place: Place, half_width: f64, taken: &[Rect]) -> (Rec
                 within(around.centre().y + y, half_height, size.height),
             );
             let area = Rect::around(centre, half_width, half_height);
-            let detour = area.edge(around.centre()).distance(around.edge(centre)) - NEAR;
+            let detour = area.distance(around.edge(centre)) - NEAR;
             let cost = covered(&area, taken) + detour.max(0.0) * DETOUR_COST;
             if cost < best.0 {
                 best = (cost, area);

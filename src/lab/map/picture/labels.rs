@@ -7,7 +7,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use super::election::{Tally, VOTE_FONT_SIZE, VoteArrow, VoteKind};
 use super::space::Space;
 use super::{Cut, Housing, MapPicture, NodeMark};
-use crate::geometry::{Curve, Point, Rect, Size};
+use crate::geometry::{Curve, Point, Rect};
 use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail};
 
@@ -119,9 +119,6 @@ impl Map<'_> {
                         || space.claim(line_at(*at, text, 14.0), &[*at], &arrows).is_none())
             });
         }
-        let Size { width, height } = self.controls_corner();
-        space.taken.push(Rect::new(picture.size.width - width, picture.size.height - height, width, height));
-        picture.compass.take_if(|compass| !space.is_free(Rect::around(compass.at, 16.0, 16.0)));
     }
 
     /// A tally that has no place of its own is written on its candidate's card.

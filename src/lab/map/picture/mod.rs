@@ -25,9 +25,9 @@ use super::Map;
 use crate::geometry::{Curve, Point, Size};
 use crate::map::layout::cards::SiteCard;
 use crate::map::layout::detail::{Detail, text_width};
-use crate::map::north::Compass;
 use crate::map::sharding_code::SHARDING;
 use crate::on_demand::Opaque;
+use crate::run::account::Consequence;
 use crate::run::projection::project;
 use crate::{describe, units};
 use endpoints::Marks;
@@ -38,7 +38,7 @@ use tiles::TileSource;
 
 pub use crate::map::layout::detail::{CLIENT_RADIUS, NODE_RADIUS};
 
-pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
+pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, Portrait, joined};
 pub use faults::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
 pub use lands::PartitionRegions;
 pub use latency::ClientLatency;
@@ -83,7 +83,8 @@ pub struct MapPicture {
     pub cards: Vec<SiteCard>,
     /// The world map's two axes, its first corner and its width, if it is shown.
     pub map: Option<([Point; 3], f64)>,
-    pub compass: Option<Compass>,
+    /// On the world map: the direction of north in its middle, in degrees clockwise from up.
+    pub north: Option<f64>,
     pub has_shops: bool,
     /// Whether the nodes are tiles. Their places are schematic, so the map has no scale.
     pub is_tiled: bool,
@@ -209,12 +210,19 @@ impl Map<'_> {
         faults::tags(*self)
     }
 
+    /// Whether the headline is a problem, which the details of a healthy run would compete with. Ordinary stale reads come and
+    /// go too often for that.
+    fn has_problem(&self) -> bool {
+        let worst = self.run.account.worst();
+        let is_stale = worst == Consequence::Stale && self.run.incident().start().is_some();
+        (worst < Consequence::Stale || is_stale) && !self.hides_results() && !self.state.is_dragging()
+    }
+
     pub(crate) fn link_marks(&self) -> Vec<LinkMark> {
         // In a guided scene the limiting round trip would give away the answer. Values need its room.
-        links::links(
-            *self,
-            !self.hides_results() && !self.run.is_guided && !self.run.is_watched && !self.state.is_still,
-        )
+        let is_plain =
+            self.hides_results() || self.run.is_guided || self.run.is_watched || self.state.is_still;
+        links::links(*self, !is_plain && !self.has_problem())
     }
 }
 
@@ -240,7 +248,8 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
     let drawn = frame.nodes.iter().filter(|node| map.is_drawn(node.id.into()));
     let nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
     let clients = frame.clients.iter().filter(|client| map.is_drawn(client.id.into()));
-    let clients: Vec<ClientMark> = clients.map(|client| marks.client(client)).collect();
+    let mut clients: Vec<ClientMark> = clients.map(|client| marks.client(client)).collect();
+    endpoints::shrink_crowd(&mut clients);
     let mut cards = map.layout().cards.clone();
     for card in &mut cards {
         let mut sides = map.run.placed().nodes_at(card.site).map(|node| map.run.side_of(node.into()));
@@ -279,7 +288,7 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         cards,
         inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
         map: map.world(),
-        compass: map.compass(),
+        north: map.north(),
         has_shops: map.run.has_shops(),
         is_tiled: map.is_tiled(),
         leaderless: leaderless

@@ -6,7 +6,7 @@ use super::{Housing, MapPicture};
 use crate::geometry::{Curve, Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
-use crate::map::layout::detail::{CLIENT_LINES, CROWN, Detail};
+use crate::map::layout::detail::{CROWN, Detail};
 
 /// A label may cover the border of a card.
 const BORDER: f64 = 3.0;
@@ -30,13 +30,7 @@ impl Space {
                 taken.push(Rect::around(centre, width / 2.0, CROWN / 2.0));
             }
         }
-        for client in &picture.clients {
-            let mut area = map.outline(client.client.into());
-            if client.label.is_empty() && client.card.is_none() && !picture.is_tiled {
-                area.height -= CLIENT_LINES.1 * picture.detail.client_scale();
-            }
-            taken.push(area);
-        }
+        taken.extend(picture.clients.iter().map(|client| map.outline(client.client.into())));
         taken.extend(map.tile_plan().and_then(|plan| plan.legend));
         Self { size: picture.size, taken: taken.into_iter().map(|area| area.grown(-BORDER)).collect() }
     }

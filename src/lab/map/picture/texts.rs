@@ -134,7 +134,7 @@ texts! {
     // Clients
     spoken_client(client, node) = "Client {client}, talks to {node}";
     moved_to(node) = "moved to {node}";
-    now_uses(node) = "now uses {node}";
+    via(node) = "via {node}";
     on_node(node) = "on {node}";
     last(saw) = "last {saw}";
     stale(saw) = "{saw}: stale";

@@ -5,6 +5,7 @@
 //! broadcast and consensus. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
 
 mod clients;
+mod folding;
 mod latency;
 pub mod numbers;
 mod pairing;
@@ -153,6 +154,8 @@ pub struct MetersView {
     pub spoken: String,
     /// Whether a meter can't finish measuring because the run is paused.
     pub offers_play: bool,
+    /// The meter of the first goal that a design misses.
+    pub missed: Option<Kind>,
 }
 
 impl MetersView {
@@ -193,6 +196,8 @@ pub struct Meters {
     speech: Speech,
     /// Whether the meters of a sharded cluster have a row for each client. `None` until the user chooses.
     is_by_client: Option<bool>,
+    /// The meter that the user has opened, and the edit revision at that time.
+    opened: Option<(Kind, u64)>,
 }
 
 impl Meters {
@@ -200,7 +205,7 @@ impl Meters {
     pub(crate) fn reset(&mut self, side: Side) {
         self.runs[side] = Clients::default();
         if side == Side::A {
-            self.speech = Speech::default();
+            (self.speech, self.opened) = Default::default();
         }
     }
 
@@ -346,6 +351,7 @@ impl Meters {
             counts,
             spoken,
             offers_play: false,
+            missed: None,
         }
     }
 }

@@ -10,6 +10,8 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
+use super::result::serves_everyone;
+use super::unserved::as_clause;
 use super::{Status, Tone, texts};
 use crate::run::Run;
 use crate::run::account::incident::STEADY;
@@ -85,7 +87,7 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
             ),
             read,
         ),
-        (_, _, Some(read), _) => stale(texts::fault_and_stale(name), read),
+        (_, _, Some(read), _) => stale(texts::stale_during(as_clause(name)), read),
         (.., Some((leader, role))) if commits && took_over(run, faults).is_some() => {
             Status::new(Tone::Plain, texts::failed_over(name, run.node_name(leader), role))
         }
@@ -102,11 +104,14 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
         (.., Some((_, role)))
             if missing.is_empty()
                 && fault.is_cut()
-                && run.cut_links().all(|link| link.b.node().is_some()) =>
+                && (run.cut_links().all(|link| link.b.node().is_some()) || serves_everyone(run)) =>
         {
             Status::new(Tone::Plain, texts::link_is_unused(name, role))
         }
         _ if is_partitioned => Status::new(Tone::Plain, texts::PARTITIONED),
+        (.., None) if (fault.is_cut() || !down.is_empty()) && serves_everyone(run) => {
+            Status::new(Tone::Plain, texts::enough_replicas(name))
+        }
         _ => cost_of_slow_node(run, &fault)
             .unwrap_or_else(|| Status::new(Tone::Plain, texts::fault_without_harm(name))),
     };

@@ -1,4 +1,4 @@
-//! The status line under the map: the account's worst consequence with its cause, and a second line for the next one.
+//! The headline, or the line under the map: the account's worst consequence with its cause, and a second line for the next one.
 
 mod damage;
 mod faults;
@@ -9,6 +9,7 @@ mod membership;
 mod moves;
 pub(crate) mod pause;
 pub mod repairs;
+pub mod result;
 mod scans;
 mod seat;
 pub(crate) mod sharding_code;

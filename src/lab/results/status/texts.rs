@@ -92,10 +92,10 @@ texts! {
     NOTHING_LOST = " No acknowledged write was lost.";
 
     // Faults that let writes commit
-    STALE_BUT_AVAILABLE = "⟦Every replica keeps responding, but writes⟧⦃Writes⦄ can’t cross the partition, so «reads are stale».";
-    STALE_IN_PARTITION = "Writes can’t cross the partition, so «reads are stale».";
-    stale_without_leader(nodes, verb, role) = "«Reads are stale», because {nodes} {verb} the {role}.";
-    fault_and_stale(fault) = "{fault}, and «some reads are stale».";
+    STALE_BUT_AVAILABLE = "«Some reads are stale»⟦, because⟧⦃:⦄ ⟦every replica keeps responding, but ⟧writes can’t cross the partition.";
+    STALE_IN_PARTITION = "«Some reads are stale»⟦, because⟧⦃:⦄ writes can’t cross the partition.";
+    stale_without_leader(nodes, verb, role) = "«Some reads are stale»⟦, because⟧⦃:⦄ {nodes} {verb} the {role}.";
+    stale_during(fault) = "«Some reads are stale» while {fault}.";
     leader_commits_without(role, verb, nodes) = "«The {role} {verb} {nodes}», but it can still commit⟦ writes⟧.";
     link_is_unused(fault, role) = "{fault}, but the {role} doesn’t need that link.";
     PARTITIONED = "«The network is partitioned», so writes can’t reach every replica.";
@@ -106,7 +106,14 @@ texts! {
     WRITES_WAIT = "writes wait";
     SOME_WRITES_WAIT = "some writes wait";
     slow_without_cost(fault) = "«{fault}», but writes don’t wait for it.";
+    enough_replicas(fault) = "«{fault}», but every request still reaches enough replicas.";
     fault_without_harm(fault) = "«{fault}», but no request is failing⟦ so far⟧.";
+
+    // Good news
+    SERVED = "Everyone is served.";
+    SERVED_AND_FRESH = "Everyone is served with fresh reads.";
+    FRESH = "Reads are fresh.";
+    NOTHING_IS_LOST = "No write is lost.";
 
     // A node joins or leaves
     KEY = "key";

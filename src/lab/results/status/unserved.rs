@@ -80,7 +80,7 @@ pub(super) fn status(run: &Run, faults: &Faults<'_>) -> Option<Status> {
 }
 
 /// A fault of the network starts with an ordinary word, and any other with a name.
-fn as_clause(fault: String) -> String {
+pub(super) fn as_clause(fault: String) -> String {
     if fault.starts_with(texts::MESSAGES) { fault.to_lowercase() } else { fault }
 }
 

@@ -94,7 +94,7 @@ fn the_map_shows_the_node_that_a_client_has_moved_to() {
         (link.and_then(|link| link.a.node()), lab.map(Side::A).picture(&[]).clients[2].label.clone())
     };
     use_menu(&mut lab, TOKYO, "crash");
-    assert_eq!(detour(&lab), (Some(NodeId(1)), "now uses London".to_owned()));
+    assert_eq!(detour(&lab), (Some(NodeId(1)), "via London".to_owned()));
     use_menu(&mut lab, TOKYO, "restart");
     assert_eq!(detour(&lab), (None, String::new()));
 }

@@ -149,7 +149,7 @@ fn the_first_buyer_loses_the_seat_unless_every_replica_must_respond() {
         "{}",
         said(&mut lab)
     );
-    lab.switch_mode(Side::A, replication_modes::MODES[0].id);
+    lab.switch_mode(Side::A, "synchronous");
     settle(&mut lab);
     assert!(said(&mut lab).contains("Chie got no ticket"), "{}", said(&mut lab));
 }

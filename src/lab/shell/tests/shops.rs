@@ -1,5 +1,6 @@
 //! A user who goes from the scenes page to the lab finds the same shops, people, colours and seat there.
 
+use crate::map::layout::detail::CLIENT_LINES;
 use std::rc::Rc;
 
 use netsplit_scenario::format::tree;
@@ -96,7 +97,8 @@ fn a_scene_keeps_its_shops_and_people_in_the_lab() {
                     continue;
                 }
                 // In a crowd, clients are closer together, but still clear of the nodes.
-                let apart = if stage.nodes.len() + stage.clients.len() > 12 { 40.0 } else { 60.0 };
+                let is_crowd = stage.nodes.len() + stage.clients.len() > 12;
+                let apart = if is_crowd { 40.0 } else { CLIENT_LINES.0 + CLIENT_LINES.1 - 0.5 };
                 for (number, person) in stage.clients.iter().enumerate() {
                     let at = person.endpoint.at;
                     let nodes = stage.nodes.iter().map(|node| node.endpoint.at);

@@ -45,7 +45,7 @@ pub(crate) fn try_remedies(lab: &mut Lab) {
                     lab.on_report(
                         JobQueue::Trials,
                         report_of(&report_bytes(&report)).expect("it is a report"),
-                    )
+                    );
                 });
             }
         }
@@ -247,4 +247,18 @@ fn a_worker_that_does_not_load_causes_no_notice() {
     assert_eq!(tasks.len(), 1);
     lab.apply(|lab| lab.on_worker_lost(JobQueue::Trials, tasks));
     assert!(lab.workspace.out.notices().is_empty() && lab.trade.offer().is_none());
+}
+
+#[test]
+fn a_design_without_a_measured_price_names_the_guarantee_that_it_gives_up() {
+    let mut lab = three_cities(SYNCHRONOUS);
+    isolate(&mut lab, TOKYO, 2_000);
+    try_remedies(&mut lab);
+    let Some(offer::Command::Replay(_, outcomes)) = lab.trade.offer().map(|offer| &offer.command) else {
+        panic!("there is no trade");
+    };
+    let mut weaker = outcomes[0].clone();
+    weaker.keeps_reads_fresh = false;
+    assert_eq!(offer::gain_and_price(None, &outcomes[0], &outcomes[0]), "");
+    assert!(offer::gain_and_price(None, &outcomes[0], &weaker).ends_with("guarantees linearizability."));
 }

@@ -3,14 +3,12 @@
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId};
 use netsplit_sim::time::Span;
 
+use crate::faces::{self, CAST};
 use crate::scene::{Place, Scene, display_name};
 use crate::theatre::layout::StageLayout;
 use crate::theatre::player::Player;
 use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
 use crate::theatre::shape::At;
-
-/// The named characters. Their colours and faces are the same in all scenes.
-const CAST: [&str; 3] = ["ada", "bo", "chie"];
 
 /// Everything that a drawing can read.
 pub(crate) struct DrawContext<'a> {
@@ -58,7 +56,7 @@ impl DrawContext<'_> {
     /// The index in [`CAST`].
     pub(crate) fn cast(&self, person: ClientId) -> usize {
         let name = self.scene.people.get(person.index()).map_or("", |person| &person.name);
-        CAST.iter().position(|other| *other == name).unwrap_or(person.index() % CAST.len())
+        faces::character(name, person.index())
     }
 
     /// A class of the style sheet.

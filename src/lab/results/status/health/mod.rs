@@ -205,7 +205,7 @@ fn new_leaders(run: &Run, shards: &Shards<'_>) -> String {
         old.is_some() && new.is_some() && old != new
     };
     let group = Group { run, shards: shards.shards.iter().filter(has_changed).collect() };
-    let names = group.letters().unwrap_or_else(|| group.count());
+    let names = group.name();
     match run.session.profile().coordinator {
         _ if group.shards.is_empty() => String::new(),
         Coordinator::ElectedLeader => {

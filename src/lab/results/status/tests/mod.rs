@@ -71,7 +71,7 @@ fn a_leaderless_partition_has_stale_reads_and_then_overwritten_writes() {
     isolate(&mut lab, TOKYO, 3_000);
     assert_eq!(
         said(&mut lab),
-        "Every replica keeps responding, but writes can’t cross the partition, so reads are stale."
+        "Some reads are stale, because every replica keeps responding, but writes can’t cross the partition."
     );
     heal(&mut lab, 2_000);
     assert!(said(&mut lab).contains("overwritten because of the fault"), "{}", said(&mut lab));

@@ -81,6 +81,15 @@ fn ending_the_loss_of_messages_is_a_repair_and_ends_the_caption_about_it() {
 }
 
 #[test]
+fn less_loss_on_all_links_than_on_one_is_still_a_fault() {
+    let mut lab = three_cities("synchronous");
+    let network = lab.run(Side::A).scenario_now().network;
+    after(&mut lab, Action::SetLink(n(1), n(3), LinkQuality { loss: 0.3, ..network }), 500);
+    after(&mut lab, Action::SetNetwork(LinkQuality { loss: 0.2, ..network }), 500);
+    assert_eq!(lab.story.steps().iter().filter(|step| step.is_fault).count(), 2);
+}
+
+#[test]
 fn a_long_list_folds_its_middle_but_keeps_the_cause_of_a_takeover() {
     let mut lab = three_cities("raft");
     let slow_down = |lab: &mut Lab, times: u32| {

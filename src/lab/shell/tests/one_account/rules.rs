@@ -21,7 +21,7 @@ pub(super) enum Finding {
 /// The last argument is the screen before the last frames.
 type Rule = fn(&Screen, &Recount<'_>, Option<&Screen>) -> Finding;
 
-pub(super) const RULES: [(&str, Rule); 21] = [
+pub(super) const RULES: [(&str, Rule); 22] = [
     ("1a. the numbers share a window that ends now and spans no change", one_window),
     ("1b. the meters equal their recount", meters_are_right),
     ("1c. the cards' latencies equal their recount", latencies_are_right),
@@ -43,6 +43,7 @@ pub(super) const RULES: [(&str, Rule); 21] = [
     ("13a. each active fault has a button that ends it", faults_have_buttons),
     ("15. a pre-vote is called a pre-vote everywhere", pre_votes_agree),
     ("16. the meter doesn't deny reads that the cards time", reads_are_not_denied),
+    ("17. the headline's good news is true", gains_are_true),
 ];
 pub(super) const OFFERS_ARE_KEPT: &str = "13b. an accepted offer gives the totals on its label";
 pub(super) const SAME_BY_LINK: &str = "14. the link shows the same screen";
@@ -534,4 +535,17 @@ fn reads_are_not_denied(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) ->
     } else {
         NoCase
     }
+}
+
+fn gains_are_true(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+    let gain = screen.gain;
+    if gain.is_empty() {
+        return NoCase;
+    }
+    let is_unserved = screen.cards.iter().any(|card| recount.is_unserved(card.client));
+    let is_stale = recount.has_plain_values() && recount.reads.iter().any(|reads| reads.1 > 0);
+    let has_loss = incident_start(screen).is_some_and(|start| recount.losses().any(|at| at >= start));
+    let claims = [("served", is_unserved), ("fresh", is_stale), ("lost", has_loss)];
+    let wrong = claims.into_iter().find(|(word, is_wrong)| gain.contains(word) && *is_wrong);
+    require(wrong.is_none(), || format!("The recount disagrees about {wrong:?}."))
 }

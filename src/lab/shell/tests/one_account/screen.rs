@@ -55,6 +55,8 @@ pub(super) struct Screen {
     pub(super) text: String,
     pub(super) caption: String,
     pub(super) on_phone: String,
+    /// The good news that the headline starts with. Only a single run has any.
+    pub(super) gain: &'static str,
     /// The latency of writes, if the meter has it.
     pub(super) latency: Option<Gauge>,
     pub(super) consistency: Gauge,
@@ -123,6 +125,7 @@ impl Screen {
     pub(super) fn of(lab: &mut Lab, side: Side) -> Self {
         let (picture, view) = (lab.picture(side), lab.meters_view());
         let Status { text, detail, .. } = lab.status(side).expect("results are shown");
+        let gain = lab.result_headline().filter(|_| !lab.is_comparing()).map_or("", |headline| headline.gain);
         let (is_comparing, lost) = (lab.is_comparing(), lost_writes::count(lab.run_mut(side)));
         let gauge = |Headline { number, other, warning, status, is_measuring, .. }: &Headline| Gauge {
             now: other.as_ref().filter(|_| is_comparing && side == Side::A).unwrap_or(number).clone(),
@@ -165,6 +168,7 @@ impl Screen {
                 .filter(|piece| piece.screens != Screens::Wide)
                 .map(|piece| piece.text)
                 .collect(),
+            gain,
             latency: (latency.kind == Kind::Latency { of_writes: true }).then(|| gauge(latency)),
             consistency: gauge(consistency),
             availability: gauge(availability),
@@ -196,9 +200,10 @@ impl fmt::Display for Screen {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(
             out,
-            "  at {} ms, from {} ms: {}",
+            "  at {} ms, from {} ms: {} {}",
             self.now.as_ms(),
             self.window().from.as_ms(),
+            self.gain,
             self.caption
         )?;
         for card in &self.cards {

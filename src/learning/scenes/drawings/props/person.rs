@@ -2,29 +2,12 @@
 
 use netsplit_sim::ids::ClientId;
 
+pub(crate) use crate::faces::Mood;
+use crate::faces::{self, Part};
 use crate::scene::Place;
 use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, PROPER_NAME, Shape, Touch, circle, group, inscription, path, text};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mood {
-    Calm,
-    Glad,
-    Sad,
-    Startled,
-}
-
-impl Mood {
-    pub(crate) fn mouth(self) -> &'static str {
-        match self {
-            Self::Calm => "M-4 -17Q0 -16 4 -17",
-            Self::Glad => "M-6 -19Q0 -11 6 -19",
-            Self::Sad => "M-5 -14Q0 -19 5 -14",
-            Self::Startled => "M-2.5 -16Q0 -19.5 2.5 -16Q0 -12.5 -2.5 -16",
-        }
-    }
-}
 
 pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let place = |index: usize| stage.moved(stage.layout.people[index], stage.snapshot.people[index].at);
@@ -52,28 +35,17 @@ fn mood(stage: &DrawContext<'_>, id: ClientId) -> Mood {
 /// One of the cast.
 pub(crate) fn figure(stage: &DrawContext<'_>, id: ClientId, place: At, mood: Mood, has_name: bool) -> Shape {
     let who = stage.cast(id);
-    let mut shapes = match who {
-        0 => vec![circle("hair", (0.0, -45.0), 8.5)],
-        2 => vec![path("hair", "M-21 -6C-26 -54 26 -54 21 -6Q0 2 -21 -6Z")],
-        _ => Vec::new(),
+    let shape = |part| match part {
+        Part::Circle(class, centre, radius) => circle(class, centre, radius),
+        Part::Path(class, d) => path(class, d),
     };
+    let mut shapes = Vec::from_iter(faces::back(who).map(shape));
     shapes.extend([
         path("body", "M-32 37C-32 8 -18 0 0 0S32 8 32 37Q32 42 27 42H-27Q-32 42 -32 37Z"),
         path("skin", "M-6 -12H6V0Q0 6 -6 0Z"),
-        circle("skin", (0.0, -23.0), 17.0),
-        path(
-            "hair",
-            [
-                "M-18 -21C-21 -47 21 -47 18 -21C15 -31 6 -34 -3 -34C-11 -33 -16 -29 -18 -21Z",
-                "M-17.5 -25C-20 -45 20 -45 17.5 -25Q13 -32 0 -32T-17.5 -25Z",
-                "M-18 -20C-21 -45 21 -45 18 -20Q14 -27 0 -27T-18 -20Z",
-            ][who],
-        ),
-        circle("eye", (-6.0, -22.0), 1.9),
-        circle("eye", (6.0, -22.0), 1.9),
-        path("mouth", mood.mouth()),
-        inscription("chest", (0.0, 29.0), stage.initial(id).unwrap_or_default(), 0.5),
     ]);
+    shapes.extend(faces::front(who, mood).map(shape));
+    shapes.push(inscription("chest", (0.0, 29.0), stage.initial(id).unwrap_or_default(), 0.5));
     if has_name {
         shapes.push(text(
             format!("who {PROPER_NAME}"),
