@@ -222,7 +222,11 @@ impl Lab {
     pub fn side_titles(&mut self) -> Option<[String; 2]> {
         match self.guided.current(&self.workspace).map(|(scene, _)| scene.sides.as_slice()) {
             Some([a, b]) if self.is_comparing() => Some([a.clone(), b.clone()]),
-            _ => self.titles.get(&self.workspace),
+            _ => match self.teaching_tools {
+                Some(tools) => (tools.side_titles)(self),
+                // The bar above the maps is about to load them.
+                None => self.is_comparing().then(|| Side::BOTH.map(|side| side.letter().to_owned())),
+            },
         }
     }
 

@@ -13,8 +13,8 @@ use crate::results::meters::MetersView;
 use crate::results::status::Status;
 use crate::run::side::Side;
 
-/// The shell reaches presentations, assignments, a request's trace and the diagram's settings only through these pointers, so
-/// that the first download doesn't contain them.
+/// The shell reaches presentations, assignments, the titles of compared runs, a request's trace and the diagram's settings only
+/// through these pointers, so that the first download doesn't contain them.
 pub(super) struct TeachingTools {
     pub(super) open_tool: fn(&mut Lab, Tool),
     pub(super) open_presentation: fn(&mut Lab, &str, usize, Audience),
@@ -24,6 +24,7 @@ pub(super) struct TeachingTools {
     pub(super) mark_map: fn(&Lab, Side, &mut MapPicture),
     pub(super) mark_status: fn(&Lab, &mut Status),
     pub(super) mark_meters: fn(&Lab, &mut MetersView),
+    pub(super) side_titles: fn(&mut Lab) -> Option<[String; 2]>,
     pub(super) continue_run: fn(&mut Lab),
     pub(super) revert: fn(&mut Lab, &Edit),
     pub(super) tick: fn(&mut Lab),
@@ -44,6 +45,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     mark_map: |lab, side, picture| lab.assignments.mark_map(&lab.workspace, lab.map(side), picture),
     mark_status: |lab, status| lab.assignments.mark_status(&lab.workspace, status),
     mark_meters: |lab, view| lab.assignments.mark_meters(&lab.workspace, view),
+    side_titles: |lab| lab.titles.get(&lab.workspace),
     continue_run: Lab::continue_latest_run,
     revert: |lab, edit| match (&edit.from, &edit.to) {
         (Work::Slides { own: from, .. }, Work::Slides { own, linked }) => {

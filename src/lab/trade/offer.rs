@@ -59,7 +59,10 @@ impl Goal {
             Consequence::Stale => Some(Self::Freshness),
             Consequence::Pause | Consequence::Calm => None,
         };
-        [run.account.worst(), run.account.present()].into_iter().filter_map(goal).collect()
+        // The headline names an outage before any request is overdue.
+        let is_outage = run.frame.leaderless.is_some() && run.incident().start().is_some();
+        let present = if is_outage { Consequence::Unserved } else { run.account.present() };
+        [run.account.worst().min(present), present].into_iter().filter_map(goal).collect()
     }
 
     fn label(self) -> &'static str {

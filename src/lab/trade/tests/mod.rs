@@ -9,11 +9,13 @@ use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
-use super::offer::PREFERRED;
+use super::offer::{self, PREFERRED};
 use crate::map::health::tests::running;
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
-use crate::results::why::tests::{ASHBURN, ASYNCHRONOUS, TOKYO, failed_over, heal, isolate, three_cities};
+use crate::results::why::tests::{
+    ASHBURN, ASYNCHRONOUS, SYNCHRONOUS, TOKYO, failed_over, heal, isolate, three_cities,
+};
 use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, play_to, settle};
@@ -93,6 +95,14 @@ fn row(lab: &Lab, id: &str) -> [f64; 2] {
 #[test]
 fn the_preferred_modes_exist() {
     assert!(PREFERRED.iter().all(|id| MODES.iter().any(|mode| mode.id == *id)));
+}
+
+#[test]
+fn an_outage_gets_its_offer_before_any_request_is_overdue() {
+    let mut lab = first_screen(5_000);
+    isolate(&mut lab, TOKYO, 100);
+    assert_eq!(lab.run(Side::A).account.unserved_clients(), 0);
+    assert_eq!(offered(&mut lab), "Keep serving");
 }
 
 #[test]
