@@ -41,7 +41,13 @@ pub(crate) fn view(handle: &Handle, tone: Tone) -> Html {
         let by_shard = by_shard.as_ref().filter(|_| kind == Kind::Availability).zip(SHARDING.get());
         let rows = by_shard.map(|(rows, code)| ((code.availability)(rows, &lines, handle), !rows.is_empty()));
         let form = if kind == first {
-            let axis = html! { <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>{ marks(&lab, &flags, &steps) }</svg> };
+            // The marks have no line of times above them here, and before the first change no numbers.
+            let top = if large.is_some() { "-1.15em" } else { "-2.3em" };
+            let axis = html! {
+                <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
+                    <svg y={top} height="3.1em" overflow="visible">{ marks(&lab, &flags, &steps) }</svg>
+                </svg>
+            };
             Form::Open(html! { <>{ axis }if offers_play { { play_offer(handle) } }</> })
         } else if large.is_none() || rows.is_some() {
             Form::Open(Html::default())
