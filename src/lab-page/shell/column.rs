@@ -96,7 +96,7 @@ fn single(lab: &mut Lab, Headline { gain, status: Status { text, detail, tone, .
     );
     html! {
         <p {class} data-status={status::tone_name(tone)} data-lost={lost}>
-            if !gain.is_empty() { <strong class="gain">{ gain }{ " " }</strong> }
+            if !gain.is_empty() { <strong>{ gain }{ " " }</strong> }
             if !lead.is_empty() { <strong>{ marked(&lead, names) }{ " " }</strong> }
             { marked(&cause, names) }
             if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }

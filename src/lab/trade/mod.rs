@@ -84,7 +84,7 @@ impl Trade {
         self.accepted.as_ref().filter(|_| self.offer.is_none())
     }
 
-    /// What the page has to make room for: a button, which may be ready or not, and the table.
+    /// Whether the button is enabled (`None` without a button), and whether the table is open.
     pub fn look(&self) -> (Option<bool>, bool) {
         let button = self.offer.as_ref().or(self.accepted.as_ref()).map(|_| self.offer.is_some());
         (button, self.designs.as_ref().is_some_and(|designs| designs.outcomes.is_some()))

@@ -1,4 +1,4 @@
-//! What a search for an offer depends on: the period to measure, and the remedies that are worth trying.
+//! The inputs of a search for an offer: the period to measure and the remedies to try.
 
 use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_scenario::model::{Lock, Step};

@@ -60,7 +60,7 @@ fn with_values(view: MetersView, picture: Html, price: &str, handle: &Handle) ->
             <details data-control="all-keys">
                 <summary>{ texts::ALL_KEYS }{ for counts.iter().map(|count| html! { <>{ " " }<b>{ count.text.clone() }</b></> }) }</summary>
                 <div class="meters"><div class="meters-grid">
-                    { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), Form::Plain, one, axis, &counts, before, handle)) }
+                    { for meters.into_iter().map(|one| meter(Some((Html::default(), true)), Form::Open(Html::default()), one, axis, &counts, before, handle)) }
                 </div></div>
             </details>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
@@ -103,9 +103,9 @@ pub(crate) fn draw(
         if has_throughput && one.is_dispensable(&counts) {
             // Screen readers and scripts still find its number.
             let no_strip = Some((Html::default(), true));
-            html! { <div class="unseen">{ meter(no_strip, Form::Plain, one, axis, &counts, before, handle) }</div> }
+            html! { <div class="unseen">{ meter(no_strip, Form::Open(Html::default()), one, axis, &counts, before, handle) }</div> }
         } else {
-            meter(rows(one.kind), Form::Plain, one, axis, &counts, before, handle)
+            meter(rows(one.kind), Form::Open(Html::default()), one, axis, &counts, before, handle)
         }
     };
     let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="0.9em">{ label }</text> };
@@ -227,9 +227,8 @@ fn numbers(meter: &Meter, before: Option<&'static str>, handle: &Handle) -> Html
     }
 }
 
-/// The forms in the list have further content.
+/// Each has the markup that follows the numbers.
 enum Form {
-    Plain,
     Open(Html),
     Folded(Html),
 }
@@ -270,7 +269,6 @@ fn meter(
     };
     let counts = if kind == Kind::Consistency { counts } else { &[] };
     let (is_folded, more) = match form {
-        Form::Plain => (false, Html::default()),
         Form::Open(more) => (false, more),
         Form::Folded(more) => (true, more),
     };
