@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use netsplit_scenario::model::Scenario;
 use netsplit_scenes::Scene;
-use netsplit_scenes::catalogue::cover::{cover, diagram_cover, slider_cover};
+use netsplit_scenes::catalogue::cover::{cover, diagram_cover, quiz_cover, slider_cover};
 use netsplit_scenes::catalogue::sites;
 use netsplit_scenes::cluster::Guide;
 use netsplit_scenes::scene::Stage;
@@ -13,6 +13,9 @@ use yew::Html;
 
 use crate::content::{Content, read_file};
 use crate::document::to_text;
+
+/// The name of the cover that all quizzes share.
+pub(crate) const QUIZ: &str = "quiz";
 
 pub(crate) fn path(scene: &str) -> String {
     format!("covers/{}.svg", slug(scene))
@@ -30,6 +33,12 @@ pub(crate) fn draw_cluster(content: &Content, cluster: &Scenario, is_outage: boo
     let backdrop = if is_outage { "backdrop outage" } else { "backdrop" };
     let picture = sites::draw(cluster);
     let svg = wrap(content, netsplit_scenes_page::shapes(&picture), picture.size, "stage", backdrop, &[])?;
+    Ok(flatten(content, &svg))
+}
+
+pub(crate) fn draw_quiz(content: &Content) -> Result<String, String> {
+    let picture = quiz_cover();
+    let svg = wrap(content, netsplit_scenes_page::shapes(&picture), picture.size, "stage", "backdrop", &[])?;
     Ok(flatten(content, &svg))
 }
 
@@ -59,10 +68,11 @@ fn wrap(
     backdrop: &str,
     drawings: &[&str],
 ) -> Result<String, String> {
-    let sheets = ["site/tokens".to_owned(), format!("scene/{class}")]
+    let sheets = ["site/tokens", "scene/figures"]
         .into_iter()
-        // The picture of servers has the drawn scenes' cards and people.
-        .chain((class == "servers").then(|| "scene/stage".to_owned()))
+        .chain((class == "servers").then_some("scene/servers"))
+        .chain(["scene/stage"])
+        .map(str::to_owned)
         .chain(drawings.iter().map(|name| format!("drawings/{name}")))
         .chain(["scene/cover".to_owned()]);
     let (styles, shapes) = (read_styles(content, sheets)?, to_text(shapes));

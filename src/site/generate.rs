@@ -66,6 +66,7 @@ fn list_files(content: &Content, manual: &Manual, jobs: &mut Jobs<'_, Output>) {
             covers::draw_cluster(content, &one.level.start, one.level.incident.is_some()),
         )]
     });
+    jobs.each([covers::QUIZ], |name| [Output::File(covers::path(name), covers::draw_quiz(content))]);
     jobs.each(["lessons.txt"], |path| [Output::File(path.to_owned(), Ok(pack::for_lab(&content.book)))]);
     jobs.each(["search.txt"], |path| [Output::File(path.to_owned(), Ok(search::index(content, manual)))]);
 }

@@ -23,7 +23,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("scenes-page", &["browser", "texts", "diagram", "diagram-page", "shards-page", "scenes"]),
     ("practice", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
     ("course-page", &["protocols", "scenes-page", "practice-page", "exercise-page"]),
-    ("practice-page", &["browser", "texts", "diagram", "diagram-page", "practice"]),
+    ("practice-page", &["browser", "texts", "diagram", "diagram-page", "practice", "scenes", "scenes-page"]),
     ("workbench", &["sim", "texts", "scenario", "scripting", "exercises", "diagram"]),
     (
         "exercise-page",

@@ -118,7 +118,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
                 if is_detailed { { toggle("present-controls", texts::CONTROLS, has_controls, handle.press(|lab, _| lab.present.toggle_controls())) } }
                 { for other.map(|view| press("present-view", texts::VIEW_NAMES[view as usize], handle.press(|lab, _| lab.present.toggle_view()))) }
                 <button type="button" data-control="present-back" disabled={is_start} onclick={handle.press(|lab, _| lab.rewind_slide())}>{ texts::BACK }</button>
-                <button type="button" class="present-next" data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
+                <button type="button" class={classes!("present-next", (!is_last).then_some("primary"))} data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
                     onclick={handle.press(|lab, _| lab.advance_slide())}>{ forward }</button>
                 if !is_student {
                     { button(Icon::SHARE, texts::SHARE_THIS_SLIDE, "present-share", false, handle.press(|lab, _| lab.present.share_current(&mut lab.workspace))) }

@@ -212,7 +212,7 @@ impl Component for App {
                 { code::notices(self) }
                 { code::view(self) }
                 { results::view(self) }
-                <div class="tools">
+                <div class="tools page-tools">
                     { self.button("open-in-lab", texts::OPEN_IN_LAB, Message::OpenInLab) }
                     { self.button("share", texts::SHARE, Message::Share) }
                 </div>

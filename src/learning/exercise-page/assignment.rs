@@ -152,7 +152,7 @@ fn TokenForm(Props { exercise, source, .. }: &Props) -> Html {
             if has_name {
                 <p class="token">
                     <label>{ texts::YOUR_TOKEN }<input type="text" readonly=true data-control="token" value={token} /></label>
-                    <button type="button" data-control="copy-token" onclick={copy}>{ texts::COPY }</button>
+                    <button type="button" class="action compact" data-control="copy-token" onclick={copy}>{ texts::COPY }</button>
                 </p>
             }
             <p role="status">{ if has_name { note } else { texts::NAME_FIRST } }</p>

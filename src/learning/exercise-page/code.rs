@@ -27,7 +27,7 @@ pub(crate) fn view(app: &App) -> Html {
         <section class="code" aria-label={texts::CODE}>
             <div translate="no" class="editor" data-editor="" ref={app.editor_host.clone()}></div>
             <div class="bar">
-                { app.button("run-tests", texts::RUN_TESTS, Message::RunTests) }
+                <button type="button" class="action filled" data-control="run-tests" onclick={app.on_click(Message::RunTests)}>{ texts::RUN_TESTS }</button>
                 { note }
                 <button type="button" class="plain" data-control="node-api" aria-expanded={app.shows_api.to_string()} onclick={app.on_click(Message::ToggleApi)}>
                     { texts::NODE_API }

@@ -31,7 +31,7 @@ pub(crate) fn view(app: &App) -> Html {
                 <div class="bar">
                     { buttons }
                     if results.state() != State::Passed && !bench.exercise.hints.is_empty() {
-                        <button type="button" data-control="hint" aria-expanded={app.hint.is_some().to_string()}
+                        <button type="button" class="action compact" data-control="hint" aria-expanded={app.hint.is_some().to_string()}
                             onclick={app.on_click(Message::Hint(app.hint.is_none().then_some(app.last_hint)))}>{ texts::HINT }</button>
                     }
                 </div>

@@ -105,13 +105,13 @@ pub(crate) fn buttons(app: &App, replay: &Replay) -> Html {
     let choices = replay.menu(&app.bench.exercise).map(|menu| menu.choices).unwrap_or_default();
     let edit = |choice: &netsplit_diagram::edit::Choice| {
         html! {
-            <button type="button" data-control={format!("message-{}", choice.id())} onclick={app.on_click(Message::EditArrow(*choice))}>{ choice.label() }</button>
+            <button type="button" class="action compact" data-control={format!("message-{}", choice.id())} onclick={app.on_click(Message::EditArrow(*choice))}>{ choice.label() }</button>
         }
     };
     // They stay focusable at the ends of the run.
     let step = |control, label: &'static str, name: &'static str, is_later| {
         html! {
-            <button type="button" data-control={control} aria-label={name} aria-disabled={replay.neighbour(is_later).is_none().to_string()}
+            <button type="button" class="action compact" data-control={control} aria-label={name} aria-disabled={replay.neighbour(is_later).is_none().to_string()}
                 onclick={app.on_click(Message::Step { is_later })}>{ label }</button>
         }
     };
@@ -123,7 +123,7 @@ pub(crate) fn buttons(app: &App, replay: &Replay) -> Html {
             </span>
             { step("previous-event", texts::EARLIER, texts::PREVIOUS_EVENT, false) }
             { step("next-event", texts::LATER, texts::NEXT_EVENT, true) }
-            <button type="button" data-control="node-state" aria-expanded={app.shows_state.to_string()} onclick={app.on_click(Message::ToggleState)}>
+            <button type="button" class="action compact" data-control="node-state" aria-expanded={app.shows_state.to_string()} onclick={app.on_click(Message::ToggleState)}>
                 { texts::NODE_STATE }
             </button>
         </>

@@ -3,6 +3,8 @@
 use netsplit_practice::Question;
 use netsplit_practice::figure::{Cell, Event, Figure, Map, Mark, Row, Shape, Table};
 use netsplit_practice::question::{Entry, Field, Form, Marking};
+use netsplit_scenes::figures::{self, Window};
+use netsplit_scenes::theatre::picture::Picture;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -160,11 +162,11 @@ impl Inputs<'_> {
         let event = |event: &Event| html! { <tr><th scope="row">{ event.time.clone() }</th><td>{ event.text.clone() }</td></tr> };
         html! {
             <>
-                <svg class={classes!("question-map", map.height.is_none().then_some("square"))} viewBox={view_box} {role} aria-label={map.description.clone()}>
+                <svg class={classes!("stage", "question-map", map.height.is_none().then_some("square"))} viewBox={view_box} {role} aria-label={map.description.clone()}>
                     <path d={map.lines.clone()} />
                     <path class="cut" d={map.cut_lines.clone()} />
                     if self.marking.is_some() { <path class="decisive" d={map.decisive_lines.clone()} /> }
-                    { for map.marks.iter().map(|mark| self.mark(mark)) }
+                    { for map.marks.iter().enumerate().map(|(index, mark)| self.mark(index, mark)) }
                 </svg>
                 if !map.events.is_empty() {
                     <table class="question-events">
@@ -176,26 +178,30 @@ impl Inputs<'_> {
         }
     }
 
-    fn mark(&self, mark: &Mark) -> Html {
+    fn mark(&self, index: usize, mark: &Mark) -> Html {
         let transform = format!("translate({:.1} {:.1})", mark.at.x, mark.at.y);
         let text = html! { <text y="5.5">{ mark.text.clone() }</text> };
-        let square = html! { <rect x="-18" y="-16" width="36" height="32" rx="5" /> };
-        let wide = html! { <rect x="-44" y="-16" width="88" height="32" rx="5" /> };
-        let (class, outline) = match mark.shape {
+        let paint =
+            |figure| netsplit_scenes_page::shapes(&Picture { size: (0.0, 0.0), shapes: vec![figure] });
+        let shop = |window| ("node", paint(figures::shop(&mark.text, window)));
+        let server = |runs| paint(figures::server(&mark.text, runs));
+        let (class, content) = match mark.shape {
             Shape::Key(choice) => return self.key(choice, transform, text),
-            Shape::Node => ("node", square),
-            Shape::MainNode => ("node main", square),
-            Shape::WideNode => ("node", wide),
-            Shape::WideMainNode => ("node main", wide),
-            Shape::Cut => ("label cut", Html::default()),
+            Shape::Node => ("node", server(true)),
+            Shape::MainNode => ("node main", server(true)),
             Shape::CrashedNode => (
-                "node crashed",
-                html! { <>{ square }<text class="caption" y="31">{ texts::CRASHED }</text></> },
+                "node",
+                html! { <>{ server(false) }<text class="caption" y="35">{ texts::CRASHED }</text></> },
             ),
-            Shape::Client => ("client", html! { <rect x="-22" y="-16" width="44" height="32" rx="16" /> }),
-            Shape::Label => ("label", Html::default()),
+            Shape::Shop => shop(None),
+            Shape::ShopWithSeats(free) => shop(Some(Window::FreeSeats(free))),
+            Shape::UnknownShop => shop(Some(Window::Unknown)),
+            Shape::Client => ("client", paint(figures::person(&mark.text, index))),
+            Shape::Sign => ("shop-sign", text),
+            Shape::Cut => ("label cut", text),
+            Shape::Label => ("label", text),
         };
-        html! { <g {class} {transform} aria-hidden="true">{ outline }{ text }</g> }
+        html! { <g {class} {transform} aria-hidden="true">{ content }</g> }
     }
 
     fn key(&self, choice: usize, transform: String, text: Html) -> Html {

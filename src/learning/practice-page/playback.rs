@@ -64,7 +64,7 @@ impl Component for Playback {
             <div class="playback">
                 <DiagramView {draw} {events} />
                 <div class="playback-controls">
-                    <button type="button" data-control="play" onclick={ctx.link().callback(|_| Message::Play)}>{ texts::PLAY }</button>
+                    <button type="button" class="action compact" data-control="play" onclick={ctx.link().callback(|_| Message::Play)}>{ texts::PLAY }</button>
                     <input type="range" aria-label={texts::TIME} max={SLIDER_STEPS.to_string()} value={format!("{:.0}", fraction * SLIDER_STEPS)} {oninput} />
                 </div>
                 if !note.is_empty() { <small>{ note }</small> }

@@ -125,9 +125,13 @@ pub enum Shape {
     /// The node that the question is about.
     MainNode,
     CrashedNode,
-    /// A node with room for a word, such as a shop's city.
-    WideNode,
-    WideMainNode,
+    Shop,
+    /// A shop whose window shows this number of free seats.
+    ShopWithSeats(u32),
+    /// The shop whose seats the question asks about.
+    UnknownShop,
+    /// A word in the window of a [`Shape::Shop`].
+    Sign,
     /// The label on a link that is cut.
     Cut,
     Client,

@@ -98,6 +98,8 @@ texts! {
 texts! {
     stale_read_given(seats) = "Each shop shows its own copy of the number of free seats, which starts at {seats}. London sends news of each sale immediately. The map shows how many milliseconds (ms) the news takes.";
     stale_read_ask(shop) = "How many free seats does Chie see in {shop}?";
+    AT_FIRST = "seats at first";
+    WINDOWS_DESCRIBED = "The shops’ windows show the seats at first. ";
     news_described(ms, shop) = "News takes {ms} ms from London to {shop}. ";
     sells_seat(left) = "London sells a seat, leaving {left}.";
     looks_in(shop) = "Chie reads the number in {shop}.";
@@ -124,11 +126,11 @@ texts! {
     HUB_GIVEN = "Before a shop offers its customer a seat, it tries to check with London. Now some cables are cut. The map shows what each shop chooses when it can’t reach London.";
     MAJORITY_GIVEN = "Before a shop serves a read, it tries to check with a majority of the five shops, counting itself. Messages can pass along several cables. The map shows what each shop chooses when the check fails.";
     PARTITION_ASK = "Who is still served during this partition?";
-    CHOOSES_AVAILABILITY = "chooses availability";
-    CHOOSES_CONSISTENCY = "chooses consistency";
+    AVAILABILITY_CHOSEN = "availability";
+    CONSISTENCY_CHOSEN = "consistency";
     CUT = "cut";
     FREE = "free";
-    shop_described(customer, shop, choice) = "{customer} is at the {shop} shop, which {choice}. ";
+    shop_described(customer, shop, choice) = "{customer} is at the {shop} shop, which chooses {choice}. ";
     cable_is_cut(one, other) = "The cable between {one} and {other} is cut. ";
     cable_works(one, other) = "The cable between {one} and {other} works. ";
     reaches_hub(shop) = "{shop} can still reach London";

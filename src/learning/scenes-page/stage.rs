@@ -130,7 +130,7 @@ fn paint(shape: &Shape, scale: f64, press: &Callback<Press>) -> Html {
             <rect class={class.clone()} x={number(*x)} y={number(*y)} width={size(*width)} height={size(*height)} rx={number(*round)} />
         },
         Shape::Text { least_scale, .. } if scale < *least_scale => Html::default(),
-        // The inherited font size is the smallest legible one (static/styles/scene/stage.css), so it has to undo the scale.
+        // The inherited font size is the smallest legible one (static/styles/scene/figures.css), so it has to undo the scale.
         Shape::Text { class, middle: (x, y), text, .. } => html! {
             <g font-size={format!("{:.3}em", 1.0 / scale)}>
                 <text class={class.clone()} x={number(*x)} y={number(*y)} translate={class.contains(PROPER_NAME).then_some("no")}>{ text.clone() }</text>

@@ -17,6 +17,7 @@
 //! | [`theatre`] | plays a drawn scene, records it, and lays out its picture |
 //! | `drawings` | turn a snapshot into shapes, one file each |
 //! | [`faces`] | the heads of the cast, which the lab draws too |
+//! | [`figures`] | shops, server cards and people for other pages' pictures |
 //! | [`diagram`] | plays a scene on the editable space-time diagram |
 //! | [`slider`] | plays a scene with one slider, whose stops are runs |
 //! | [`cluster`] | plays a guided run on the lab's cluster |
@@ -33,6 +34,7 @@ pub mod course;
 pub mod diagram;
 pub mod dialogue;
 mod drawings;
+pub mod figures;
 pub mod player;
 pub mod runs;
 pub mod scene;

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Each joined style sheet, and its parts in `styles/`. A later rule overrides an earlier one, so the order matters.
-const STYLE_SHEETS: [(&str, &[&str]); 7] = [
+const STYLE_SHEETS: [(&str, &[&str]); 8] = [
     ("style.css", LAB_STYLES),
     (
         "site.css",
@@ -23,12 +23,13 @@ const STYLE_SHEETS: [(&str, &[&str]); 7] = [
             "site/teach",
         ],
     ),
-    ("scene.css", &["scene/frame", "scene/stage", "scene/embed"]),
+    ("scene.css", &["scene/frame", "scene/figures", "scene/stage", "scene/embed"]),
     (
         "shards-scene.css",
         &["shards/base", "shards/ring", "shards/load", "shards/bar", "shards/tiles", "scene/shards"],
     ),
     ("slider-scene.css", &["scene/slider", "scene/servers"]),
+    ("practice.css", &["diagram", "scene/figures", "practice/questions"]),
     ("diagram-scene.css", &["diagram", "scene/diagram"]),
     (
         "exercise.css",

@@ -41,7 +41,7 @@ impl Activity {
             noun: "quiz",
             label: "Next",
             name: format!("Chapter {} quiz", chapter.number),
-            cover: None,
+            cover: Some(crate::covers::QUIZ.to_owned()),
         }
     }
 

@@ -92,8 +92,8 @@ pub(crate) fn remaining(links: &Links<'_>, chapter: &Chapter) -> Html {
         chapter.cards().filter(|one| !has_scene(chapter, one.id())).map(Activity::scene).collect();
     html! {
         if let Some(path) = others.first().map(|one| links.to(&one.path)) {
-            <a class="link-card" href={path} data-remaining="">
-                <span><b>{ "Play the remaining scenes" }</b>{ format!("This chapter has {}.", count(others.len(), "optional scene")) }</span>
+            <a class="action onward" href={path} data-remaining="">
+                <span><small>{ count(others.len(), "optional scene") }</small><b>{ "Play the remaining scenes" }</b></span>
             </a>
             { track(links, others.into_iter()) }
         }

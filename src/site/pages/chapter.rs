@@ -71,7 +71,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
                         <button data-copy="link">{ "Copy link" }</button>
                     </p>
                     { more_practice(&links, chapter) }
-                    { next_chapter(&links, chapter) }
+                    <p class="actions chapter-choice">{ next_chapter(&links, chapter, false) }</p>
                 </main>
             </div>
             { footer(&links.root) }
@@ -93,19 +93,19 @@ pub(super) fn more_practice(links: &Links<'_>, chapter: &Chapter) -> Html {
     }
 }
 
-pub(super) fn next_chapter(links: &Links<'_>, chapter: &Chapter) -> Html {
+pub(super) fn next_chapter(links: &Links<'_>, chapter: &Chapter, is_main: bool) -> Html {
     let next = links.content.book.chapters.iter().find(|other| other.number > chapter.number);
+    let class = classes!("action", "onward", is_main.then_some("filled"));
     html! {
         <>
             if let Some(path) = chapter.ending_path() {
-                <a class="link-card" href={links.to(&path)}>
-                    <span><small>{ "The end of the book" }</small><b>{ super::ending::TITLE }</b>{ super::ending::SUMMARY }</span>
+                <a class={class.clone()} href={links.to(&path)}>
+                    <span><small>{ "The end of the book" }</small><b>{ super::ending::TITLE }</b></span>
                 </a>
             }
             if let Some(next) = next {
-                <a class="link-card" href={links.to(&next.path())}>
-                    { links.cover(chapter_cover(links.content, next)) }
-                    <span><small>{ format!("Next: chapter {}", next.number) }if next.is_in_preparation { { " (in preparation)" } }</small><b>{ next.title.clone() }</b>{ next.topics.clone() }</span>
+                <a {class} href={links.to(&next.path())}>
+                    <span><small>{ format!("Next: chapter {}", next.number) }if next.is_in_preparation { { " (in preparation)" } }</small><b>{ next.title.clone() }</b></span>
                 </a>
             }
         </>

@@ -70,7 +70,7 @@ fn stop(links: &Links<'_>, one: Activity, number: usize) -> Html {
     let [card, term] = [&one.ids, &one.name].map(|text| one.is_scene().then(|| text.clone()));
     html! {
         <a href={links.to(&one.path)} data-done={one.ids} data-card={card} data-term={term}>
-            if let Some(cover) = &one.cover { { links.cover(cover) } } else { <span class="cover" aria-hidden="true">{ "?" }</span> }
+            if let Some(cover) = &one.cover { { links.cover(cover) } }
             <span class="tick"><i>{ number }</i><span>{ "Done" }</span></span>
             <span>{ one.name }</span>
         </a>

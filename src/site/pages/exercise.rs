@@ -27,8 +27,8 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
     let all = &content.exercises;
     let previous = all.iter().rfind(|other| other.number < exercise.number);
     let next = all.iter().find(|other| other.number > exercise.number);
-    let arrow = |other: &Exercise, rel: &'static str, word: &str, sign: &'static str| {
-        html! { <a href={links.to(&address::page(&other.id))} {rel} aria-label={format!("{word} exercise: {}", other.title)}>{ sign }</a> }
+    let arrow = |other: &Exercise, rel: &'static str, word: &str, label: &'static str| {
+        html! { <a href={links.to(&address::page(&other.id))} {rel} aria-label={format!("{word} exercise: {}", other.title)}>{ label }</a> }
     };
     let chapter =
         content.book.chapters.iter().find(|chapter| exercise.chapters.first() == Some(&chapter.number));
@@ -57,9 +57,9 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
                     <noscript><p>{ "The editor and the tests run in your browser, so they need JavaScript. You can still read the " }<a href={links.to(API_PATH)}>{ "Node API" }</a>{ "." }</p></noscript>
                 </div>
             </div>
-            <nav class="neighbours" aria-label="Exercises">
-                { previous.map(|other| arrow(other, "prev", "Previous", "←")) }
-                { next.map(|other| arrow(other, "next", "Next", "→")) }
+            <nav class="neighbours page-tools" aria-label="Exercises">
+                { previous.map(|other| arrow(other, "prev", "Previous", "← Previous exercise")) }
+                { next.map(|other| arrow(other, "next", "Next", "Next exercise →")) }
             </nav>
             { templates(&links, exercise, next, position.as_ref()) }
         </main>

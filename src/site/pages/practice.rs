@@ -50,7 +50,7 @@ pub(super) fn page(content: &Content) -> Page {
 
 /// Adds the styles and the program that the questions need.
 pub(super) fn with_app(mut page: Page) -> Page {
-    page.styles.extend(["diagram.css", "practice.css"].map(str::to_owned));
+    page.styles.push("practice.css".to_owned());
     Page { module: Some(COURSE.module), ..page }
 }
 

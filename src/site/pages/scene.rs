@@ -300,7 +300,7 @@ fn recap(links: &Links<'_>, Placed { chapter, section, .. }: Placed<'_>) -> Html
 }
 
 fn snippets(title: &str) -> Html {
-    let snippet = |text: String| html! { <p class="snippet"><code translate="no" data-address={ADDRESS}>{ text }</code><button data-copy="code">{ "Copy" }</button></p> };
+    let snippet = |text: String| html! { <p class="snippet"><code translate="no" data-address={ADDRESS}>{ text }</code><button class="action compact" data-copy="code">{ "Copy" }</button></p> };
     let host = |host: Host| {
         html! {
             <details name="host" open={host == Host::Html}>

@@ -36,7 +36,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
                 <p class="eyebrow"><a href={links.to(&chapter.path())}>{ format!("{name}: {}", chapter.title) }</a></p>
                 <h1>{ format!("{name} results and takeaways") }</h1>
                 { overview(&links, chapter) }
-                <div class="chapter-choice">{ next_chapter(&links, chapter) }{ remaining(&links, chapter) }</div>
+                <div class="actions chapter-choice">{ next_chapter(&links, chapter, true) }{ remaining(&links, chapter) }</div>
                 { super::exercises::invitation(&links, chapter) }
                 <section class="panel-box score" data-if-script="" hidden=true>
                     <h2>{ "Your predictions" }</h2>

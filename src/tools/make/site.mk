@@ -195,7 +195,7 @@ $(LICENCES): Cargo.lock $(ENGINE) $(CODEMIRROR) $(wildcard LICENSE-* src/tools/l
 	@node src/tools/licences/notices.mjs wasm32-unknown-unknown $(filter-out -p,$(PAGES)) --site > $@
 
 # make tracks all the generated pages by index.html. The covers among them have these style sheets built in.
-COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/servers.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
+COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/figures.css static/styles/scene/stage.css static/styles/scene/servers.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
 $(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(LEVELS) $(EXERCISES) $(call content,static/course static/algorithms) static/examples.toml $(RUNS) $(ANSWERS) $(COVER_STYLES) $(MANUAL)
 	@REPOSITORY_URL="$(REPOSITORY_URL)" $(STAGE) 'write the pages' $(GENERATE) --no-validate static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 

@@ -45,7 +45,7 @@ test('in every chapter’s quiz, the accessibility tree has the figure’s facts
       await expect(heading).toContainText(`Question ${number} of`);
       await figure.locator('.state-table, .question-map, .sd-events li').first().waitFor({ state: 'attached' });
       const tree = await figure.ariaSnapshot();
-      const drawn = await figure.locator('.state-row:not(.headings) > *, .question-map .label').allTextContents();
+      const drawn = await figure.locator('.state-row:not(.headings) > *, .question-map :is(.label, .shop-sign)').allTextContents();
       assert.deepEqual(drawn.flatMap((text) => text.split(' ')).filter((word) => !tree.includes(word)), [], tree);
       const rows = await figure.locator('.state-row:not(.headings)').count();
       if (rows) assert.equal(tree.match(/rowheader "|(checkbox|img) "[^"]+: /g)?.length, rows, tree);

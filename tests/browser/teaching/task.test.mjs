@@ -49,7 +49,7 @@ async function solve(link) {
   const page = await open(link);
   await page.waitForSelector('[data-solved="false"]');
   const card = await page.locator('section.task').innerText();
-  assert.match(card, /99% of those take under 160 ms[^]*Now: time within which 99% of writes finish: \d+/);
+  assert.match(card, /99% of those take under 160 ms[^]*Now: 99% of writes finish within \d+/);
   assert.doesNotMatch(card, /\w_\w/, 'students see no metric’s name');
   await control(page, 'hand-in').locator('summary').click();
   const tokens = [await tokenOf(page, 'Kim')];
@@ -123,7 +123,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   assert.equal(await page.locator('.goals > li').count(), 3);
   await control(page, 'goal-kind').selectOption('Reads continue');
   await control(page, 'goal-add').click();
-  await page.locator('.goals > li', { hasText: 'can still read' }).getByText('Now: successful reads').waitFor();
+  await page.locator('.goals > li', { hasText: 'can still read' }).getByText(/Now: [\d.]+% of reads succeed/).waitFor();
   await unobscured(page.locator('.goals > li:last-child select:focus'));
   await control(page, 'goal-limit').fill('160');
   await control(page, 'goal-limit').blur();

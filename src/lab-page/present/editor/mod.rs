@@ -80,7 +80,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
             </div>
             <p class="exports">
                 { press("present-run", texts::PRESENT_RUN, handle.press(|lab, _| lab.present.start(&mut lab.workspace))) }
-                <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={handle.press(|lab, _| lab.with_slides(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)))}>{ texts::PRESENT_LIST }</button>
+                <button type="button" class={(!list.is_empty()).then_some("primary")} data-control="present-list" disabled={list.is_empty()} onclick={handle.press(|lab, _| lab.with_slides(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)))}>{ texts::PRESENT_LIST }</button>
                 if let Some(at) = lab.present.left_at() {
                     { press("present-resume", texts::resume_at(at + 1), handle.press(|lab, _| lab.with_slides(|lab| lab.present.resume_list(&mut lab.workspace, &mut lab.guided)))) }
                 }

@@ -75,15 +75,15 @@ fn downtime(revision: Revision, machines: usize, needed: usize, down: u64) -> u6
 }
 
 fn map(machines: usize, down: &str) -> Map {
-    let mut map = Map::with_height(160.0);
+    let mut map = Map::with_height(164.0);
     map.description = texts::machines_described(machines, down);
-    let shop = map.add(Map::SIZE / 2.0, 22.0, texts::THE_SHOP, Shape::WideMainNode);
+    let shop = map.add(Map::SIZE / 2.0, 25.0, texts::THE_SHOP, Shape::Shop);
     for machine in 0..machines {
         let x = Map::SIZE * (machine as f64 + 0.5) / machines as f64;
-        let at = map.add(x, 96.0, texts::machine(machine + 1), Shape::WideNode);
+        let at = map.add(x, 96.0, texts::machine(machine + 1), Shape::Node);
         map.lines += &Map::line(shop, at);
-        map.add(x, 127.0, texts::down(down), Shape::Label);
-        map.add(x, 147.0, texts::OF_THE_TIME, Shape::Label);
+        map.add(x, 135.0, texts::down(down), Shape::Label);
+        map.add(x, 154.0, texts::OF_THE_TIME, Shape::Label);
     }
     map
 }

@@ -139,30 +139,30 @@ impl Case {
         )
     }
 
-    /// Each shop has a row, with its choice and its customer.
+    /// Each shop has its choice in its window, and its customer beside it. A chain zigzags, so that it fits a laptop's screen.
     fn map(&self) -> Map {
-        let (height, x, spacing) = if self.has_hub { (272.0, 226.0, 72.0) } else { (292.0, 216.0, 64.0) };
-        let (mut map, mut places) = (Map::with_height(height), Vec::new());
+        let spacing = if self.has_hub { 64.0 } else { 46.0 };
+        let (mut map, mut places) = (Map::with_height(254.0), Vec::new());
         for (shop, stays_available) in self.stays_available.iter().enumerate() {
-            let y = 18.0 + spacing * shop as f64;
+            let (x, side) = if self.has_hub || shop % 2 == 1 { (248.0, 1.0) } else { (92.0, -1.0) };
+            let y = 26.0 + spacing * shop as f64;
             let choice =
-                if *stays_available { texts::CHOOSES_AVAILABILITY } else { texts::CHOOSES_CONSISTENCY };
-            let (label_x, label_y) = if self.has_hub { (x + 26.0, y + 26.0) } else { (88.0, y) };
-            map.add(label_x, label_y, choice, Shape::Label);
-            places.push(map.add(x, y, SHOPS[shop], Shape::WideNode));
-            let customer = map.add(x + 86.0, y, CUSTOMERS[shop], Shape::Client);
+                if *stays_available { texts::AVAILABILITY_CHOSEN } else { texts::CONSISTENCY_CHOSEN };
+            places.push(map.add(x, y, SHOPS[shop], Shape::Shop));
+            map.add(x, y + 12.0, choice, Shape::Sign);
+            let customer = map.add(x + side * 73.0, y, CUSTOMERS[shop], Shape::Client);
             map.lines += &Map::line(places[shop], customer);
             map.description += &texts::shop_described(CUSTOMERS[shop], SHOPS[shop], choice);
         }
         if self.has_hub {
-            // The cables end at the shops' left edges, so that none crosses a label.
+            // The cables end at the shops' left edges, so that none crosses another shop.
             places.iter_mut().for_each(|place| place.x -= 42.0);
-            places.push(map.add(46.0, 18.0 + spacing * 1.5, SHOPS[HUB], Shape::WideMainNode));
+            places.push(map.add(46.0, 26.0 + spacing * 1.5, SHOPS[HUB], Shape::Shop));
         }
         for Cable { ends, is_cut } in &self.cables {
             let ([from, to], [one, other]) = (ends.map(|end| places[end]), ends.map(|end| SHOPS[end]));
             if *is_cut {
-                let at = from.lerp(to, if self.has_hub { 0.33 } else { 0.5 });
+                let at = from.lerp(to, 0.5);
                 map.add(at.x, at.y, texts::CUT, Shape::Cut);
                 map.cut_lines += &Map::line(from, to);
                 map.description += &texts::cable_is_cut(one, other);

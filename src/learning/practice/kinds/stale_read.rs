@@ -12,6 +12,7 @@ use crate::texts;
 
 /// The first one sells the seats.
 const SHOPS: [&str; 3] = ["London", "Cairo", "Tokyo"];
+const READER: &str = "Chie";
 const SALES: usize = 3;
 /// The time of the first sale, which the question calls 0.
 const START_MS: u64 = 20;
@@ -39,7 +40,7 @@ fn draw_question(draws: &mut Draws, revision: Revision, seen: usize) -> Option<Q
     script.set_choice("repair", "off");
     script.set_delay([node(0), node(1)], delays[1]);
     script.set_delay([node(0), node(2)], delays[2]);
-    let [buyer, reader] = [("Ada", 0), ("Chie", shop)].map(|(name, home)| {
+    let [buyer, reader] = [("Ada", 0), (READER, shop)].map(|(name, home)| {
         let added = script.add_client(name, home);
         script.set_delay([client(added), node(home)], CLIENT_MS);
         added
@@ -57,7 +58,7 @@ fn draw_question(draws: &mut Draws, revision: Revision, seen: usize) -> Option<Q
         return None;
     }
 
-    let mut map = map(delays, shop);
+    let mut map = map(delays, shop, seats as u32);
     let event = |at: u64, text| Event { time: texts::delay(at), text };
     map.events.extend((1..).zip(sales).map(|(sold, at)| event(at, texts::sells_seat(seats - sold))));
     map.events.push(event(read_ms, texts::looks_in(SHOPS[shop])));
@@ -87,15 +88,19 @@ fn draw_question(draws: &mut Draws, revision: Revision, seen: usize) -> Option<Q
 }
 
 /// A slower cable is longer.
-fn map(delays: [u64; 3], read_at: usize) -> Map {
-    let mut map = Map::with_height(92.0);
-    let seller = map.add(46.0, 46.0, SHOPS[0], Shape::WideMainNode);
-    for (shop, y) in [(1, 18.0), (2, 74.0)] {
-        let at = map.add(214.0 + delays[shop] as f64, y, SHOPS[shop], Shape::WideNode);
+fn map(delays: [u64; 3], read_at: usize, seats: u32) -> Map {
+    let mut map = Map::with_height(176.0);
+    let seller = map.add(46.0, 88.0, SHOPS[0], Shape::ShopWithSeats(seats));
+    map.add(seller.x, seller.y + 53.0, texts::AT_FIRST, Shape::Label);
+    map.description += texts::WINDOWS_DESCRIBED;
+    for (shop, y) in [(1, 41.0), (2, 135.0)] {
+        let shape = if shop == read_at { Shape::UnknownShop } else { Shape::ShopWithSeats(seats) };
+        let at = map.add(192.0 + 0.7 * delays[shop] as f64, y, SHOPS[shop], shape);
         map.add((seller.x + at.x) / 2.0, (seller.y + y) / 2.0, texts::delay(delays[shop]), Shape::Label);
         map.lines += &Map::line(seller, at);
         if shop == read_at {
             map.decisive_lines = Map::line(seller, at);
+            map.add(at.x + 70.0, y, READER, Shape::Client);
         }
         map.description += &texts::news_described(delays[shop], SHOPS[shop]);
     }

@@ -125,7 +125,7 @@ pub(super) fn partition(question: &Question) -> Solution {
         .chunks(2)
         .map(|end| {
             nearest(Point::new(end[0] as f64, end[1] as f64), |shape| {
-                !matches!(shape, Shape::Label | Shape::Cut)
+                !matches!(shape, Shape::Sign | Shape::Cut)
             })
         })
         .collect();
@@ -143,7 +143,7 @@ pub(super) fn partition(question: &Question) -> Solution {
             shops.any(|shop| shop.text == "London")
         };
         can_check
-            || marks[nearest(marks[*customer].at, |shape| shape == Shape::Label)]
+            || marks[nearest(marks[*customer].at, |shape| shape == Shape::Sign)]
                 .text
                 .ends_with("availability")
     };

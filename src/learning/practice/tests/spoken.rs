@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use netsplit_test_seeds::scaled;
 
 use super::generate;
-use crate::figure::{Figure, Shape};
+use crate::figure::{Figure, Mark};
 use crate::kinds::KINDS;
 use crate::question::{Question, joined};
 
@@ -31,11 +31,8 @@ fn questions_that_sound_alike_have_the_same_answer() {
             let words = spoken(&question);
             if let Figure::Map(map) = &question.figure {
                 // Identical machines are described together, without their names.
-                for mark in map
-                    .marks
-                    .iter()
-                    .filter(|mark| !matches!(mark.shape, Shape::WideNode | Shape::WideMainNode))
-                {
+                let is_named = |mark: &&Mark| !mark.text.starts_with("Machine") && mark.text != "Shop";
+                for mark in map.marks.iter().filter(is_named) {
                     let mut parts = mark.text.split([' ', ',']);
                     assert!(
                         parts.all(|part| words.contains(part)),

@@ -7,13 +7,14 @@ use netsplit_scenario::format::tree::{Value, field};
 
 use crate::diagram::DiagramPlayer;
 use crate::diagram::setup::Outcome;
+use crate::figures::{self, Window};
 use crate::player::bundle::COURSE;
 use crate::scene::{Cue, Scene, Stage};
 use crate::slider::SliderPlayer;
 use crate::theatre::picture::{Picture, picture};
 use crate::theatre::player::Player;
 use crate::theatre::recorder::Recorder;
-use crate::theatre::shape::{Shape, circle, path};
+use crate::theatre::shape::{Shape, at, circle, group, path};
 use crate::{Performer, Press};
 
 /// Width and height of a map, and the room around it.
@@ -21,6 +22,17 @@ const SIZE: (f64, f64) = (1280.0, 500.0);
 const ROOM: f64 = 90.0;
 /// With more nodes than this, cables would cover each other.
 const CABLES: usize = 8;
+
+/// A customer at a shop whose seats are unknown.
+pub fn quiz_cover() -> Picture {
+    let shapes = vec![
+        path("site-link", "M120 100H300"),
+        group("", at(110.0, 100.0, 1.6), vec![figures::shop("London", Some(Window::FreeSeats(7)))]),
+        group("", at(310.0, 100.0, 1.6), vec![figures::shop("Cairo", Some(Window::Unknown))]),
+        figures::face("Chie", 0, at(438.0, 116.0, 1.1)),
+    ];
+    Picture { size: (512.0, 200.0), shapes }
+}
 
 /// The first picture of a drawn scene, or the map of a scene that plays in the lab.
 pub fn cover(scene: &Rc<Scene>) -> Picture {

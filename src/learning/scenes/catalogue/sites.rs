@@ -7,9 +7,8 @@ use netsplit_scenario::model::{Coordinates, Scenario};
 use netsplit_sim::ids::Endpoint;
 
 use super::count;
-use crate::drawings::props::person::{Mood, bust};
-use crate::drawings::props::{bystander, card};
-use crate::faces;
+use crate::drawings::props::card;
+use crate::figures;
 use crate::theatre::picture::Picture;
 use crate::theatre::shape::{At, Shape, at, group, path, text};
 
@@ -87,11 +86,7 @@ fn clients(names: &[&str], x: f64) -> Vec<Shape> {
     let count = names.len().min(MOST_CLIENTS);
     let figure = |(index, name): (usize, &&str)| {
         let y = MIDDLE + 40.0 * (index as f64 - (count - 1) as f64 / 2.0);
-        let place = at(x, y, if count == 1 { 0.75 } else { 0.43 });
-        match faces::named(name) {
-            Some(who) => group(format!("person {}", faces::CAST[who]), place, bust(who, Mood::Calm)),
-            None => bystander::one(index, place, Mood::Calm),
-        }
+        figures::face(name, index, at(x, y, if count == 1 { 0.75 } else { 0.43 }))
     };
     names.iter().take(count).enumerate().map(figure).collect()
 }

@@ -214,6 +214,13 @@ fn split_call(name: &str) -> Option<(CallKind, &str)> {
 
 /// A measure and its value in words, such as “stale reads: 4%”.
 pub(super) fn reading(name: &str, value: Option<f64>, session: &Session) -> String {
+    match (split_call(name), value) {
+        (Some((kind, "p99_ms")), Some(value)) => return texts::finish_within(kind.name(), units::ms(value)),
+        (Some((kind, "success_share")), Some(value)) => {
+            return texts::succeed(kind.name(), units::percent(value));
+        }
+        _ => {}
+    }
     let checker = name.strip_prefix("broken.").and_then(netsplit_checkers::find);
     let (label, unit) = match (name, split_call(name), checker) {
         (.., Some(checker)) => (checker.title.to_owned(), "check"),

@@ -17,7 +17,9 @@ texts! {
     ON_TIME = "successful within a second";
     THROUGHPUT = "successful requests per second";
     MEDIAN = "median latency";
-    p99(calls) = "time within which 99% of {calls}s finish";
+    p99(calls) = "p99 latency of {calls}s";
+    finish_within(calls, time) = "99% of {calls}s finish within {time}";
+    succeed(calls, percent) = "{percent} of {calls}s succeed";
 
     NO_DESCRIPTION = "Describe the goal, because students see the description and not the condition.";
     bad_condition(why) = "The condition can’t be read: {why}.";

@@ -13,6 +13,8 @@ use crate::theatre::shape::{At, Shape, Touch, at, group, inscription, path, rect
 const BOARD: &str = "M-56 -27V-42Q-56 -48 -50 -48H50Q56 -48 56 -42V-27Z";
 const AWNING: &str = "M-56 -28h14v5a7 6 0 0 1-14 0ZM-28 -28h14v5a7 6 0 0 1-14 0ZM0 -28h14v5a7 6 0 0 1-14 0ZM28 -28h14v5a7 6 0 0 1-14 0Z";
 const STRIPES: &str = "M-42 -28h14v5a7 6 0 0 1-14 0ZM-14 -28h14v5a7 6 0 0 1-14 0ZM14 -28h14v5a7 6 0 0 1-14 0ZM42 -28h14v5a7 6 0 0 1-14 0Z";
+pub(crate) const TOP: f64 = -48.0;
+pub(crate) const HEIGHT: f64 = 99.0;
 /// Seats in a row, and the distance between them.
 const ROW: u32 = 4;
 
@@ -35,12 +37,16 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
 
 /// A shop without its window.
 pub(crate) fn house(stage: &DrawContext<'_>, name: &str) -> Vec<Shape> {
+    walls(stage.display_name(name), HEIGHT)
+}
+
+pub(crate) fn walls(name: String, height: f64) -> Vec<Shape> {
     vec![
-        rect("box", (0.0, 1.5), (112.0, 99.0), 6.0),
+        rect("box", (0.0, TOP + height / 2.0), (112.0, height), 6.0),
         path("awning", AWNING),
         path("awning stripes", STRIPES),
         path("board", BOARD),
-        inscription("board-name", (0.0, -32.0), stage.display_name(name), 0.6),
+        inscription("board-name", (0.0, -32.0), name, 0.6),
     ]
 }
 
