@@ -29,10 +29,12 @@ const TILES: [&str; 5] = [
 const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,'Times New Roman',serif;--if-light:initial;--if-dark: ;}\
 .reach,.halo{display:none}";
 /// The light theme's colours that the messages don't use.
-const MAP_COLOURS: [(&str, &str); 23] = [
+const MAP_COLOURS: [(&str, &str); 25] = [
     ("--paper-3", "#e9e4d9"),
     ("--ink-3", "#6d695f"),
     ("--rule", "#ddd7ca"),
+    ("--board", "#3b3833"),
+    ("--on-board", "#fcfbf8"),
     ("--accent", "#0b5a8c"),
     ("--version-0", "#0072b2"),
     ("--version-1", "#e69f00"),

@@ -47,7 +47,7 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
                         <a href={links.to(PATH)}>{ format!("Exercise {} of {}", exercise.number, all.last().map_or(0, |last| last.number)) }</a>
                     </p>
                 }
-                <h1>{ exercise.title.clone() }</h1>{ " " }<p class="question">{ exercise.question.clone() }</p>
+                <h1><b>{ exercise.title.clone() }</b></h1>{ " " }<p class="question">{ exercise.question.clone() }</p>
             </div>
             { task(&links, exercise) }
             <div id="workbench" data-exercise={exercise.id.clone()}>

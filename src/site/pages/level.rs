@@ -39,12 +39,14 @@ pub(super) fn page(content: &Content, one: &Challenge) -> Page {
     let body = html! {
         <>
             <main class="column level" data-done={level.code()} data-this-activity={level.code()}>
-                if let Some(position) = Position::of(content, &Activity::level(one)) {
-                    { position.bar(&links) }
-                } else {
-                    <p class="eyebrow"><a href={links.to(PATH)}>{ TITLE }</a>{ format!(" › Level {} of {}", one.number, content.challenges.len()) }</p>
-                }
-                <h1>{ level.title.clone() }</h1>
+                <div class="title">
+                    if let Some(position) = Position::of(content, &Activity::level(one)) {
+                        { position.bar(&links) }
+                    } else {
+                        <p class="eyebrow"><a href={links.to(PATH)}>{ TITLE }</a>{ format!(" › Level {} of {}", one.number, content.challenges.len()) }</p>
+                    }
+                    <h1><b>{ level.title.clone() }</b></h1>
+                </div>
                 <div class="pair">
                     // Readers try to play on this picture.
                     <a href={links.to(&one.lab_path())}>

@@ -43,7 +43,7 @@
       }
     }
     const review = right < made ? ' Select a scene to replay it. Only first tries count.' : '';
-    score.textContent = made ? `You made ${made} prediction${made > 1 ? 's' : ''}, and got ${right} right.${review}` : 'Play a scene, and your prediction will appear here.';
+    score.textContent = made ? `You made ${made} prediction${made > 1 ? 's' : ''}, and got ${right} right.${review}` : 'Finish a scene, and your prediction will appear here.';
   }
 
   const button = /** @type {HTMLElement} */ (document.querySelector('[data-share]'));

@@ -115,7 +115,7 @@ test('the chapter ends with the reader’s first predictions, a sheet to print, 
   page.once('dialog', (dialog) => dialog.accept());
   await control(page, 'reset-progress').click();
   await page.goto(`${site.url}1/takeaways/`);
-  await page.getByText('Play a scene, and your prediction will appear here.').waitFor();
+  await page.getByText('Finish a scene, and your prediction will appear here.').waitFor();
   assertClean(page);
   await closePage(page);
 });

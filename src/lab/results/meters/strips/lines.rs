@@ -19,8 +19,8 @@ const LONGEST_GAP: usize = 9;
 const POOLED_SLOTS: usize = 8;
 /// A client's latest latency counts for this many slots. Otherwise the line would jump between near and distant clients.
 const HELD_SLOTS: usize = SLOTS as usize / 2;
-/// The height of a label, in percent of the latency strip.
-const LABEL_HEIGHT: f64 = 17.0;
+/// The height of a label, in percent of the latency strip when that is at its lowest.
+const LABEL_HEIGHT: f64 = 28.0;
 
 struct Point {
     x: f64,
@@ -192,10 +192,12 @@ fn by_client(groups: &[Group], latencies: &[Latency]) -> Vec<Number> {
 /// Moves labels apart.
 fn spread(mut labels: Vec<Label>) -> Vec<Label> {
     labels.put_in_order_by(|a, b| a.y.total_cmp(&b.y));
-    let (count, mut free) = (labels.len(), LABEL_HEIGHT / 2.0);
+    let count = labels.len();
+    let height = LABEL_HEIGHT.min(100.0 / count as f64);
+    let mut free = height / 2.0;
     for (index, label) in labels.iter_mut().enumerate() {
-        label.y = label.y.min(100.0 - LABEL_HEIGHT * ((count - index) as f64 - 0.5)).max(free);
-        free = label.y + LABEL_HEIGHT;
+        label.y = label.y.min(100.0 - height * ((count - index) as f64 - 0.5)).max(free);
+        free = label.y + height;
     }
     labels
 }
