@@ -89,7 +89,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
     lab.apply(|lab| lab.workspace.refresh(Side::A));
     for bar in bars {
         let (from, total) = (stops[bar.first - 1].step.at, bar.parts.iter().map(|part| part.length.0).sum());
-        let mut pauses = lab.run(Side::A).account.pauses.iter();
+        let mut pauses = lab.run(Side::A).pauses_since(stops[0].step.at).into_iter();
         assert!(
             pauses
                 .any(|pause| (pause.scope, pause.from, pause.length) == (Scope::Cluster, from, Span(total))),

@@ -198,7 +198,8 @@ const UNSERVED: [&str; 7] = [
 ];
 
 /// These say that the cluster or a shard can't serve now, which is known before any request is overdue.
-const OUTAGE: [&str; 24] = [
+const OUTAGE: [&str; 25] = [
+    "is paused. The first node",
     "No write can commit",
     "There’s no ",
     "no majority",

@@ -14,8 +14,8 @@ const SIZE: Size = Size { width: 800.0, height: 525.0 };
 
 /// Everything that the page draws of the open runs, part by part.
 ///
-/// It first resets what a link doesn't carry: the viewport, the selection and an instructor's panel. It also closes the table
-/// of two designs, which needs a worker and has its own tests.
+/// It first resets what a link doesn't carry: the viewport, the selection, the line that a stroke leaves for a moment, and an
+/// instructor's panel. It also closes the table of two designs, which needs a worker and has its own tests.
 fn look(lab: &mut Lab) -> Vec<(String, String)> {
     let mut parts = Vec::new();
     (lab.replay, lab.workspace.page.panel) = (Replay::default(), None);
@@ -28,6 +28,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
         lab.maps[side].resize(&lab.workspace, SIZE);
         lab.maps[side].fit(&lab.workspace);
         let (mut map, mut flights) = (lab.picture(side), Vec::new());
+        map.stroke.shown = None;
         map.links.iter_mut().for_each(|link| link.tab_stop = false);
         map.nodes.iter_mut().for_each(|node| node.endpoint.tab_stop = false);
         map.clients.iter_mut().for_each(|client| client.endpoint.tab_stop = false);

@@ -1,7 +1,7 @@
 //! Random sites, and what happens to them.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::{Coordinates, Site, StepAction};
+use netsplit_scenario::model::{Coordinates, Node, Site, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::SiteId;
 use netsplit_sim::sites::SiteAction;
@@ -29,6 +29,13 @@ pub(super) fn settle(scenario: &mut Scenario) {
     }
     for (place, node) in (0u16..).zip(&mut scenario.nodes) {
         node.region = place.checked_rem(count).unwrap_or(node.region);
+    }
+    // A scenario is invalid if only spares may store data. The first node is never a spare.
+    let may_store =
+        |node: &Node| scenario.sites.get(usize::from(node.region)).is_some_and(|site| site.replicas > 0);
+    let mut storing = scenario.nodes.iter().filter(|node| may_store(node)).peekable();
+    if storing.peek().is_some() && storing.all(|node| node.spare) {
+        scenario.sites[0].replicas = 1;
     }
 }
 

@@ -300,7 +300,11 @@ fn endpoints(run: &Run, cause: &Cause) -> Vec<Endpoint> {
         Cause::Unreachable { from, to, .. } => [&from[..], to].concat(),
         Cause::Stranded(clients) => clients.clone(),
         Cause::ResponsesLost(ends) => ends.to_vec(),
-        Cause::Shortfall(rule) => rule.groups.iter().map(|(node, _)| (*node).into()).collect(),
+        Cause::Shortfall(rule) => rule
+            .groups
+            .iter()
+            .flat_map(|(node, reached)| of_nodes(&[&[*node], &reached[..]].concat()))
+            .collect(),
         Cause::Request { place, .. } => vec![*place],
         Cause::TookOver(node) | Cause::Lacks(node, _) => of_nodes(&[*node]),
         Cause::Failover(_, one) => of_nodes(&[one.old, one.new]),

@@ -97,7 +97,15 @@ fn is_true(run: &Run, stop: &Stop, text: &str, kind: &str, start: Time) -> Optio
             let asked = events(run).rfind(|event| event.at < now && matches!(event.kind, EventKind::TimerFired { node: own, label } if own == node && run.roles.election_timer == Some(label.into())))?.at;
             let is_reply = |event: &Event| matches!(event.kind, EventKind::Delivered { from, to, label, .. } if (from, to) == (other.into(), node.into()) && run.roles.message(label) == Some(MessageRole::Vote));
             let is_candidate = events(run).any(|event| event.at > asked && event.at < now && matches!(event.kind, EventKind::Noted { node: own, note } if own == node && run.roles.note(note) == Some(NoteRole::BecameCandidate)));
-            is_candidate || !events(run).any(|event| event.at > asked && is_reply(event))
+            // A node that resumes also responds to the requests of earlier rounds.
+            let cause = |event: &Event| run.session.cluster().trace().get(event.cause.index());
+            let is_of_round = |reply: &Event| {
+                let request =
+                    cause(reply).and_then(|sent| cause(&sent)).and_then(|delivered| cause(&delivered));
+                request.is_none_or(|request| request.at >= asked)
+            };
+            is_candidate
+                || !events(run).any(|event| event.at > asked && is_reply(event) && is_of_round(event))
         }
     })
 }
