@@ -256,7 +256,8 @@ test('histories of other systems are opened and judged', async () => {
   await page.locator('.judging [data-verdict="linearizable"][data-state="broken"]').waitFor();
   assert.equal(await control(page, 'history-columns').count(), 0);
   // The form shows the chosen columns, and Enter checks the same file with an edited mapping.
-  await control(page, 'history-options').click();
+  // A sample whose notes name an option has already opened it.
+  if (await control(page, 'history-mapping').count() === 0) await control(page, 'history-options').click();
   assert.match(await control(page, 'history-mapping').inputValue(), /client=who/);
   await control(page, 'history-mapping').fill('client=who,start=none,end=none');
   await page.keyboard.press('Enter');

@@ -42,7 +42,7 @@ export const BUDGETS = [
   { name: 'an example', limit: 150_000, paths: () => ['examples/', ...heaviest(/^examples\/.+/)], ready: 'h1' },
   { name: 'the manual', limit: 130_000, paths: () => ['manual/', ...heaviest(/^manual\/(?!the-lab\/).+/)], ready: 'h1' },
   { name: 'the manual’s tour', limit: 250_000, paths: () => ['manual/the-lab/'], ready: 'h1' },
-  { name: 'the lab', limit: 1_133_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'the lab', limit: 1_132_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 /** A reader's way through the course: each stage, a leaderless protocol, practice and an exercise. */
