@@ -13,10 +13,10 @@ const LAB = 'lab/';
  * module that no other stage names.
  */
 const STAGES = [
-  { name: 'The lab', address: LAB, target: 'lab-page', file: 'netsplit-lab-page.js', seconds: 140 },
+  { name: 'The lab', address: LAB, target: 'lab-page', file: 'netsplit-lab-page.js', seconds: 195 },
   { name: 'The site’s text', address: 'book/', target: 'pages', file: 'index.html', seconds: 80, forLab: ['lessons.txt', 'terms.txt'] },
   { name: 'The start page’s scene', address: '', target: 'start-page', file: 'netsplit-front.js', seconds: 5 },
-  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 70 },
+  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 90 },
 ];
 const PAGES_STAGE = STAGES.findIndex(({ target }) => target === 'pages');
 const stageOfPage = (/** @type {string} */ file) => (file === fileOf(LAB) ? 0 : PAGES_STAGE);

@@ -23,15 +23,19 @@ async function move(page, node) {
   await drag(page, from, { x: from.x + 30, y: from.y + 40 });
 }
 
+const CRASHES = [[crash, 'n1'], [crash, 'n2']];
+// A short drag doesn't take a sharded node out of its site.
+const GESTURES = { 'three-cities': [[move, 'n2'], [move, 'n3'], ...CRASHES], 'raft-on-a-ring': CRASHES };
+
 const [server, browser] = [await startServer(), await launch()];
-console.log('\nAll modes: from a gesture until the table is up to date, for two drags and two crashes');
-for (const example of ['three-cities', 'raft-on-a-ring']) {
+console.log('\nAll modes: from a gesture until the table is up to date, for two crashes, and without shards two drags before them');
+for (const [example, gestures] of Object.entries(GESTURES)) {
   const page = await openPage(browser, `${server.url}lab/#/example/${example}`, { newcomer: true, viewport: { width: 1280, height: 720 } });
   await control(page, 'open-compare').click();
   await page.waitForSelector('.modes[data-updating="false"]');
   await play(page, true);
   await page.evaluate(watch);
-  for (const [round, [gesture, node]] of [[move, 'n2'], [move, 'n3'], [crash, 'n1'], [crash, 'n2']].entries()) {
+  for (const [round, [gesture, node]] of gestures.entries()) {
     await gesture(page, node);
     await page.waitForFunction((count) => window.durations.length > count, round);
   }
