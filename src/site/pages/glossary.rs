@@ -200,7 +200,7 @@ fn figure(links: &Links<'_>, scene: &Scene, has_picture: bool) -> Html {
     html! {
         <figure>
             if has_picture { <a class="picture" href={address.clone()} tabindex="-1" aria-hidden="true">{ picture() }</a> }
-            <figcaption class="example"><span>{ caption }</span><a class="action filled" href={address}>{ "Play the scene →" }</a></figcaption>
+            <figcaption class="example"><span>{ caption }</span><a class={classes!("action", has_picture.then_some("filled"))} href={address}>{ "Play the scene →" }</a></figcaption>
         </figure>
     }
 }
