@@ -100,8 +100,7 @@ fn is_true(run: &Run, stop: &Stop, text: &str, kind: &str, start: Time) -> Optio
             // A node that resumes also responds to the requests of earlier rounds.
             let cause = |event: &Event| run.session.cluster().trace().get(event.cause.index());
             let is_of_round = |reply: &Event| {
-                let request =
-                    cause(reply).and_then(|sent| cause(&sent)).and_then(|delivered| cause(&delivered));
+                let request = cause(reply).and_then(cause).and_then(cause);
                 request.is_none_or(|request| request.at >= asked)
             };
             is_candidate
