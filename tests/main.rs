@@ -8,4 +8,5 @@ mod protocols;
 mod repo;
 mod scripting;
 mod sharding;
+mod stored;
 mod textbook;
