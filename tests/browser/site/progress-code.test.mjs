@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 
+import { LOCAL_STORAGE } from '../support/stored.mjs';
 import { test } from '../support/tiers.mjs';
 
 // Readers keep links and files like these, so never change them.
@@ -13,6 +14,18 @@ const FILE = `To import this file, open Netsplit and select "Progress" at the bo
 netsplit-progress.1.jeyJwbGF5ZWQiOlsibmV3cyIsInRvd24iLCJsZXZlbC5zaG9wIiw
 iZnJvbS10aGUtZnV0dXJlIl0sInByZWRpY3Rpb25zIjpbWyJuZXdzIiwi4omIIDUwIG1zIix
 mYWxzZSwiSXQgY2Fu4oCZdCJdLFsidG93biIsIlllcyIsdHJ1ZV1dfQ.fbd83472
+`;
+// Commit 384ee8ec exported these from `LOCAL_STORAGE`. Never change them either.
+const FULL_LINK = 'https://netsplit.example/progress/#netsplit-progress.1.zeJw1jk0KwjAUhK9SZv0szcKNN_AIUrII6aiB2Na8-I_gUo_g9TyJNNDtDPPN98AY3Y0dVi00u5Qh6HlRCPJw6SE4nsK9NhBEnhlr3Q8jBLwy-aCsR3cdtLSuY4IVjIld8DkMvWLVtjPu93lXy6Y6KGTrolKwzpV3_e_1zbDSzn8bKiSnE21hOZ-DZwEdmHaEwDSmDDrGcGa6QdCUYFJdTKrGmAbWPv9gUEg9.b53c360f';
+const FULL_FILE = `To import this file, open Netsplit and select "Progress" at the bottom of the start page.
+
+netsplit-progress.1.jeyJwbGF5ZWQiOlsic3RhcnQiLCJuZXdzIiwidG93biIsInF1aXo
+uMSIsImxldmVsLnNob3AiLCJleGVyY2lzZS5wYXhvcyIsImxlYWRlciJdLCJwcmVkaWN0aW9
+ucyI6W1sibmV3cyIsIuKJiCA1MCBtcyIsZmFsc2UsIkl0IGNhbuKAmXQiXSxbInRvd24iLCJ
+ZZXMiLHRydWVdXSwicHJhY3RpY2UiOltbIm1lcmdlIiwiMTAxIl0sWyJkZWxpdmVyeSIsIjA
+iXSxbInF1aXotMSIsIjExMTAiXV0sImRyYWZ0cyI6W1sic3Vydml2ZS1hLWNyYXNoIiwiLy8
+gTXkgZHJhZnQsIGdyw7bDn2VyIOKJpSDwn5mCXG5jb25zdCB2YWx1ZSA9IDE7XG4iXV19.08
+fa695f
 `;
 const SAMPLE = {
   played: new Set(['news', 'town', 'level.shop', 'from-the-future']),
@@ -58,6 +71,19 @@ test('links and files import, even after a mail program or an editor has changed
   for (const encoding of ['utf8', 'utf16le']) {
     assert.deepEqual(await fromFile(new Blob([Buffer.from(`\ufeff${FILE.replaceAll('\n', '\r\n')}`, encoding)])), SAMPLE);
   }
+});
+
+test('stored progress keeps every field, in local storage, in a link and in a file', async () => {
+  const progress = {
+    played: new Set(['start', 'news', 'town', 'quiz.1', 'level.shop', 'exercise.paxos', 'leader']),
+    predictions: SAMPLE.predictions,
+    practice: new Map([['merge', '101'], ['delivery', '0'], ['quiz-1', '1110']]),
+    drafts: new Map([['survive-a-crash', '// My draft, größer ≥ 🙂\nconst value = 1;\n']]),
+  };
+  const predictions = new Map([...progress.predictions, ['town', { answer: 'Yes', isRight: true }]]);
+  assert.deepEqual(load(storageOf(LOCAL_STORAGE)).read(), { ...progress, predictions });
+  assert.deepEqual(await fromFile(new Blob([FULL_FILE])), { ...progress, hasUnknownFields: false });
+  assert.deepEqual(await fromText(FULL_LINK), { ...progress, drafts: new Map(), hasUnknownFields: false });
 });
 
 test('a link that is cut off or changed at any character is rejected', async () => {

@@ -9,6 +9,7 @@ mod linked_view;
 pub(super) mod random_use;
 pub(super) mod same_picture;
 mod slides;
+mod stored_formats;
 pub(super) mod tab;
 mod undo;
 mod unfinished_work;
