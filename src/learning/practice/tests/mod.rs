@@ -1,6 +1,7 @@
 //! Checks the generators over many seeds, and the quiz links, marking and scores.
 
 mod chapters;
+mod digests;
 mod frozen;
 mod misconceptions;
 mod solutions;
