@@ -35,16 +35,11 @@ pub use history::observation::Observations;
 pub use history::replicas::Replicas;
 pub use live::Live;
 pub use models::bounded_staleness::Bounds;
-use models::{by_clock, causal, pram, read_atomic, session_guarantees};
-pub use verdict::{Unknown, Verdict, VerdictKind, Witness};
-// Earlier paths, for programs outside this repository.
-#[doc(hidden)]
-pub use {
-    formats::jsonl,
-    history::{observation, replicas},
-    linearizability as linearizable,
-    models::{bounded_staleness, converges, no_lost_writes, sequential},
+use models::{
+    bounded_staleness, by_clock, causal, converges, no_lost_writes, pram, read_atomic, sequential,
+    session_guarantees,
 };
+pub use verdict::{Unknown, Verdict, VerdictKind, Witness};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Input<'a> {

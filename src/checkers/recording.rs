@@ -25,7 +25,7 @@ use netsplit_sim::ids::OpId;
 
 use crate::formats::guesses::Guesses;
 use crate::formats::time_unit::BareTimes;
-use crate::formats::{self, ErrorMeaning, FileProblem, Format, Problem, Reading, TimeUnit};
+use crate::formats::{ErrorMeaning, TimeUnit};
 use crate::history::observation::{Call, Observations, Outcome};
 use crate::history::ties::Ties;
 use crate::history::{final_reads, untested};
@@ -38,10 +38,8 @@ use crate::models::read_atomic;
 use crate::models::{causal, sequential};
 use crate::{ALL, Bounds, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts};
 
-/// A history from a file. Unlike this module's functions, its methods account for evidence in the file that
-/// [`Observations`] can't express.
+/// A history from a file. Its methods also account for the file's evidence that [`Observations`] can't express.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Recording {
     pub observations: Observations,
     /// Why no model can be shown to hold, if the file has evidence that wasn't checked.
@@ -59,16 +57,6 @@ type Checked<'c> = (&'c Checker, Verdict, String);
 type Explained = Checked<'static>;
 
 impl Recording {
-    /// Parses a history, like [`formats::open`].
-    pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Self), Problem> {
-        formats::recording(text, reading)
-    }
-
-    /// Parses one history from several files, like [`formats::open_all`].
-    pub fn open_all(files: &[(String, String)], reading: Reading<'_>) -> Result<(Format, Self), FileProblem> {
-        formats::recording_of_all(files, reading)
-    }
-
     /// Says what the errors mean whose texts don't say it, so that they are no longer checked both ways.
     pub fn set_errors(&mut self, meaning: ErrorMeaning) {
         self.guesses.set_errors(&mut self.observations, meaning);
@@ -262,7 +250,7 @@ fn by_causality(checker: &Checker, input: &Input<'_>, budget: u64) -> Option<Ver
 }
 
 /// Like [`judge`], but also returns the sentence to show with the verdict.
-pub fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, String) {
+pub(crate) fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, String) {
     // If the history is linearizable even under the stricter interpretation, it needs no caveat.
     let is_strongest = checker.name == linearizability::CHECKER.name && !input.observations.untimed;
     let stricter = is_strongest.then(|| stricter(input.observations, budget)).flatten();
@@ -287,7 +275,7 @@ fn sentence_of(checker: &Checker, verdict: &Verdict, input: &Input<'_>) -> Strin
 }
 
 /// Like [`explain`] for each of several checkers. If linearizability comes first, the others reuse its result.
-pub fn explain_each(
+pub(crate) fn explain_each(
     checkers: &[&'static Checker],
     input: &Input<'_>,
     budget: u64,
@@ -307,7 +295,7 @@ pub fn explain_each(
 }
 
 /// The verdicts of all [`checkers`], each with the sentence to show. Each checker gets the whole budget.
-pub fn explain_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdict, String)> {
+pub(crate) fn explain_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdict, String)> {
     let verdicts = judge_all(input, budget).into_iter();
     let explained = verdicts.map(|(checker, verdict)| {
         let mut sentence = sentence_of(checker, &verdict, input);
@@ -323,7 +311,7 @@ pub fn explain_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Ver
 }
 
 /// The verdicts of all [`checkers`]. Each checker gets the whole budget.
-pub fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdict)> {
+pub(crate) fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdict)> {
     if let Some(nothing) = nothing_to_check(input.observations) {
         return checkers().map(|checker| (checker, nothing.clone())).collect();
     }

@@ -1,10 +1,12 @@
 //! Reads the scenario that a command is given: a TOML file, a JSON file or a link.
 
 use netsplit_checkers::formats::{self, Reading};
-use netsplit_scenario::format::text;
-use netsplit_scenario::link::{SharedRun, decode};
+use netsplit_scenario::format::fields::whole;
+use netsplit_scenario::format::tree::{Tree, field, text_field};
+use netsplit_scenario::format::{text, upgrade};
+use netsplit_scenario::link::{self, SharedRun};
+use netsplit_scenario::{Problem, Scenario};
 use netsplit_sim::time::Time;
-use serde_json::error::Category;
 
 use crate::reply::{did_you_mean, sentences};
 
@@ -14,10 +16,21 @@ pub(crate) const UNTIL: Time = Time(10_000_000_000);
 /// Gives the text of a file, or `None` if there is no such file.
 pub(crate) type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<String>, String>;
 
-pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<SharedRun, String> {
+pub(crate) struct Input {
+    pub(crate) scenario: Scenario,
+    /// The instant to play to.
+    pub(crate) until: Time,
+    /// The run's hash at that instant, if a link or a saved run of today's revision has it.
+    pub(crate) hash: Option<u64>,
+    /// Whether the scenario was upgraded from an earlier revision.
+    pub(crate) is_earlier: bool,
+}
+
+pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<Input, String> {
     let text = read(source)?;
     let is_history = |text: &String| {
-        formats::open(text, Reading::default()).is_ok_and(|(_, history)| !history.operations.is_empty())
+        formats::open(text, Reading::default())
+            .is_ok_and(|(_, history)| !history.observations.operations.is_empty())
     };
     scenario(source, text.as_deref()).map_err(|error| match text {
         Some(text) if is_history(&text) => {
@@ -27,41 +40,53 @@ pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<SharedRun, String
     })
 }
 
-fn scenario(source: &str, text: Option<&str>) -> Result<SharedRun, String> {
+fn scenario(source: &str, text: Option<&str>) -> Result<Input, String> {
     match text {
         Some(text) if looks_like_a_link(text) => {
-            decode(text).map_err(|problems| sentences(source, &problems))
+            from_link(text).map_err(|problems| sentences(source, &problems))
         }
         Some(text) if text.trim_start().starts_with('{') => {
-            from_json(text).map_err(|error| match error.classify() {
-                Category::Syntax | Category::Eof => {
-                    let (line, column) = (error.line(), error.column());
-                    format!("{source}: line {line}, column {column}: {}\n", formats::json_mistake(&error))
-                }
-                Category::Data | Category::Io => format!("{source}: {error}\n"),
-            })
+            let file = serde_json::from_str(text).map_err(|error| {
+                let (line, column) = (error.line(), error.column());
+                format!("{source}: line {line}, column {column}: {}\n", formats::json_mistake(&error))
+            })?;
+            from_json(file).map_err(|problems| sentences(source, &problems))
         }
-        Some(text) => match text::parse(text) {
-            Ok(scenario) => Ok(SharedRun { scenario, until: UNTIL, hash: None }),
-            Err(problems) => Err(sentences(source, &problems)),
-        },
+        Some(text) => from_toml(text).map_err(|problems| sentences(source, &problems)),
         None if looks_like_a_link(source) || source.contains("://") => {
-            decode(source).map_err(|problems| sentences("link", &problems))
+            from_link(source).map_err(|problems| sentences("link", &problems))
         }
         None => Err(missing(source, ", and this is not a link")),
     }
 }
 
-/// A scenario as JSON: alone, or in the file of a run, as this program and the page write it.
-fn from_json(text: &str) -> Result<SharedRun, serde_json::Error> {
-    let mut file: serde_json::Value = serde_json::from_str(text)?;
-    let Some(scenario) = file.get_mut("scenario").map(serde_json::Value::take) else {
-        // Read from the text, so that an error has its line.
-        return Ok(SharedRun { scenario: serde_json::from_str(text)?, until: UNTIL, hash: None });
+fn from_link(text: &str) -> Result<Input, Vec<Problem>> {
+    let SharedRun { scenario, until, hash } = link::decode(text)?;
+    Ok(Input { scenario, until, hash, is_earlier: hash.is_none() && link::is_earlier(text) })
+}
+
+fn from_toml(text: &str) -> Result<Input, Vec<Problem>> {
+    let tree = text::tree(text)?;
+    Ok(Input {
+        scenario: text::of_file(&tree)?,
+        until: UNTIL,
+        hash: None,
+        is_earlier: upgrade::is_earlier(&tree),
+    })
+}
+
+/// A scenario as JSON: alone, or in a saved run, as this program and the page write it.
+fn from_json(file: Tree) -> Result<Input, Vec<Problem>> {
+    let (tree, until, hash) = match field(&file, "scenario") {
+        Some(scenario) => (
+            upgrade::stored(scenario.clone().into()),
+            field(&file, "time_ns").and_then(whole).map_or(UNTIL, Time),
+            text_field(&file, "hash").and_then(|digits| u64::from_str_radix(digits, 16).ok()),
+        ),
+        None => (file, UNTIL, None),
     };
-    let hash = file["hash"].as_str().and_then(|digits| u64::from_str_radix(digits, 16).ok());
-    let until = file["time_ns"].as_u64().map_or(UNTIL, Time);
-    Ok(SharedRun { scenario: serde_json::from_value(scenario)?, until, hash })
+    let is_earlier = upgrade::is_earlier(&tree);
+    Ok(Input { scenario: text::read(&tree)?.0, until, hash: hash.filter(|_| !is_earlier), is_earlier })
 }
 
 /// That there is no such file, what else there is to say of it, and which one may have been meant.

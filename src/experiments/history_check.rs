@@ -14,13 +14,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::texts;
 
-// Earlier names, for code outside this repository.
-#[doc(hidden)]
-pub use {
-    AmbiguousTable as Unclear, CheckedHistory as Opened, CheckerResult as Judgement, ColumnChoice as Sought,
-    DrawnOperation as Drawn, ExportedFile as Written, export_formats as forms,
-};
-
 /// The maximum number of operations that are drawn. All operations are checked.
 pub const DRAWN: usize = 2_000;
 
@@ -173,18 +166,8 @@ impl AmbiguousTable {
     }
 }
 
-/// Parses a history in any supported format, and checks it against every consistency model. `initial` is the
-/// initial value of the registers, or empty if they have none. `columns` identifies the columns of a table
-/// whose names aren't recognised.
-pub fn open(name: &str, text: &str, initial: &str, columns: &str) -> Result<CheckedHistory, String> {
-    let reading = Reading { initial, columns, ..Reading::default() };
-    let (format, seen) = Recording::open(text, reading).map_err(|problem| format!("{name}: {problem}"))?;
-    Ok(check(name, format, &seen, None))
-}
-
-/// Why [`open_all`] couldn't check a history.
+/// Why [`open`] couldn't check a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Unopened {
     pub problem: String,
     /// Set if the user can solve the problem by choosing columns. Its `text` is empty.
@@ -194,7 +177,6 @@ pub struct Unopened {
 /// How to read and check a history. Each field is the text of the flag of `netsplit check` that has its name,
 /// or empty for the default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Options {
     pub initial: String,
     pub columns: String,
@@ -230,24 +212,13 @@ impl Options {
     }
 }
 
-/// Like [`open`], for one history in any number of files, each given by its name and its text.
-pub fn open_all(
-    files: &[(String, String)],
-    initial: &str,
-    columns: &str,
-) -> Result<CheckedHistory, Unopened> {
-    open_with(
-        files,
-        &Options { initial: initial.to_owned(), columns: columns.to_owned(), ..Options::default() },
-    )
-}
-
-/// Like [`open_all`], with every option that a result or an error can name.
-pub fn open_with(files: &[(String, String)], options: &Options) -> Result<CheckedHistory, Unopened> {
+/// Parses one history from any number of files, each given by its name and its text, and checks it against every
+/// consistency model.
+pub fn open(files: &[(String, String)], options: &Options) -> Result<CheckedHistory, Unopened> {
     let refused = |problem| Unopened { problem, table: None };
     let budget = options.steps().map_err(refused)?;
     let reading = Reading { initial: &options.initial, columns: &options.columns, ..Reading::default() };
-    let (format, mut seen) = Recording::open_all(files, reading).map_err(|error| Unopened {
+    let (format, mut seen) = formats::open_all(files, reading).map_err(|error| Unopened {
         problem: error.to_string(),
         table: error.columns.map(|found| Box::new(AmbiguousTable::of_columns(&error.file, "", *found))),
     })?;

@@ -28,11 +28,3 @@ pub mod sweep_parameter;
 mod texts;
 pub mod theory;
 pub mod wars;
-
-// Earlier paths, for programs outside this repository.
-#[doc(hidden)]
-pub use {fault_search as hunt, history_check as files, sweep_parameter as knob};
-
-#[cfg(feature = "assignment")]
-#[doc(hidden)]
-pub use netsplit_gradebook::assignment;

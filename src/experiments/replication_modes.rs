@@ -10,7 +10,7 @@ use netsplit_scenario::model::{ParameterValue, Step};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, SiteId};
-use netsplit_sim::protocol::Parameter;
+use netsplit_sim::protocol::{Parameter, Range};
 
 use crate::first_leader;
 
@@ -54,6 +54,11 @@ pub fn no_replication() -> &'static Preset {
 fn value(to: PresetValue, parameter: &Parameter, nodes: u16, replicas: u64) -> u64 {
     match to {
         PresetValue::Exactly(value) => value,
+        PresetValue::Choice(id) => match &parameter.range {
+            Range::Choice { of, .. } => of.iter().position(|choice| choice.id == id),
+            _ => None,
+        }
+        .expect("a profile names only its protocol's choices") as u64,
         PresetValue::Max => parameter.range.bounds(nodes).1,
         PresetValue::Majority => replicas / 2 + 1,
     }
@@ -81,9 +86,9 @@ impl ReplicationMode {
             least_replicas: preset.min_replicas,
             phrase_with_values: preset.phrase_with_values,
             settings: preset.settings,
-            usual_choices: preset.usual_choices(),
+            usual_choices: preset.usual_choices,
             offered: preset.offered,
-            is_multi_leader: preset.is_multi_leader(),
+            is_multi_leader: preset.is_multi_leader,
         }
     }
 
@@ -228,7 +233,7 @@ pub fn current(session: &Session) -> Option<&'static ReplicationMode> {
 
 /// Whether the map presents every node as a leader. It asks at every frame, so other protocols skip the search for their mode.
 pub fn is_multi_leader(session: &Session) -> bool {
-    session.profile().presets.iter().any(Preset::is_multi_leader)
+    session.profile().presets.iter().any(|preset| preset.is_multi_leader)
         && !session.is_sharded()
         && current(session).is_some_and(|mode| mode.is_multi_leader)
 }

@@ -15,10 +15,6 @@ use netsplit_sim::time::Span;
 
 use crate::texts;
 
-// Earlier names, for code outside this repository.
-#[doc(hidden)]
-pub use {SweepParameter as Knob, parameters_of as knobs, set_value as turn};
-
 /// The maximum number of steps in a range of values. A sweep's own limit is lower.
 const VALUES_OF_A_RANGE: u32 = 1_000;
 

@@ -20,7 +20,7 @@ use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::model::{Home, Scenario};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::random::Jitter;
-use netsplit_sim::setup::{FIBRE_KM_PER_MS, PaceKind};
+use netsplit_sim::setup::{FIBRE_KM_PER_MS, Pace};
 use netsplit_sim::time::Span;
 
 use crate::texts;
@@ -122,11 +122,9 @@ fn load(scenario: &Scenario) -> Option<f64> {
     let rates: Option<Vec<f64>> = scenario
         .clients
         .iter()
-        .map(|client| match client.pace.kind() {
-            PaceKind::Absent => Some(0.0),
-            PaceKind::Open { per_second } if client.batch == 1 && client.operations.is_none() => {
-                Some(per_second)
-            }
+        .map(|client| match client.pace {
+            Pace::Absent => Some(0.0),
+            Pace::Open { per_second } if client.batch == 1 && client.operations.is_none() => Some(per_second),
             _ => None,
         })
         .collect();

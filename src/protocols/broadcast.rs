@@ -177,7 +177,7 @@ impl Protocol for Broadcast {
                 self.acknowledge(request, context);
             }
             Call::Write { .. } if self.apply == Apply::Transfer => self.transfer(request, context),
-            Call::Write { .. } if self.is_closed() && !self.is_submitted(request, context) => {
+            Call::Write { .. } if self.is_closed() && !self.is_submitted(request) => {
                 context.reply(request, Answer::Refused(texts::SHOP_CLOSED));
             }
             Call::Write { .. } => self.broadcast(request, context),

@@ -42,7 +42,6 @@ use netsplit_sim::observe::milestone::Milestone;
 use netsplit_sim::protocol::{
     About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request, TimerId,
 };
-use netsplit_sim::revision::Fix;
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
 
@@ -234,7 +233,7 @@ impl Lock {
     /// Records a grant, and returns whether it is newer than all earlier ones. The worker may have released any other
     /// grant already, so that the lock now belongs to the next worker.
     fn is_new_grant(&mut self, token: u64, context: &mut Context<'_, Self>) -> bool {
-        if self.settings.flaw == Flaw::ReusesGrants || !context.revision().has(Fix::GrantIsUsedOnce) {
+        if self.settings.flaw == Flaw::ReusesGrants {
             return true;
         }
         let is_new = token > self.disk.received.get();
@@ -357,14 +356,11 @@ impl Protocol for Lock {
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        let can_add = context.revision().has(Fix::LockWorkerAdds);
         match request.call {
             Call::Read { key } if self.me == STORAGE => context.reply(request, self.disk.machine.read(key)),
             Call::Read { .. } => context.send(STORAGE, Message::Forward(request)),
-            Call::Write { .. } => self.enqueue(request, context),
-            Call::Add { .. } if can_add => self.enqueue(request, context),
-            _ if can_add => context.reply(request, Answer::Refused(texts::NOT_UNDER_LOCK)),
-            _ => context.reply(request, Answer::Refused(texts::HOLDS_REGISTERS)),
+            Call::Write { .. } | Call::Add { .. } => self.enqueue(request, context),
+            _ => context.reply(request, Answer::Refused(texts::NOT_UNDER_LOCK)),
         }
     }
 

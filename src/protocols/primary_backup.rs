@@ -107,7 +107,6 @@ use netsplit_sim::protocol::{
     About, Answer, Context, HealthCheck, Joining, Label, Level, MemberChange, NextStep, Protocol, Readiness,
     Request, TimerId,
 };
-use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::sharding::Membership;
 use netsplit_sim::time::Time;
 
@@ -149,7 +148,6 @@ pub struct PrimaryBackup {
     stands: Vec<bool>,
     /// By node: the epoch whose primary it has lost, if its last heartbeat said so.
     lost_primary: Vec<Option<Epoch>>,
-    revision: Revision,
     heartbeat_timer: Option<TimerId>,
     /// The controller's last decision, if there is a controller.
     membership: Membership,
@@ -185,11 +183,7 @@ impl PrimaryBackup {
 
     /// The clock that the failure detector uses.
     fn now(&self, context: &Context<'_, Self>) -> Time {
-        if self.has_wall_clock_timers() || !context.revision().has(Fix::DetectorUsesMonotonicClock) {
-            context.clock()
-        } else {
-            context.monotonic_clock()
-        }
+        if self.has_wall_clock_timers() { context.clock() } else { context.monotonic_clock() }
     }
 
     fn to_all(&self, message: &Message, context: &mut Context<'_, Self>) {
@@ -242,10 +236,9 @@ impl Protocol for PrimaryBackup {
             following: Following::default(),
             takeover: Takeover::default(),
             session_reads: Vec::new(),
-            detector: Detector::new(nodes, settings.rule, settings.heartbeat, Time::ZERO, Revision::CURRENT),
+            detector: Detector::new(nodes, settings.rule, settings.heartbeat, Time::ZERO),
             stands: vec![true; usize::from(nodes)],
             lost_primary: vec![None; usize::from(nodes)],
-            revision: Revision::CURRENT,
             heartbeat_timer: None,
             membership: Membership::first(nodes),
             proposal: None,
@@ -266,7 +259,6 @@ impl Protocol for PrimaryBackup {
     }
 
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
-        self.revision = context.revision();
         self.begin_heartbeats(context);
         if self.role == Role::Primary {
             self.resume_leading(context);

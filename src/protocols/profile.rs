@@ -7,9 +7,7 @@
 pub mod alternatives;
 pub mod recovery;
 
-use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Level, Promise};
-use netsplit_sim::revision::Fix;
 
 /// Each protocol declares one, as `profile::PROFILE` in its folder. Look it up with [`crate::Entry::profile`].
 #[derive(Debug)]
@@ -65,8 +63,12 @@ pub struct Profile {
     /// Whether, with these parameters, a write replaces the key's value. If it has another effect, such as keeping the
     /// maximum, the checks for registers don't apply.
     pub has_registers: fn(&[u64]) -> bool,
-    /// The operations among its `calls` that it refuses in a run without the given fix.
-    pub later_calls: &'static [(CallKind, Fix)],
+    /// The kinds of message that take a write to another replica, by name. The usual one comes first. The lab offers
+    /// “Delay replication” only if there are any.
+    pub replication_messages: &'static [&'static str],
+    pub recovery: recovery::Recovery,
+    /// The changes of settings that the lab may offer while a key is watched, the cheapest first.
+    pub alternatives: &'static [alternatives::Alternative],
     /// Its deliberate flaws, in the order of the choices of the parameter `flaw`.
     pub flaws: &'static [crate::flaws::Description],
 }
@@ -105,7 +107,9 @@ impl Profile {
         at_levels: None,
         purpose: Purpose::Store,
         has_registers: |_| true,
-        later_calls: &[],
+        replication_messages: &[],
+        recovery: recovery::Recovery::NONE,
+        alternatives: &[],
         flaws: &[],
     };
 }
@@ -162,6 +166,12 @@ pub struct Preset {
     pub system: &'static str,
     /// Values by parameter id. Other parameters keep their values.
     pub settings: &'static [(&'static str, PresetValue)],
+    /// The choices that the real system makes, as parameter id and choice id. Unlike [`Self::settings`], a run doesn't need them
+    /// to have this preset's name.
+    pub usual_choices: &'static [(&'static str, &'static str)],
+    /// Whether the lab presents every node as a leader. The nodes themselves don't claim to lead, because several that do
+    /// would be a split brain.
+    pub is_multi_leader: bool,
     pub offered: Offered,
     /// The fewest replicas of a shard with which the preset is useful. For example, a majority of two survives no failure.
     pub min_replicas: u16,
@@ -176,53 +186,24 @@ impl Preset {
         explanation: "",
         system: "",
         settings: &[],
+        usual_choices: &[],
+        is_multi_leader: false,
         offered: Offered::Always,
         min_replicas: 2,
     };
-
-    /// The choices that the real system makes, as parameter id and choice id. Unlike [`Self::settings`], a run doesn't need them
-    /// to have this preset's name.
-    pub fn usual_choices(&self) -> &'static [(&'static str, &'static str)] {
-        match self.id {
-            // A Redis master serves reads by itself.
-            "failover" => &[("reads", "unconfirmed")],
-            "gossip" => &[("data", "lww-register")],
-            _ => &[],
-        }
-    }
-
-    /// Whether the lab presents every node as a leader. The nodes themselves don't claim to lead, because several that do
-    /// would be a split brain.
-    pub fn is_multi_leader(&self) -> bool {
-        crate::gossip::profile::MULTI_LEADER.contains(&self.id)
-    }
 }
 
 /// The choices, as parameter id and choice id, with which clients carry a session token. Switching to or from one during a run
 /// ends the session guarantees.
 pub const SESSION_CHOICES: &[(&str, &str)] = &[("reads", "session")];
 
-/// The kinds of message that take a write to another replica under the protocol with this id, by name. The usual one comes
-/// first. The lab offers “Delay replication” only if there are any.
-pub fn replication_messages(protocol: &str) -> &'static [&'static str] {
-    match protocol {
-        "primary-backup" => &["Append", "Snapshot"],
-        "raft" => &["Append", "InstallSnapshot"],
-        "quorum" => &["Store", "Repair", "Handoff", "Exchange"],
-        "abd" => &["Store"],
-        "gossip" => &["News", "Rumours"],
-        "chain" => &["Update"],
-        "broadcast" => &["Broadcast"],
-        "paxos" => &["Accept", "Chosen"],
-        _ => &[],
-    }
-}
-
 /// A parameter's value in a cluster of any size.
 #[derive(Clone, Copy, Debug)]
 pub enum PresetValue {
     /// A count, or the index of a choice.
     Exactly(u64),
+    /// A choice, by its id.
+    Choice(&'static str),
     /// The highest value that the parameter allows.
     Max,
     /// A majority of a key's replicas, which may be fewer than the nodes.

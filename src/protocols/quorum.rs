@@ -273,7 +273,7 @@ impl Protocol for Quorum {
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
-        self.end_suspicion(from, &message, context);
+        self.end_suspicion(from, &message);
         self.measure(from, &message, context);
         match message {
             Message::Store { op, key, version, content, owner } => {

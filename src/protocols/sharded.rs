@@ -62,7 +62,6 @@ use netsplit_sim::protocol::{
     About, Answer, Ask, Context, Environment, Fault, HealthCheck, Joining, Label, Level, Load, Protocol,
     Readiness, Request, SessionToken, Survives, TimerId,
 };
-use netsplit_sim::revision::Fix;
 use netsplit_sim::setup::Setup;
 use netsplit_sim::sharding::{ControllerStatus, ShardId, ShardMap, Traffic};
 use netsplit_sim::time::Span;
@@ -76,7 +75,6 @@ pub use flaws::Flaw;
 pub(crate) use member::Family;
 pub use single_group::single_group;
 
-use about::LaterKinds;
 use controller::Observations;
 use disk::{Disk, State};
 use handover::{Collecting, Sealing};
@@ -134,7 +132,6 @@ pub struct Sharded {
     leader: (u64, NodeId),
     observed: Observations,
     health: Health,
-    later: LaterKinds,
     /// Operations served since the last report.
     served: OrderedMap<Key, u32>,
     /// Operations served since the start, by shard.
@@ -158,14 +155,9 @@ pub enum Timer {
     Linger,
     Deadline(QueryId),
     /// A timer of the controller's Raft group.
-    Controller {
-        timer: raft::Timer,
-        label: u8,
-    },
+    Controller(raft::Timer),
     /// Send the controller a heartbeat. On its leader: review the memberships.
-    Heartbeat {
-        label: u8,
-    },
+    Heartbeat,
 }
 
 /// A message of a move that must not be repeated yet.
@@ -207,12 +199,9 @@ pub(crate) fn cluster(
         .iter()
         .any(|client| [client.read_level, client.write_level].contains(&netsplit_sim::protocol::Level::One));
     let disks = vec![disk; setup.nodes.len()];
-    let cluster = Cluster::with_disks::<Sharded>(setup, parameters, disks).described(family.about_with_layer);
-    if setup.revision.has(Fix::ControllerIsReplicated) {
-        cluster.with_control_kinds(LaterKinds::after(&(family.about)()).control_kinds())
-    } else {
-        cluster
-    }
+    Cluster::with_disks::<Sharded>(setup, parameters, disks)
+        .described(family.about_with_layer)
+        .with_control_kinds(about::control_kinds())
 }
 
 fn read(words: &[u64], disk: &Disk) -> (Layout, Vec<u64>) {
@@ -244,8 +233,7 @@ impl Sharded {
 
     /// Sends a message that is never batched.
     fn send_control(&self, to: NodeId, control: Control, context: &mut Context<'_, Self>) {
-        context
-            .send(to, self.marked(Message::Control { kind: self.later.messages + control.index(), control }));
+        context.send(to, self.marked(Message::Control(control)));
     }
 
     fn others(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -287,8 +275,7 @@ impl Sharded {
         self.carry_out(id, asked, context);
     }
 
-    fn carry_out(&mut self, id: ShardId, mut asked: MemberEffects, context: &mut Context<'_, Self>) {
-        self.later.renumber(&mut asked);
+    fn carry_out(&mut self, id: ShardId, asked: MemberEffects, context: &mut Context<'_, Self>) {
         let Some(copy) = self.disk.records.copies.get(&id) else { return };
         let members = copy.shard.members.clone();
         for (after, timer, label) in asked.timers {
@@ -359,7 +346,7 @@ impl Sharded {
                 self.parcels(to, old, after, parcels, last, context);
             }
             Message::Seal { to, from: old } => {
-                if !self.may_seal_for(to, context) {
+                if !self.may_seal_for(to) {
                     self.send(from, Message::WantMap, context);
                     return;
                 }
@@ -375,7 +362,7 @@ impl Sharded {
             Message::Settled { shard, parts } => self.settled(from, shard, &parts, context),
             Message::Installed { shard } => self.installed(from, shard, context),
             Message::Finished { shard } => self.on_finished(shard, context),
-            Message::Control { control, .. } => match control {
+            Message::Control(control) => match control {
                 Control::Raft(message) => {
                     self.with_group(context, &|raft, inner| raft.on_message(from, message.clone(), inner));
                 }
@@ -437,7 +424,6 @@ impl Protocol for Sharded {
             leader: (0, NodeId(0)),
             observed: Observations::default(),
             health: Health::default(),
-            later: LaterKinds::after(&(family.about)()),
             served: OrderedMap::new(),
             served_in_all: OrderedMap::new(),
             traffic: Traffic::default(),
@@ -561,9 +547,9 @@ impl Protocol for Sharded {
                     }
                 }
             }
-            Timer::Heartbeat { .. } => self.on_heartbeat_timer(context),
+            Timer::Heartbeat => self.on_heartbeat_timer(context),
             Timer::Deadline(query) => self.deadline(query, context),
-            Timer::Controller { timer, .. } => {
+            Timer::Controller(timer) => {
                 self.with_group(context, &|raft, inner| raft.on_timer(timer, inner));
             }
         }
@@ -615,9 +601,9 @@ impl Protocol for Sharded {
             Timer::Retry => 2,
             Timer::Linger => 3,
             Timer::Deadline(_) => 4,
-            Timer::Member { label, .. } | Timer::Controller { label, .. } | Timer::Heartbeat { label } => {
-                label
-            }
+            Timer::Controller(_) => 5,
+            Timer::Heartbeat => 6,
+            Timer::Member { label, .. } => label,
         }
     }
 

@@ -22,12 +22,11 @@ pub(crate) mod profile;
 
 use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Value, Version};
+use netsplit_sim::ids::{Endpoint, Key, NodeId, Value, Version};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
     About, Answer, Context, HealthCheck, Label, Level, Protocol, Readiness, Request,
 };
-use netsplit_sim::revision::LaterFix;
 use netsplit_watch_macro::watched;
 
 use crate::parts::state_machine::NO_SETS;
@@ -74,19 +73,8 @@ impl SingleCopy {
             return answer;
         }
         let counter = self.disk.applied.get() + 1;
-        let (machine, version) = (&mut self.disk.machine, Version { counter, node: SERVER });
-        let (answer, changed) = if self.flaw != Flaw::AppliesRetries
-            || context.revision().includes(LaterFix::RetryFlawKeepsWriting)
-        {
-            machine.carry_out(request.op, request.call, version)
-        } else {
-            // Earlier revisions hide a retry from the state machine by giving every request a new id.
-            let (answer, changed) = machine.apply(OpId(u32::MAX - counter as u32), request.call, version);
-            if changed {
-                machine.add_to_past(request.op);
-            }
-            (answer, changed)
-        };
+        let version = Version { counter, node: SERVER };
+        let (answer, changed) = self.disk.machine.carry_out(request.op, request.call, version);
         self.disk.applied.set(counter);
         if self.flaw != Flaw::AnswersBeforeSync {
             context.sync();

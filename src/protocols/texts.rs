@@ -1,77 +1,42 @@
-//! The reasons that protocols give while they run. A reason that needs no other wording can instead be a constant in its
+//! The reasons that protocols give while they run. A reason that only one protocol gives can instead be a constant in its
 //! protocol's folder. The protocols' other texts are in their `about`, `contract`, `profile` and `view`.
 
-use netsplit_sim::reasons;
+pub(crate) use netsplit_sim::reasons::{
+    FEWER_THAN_R, NO_LEADER, NO_LOCAL_REPLICA, NO_MAJORITY, NO_MAJORITY_AND_NOTHING_SENT, TOO_FEW_IN_SYNC,
+    TOO_MANY_WAIT, VOTES_MISSING,
+};
 use netsplit_texts::texts;
 
-/// Declares each identifier as a constant, and `REASONS`, which pairs it with its wording.
-macro_rules! reasons {
-    ($($name:ident = $identifier:expr => $wording:literal;)*) => {
-        $(pub(crate) const $name: &str = $identifier;)*
-        pub(crate) static REASONS: &[(&str, &str)] = &[$(($name, $wording)),*];
-    };
-}
-
-// Why a request is refused, or why its outcome is unknown. The first text is an identifier that is part of the run hash, so
-// never change it. The second is what users read (`crate::wording::reason`).
-reasons! {
-    TOO_OLD = "the request is too old to tell whether it was carried out before"
-        => "the request is too old to tell whether it was already executed";
-    NO_SETS_HERE = "this store holds single values, not sets" => "this store doesn’t support sets";
-    NO_CAS_WITHOUT_LEADER = "a leaderless store can't compare and set"
-        => "a leaderless store doesn’t support compare-and-set";
-    NO_ADDING_WITHOUT_LEADER = "a leaderless store of registers can't add"
-        => "a leaderless store of registers doesn’t support increments";
-    ONLY_REGISTERS = "a register only reads and writes: its consensus number is 1, and this needs more"
-        => "a register supports only reads and writes";
-    FEWER_THAN_R = reasons::FEWER_THAN_R
-        => "too few replicas responded in time for a read quorum";
-    FEWER_THAN_W = "fewer than W replicas confirmed the write in time"
-        => "too few replicas responded in time for a write quorum";
-    TOO_MANY_SIBLINGS = "the key has 16 siblings; read it and write with what was read"
-        => "the key already has 16 siblings, so the client must read them before it writes";
-    FORWARDED_TO_NON_REPLICA = "the node that the write was passed on to does not hold the key"
-        => "the write was forwarded to a node that doesn’t store the key";
-    NO_OWNER = "no node that holds the key answered in time"
-        => "none of the key’s replicas responded in time";
-    NO_MAJORITY = reasons::NO_MAJORITY => "a majority didn’t respond in time";
-    NO_MAJORITY_AND_NOTHING_SENT = reasons::NO_MAJORITY_AND_NOTHING_SENT
-        => "a majority didn’t respond in time, so the write was never sent";
-    CONTRADICT = "the nodes contradict each other, and no value has enough votes"
-        => "the nodes disagree, and no value has enough votes";
-    NOT_CONFIRMED = "no majority confirmed the write in time"
-        => "a majority didn’t acknowledge the write in time";
-    NO_LEADER = reasons::NO_LEADER => "the node doesn’t know of a leader";
-    NO_SUCH_ELEMENT = "this copy does not show that element" => "the element isn’t in this replica’s set";
-    NO_CAS_WITHOUT_COORDINATION = "no copy can compare and set alone: another may be changing the value now"
-        => "compare-and-set needs coordination, and these replicas don’t coordinate";
-    HOLDS_REGISTERS = "this store holds registers: they are read and written"
-        => "this store’s registers support only reads and writes";
-    HOLDS_COUNTERS = "this store holds counters: they are read and added to"
-        => "this store’s counters support only reads and additions";
-    HOLDS_SETS = "this store holds sets: elements are inserted and removed"
-        => "this store’s sets support only reads, insertions and removals";
-    NO_LOCAL_REPLICA = reasons::NO_LOCAL_REPLICA
-        => "the key has no replica at the coordinator’s site";
-    NO_SUCH_KEY = "the store has no such key" => "the key doesn’t exist";
-    TOO_MANY_WAIT = reasons::TOO_MANY_WAIT => "too many requests are queued for this shard";
-    SHARD_REPLACED = "its shard changed hands while the write was under way"
-        => "the shard moved while the write was in progress";
-    TOO_FEW_IN_SYNC = reasons::TOO_FEW_IN_SYNC => "too few replicas are in sync";
-    SET_SHRANK = "not enough replicas after append" => "the in-sync set fell below its minimum while the write was in progress";
-    KEY_IS_LOCKED = "another transaction holds one of its keys"
-        => "another transaction has locked one of the keys";
-    GIVEN_UP = "a node had given the transaction up before it was asked"
-        => "a participant had already aborted the transaction";
-    VOTES_MISSING = reasons::VOTES_MISSING => "not every participant voted in time";
-    ONLY_BROADCASTS = "only writes can be broadcast" => "the broadcast protocol supports only reads and writes";
-    SHOP_CLOSED = "the shop is closed" => "this shop has closed, and sells nothing more";
-    NO_DELETES = "only overwritten values can be deleted" => "a key can be deleted only if writes overwrite it";
-    ALREADY_CHOSEN = "another value is chosen" => "another value has already been chosen for this key";
-    WRITE_ONCE = "a chosen value can't change" => "Paxos chooses one value for each key, and can’t change it";
-    OLD_TOKEN = "the token is too old" => "storage has already seen a higher fencing token";
-    NOT_UNDER_LOCK = "the lock's workers only read, write and add"
-        => "the lock’s workers support only reads, writes, deletes and additions";
+// Why a request is refused, or why its outcome is unknown.
+texts! {
+    TOO_OLD = "the request is too old to tell whether it was already executed";
+    NO_SETS_HERE = "this store doesn’t support sets";
+    NO_CAS_WITHOUT_LEADER = "a leaderless store doesn’t support compare-and-set";
+    NO_ADDING_WITHOUT_LEADER = "a leaderless store of registers doesn’t support increments";
+    ONLY_REGISTERS = "a register supports only reads and writes";
+    FEWER_THAN_W = "too few replicas responded in time for a write quorum";
+    TOO_MANY_SIBLINGS = "the key already has 16 siblings, so the client must read them before it writes";
+    FORWARDED_TO_NON_REPLICA = "the write was forwarded to a node that doesn’t store the key";
+    NO_OWNER = "none of the key’s replicas responded in time";
+    CONTRADICT = "the nodes disagree, and no value has enough votes";
+    NOT_CONFIRMED = "a majority didn’t acknowledge the write in time";
+    NO_SUCH_ELEMENT = "the element isn’t in this replica’s set";
+    NO_CAS_WITHOUT_COORDINATION = "compare-and-set needs coordination, and these replicas don’t coordinate";
+    HOLDS_REGISTERS = "this store’s registers support only reads and writes";
+    HOLDS_COUNTERS = "this store’s counters support only reads and additions";
+    HOLDS_SETS = "this store’s sets support only reads, insertions and removals";
+    NO_SUCH_KEY = "the key doesn’t exist";
+    SHARD_REPLACED = "the shard moved while the write was in progress";
+    SET_SHRANK = "the in-sync set fell below its minimum while the write was in progress";
+    KEY_IS_LOCKED = "another transaction has locked one of the keys";
+    GIVEN_UP = "a participant had already aborted the transaction";
+    ONLY_BROADCASTS = "the broadcast protocol supports only reads and writes";
+    SHOP_CLOSED = "this shop has closed, and sells nothing more";
+    NO_DELETES = "a key can be deleted only if writes overwrite it";
+    ALREADY_CHOSEN = "another value has already been chosen for this key";
+    WRITE_ONCE = "Paxos chooses one value for each key, and can’t change it";
+    OLD_TOKEN = "storage has already seen a higher fencing token";
+    NOT_UNDER_LOCK = "the lock’s workers support only reads, writes, deletes and additions";
 }
 
 // Why a node refuses or delays a command, and what happens to a pending change.
@@ -104,7 +69,6 @@ texts! {
     LOST_MAJORITY = "it has lost contact with a majority";
     NEEDS_CONTROLLER = "the controller has to agree first";
     NOT_IN_SYNC = "it isn’t in the in-sync set";
-    IS_READ_REPLICA = "a read replica can’t be promoted or demoted";
     NEEDS_FORCE = "a read replica has no vote, so it can be promoted only by force";
     IS_NOT_PRIMARY = "it isn’t the primary";
     PRIMARY_CANT_LEAVE = "it is the primary, so promote another node first";

@@ -1,17 +1,8 @@
-//! The wording that users see for texts that are also identifiers, and therefore can't change: the reason in a refusal is
-//! part of the run hash, and claims refer to notes by name. Machine-readable exports keep the identifiers.
+//! Classifies the reasons that protocols give, and words their notes. A note's name can't change, because claims refer to it.
 
 use netsplit_sim::reasons;
 
 use crate::texts;
-
-static KERNEL_REASONS: &[(&str, &str)] = &[
-    (reasons::BREAKER_OPEN, "the client’s circuit breaker is open"),
-    (reasons::CLIENT_TIMEOUT, "no response within the timeout"),
-    (reasons::SHARD_TIMEOUT, "the key’s shard didn’t respond in time"),
-    (reasons::NODE_FULL, "a node that must store this key is full"),
-    (reasons::NO_MULTI_KEY, "this cluster doesn’t support multi-key requests"),
-];
 
 static TIMEOUTS: &[&str] = &[
     reasons::CLIENT_TIMEOUT,
@@ -59,28 +50,19 @@ static NOTES: &[(&str, &str)] = &[
     ("read its log", "recovered from its log"),
 ];
 
-/// Why a request was refused or has no known outcome, as a clause. A text that isn't an identifier is returned unchanged.
-pub fn reason(identifier: &str) -> &str {
-    look_up(texts::REASONS, identifier).or_else(|| look_up(KERNEL_REASONS, identifier)).unwrap_or(identifier)
-}
-
 /// Whether the reason is that the client or the coordinator stopped waiting.
-pub fn is_timeout(identifier: &str) -> bool {
-    TIMEOUTS.contains(&identifier)
+pub fn is_timeout(reason: &str) -> bool {
+    TIMEOUTS.contains(&reason)
 }
 
 /// Whether the reason is that consensus chose another value. The request was served, even though it had no effect.
-pub fn is_decision(identifier: &str) -> bool {
-    identifier == texts::ALREADY_CHOSEN
+pub fn is_decision(reason: &str) -> bool {
+    reason == texts::ALREADY_CHOSEN
 }
 
 /// The text of a note in the event log, after the name of its node.
 pub fn note(name: &str) -> &str {
-    look_up(NOTES, name).unwrap_or(name)
-}
-
-fn look_up(table: &[(&str, &'static str)], identifier: &str) -> Option<&'static str> {
-    table.iter().find(|(known, _)| *known == identifier).map(|(_, wording)| *wording)
+    NOTES.iter().find(|(known, _)| *known == name).map_or(name, |(_, wording)| wording)
 }
 
 /// Whether a leader that gives this reason has aborted a join although the newcomer responds.
@@ -90,32 +72,10 @@ pub fn aborts_slow_join(reason: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
 
     use super::*;
     use crate::single_copy::SingleCopy;
-    use crate::{ALL, SOURCES, sharded};
-
-    #[test]
-    fn every_identifier_has_its_own_wording() {
-        let identifiers: Vec<&str> = texts::REASONS.iter().map(|(id, _)| *id).chain(reasons::ALL).collect();
-        for identifier in &identifiers {
-            assert_ne!(reason(identifier), *identifier);
-        }
-        let wordings: BTreeSet<&str> = identifiers.iter().map(|identifier| reason(identifier)).collect();
-        assert_eq!(wordings.len(), identifiers.len());
-        assert_eq!(reason("a new protocol's own reason"), "a new protocol's own reason");
-    }
-
-    #[test]
-    fn no_protocol_refuses_with_a_literal_that_has_no_wording() {
-        for source in SOURCES {
-            let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(source.path);
-            let text = std::fs::read_to_string(path).expect("a source file");
-            let code = text.split("#[cfg(test)]").next().unwrap_or_default();
-            assert!(!code.contains("Refused(\"") && !code.contains("Unknown(\""), "{}", source.path);
-        }
-    }
+    use crate::{ALL, sharded};
 
     #[test]
     fn a_timeout_is_told_apart_from_other_reasons() {

@@ -13,8 +13,7 @@ use crate::ids::{ClientId, Key, NodeId, OpId, Value};
 use crate::network::Network;
 use crate::protocol::{Answer, SessionToken, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
-use crate::revision::{Fix, Revision};
-use crate::setup::{ClientSetup, Home, KeyPick, Pace, PaceKind, keys_of_tenant, tenant_of_key};
+use crate::setup::{ClientSetup, Home, KeyPick, Pace, keys_of_tenant, tenant_of_key};
 use crate::time::{Span, Time};
 
 /// How often one operation may be sent on to another node before its client just waits.
@@ -94,12 +93,10 @@ pub(crate) struct Client {
     leaders: [Option<NodeId>; 2],
     /// Where the cluster said that a key is kept: its own map, right until the cluster says otherwise.
     pub(crate) routes: OrderedMap<(Key, usize), NodeId>,
-    /// Whether a key has one route for reads and one for other operations. A primary may be down while a backup serves reads.
-    routes_reads_apart: bool,
 }
 
 impl Client {
-    pub(crate) fn new(seed: u64, id: ClientId, keys: u32, setup: ClientSetup, revision: Revision) -> Self {
+    pub(crate) fn new(seed: u64, id: ClientId, keys: u32, setup: ClientSetup) -> Self {
         let pick = match setup.keys {
             KeyPick::Uniform => Pick::Keys(Zipf::new(keys, 0.0)),
             KeyPick::Zipf { exponent } => Pick::Keys(Zipf::new(keys, exponent)),
@@ -135,7 +132,6 @@ impl Client {
             session: SessionToken::default(),
             leaders: [None; 2],
             routes: OrderedMap::new(),
-            routes_reads_apart: revision.has(Fix::NodesRouteByThemselves),
             setup,
         }
     }
@@ -145,19 +141,19 @@ impl Client {
         if self.setup.operations.is_some_and(|most| self.started >= most) {
             return None;
         }
-        let gap = match self.pace.kind() {
-            PaceKind::Silent | PaceKind::Absent => None,
-            PaceKind::Closed { think } => Some(think),
-            PaceKind::Open { per_second } if per_second > 0.0 => {
+        let gap = match self.pace {
+            Pace::Silent | Pace::Absent => None,
+            Pace::Closed { think } => Some(think),
+            Pace::Open { per_second } if per_second > 0.0 => {
                 Some(Span::from_ms_f64(self.random.exponential(1_000.0 / per_second)))
             }
-            PaceKind::Open { .. } => None,
+            Pace::Open { .. } => None,
             // It computes between two rounds. Within a round it goes on at once.
-            PaceKind::Job { accesses, compute } if self.in_round >= accesses => {
+            Pace::Job { accesses, compute } if self.in_round >= accesses => {
                 self.in_round = 0;
                 Some(compute)
             }
-            PaceKind::Job { .. } => Some(Span::ZERO),
+            Pace::Job { .. } => Some(Span::ZERO),
         };
         // An answer from the cache takes no time, so a client that never paused would stop the clock.
         let least = if self.setup.cache > Span::ZERO { Span::from_us(1) } else { Span::ZERO };
@@ -276,14 +272,14 @@ impl Client {
         }
     }
 
-    /// The entry of [`Self::routes`] for an operation.
-    pub(crate) fn route_of(&self, call: Call) -> (Key, usize) {
-        (call.key(), if self.routes_reads_apart { leader_slot(call) } else { 0 })
+    /// The entry of [`Self::routes`] for an operation. Reads have their own, because a primary may be down while a backup serves them.
+    pub(crate) fn route_of(call: Call) -> (Key, usize) {
+        (call.key(), leader_slot(call))
     }
 
     /// The node to which the cluster last redirected an operation like this one.
     pub(crate) fn redirected_to(&self, call: Call) -> Option<NodeId> {
-        self.routes.get(&self.route_of(call)).copied().or(self.leaders[leader_slot(call)])
+        self.routes.get(&Self::route_of(call)).copied().or(self.leaders[leader_slot(call)])
     }
 
     pub(crate) fn begin(&mut self, op: OpId, call: Call, node: NodeId, own: bool, sent: Time) {
@@ -311,7 +307,7 @@ impl Client {
         waiting.redirects += 1;
         waiting.node = to;
         if this_key {
-            self.routes.insert(self.route_of(call), to);
+            self.routes.insert(Self::route_of(call), to);
         } else {
             self.leaders[leader_slot(call)] = Some(to);
         }
@@ -328,7 +324,7 @@ impl Client {
         for leader in &mut self.leaders {
             leader.take_if(|leader| *leader == node);
         }
-        let route = self.route_of(call);
+        let route = Self::route_of(call);
         if self.routes.get(&route) == Some(&node) {
             self.routes.remove(&route);
         }

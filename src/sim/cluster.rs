@@ -49,7 +49,6 @@ use crate::protocol::{
 };
 use crate::queue::{Due, Queue};
 use crate::replicas::{Replicas, ReplicasOf, Task};
-use crate::revision::Revision;
 use crate::setup::Setup;
 use crate::time::{Span, Time};
 use crate::trace::{Event, EventKind, TRACE_LIMIT, Trace};
@@ -77,7 +76,6 @@ pub struct Cluster {
     about: Rc<dyn Fn() -> About>,
     /// Whether some node can't hold everything.
     has_limits: bool,
-    revision: Revision,
     /// By label: whether a kind of message only manages a sharded cluster.
     control_kinds: Rc<[bool]>,
     /// `None` unless a diagram is being recorded.
@@ -202,8 +200,7 @@ impl Cluster {
         let nodes = (0..setup.nodes.len()).map(|n| Node::new(setup, NodeId(n as u16), parameters)).collect();
         let clients = (setup.clients.iter().enumerate())
             .map(|(c, client)| {
-                let mut new =
-                    Client::new(setup.seed, ClientId(c as u16), setup.keys, client.clone(), setup.revision);
+                let mut new = Client::new(setup.seed, ClientId(c as u16), setup.keys, client.clone());
                 new.routing = Routing::new(setup, client, replicas.asks_all());
                 new
             })
@@ -252,7 +249,6 @@ impl Cluster {
             effects: Effects::default(),
             about: Rc::new(about),
             has_limits: setup.nodes.iter().any(|node| node.holds > 0),
-            revision: setup.revision,
             control_kinds: Rc::from([]),
             observed: None,
         };
@@ -633,9 +629,6 @@ impl Cluster {
                 self.drain(id, cause);
             }
             (Payload::Check(check), _) => self.receive_check(cause, from, to, *check),
-            (Payload::HealthCheck, _) => {
-                self.send(cause, to, from, health_checks::HEALTH_RESPONSE, Payload::HealthCheck);
-            }
             (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(..) | Payload::Moved(..), _) => {
                 unreachable!("clients send requests only, and only clients get answers")
             }
@@ -659,7 +652,6 @@ impl Cluster {
         let environment = Environment {
             clock: node.clock.shows(self.state.now),
             monotonic_clock: node.monotonic_clock.shows(self.state.now),
-            revision: self.revision,
             token,
             client_caches_map,
             has_service_time: node.has_service_time(),

@@ -5,7 +5,7 @@
 //! reads a clock, asks the system for randomness, or iterates an unordered collection; the same input
 //! gives the same trace, bit for bit, natively and in WebAssembly.
 //!
-//! Reading order: [`time`], [`ids`], [`random`], [`setup`], [`revision`], [`sites`], [`action`], [`durable`], [`sharding`],
+//! Reading order: [`time`], [`ids`], [`random`], [`setup`], [`sites`], [`action`], [`durable`], [`sharding`],
 //! [`protocol`] (the trait that a replication protocol implements), [`contract`] (its guarantees), [`cluster`] (which runs
 //! it), [`trace`] and [`history`] (the record of a run), and [`frame`] (what a viewer sees). The folders [`collections`],
 //! [`faults`] and [`observe`] support them.
@@ -30,23 +30,8 @@ mod queue;
 pub mod random;
 pub mod reasons;
 mod replicas;
-pub mod revision;
 pub mod setup;
 pub mod sharding;
 pub mod sites;
 pub mod time;
 pub mod trace;
-
-// Earlier paths, for protocols that were written outside this repository.
-#[doc(hidden)]
-pub use {
-    collections::{node_set as nodes, ordered, sorting, tail},
-    faults::edit,
-    observe::{activity, caption, lost_writes as ledger, milestone, stamp, watch},
-};
-
-#[doc(hidden)]
-pub mod fault_plan {
-    pub use crate::faults::plan::*;
-    pub use crate::faults::random_failures as wear;
-}

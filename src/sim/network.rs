@@ -455,7 +455,6 @@ mod tests {
             ..NodeSetup::default()
         };
         Network::new(&Setup {
-            revision: crate::revision::Revision::CURRENT,
             seed: 1,
             sites: Vec::new(),
             nodes: vec![node(0), node(2_000), node(500)],

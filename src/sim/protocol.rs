@@ -8,7 +8,7 @@ mod health_check;
 mod joining;
 mod session_token;
 
-use std::hash::{Hash, Hasher};
+use std::hash::Hash;
 use std::rc::Rc;
 
 use crate::action::Reshape;
@@ -213,7 +213,7 @@ pub enum Load {
     Operations(u16),
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     /// A retry has the same number.
     pub op: OpId,
@@ -222,18 +222,6 @@ pub struct Request {
     pub call: Call,
     /// The client's read level if this is a read, and otherwise its write level.
     pub level: Level,
-}
-
-impl Hash for Request {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.op.hash(state);
-        self.client.hash(state);
-        self.call.hash(state);
-        // Stored run hashes don't include the default level.
-        if self.level != Level::Default {
-            state.write_u8(self.level as u8);
-        }
-    }
 }
 
 /// What a client that asked all nodes has before it.

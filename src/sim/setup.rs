@@ -7,7 +7,6 @@ use crate::ids::{ClientId, Endpoint, NodeId, OpId};
 use crate::level::Level;
 use crate::protocol::Request;
 use crate::random::Jitter;
-use crate::revision::Revision;
 use crate::sites::Site;
 use crate::time::{Span, Time};
 
@@ -18,8 +17,6 @@ pub const FIBRE_KM_PER_MS: f64 = 200.0;
 /// Everything that a run starts from, apart from the protocol.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Setup {
-    /// Which bug fixes apply.
-    pub revision: Revision,
     /// For all random streams.
     pub seed: u64,
     /// Where nodes and clients are. Without any, their positions say everything.
@@ -320,8 +317,10 @@ pub enum Home {
 }
 
 /// When a client starts operations.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Pace {
+    /// Never, because the client hasn’t joined yet, or has left.
+    Absent,
     /// Only when an action says so.
     Silent,
     /// One at a time: the next starts `think` after the last one ended.
@@ -340,52 +339,19 @@ pub enum Pace {
     },
 }
 
-/// A [`Pace`] for matching on, in which an absent client is a case of its own.
-#[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
-pub enum PaceKind {
-    Absent,
-    Silent,
-    Closed { think: Span },
-    Open { per_second: f64 },
-    Job { accesses: u32, compute: Span },
-}
-
-impl PartialEq for Pace {
-    fn eq(&self, other: &Self) -> bool {
-        self.kind() == other.kind()
-    }
-}
-
 impl Pace {
-    /// The pace of a client that hasn't joined yet, or has left. A new variant would break other programs, so this is a rate of
-    /// zero that differs only in its sign. Only [`Self::kind`] relies on that, so match on its result.
-    pub const ABSENT: Self = Self::Open { per_second: -0.0 };
-
-    pub fn kind(self) -> PaceKind {
-        match self {
-            Self::Open { per_second } if per_second == 0.0 && per_second.is_sign_negative() => {
-                PaceKind::Absent
-            }
-            Self::Open { per_second } => PaceKind::Open { per_second },
-            Self::Silent => PaceKind::Silent,
-            Self::Closed { think } => PaceKind::Closed { think },
-            Self::Job { accesses, compute } => PaceKind::Job { accesses, compute },
-        }
-    }
-
     /// The requests per second of a client that sends at a fixed rate.
     pub fn rate(self) -> Option<f64> {
-        if let PaceKind::Open { per_second } = self.kind() { Some(per_second) } else { None }
+        if let Self::Open { per_second } = self { Some(per_second) } else { None }
     }
 
     pub fn is_absent(self) -> bool {
-        self.kind() == PaceKind::Absent
+        self == Self::Absent
     }
 
     /// Whether the client is silent or absent.
     pub fn sends_nothing(self) -> bool {
-        self == Self::Silent || self.is_absent()
+        matches!(self, Self::Silent | Self::Absent)
     }
 
     /// Whether each operation waits for the previous one.

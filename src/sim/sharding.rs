@@ -4,7 +4,6 @@
 //! A *shard* is a set of keys, together with the nodes that replicate them. The literature also calls it a
 //! partition, but Netsplit reserves that word for network partitions.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::ids::{Key, NodeId};
@@ -15,13 +14,8 @@ use crate::ids::{Key, NodeId};
 pub struct ShardId(pub u32);
 
 /// A shard's display name: 0 is shard A. Unlike its id, a label passes to the shard that replaces it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ShardLabel(pub u16);
-
-impl Hash for ShardLabel {
-    /// A label is only for display, so it stays out of the run hash.
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Shard {
@@ -92,15 +86,8 @@ impl Membership {
 }
 
 /// The memberships that have changed since their shards started.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memberships(pub Vec<(ShardId, Membership)>);
-
-impl Hash for Memberships {
-    /// The length is left out, so that an empty list adds nothing to the run hash.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.iter().for_each(|entry| entry.hash(state));
-    }
-}
 
 /// The positions of keys and nodes in the hash space, for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -10,10 +10,6 @@ use crate::action::Action;
 use crate::ids::{Endpoint, EndpointKind, SiteId};
 use crate::setup::{ClientSetup, NodeSetup, Setup};
 
-// Earlier name, for code outside this repository.
-#[doc(hidden)]
-pub use SiteAction as Together;
-
 #[derive(Clone, Debug, PartialEq)]
 pub struct Site {
     /// The site's name, such as `tokyo`.

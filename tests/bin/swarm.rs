@@ -14,7 +14,6 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
 use netsplit_sim::protocol::Joining;
-use netsplit_sim::revision::Revision;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::trials::{Subject, Trial};
 use netsplit_tests::{
@@ -100,10 +99,8 @@ fn main() -> ExitCode {
         }
         if leadership::elects(entry) {
             let trials = first..first + seeds.div_ceil(10);
-            let deposed: Vec<String> = trials
-                .clone()
-                .filter_map(|seed| leadership::trial(entry, seed, Revision::CURRENT).err())
-                .collect();
+            let deposed: Vec<String> =
+                trials.clone().filter_map(|seed| leadership::trial(entry, seed, None).err()).collect();
             println!(
                 "    a leader with a majority lost its office in {} of {} trials",
                 deposed.len(),

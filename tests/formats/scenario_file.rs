@@ -35,7 +35,7 @@ const COMMON_FIELDS: &[(&str, &str)] = &[
 /// What the settings' own declarations don't say: field, what it is, and what holds where it is left out.
 const WORDS: &[(&str, &str, &str)] = &[
     ("version", "The version of this format.", "1"),
-    ("revision", "Which [bug fixes](revisions.md) apply to the run.", "the newest"),
+    ("revision", "The [revision](#revisions) that the scenario was written for.", "the newest"),
     ("title", "A short title, shown in lists and links.", ""),
     ("note", "A description for whoever opens the run.", ""),
     ("seed", "The random seed. A different seed gives a different run.", "1"),

@@ -131,7 +131,7 @@ fn a_crash_takes_memory_and_leaves_the_disk() {
     assert!(cluster.trace().kept().iter().any(|event| event.kind == dropped));
     run(&mut cluster, 500);
     let outcome = cluster.history().operations[1].outcome;
-    assert_eq!(outcome, Outcome::Unknown("no answer within the timeout"));
+    assert_eq!(outcome, Outcome::Unknown(netsplit_sim::reasons::CLIENT_TIMEOUT));
     cluster.act(&Action::Restart(N1));
     assert_eq!(fields(&cluster), ["0", "1"]);
 }
@@ -252,7 +252,7 @@ fn a_client_tries_again_at_the_next_node_and_gives_up_honestly() {
     cluster.act(&Action::Operate(C1, WRITE));
     run(&mut cluster, 1_000);
     let last = cluster.history().operations[1];
-    assert_eq!(last.outcome, Outcome::Unknown("no answer within the timeout"));
+    assert_eq!(last.outcome, Outcome::Unknown(netsplit_sim::reasons::CLIENT_TIMEOUT));
     assert_eq!(latency(&cluster, 1), Some(Span::from_ms(200)));
 }
 

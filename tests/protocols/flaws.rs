@@ -52,12 +52,6 @@ fn a_clock_step_changes_nothing_in_a_correct_failure_detector() {
 }
 
 #[test]
-fn before_revision_3_a_clock_step_causes_a_suspicion() {
-    let scenario = format!("revision = 2\n{}", clock_step(FAILOVER, "none", 1_020, HOUR_MS));
-    assert_eq!(noted_by_b(&played(&scenario, 2_000), primary_backup::note::SUSPECTS), [ms(1_050); 2]);
-}
-
-#[test]
 fn with_wall_clock_timers_a_step_forward_causes_an_immediate_suspicion() {
     let mut session = played(&clock_step(FAILOVER, WALL_CLOCK, 1_020, HOUR_MS), 1_021);
     assert_eq!(noted_by_b(&session, primary_backup::note::SUSPECTS), [ms(1_020); 2]);

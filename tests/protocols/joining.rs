@@ -122,13 +122,10 @@ fn a_read_replica_serves_no_read_before_it_has_applied_its_first_copy() {
         "name = 'primary-backup', reads = 'any', apply_delay = '400ms'",
         &[WRITE, &fault(8_800, "join", 3), READ],
     );
-    for (revision, read) in [(13, None), (14, Some(Value(1)))] {
-        let mut session =
-            Session::new(text::parse(&format!("revision = {revision}\n{text}")).unwrap()).unwrap();
-        seek(&mut session, 10_000);
-        assert_eq!(outcomes(&session)[1], Outcome::Read(read));
-        assert_eq!(session.cluster().member_changes().count(), 0);
-    }
+    let mut session = Session::new(text::parse(&text).unwrap()).unwrap();
+    seek(&mut session, 10_000);
+    assert_eq!(outcomes(&session)[1], Outcome::Read(Some(Value(1))));
+    assert_eq!(session.cluster().member_changes().count(), 0);
 }
 
 #[test]
@@ -203,12 +200,9 @@ fn a_shards_forced_primary_tells_the_nodes_that_route_to_it() {
         replicas = 2
         routing = 'redirect'
         blocks = [{ first = 1, owners = ['c', 'e'] }, { first = 5, owners = ['a', 'd'] }]";
-    for (revision, is_served) in [(13, false), (14, true)] {
-        let mut session =
-            Session::new(text::parse(&format!("revision = {revision}\n{text}")).unwrap()).unwrap();
-        seek(&mut session, 5_000);
-        assert_eq!(outcomes(&session) == WRITTEN_AND_READ, is_served);
-    }
+    let mut session = Session::new(text::parse(text).unwrap()).unwrap();
+    seek(&mut session, 5_000);
+    assert_eq!(outcomes(&session), WRITTEN_AND_READ);
 }
 
 #[test]
@@ -230,8 +224,8 @@ fn each_mistake_in_a_join_or_a_departure_has_its_own_error() {
 #[test]
 fn an_absent_client_differs_from_one_with_a_rate_of_zero() {
     let idle = Pace::Open { per_second: 0.0 };
-    assert_ne!(Pace::ABSENT, idle);
-    assert_eq!([Pace::ABSENT, idle].map(Pace::rate), [None, Some(0.0)]);
+    assert_ne!(Pace::Absent, idle);
+    assert_eq!([Pace::Absent, idle].map(Pace::rate), [None, Some(0.0)]);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use netsplit_sim::ids::Value;
 use netsplit_tests::scripted::{self, call, captions, delay, fault, lanes, notes, outcomes, seek, violation};
 use netsplit_tests::trials::{Subject, Trial};
 
-const REJECTED: Outcome = Outcome::Refused("the token is too old");
+const REJECTED: Outcome = Outcome::Refused("storage has already seen a higher fencing token");
 
 /// n1 is storage, n2 is the lock service, and n3 and n4 are the workers.
 fn play(flaw: &str, steps: &[String], until_ms: u64) -> Session {

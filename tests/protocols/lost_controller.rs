@@ -48,10 +48,6 @@ fn the_last_node_leads_by_force_and_the_others_follow_it_when_they_return() {
         let mut session = play(&group, 18_000);
         assert_eq!(outcomes(&session), [Outcome::Written, READ, READ, READ], "{group}");
         assert_eq!(violation(&mut session, "no-lost-writes"), None, "{group}");
-
-        let before = play(&format!("revision = 9\n{group}"), 3_900);
-        assert_ne!(outcomes(&before), [Outcome::Written]);
-        assert_eq!(before.describe_step(2), "gave n3 the command “Promote by force”");
     }
 }
 
@@ -148,6 +144,5 @@ fn no_request_goes_to_a_replica_that_crashed_long_ago() {
             blocks = [{{ first = 1, owners = ['n2', 'n3', 'n4'] }}]"
         );
         assert_eq!(outcomes(&play(&scenario, 13_000))[1], READ, "{routing}");
-        assert_ne!(outcomes(&play(&format!("revision = 9\n{scenario}"), 13_000))[1], READ, "{routing}");
     }
 }

@@ -24,7 +24,7 @@ mod quorum;
 mod raft;
 mod real_settings;
 mod real_systems;
-mod revisions;
+mod regressions;
 mod swarm;
 mod teaching;
 mod tutorial;

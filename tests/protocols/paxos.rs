@@ -17,7 +17,7 @@ use netsplit_tests::clusters;
 use netsplit_tests::scripted::{self, call, captions, delay, fault, lanes, notes, outcomes, seek, violation};
 use netsplit_tests::trials::broken;
 
-const LOST: Outcome = Outcome::Refused("another value is chosen");
+const LOST: Outcome = Outcome::Refused("another value has already been chosen for this key");
 
 /// The acceptors are n1 to n3, and the proposers n4 and n5.
 fn play(settings: &str, steps: &[String], until_ms: u64) -> Session {

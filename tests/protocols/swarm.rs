@@ -14,7 +14,6 @@ use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Fault, Needs, Promise, Protocol, Survives};
 use netsplit_sim::random::{Purpose, stream};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{Pace, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
@@ -68,9 +67,7 @@ fn a_leader_that_reaches_a_majority_stays_in_office() {
     let mut led = Vec::new();
     for entry in ALL {
         let id = (entry.about)().id;
-        let trial = |seed| {
-            leadership::trial(entry, seed, Revision::CURRENT).unwrap_or_else(|why| panic!("{id}, {why}"))
-        };
+        let trial = |seed| leadership::trial(entry, seed, None).unwrap_or_else(|why| panic!("{id}, {why}"));
         if leadership::elects(entry) {
             let stayed: u32 = (0..scaled(LEADER_SEEDS)).map(trial).sum();
             assert!(u64::from(stayed) >= 3 * scaled(LEADER_SEEDS), "{id}: {stayed}");
@@ -81,9 +78,9 @@ fn a_leader_that_reaches_a_majority_stays_in_office() {
 }
 
 #[test]
-fn the_failover_of_revision_1_deposes_healthy_leaders() {
-    let entry = netsplit_protocols::find("primary-backup").expect("registered");
-    assert!((0..LEADER_SEEDS).any(|seed| leadership::trial(entry, seed, Revision::FIRST).is_err()));
+fn raft_that_skips_its_pre_vote_deposes_healthy_leaders() {
+    let entry = netsplit_protocols::find("raft").expect("registered");
+    assert!((0..LEADER_SEEDS).any(|seed| leadership::trial(entry, seed, Some(("prevote", "off"))).is_err()));
 }
 
 /// Clients that read from a cache see old values, but never older ones than before, nor older than their own writes.

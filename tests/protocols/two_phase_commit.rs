@@ -11,7 +11,6 @@ use netsplit_sim::history::{Call, Many, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::random::{Purpose, stream};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;
@@ -38,7 +37,6 @@ fn cluster(asked: u64) -> Cluster {
     let client =
         |home| ClientSetup { home: Home::Node(home), timeout: Span::from_s(10), ..ClientSetup::default() };
     let setup = Setup {
-        revision: Revision::CURRENT,
         seed: 1,
         sites: Vec::new(),
         nodes: (1..=3).map(|n| NodeSetup::new(format!("n{n}"), Position::default())).collect(),
@@ -208,7 +206,7 @@ fn a_transaction_that_finds_a_key_held_is_refused_and_changes_nothing() {
     machine.act(&Action::Ask(C1, PAIR));
     machine.act(&Action::Ask(C2, Many::Pair { first: Key(2), second: Key(3) }));
     until(&mut machine, 200);
-    let refused = Outcome::Refused("another transaction holds one of its keys");
+    let refused = Outcome::Refused("another transaction has locked one of the keys");
     assert_eq!(outcomes(&machine), [Outcome::Written, Outcome::Written, refused, refused]);
     assert_eq!(written(&machine), [0, 1, 1]);
 }

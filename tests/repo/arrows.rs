@@ -55,8 +55,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
         ],
     ),
     ("site/frame", &[]),
-    // It only re-exports a module of `gradebook` under its earlier path.
-    ("experiments", &["sim", "texts", "protocols", "checkers", "scenario", "gradebook"]),
+    ("experiments", &["sim", "texts", "protocols", "checkers", "scenario"]),
     ("gradebook", &["sim", "texts", "protocols", "checkers", "scenario", "scenes", "scripting", "exercises"]),
     (
         "lab",

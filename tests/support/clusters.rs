@@ -4,7 +4,6 @@ use netsplit_sim::cluster::Totals;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{About, Parameter, Range};
 use netsplit_sim::random::{Jitter, Random};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 
@@ -19,7 +18,6 @@ pub fn racy(seed: u64, nodes: u16, clients: u16) -> Setup {
         Position { x_km: (radius * libm::cos(angle)) as i32, y_km: (radius * libm::sin(angle)) as i32 }
     };
     Setup {
-        revision: Revision::CURRENT,
         seed,
         sites: Vec::new(),
         nodes: (0..nodes)

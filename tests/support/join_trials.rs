@@ -45,7 +45,7 @@ fn disturb(session: &mut Session, random: &mut Random) -> Result<(), String> {
             kind @ 0..4 => join(session, node, kind == 0)?,
             // The scenario rejects a node that can't leave.
             4..6 => _ = session.act(Action::Reshape(Reshape::Leave(node))),
-            6 => act(session, [Action::SetPace(client, Pace::ABSENT)]),
+            6 => act(session, [Action::SetPace(client, Pace::Absent)]),
             7..9 => act(session, repairs.drain(..)),
             _ => {
                 let fault = FAULTS[random.below(FAULTS.len() as u64) as usize];

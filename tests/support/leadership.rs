@@ -11,7 +11,6 @@ use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{About, Range};
 use netsplit_sim::random::{Purpose, Random, stream};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{Pace, Setup, light};
 use netsplit_sim::time::Span;
 
@@ -42,18 +41,22 @@ pub fn elects(entry: &Entry) -> bool {
     leader(&run.cluster).is_some_and(|(_, term)| term.is_some())
 }
 
-/// Runs one trial. Returns how many times it saw a leader stay in office, or says when one didn't.
-pub fn trial(entry: &Entry, seed: u64, revision: Revision) -> Result<u32, String> {
+/// Runs one trial. Returns how many times it saw a leader stay in office, or says when one didn't. `flaw` is a choice
+/// that the cluster gets without the trial's knowledge.
+pub fn trial(entry: &Entry, seed: u64, flaw: Option<(&str, &str)>) -> Result<u32, String> {
     let mut random = stream(seed, Purpose::Faults, 6, 0);
     let nodes = 3 + random.below(3) as u16;
     let scale = SCALES[seed as usize % SCALES.len()];
-    let setup = Setup { revision, ..spread(clusters::racy(seed, nodes, 2), scale) };
+    let setup = spread(clusters::racy(seed, nodes, 2), scale);
     let round_trip = light(f64::from(4 * 600 * scale));
     let about = (entry.about)();
-    let parameters = parameters(&about, nodes, round_trip, &mut random);
+    let mut parameters = parameters(&about, nodes, round_trip, &mut random);
     let is_set =
         |id, choice| choice_of(&about, id, choice).is_some_and(|(at, value)| parameters[at] == value);
     let needs_consent = is_set("prevote", "on") || is_set("epochs", "on");
+    if let Some((place, value)) = flaw.and_then(|(id, choice)| choice_of(&about, id, choice)) {
+        parameters[place] = value;
+    }
     let phase = Span::from_s(2) + Span(30 * round_trip.0);
     let mut run = Run { cluster: (entry.build)(&setup, &parameters), phase };
     let failed = |what: String| format!("seed {seed}, {parameters:?}: {what}");

@@ -168,7 +168,6 @@ impl Trial {
         if let Some(layout) = layout.as_mut().filter(|_| !setup.sites.is_empty()) {
             layout.regions = setup.nodes.iter().map(|node| node.region).collect();
             layout.rooms.clone_from(&rooms);
-            layout.keep_to_regions();
             // They were given as many owners as there would be copies without sites.
             layout.blocks.iter_mut().for_each(|block| block.owners.clear());
         }

@@ -88,7 +88,8 @@ fn link(given: &str) {
 }
 
 fn history(given: &str) {
-    let Ok((_, observations)) = formats::open(given, Reading::default()) else { return };
+    let Ok((_, recording)) = formats::open(given, Reading::default()) else { return };
+    let observations = recording.observations;
     for checker in ALL {
         let _ = (checker.check)(&Input::of(&observations), BUDGET);
     }

@@ -7,7 +7,7 @@ use std::path::Path;
 use netsplit_experiments::all_modes::Comparison;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::format::text;
-use netsplit_sim::revision::Revision;
+use netsplit_sim::setup::{Failover, Home};
 use netsplit_test_seeds::{runs_all_seeds, scaled};
 use netsplit_tests::textbook::{Case, failures, lossy, runs, tables};
 
@@ -32,8 +32,11 @@ fn generated_runs_and_tables_agree_with_the_textbook() {
 
 #[test]
 #[ignore = "slow"]
-fn the_clients_of_revision_12_disagree_with_the_textbook() {
-    let wrong = (0..100).filter(|seed| runs::check(&Case::new(*seed), Revision(12)).is_err()).count();
+fn clients_that_never_fail_over_disagree_with_the_textbook() {
+    let stay = |scenario: &mut Scenario| {
+        scenario.clients.iter_mut().for_each(|client| client.failover = Failover::Off)
+    };
+    let wrong = (0..100).filter(|seed| runs::check(&Case::new(*seed), stay).is_err()).count();
     assert!(wrong >= 5, "only {wrong} of 100 cases notice");
 }
 
@@ -56,8 +59,9 @@ fn the_tables_of_the_examples_are_plausible() {
 
 #[test]
 #[ignore = "slow"]
-fn the_clients_of_revision_15_do_harm_on_lossy_links() {
-    let does_harm =
-        |seed| lossy::check(&Scenario { revision: Revision(15), ..lossy::scenario(seed) }).is_err();
-    assert!((0..20).any(does_harm));
+fn a_client_that_takes_lossy_links_in_turn_does_harm() {
+    let take_turns = |scenario: &mut Scenario| {
+        (scenario.clients[0].home, scenario.clients[0].failover) = (Home::RoundRobin, Failover::Off)
+    };
+    assert!((0..20).any(|seed| lossy::check(&lossy::scenario(seed), take_turns).is_err()));
 }

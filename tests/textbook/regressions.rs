@@ -9,7 +9,6 @@ use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 use netsplit_tests::textbook::tables::check_plausible;
@@ -37,7 +36,7 @@ fn value(table: &Table, mode: &str, half: usize, column: Column) -> f64 {
 }
 
 #[test]
-fn clients_find_a_node_that_serves_them_unless_the_run_is_older() {
+fn clients_find_a_node_that_serves_them() {
     for (name, of_writes) in [
         ("refusal", None),
         ("flapping", None),
@@ -45,20 +44,6 @@ fn clients_find_a_node_that_serves_them_unless_the_run_is_older() {
         ("stalled-writes", Some(false)),
     ] {
         assert_eq!(percent_served(case(name), of_writes), 100, "{name}");
-        assert!(percent_served(Scenario { revision: Revision(12), ..case(name) }, of_writes) < 90, "{name}");
-    }
-}
-
-#[test]
-fn older_runs_have_the_hashes_of_the_release_at_7495b363() {
-    for (name, hash) in [
-        ("flapping", "adb8ed5a41cc391c"),
-        ("stalled-writes", "72464d1463ee9cc6"),
-        ("query-per-key", "06b119f46f305c05"),
-    ] {
-        let mut session = Session::new(Scenario { revision: Revision(12), ..case(name) }).unwrap();
-        session.advance(Time::ZERO + Span::from_s(6), u64::MAX);
-        assert_eq!(format!("{:016x}", session.hash()), hash, "{name}");
     }
 }
 

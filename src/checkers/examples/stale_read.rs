@@ -3,7 +3,7 @@
 //! `cargo run -p netsplit-checkers --example stale_read`
 
 use netsplit_checkers::formats::{self, Reading};
-use netsplit_checkers::{DEFAULT_BUDGET, Input, VerdictKind, find};
+use netsplit_checkers::{Bounds, DEFAULT_BUDGET, VerdictKind, find};
 
 /// In Jepsen's format. Process 1 starts its read after the second write has returned, but gets the first value.
 const HISTORY: &str = "
@@ -18,7 +18,7 @@ fn main() {
     let (_, history) = formats::open(HISTORY, Reading::default()).expect("the history is well formed");
     for (name, expected) in [("linearizable", VerdictKind::Broken), ("sequential", VerdictKind::Holds)] {
         let checker = find(name).expect("there is such a checker");
-        let verdict = (checker.check)(&Input::of(&history), DEFAULT_BUDGET);
+        let verdict = history.judge(checker, Bounds::default(), DEFAULT_BUDGET);
         println!("{}: {:?}. {}", checker.title, verdict.kind(), verdict.sentence());
         assert_eq!(verdict.kind(), expected);
     }

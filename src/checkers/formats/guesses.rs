@@ -15,7 +15,6 @@ use crate::texts::files as texts;
 
 /// What an error means if its text doesn't say. See [`crate::recording::Recording::set_errors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ErrorMeaning {
     /// The operation may have taken effect.
     Unknown,

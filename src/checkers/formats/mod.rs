@@ -55,7 +55,6 @@ pub use fit::{Fitted, fit};
 pub use guesses::ErrorMeaning;
 pub use invisible::hidden_character;
 pub use json::json_mistake;
-pub(crate) use several::recording_of_all;
 pub use several::{FileProblem, open_all};
 pub(crate) use spelling::Spelling;
 pub use table::{Columns, Sought};
@@ -154,13 +153,8 @@ pub struct Reading<'a> {
     pub initial: &'a str,
 }
 
-/// Parses a history in any of the formats. To check it, prefer [`Recording::open`], which also accounts for
-/// the sums that additions returned, and for the parts of a file that can be read in two ways.
-pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
-    recording(text, reading).map(|(format, seen)| (format, seen.observations))
-}
-
-pub(crate) fn recording(text: &str, reading: Reading<'_>) -> Result<(Format, Recording), Problem> {
+/// Parses a history in any of the formats.
+pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Recording), Problem> {
     limits::check(text)?;
     let (text, note) = contents(text);
     let text = &*text;

@@ -14,13 +14,11 @@ use super::instants::{self, Interval, Scale, Timing, Unit};
 use super::jsonl::{self, BYTES_LIMIT};
 use super::table::{self, Columns, Fields, objects};
 use super::{Builder, Format, Problem, Reading, absent, edn, guesses, jepsen, json, limits, textbook};
-use crate::history::observation::Observations;
 use crate::recording::Recording;
 use crate::texts::files as texts;
 
 /// A [`Problem`] in one of several files.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FileProblem {
     pub file: String,
     pub problem: Problem,
@@ -88,16 +86,9 @@ impl<'t> File<'t> {
 pub fn open_all(
     files: &[(String, String)],
     reading: Reading<'_>,
-) -> Result<(Format, Observations), FileProblem> {
-    recording_of_all(files, reading).map(|(format, seen)| (format, seen.observations))
-}
-
-pub(crate) fn recording_of_all(
-    files: &[(String, String)],
-    reading: Reading<'_>,
 ) -> Result<(Format, Recording), FileProblem> {
     if let [(name, text)] = files {
-        return super::recording(text, reading).map_err(|problem| {
+        return super::open(text, reading).map_err(|problem| {
             let columns = super::columns(text, reading.columns).filter(|columns| columns.missing().is_some());
             FileProblem { columns: columns.map(Box::new), ..in_file(name)(problem) }
         });

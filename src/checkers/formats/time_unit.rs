@@ -16,7 +16,6 @@ const REQUEST: Range<u128> = 100_000..10_000_000_001;
 const SAMPLE_OPERATIONS: usize = 1_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TimeUnit {
     Nanoseconds,
     Microseconds,

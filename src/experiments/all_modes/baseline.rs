@@ -6,7 +6,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::fault_spans::CutTracker;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::names::Names;
-use netsplit_scenario::model::{Client, Node, Revision, Step, StepAction};
+use netsplit_scenario::model::{Client, Node, Step, StepAction};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{EndpointKind, NodeId};
 use netsplit_sim::setup::{Failover, Mix, Pace};
@@ -26,7 +26,6 @@ pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, 
     let mut base = Scenario { seat: None, ..original.clone() };
     first_leader::move_to_front(&mut base);
     base.script = with_inherited_cuts(&base);
-    base.revision = Revision::CURRENT;
     (base.title, base.note, base.bookmarks) = Default::default();
     base.start_with_final_nodes();
     let was_spare = |name: &String| original.nodes.iter().any(|node| node.spare && node.name == *name);

@@ -5,7 +5,6 @@ use netsplit_sim::time::Time;
 use super::{END, Measured, Table, WINDOW, texts};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Column {
     Read,
     Write,
@@ -17,7 +16,6 @@ pub enum Column {
 
 /// One cell as it is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tile {
     pub text: String,
     /// The kind of cost: `latency`, `stale`, `failed` or `lost`.

@@ -1,6 +1,5 @@
 //! Explains why a run serves too few requests, for the rows that do so without any fault.
 
-use netsplit_protocols::wording;
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_sim::frame::Frame;
@@ -25,7 +24,7 @@ pub(super) fn why_unserved(session: &mut Session) -> String {
     for operation in session.cluster().history().operations.iter().filter(|one| WINDOW.contains(one.invoked))
     {
         let reason = match operation.outcome {
-            Outcome::Refused(why) | Outcome::Unknown(why) => wording::reason(why),
+            Outcome::Refused(why) | Outcome::Unknown(why) => why,
             _ if operation.returned.is_none_or(|at| at.since(operation.invoked) > DEADLINE) => {
                 texts::TOO_SLOW
             }

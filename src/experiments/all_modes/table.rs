@@ -16,7 +16,6 @@ const ENDING: Window = Window { from: Time(12_000_000_000), ..WINDOW };
 const HANDFUL: u32 = 10;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Table {
     /// The headings of the runs without and with faults.
     pub halves: [String; 2],
@@ -28,7 +27,6 @@ pub struct Table {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Row {
     /// The mode's id.
     pub mode: String,

@@ -28,13 +28,6 @@ use planned_faults::{PlannedFault, Timescales};
 pub use result::{Counterexample, SearchResult};
 pub use tally::{Outcome, Tally};
 
-// Earlier names, for code outside this repository.
-#[doc(hidden)]
-pub use {
-    Counterexample as Found, FaultSearcher as Hunt, FaultType as Means, SearchOptions as Quarry,
-    SearchResult as Answer, is_intervention as is_blow,
-};
-
 /// The maximum number of events in one run, so that a busy cluster can't stall the search.
 const EVENTS: u64 = 400_000;
 pub const MOST_RUNS: u32 = 10_000_000;

@@ -43,10 +43,4 @@ impl Tally {
     pub fn first_violation(&self) -> Option<u32> {
         Some(self.counted()).filter(|next| self.ahead.get(next) == Some(&Outcome::Broke))
     }
-
-    /// The earlier name of [`Self::first_violation`].
-    #[doc(hidden)]
-    pub fn catch(&self) -> Option<u32> {
-        self.first_violation()
-    }
 }

@@ -5,7 +5,6 @@ use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{ClientId, NodeId, OpId};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, LinkQuality, NodeSetup, Setup};
 use netsplit_sim::time::{Span, Time};
 
@@ -90,7 +89,6 @@ fn parameters(entry: &Entry, nodes: u16, named: &[(&str, u64)]) -> Vec<u64> {
 pub(super) fn setup(seed: u64, nodes: u16, homes: &[u16], client: &ClientSetup) -> Setup {
     let at = |home: u16| ClientSetup { home: Home::Node(NodeId(home)), ..client.clone() };
     Setup {
-        revision: Revision::CURRENT,
         seed,
         sites: Vec::new(),
         nodes: vec![NodeSetup::default(); usize::from(nodes)],

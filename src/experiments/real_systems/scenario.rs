@@ -31,7 +31,6 @@ pub(super) fn of(case: &Case, example: &Scenario, round_trips_ms: [f64; 3]) -> S
         protocol.parameters.insert(Parameter::FIRST_LEADER.to_owned(), number);
     }
     let mut scenario = Scenario {
-        revision: example.revision,
         title: case.title.clone(),
         note: texts::NOTE.to_owned(),
         keys: case.keys,

@@ -145,12 +145,6 @@ impl Sweep {
         &self.parameters
     }
 
-    /// The earlier name of [`Self::parameters`].
-    #[doc(hidden)]
-    pub fn knobs(&self) -> &[SweepParameter] {
-        self.parameters()
-    }
-
     pub fn cells(&self) -> usize {
         self.plan.axes.iter().map(|axis| axis.values.len()).product()
     }

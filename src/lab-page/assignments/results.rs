@@ -17,7 +17,8 @@ const NAMES: [&str; 4] = ["solved", "not-solved", "damaged", "no-token"];
 const SIGNS: [&str; 4] = ["✓", "✗", "!", "–"];
 
 pub(super) fn all(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
-    let warnings = book.warnings();
+    let mut warnings = book.warnings();
+    warnings.extend(lab.assignment().and_then(|assignment| assignment.remark()).map(str::to_owned));
     html! {
         <>
             if !warnings.is_empty() {

@@ -3,5 +3,4 @@
 pub(crate) mod controls;
 pub(crate) mod flaw;
 pub(crate) mod headline;
-pub(crate) mod revision;
 pub(crate) mod texts;

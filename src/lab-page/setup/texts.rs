@@ -40,9 +40,6 @@ texts! {
     WITH_A_FLAW = "With a deliberate flaw:";
     SWITCH_OFF_FLAW = "Switch it off";
     ABOUT_FLAWS = "Remove one rule from the protocol to see why it’s needed.";
-
-    OLD_REVISION = "This run predates some bug fixes in the simulator, and replays exactly as it did then.";
-    RERUN_WITH_FIXES = "Rerun with the fixes";
 }
 
 pub(crate) const SETTINGS_TAB: PanelTexts =

@@ -42,8 +42,8 @@ use crate::follow;
 use crate::load::ControlRow;
 use crate::map::host::MapHost;
 use crate::playback::time_bar::{Moving, TimeBar};
+use crate::setup::flaw;
 use crate::setup::headline::Headline;
-use crate::setup::{flaw, revision};
 use crate::share::{self, LockedLine, embed_caption, embed_foot};
 use crate::shell::announcer::LiveRegion;
 use crate::shell::arrival::Arrival;
@@ -245,7 +245,6 @@ impl Component for Shell {
                     <div class="results" hidden={column::is_empty(&lab) && !lab.stepper.is_open()}>
                         if has_tools { { time_bar() } }
                         if has_tools { { script_errors() } }
-                        if has_tools { { revision::offer(&lab, &page) } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
                         if lab.follow.is_open() {
                             { follow::caption_frame(&page) }

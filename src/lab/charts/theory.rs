@@ -4,7 +4,7 @@
 use netsplit_experiments::theory::{Prediction, chance_to_wait, predict};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Client;
-use netsplit_sim::setup::PaceKind;
+use netsplit_sim::setup::Pace;
 
 use super::choice::{ChartKind, Kinds};
 use super::texts;
@@ -95,9 +95,9 @@ fn delivered(scenario: &Scenario) -> Option<(f64, String)> {
 
 /// The total request rate per second, if every client sends at a fixed rate.
 fn rates(scenario: &Scenario) -> Option<f64> {
-    let rate = |client: &Client| match client.pace.kind() {
-        PaceKind::Absent => Some(0.0),
-        PaceKind::Open { per_second } if client.operations.is_none() => Some(per_second),
+    let rate = |client: &Client| match client.pace {
+        Pace::Absent => Some(0.0),
+        Pace::Open { per_second } if client.operations.is_none() => Some(per_second),
         _ => None,
     };
     let rates: Option<Vec<f64>> = scenario.clients.iter().map(rate).collect();

@@ -14,7 +14,7 @@ use netsplit_scenario::model::Lock;
 use netsplit_shards::load::capacity::HIGHEST_LOAD;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::ClientId;
-use netsplit_sim::setup::{Pace, PaceKind};
+use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
 use crate::run::Run;
@@ -105,11 +105,11 @@ fn paces(run: &Run) -> Vec<Pace> {
 /// Each client keeps its part of the load. Silent clients stay silent, unless all of them are.
 pub(crate) fn with_total_rate(paces: &[Pace], rate: f64) -> Vec<Pace> {
     let total = total_rate(paces);
-    let weight = |pace: &Pace| match (pace.kind(), total) {
-        (PaceKind::Absent, _) => 0.0,
+    let weight = |pace: &Pace| match (*pace, total) {
+        (Pace::Absent, _) => 0.0,
         (_, Some(0.0)) => 1.0,
-        (PaceKind::Silent, _) => 0.0,
-        (PaceKind::Open { per_second }, Some(_)) => per_second,
+        (Pace::Silent, _) => 0.0,
+        (Pace::Open { per_second }, Some(_)) => per_second,
         _ => 1.0,
     };
     let sum: f64 = paces.iter().map(weight).sum();

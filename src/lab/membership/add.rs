@@ -3,7 +3,6 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Home, Lock, limits};
 use netsplit_sim::protocol::Joining;
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::setup::Failover;
 use netsplit_sim::time::{Span, Time};
 
@@ -53,8 +52,7 @@ fn how_nodes_join(scenario: &Scenario) -> Option<&'static str> {
         Joining::Members => Some(texts::JOINS_AS_MEMBER),
         Joining::ReadReplicas => Some(texts::JOINS_AS_READ_REPLICA),
         _ if scenario.partitioning.is_none() => None,
-        _ if scenario.revision.includes(LaterFix::SpareStartsWhenItJoins) => Some(texts::JOINS_SHARDED),
-        _ => Some(texts::JOINS_OLD_REVISION),
+        _ => Some(texts::JOINS_SHARDED),
     }
 }
 

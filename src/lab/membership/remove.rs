@@ -22,7 +22,7 @@ pub fn plan_removal(workspace: &Workspace, side: Side, endpoint: Endpoint) -> Pl
         EndpointKind::Client(_) if clients.count() == 1 => Plan::refused(texts::LAST_CLIENT),
         EndpointKind::Client(id) => Plan::new(
             texts::CLIENT_LEAVES,
-            Change::Act(Action::SetPace(id, Pace::ABSENT)),
+            Change::Act(Action::SetPace(id, Pace::Absent)),
         )
         .if_allowed(workspace, side, Lock::Workload),
     }

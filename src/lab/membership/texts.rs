@@ -6,7 +6,6 @@ texts! {
     JOINS_AS_MEMBER = "The node joins now, and catches up first.";
     JOINS_AS_READ_REPLICA = "The node joins now, as a read replica that writes don’t wait for.";
     JOINS_SHARDED = "The node joins now, and the cluster rebalances.";
-    JOINS_OLD_REVISION = "This run is from an older version, so it will replay with the node on standby until now.";
     RAISES_REPLICATION = "The run will replay from the start, because this node raises the replication factor.";
     CLIENT_JOINS = "The client starts now.";
     joins(name) = "{name} joins the cluster.";

@@ -6,7 +6,7 @@ use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_shards::load::capacity;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::setup::{Failover, PaceKind};
+use netsplit_sim::setup::{Failover, Pace};
 use netsplit_sim::time::Span;
 
 use super::Run;
@@ -24,10 +24,10 @@ pub(crate) const LONGEST_MS: f64 = 20_000.0;
 pub(crate) fn axis_span(scenario: &Scenario) -> Option<Span> {
     let interval_ms = |(id, client): (ClientId, &Client)| {
         let round_trip = round_trip_ms(scenario, id);
-        match client.pace.kind() {
-            PaceKind::Open { per_second } => Some(1_000.0 / per_second),
-            PaceKind::Closed { think } => Some(think.as_ms() + round_trip),
-            PaceKind::Job { accesses, compute } => {
+        match client.pace {
+            Pace::Open { per_second } => Some(1_000.0 / per_second),
+            Pace::Closed { think } => Some(think.as_ms() + round_trip),
+            Pace::Job { accesses, compute } => {
                 Some(compute.as_ms() / f64::from(accesses.max(1)) + round_trip)
             }
             _ => None,

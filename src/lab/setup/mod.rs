@@ -8,7 +8,6 @@ pub mod headline;
 pub(crate) mod protocol;
 pub mod random_faults;
 pub mod relocation;
-pub mod revision;
 pub(crate) mod rising_keys;
 pub mod settings;
 pub mod sharding;

@@ -25,9 +25,6 @@ texts! {
     STARTS_WITH_FINAL_NODES = "This protocol can’t remove those nodes during a run, so the replay starts without the nodes that left.";
     FLAW_IS_OFF = "The deliberate flaw is switched off.";
 
-    WHAT_WAS_FIXED = "Rerun with these simulator bugs fixed: one node could depose a healthy primary, clients forgot the leader too \
-        early, and failure detectors raised false alarms after a pause or a clock jump.";
-
     FAULT_RATE = "Fault rate";
     FAULT_RATE_HELP = "Faults of each kind per simulated minute. They start at random times.";
     FAULT_LASTS = "Fault duration";

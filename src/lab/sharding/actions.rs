@@ -6,7 +6,6 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::ControllerRole;
 
 use super::band::demand;
@@ -102,9 +101,6 @@ impl Sharding {
             return;
         }
         let run = &workspace.runs[side];
-        if would_lose_a_change(run) {
-            return workspace.out.notify(Tone::Bad, texts::shard_map_is_down(run.node_name(NodeId(0))));
-        }
         let step = run.session.scenario().script.partition_point(|step| step.at <= run.session.seek_target());
         self.pending[side] = None;
         self.close_card(workspace);
@@ -300,12 +296,6 @@ pub fn card_button_id(side: Side) -> &'static str {
 pub(crate) fn is_only_controller(run: &Run, node: NodeId) -> bool {
     let view = run.frame.nodes.get(node.index()).and_then(|node| node.replica.sharding.as_ref());
     view.is_some_and(|view| view.keeps_map)
-}
-
-/// In a run from before revision 6, a change doesn't wait for the controller.
-fn would_lose_a_change(run: &Run) -> bool {
-    let waits = run.session.scenario().revision.has(Fix::ControllerIsReplicated);
-    !waits && is_only_controller(run, NodeId(0)) && run.frame.nodes[0].status != Status::Up
 }
 
 /// The node that a split before this key would give the new half to, if that would overload it. Also the range's nodes now.

@@ -65,6 +65,7 @@ impl Lab {
 
     /// Call it when the runs of a link have been opened, and their events delivered.
     pub(super) fn show_linked_view(&mut self, view: &Suffix) {
+        self.workspace.report_earlier_link(view.get(suffix::REQUEST).or(view.get(suffix::WHY)).is_some());
         self.trade.open_link(&self.workspace.runs[Side::A], view);
         self.pin.open_link(view);
         if self.page().route.is_lab() {

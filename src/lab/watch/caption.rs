@@ -1,6 +1,5 @@
 //! The sentences below the map while a key is watched.
 
-use netsplit_protocols::wording;
 use netsplit_sim::frame::{Leaderless, Status as NodeStatus};
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId, OpId};
@@ -132,9 +131,7 @@ impl Words<'_> {
                 _ => texts::not_acknowledged(self.client(request)),
             },
             Outcome::NotSwapped => texts::not_swapped(self.client(request)),
-            Outcome::Refused(why) => {
-                texts::refused(self.client(request), kind(request), wording::reason(why))
-            }
+            Outcome::Refused(why) => texts::refused(self.client(request), kind(request), why),
             _ => texts::read_failed(self.client(request)),
         }
     }

@@ -2,7 +2,8 @@
 //! does that, and measures its price.
 
 use netsplit_experiments::replication_modes::replication_factor;
-use netsplit_protocols::profile::alternatives::{self, Aim, Alternative, Setting};
+use netsplit_protocols::profile::PresetValue;
+use netsplit_protocols::profile::alternatives::{Aim, Alternative};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{ParameterValue, StepAction};
 use netsplit_sim::history::Operation;
@@ -138,7 +139,7 @@ fn search(words: &Words<'_>, finding: Finding) -> Option<Offer> {
         scenario.clients[request.client.index()].cache = Span::ZERO;
         return attempt(texts::TURN_CACHE_OFF, texts::WITHOUT_CACHE, scenario);
     }
-    let mut candidates = alternatives::of(run.session.about().id).iter().filter(|one| one.aim == aim);
+    let mut candidates = run.session.profile().alternatives.iter().filter(|one| one.aim == aim);
     candidates.find_map(|one| attempt(one.label, one.phrase, changed(run, one)?))
 }
 
@@ -160,11 +161,10 @@ fn changed(run: &Run, alternative: &Alternative) -> Option<Scenario> {
     for &(id, setting) in alternative.settings {
         let parameter = run.session.about().parameters.iter().find(|parameter| parameter.id == id)?;
         let value = match setting {
-            Setting::Choice(choice) => ParameterValue::Choice(choice.to_owned()),
-            Setting::Count(count) => ParameterValue::Count(count),
-            Setting::Majority => ParameterValue::Count(replication_factor(&run.session) / 2 + 1),
-            Setting::Max => ParameterValue::Count(parameter.range.bounds(scenario.group_size()).1),
-            _ => return None,
+            PresetValue::Choice(choice) => ParameterValue::Choice(choice.to_owned()),
+            PresetValue::Exactly(count) => ParameterValue::Count(count),
+            PresetValue::Majority => ParameterValue::Count(replication_factor(&run.session) / 2 + 1),
+            PresetValue::Max => ParameterValue::Count(parameter.range.bounds(scenario.group_size()).1),
         };
         scenario.protocol.parameters.insert(id.to_owned(), value);
         scenario.script.retain_mut(|step| match &mut step.action {

@@ -1,6 +1,5 @@
 //! Sorts a request's messages into requests, replies and replication, and finds the node that served it.
 
-use netsplit_protocols::profile::replication_messages;
 use netsplit_scenario::request_trace::{Hop, HopRole};
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
@@ -56,7 +55,7 @@ pub(super) fn server(run: &Run, request: &Operation) -> Option<NodeId> {
 
 pub(super) fn is_replication(run: &Run, label: u8) -> bool {
     let about = run.session.about();
-    replication_messages(about.id).contains(&describe::message_kind(label, about))
+    run.session.profile().replication_messages.contains(&describe::message_kind(label, about))
 }
 
 /// Whether a message carries the request or its result, unlike a heartbeat that the request only waited for.

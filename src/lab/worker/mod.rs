@@ -296,7 +296,7 @@ impl Worker {
                 Ok(comparison) => vec![Report::RealSystems(Box::new(comparison)), Report::Done],
                 Err(problem) => vec![Report::Failed(problem)],
             },
-            ActiveTask::Open { files, options } => match history_check::open_with(&files, &options) {
+            ActiveTask::Open { files, options } => match history_check::open(&files, &options) {
                 Ok(opened) => vec![Report::Opened(Box::new(opened)), Report::Done],
                 Err(Unopened { table: Some(table), .. }) => {
                     vec![Report::Unclear(table), Report::Done]

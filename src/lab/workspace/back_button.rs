@@ -115,13 +115,14 @@ impl Workspace {
         match (route, &saved.compared) {
             (Route::Run(code) | Route::Assignment(_, Some(code)), _) if saved.stored => {
                 let target = self.catch_up(Side::A, code, &saved.kept);
-                self.opening = target.map(|(until, hash)| Opening { until, hash, is_back: true });
+                self.opening = target.map(|(until, hash)| Opening { until, hash, is_quiet: true });
             }
             (Route::Compare(a, b, _), Some(compared)) if saved.stored && self.runs.is_comparing() => {
                 let a = self.catch_up(Side::A, a, &saved.kept);
                 let b = self.catch_up(Side::B, b, &compared.kept);
                 self.synchronize(Side::A);
-                self.expect_pair(a.zip(b).map(|(a, b)| PairOpening { until: [a.0, b.0], hash: [a.1, b.1] }));
+                let both = a.zip(b).filter(|(a, b)| a.1.and(b.1).is_some());
+                self.expect_pair(both.map(|(a, b)| PairOpening { until: [a.0, b.0], hash: [a.1, b.1] }));
             }
             _ => {}
         }

@@ -1,6 +1,6 @@
 //! Opens the link of a run or a comparison, verifies its hash, and makes the link of the open runs.
 
-use netsplit_scenario::{Problem, Session};
+use netsplit_scenario::{Problem, Session, describe, link};
 use netsplit_sim::time::Time;
 
 use super::clock::{FIRST_SEEK, SEEK};
@@ -20,8 +20,8 @@ pub fn hex(hash: u64) -> String {
 pub(super) struct Opening {
     pub(super) until: Time,
     pub(super) hash: Option<u64>,
-    /// Whether the run was open in this tab before. Then a missing hash isn't worth a notice.
-    pub(super) is_back: bool,
+    /// Whether a missing hash needs no notice, because the run was open in this tab before, or its link has another notice.
+    pub(super) is_quiet: bool,
 }
 
 /// The same for a comparison, whose link is the links of both runs, joined.
@@ -29,6 +29,15 @@ pub(super) struct Opening {
 pub(super) struct PairOpening {
     pub(super) until: [Time; 2],
     pub(super) hash: [Option<u64>; 2],
+}
+
+/// The state of the notice about a link that was made with an earlier version.
+#[derive(Debug, Default)]
+pub(super) struct EarlierLink {
+    /// Whether such a link has just been opened.
+    is_unreported: bool,
+    /// Whether a slide has had the notice. The other slides don't repeat it.
+    was_presented: bool,
 }
 
 impl Workspace {
@@ -65,7 +74,7 @@ impl Workspace {
         match Session::open(code) {
             Ok((session, until, hash)) => {
                 self.open_run(Run::of(session), is_back);
-                self.play_link(until, hash, is_back);
+                self.play_link(code, until, hash, is_back);
             }
             Err(problems) => {
                 let first = problems.first().map(ToString::to_string).unwrap_or_default();
@@ -75,11 +84,27 @@ impl Workspace {
     }
 
     /// Plays a run that was just opened to its link's instant.
-    pub(super) fn play_link(&mut self, until: Time, hash: Option<u64>, is_back: bool) {
-        self.opening = Some(Opening { until, hash, is_back });
+    pub(super) fn play_link(&mut self, code: &str, until: Time, hash: Option<u64>, is_back: bool) {
+        let is_earlier = hash.is_none() && link::is_earlier(code);
+        self.earlier_link.is_unreported = is_earlier && !is_back;
+        self.opening = Some(Opening { until, hash, is_quiet: is_back || is_earlier });
         self.play_new_run_to(until);
         self.verify_link();
         self.refit(Side::A);
+    }
+
+    /// Says so if the link that has just been opened is from an earlier version. `names_request`: its view has a request's number.
+    pub(crate) fn report_earlier_link(&mut self, names_request: bool) {
+        let (state, is_slide) = (&mut self.earlier_link, self.page.mode.is_presenting);
+        if !std::mem::take(&mut state.is_unreported) {
+            return;
+        }
+        let is_numbered =
+            names_request || self.runs.all().any(|run| run.session.scenario().has_numbered_messages());
+        let is_repeated = is_slide && std::mem::replace(&mut state.was_presented, true);
+        if is_numbered || !is_repeated {
+            self.out.notify(Tone::Plain, describe::earlier_version(is_numbered));
+        }
     }
 
     /// Pauses a run that was just opened at an instant. The following frames finish a long seek.
@@ -95,7 +120,7 @@ impl Workspace {
         if self.clock.rebuilding {
             return;
         }
-        let Some(Opening { until, hash: expected, is_back }) = self.opening.take() else { return };
+        let Some(Opening { until, hash: expected, is_quiet }) = self.opening.take() else { return };
         self.refit(Side::A);
         let session = &self.runs[Side::A].session;
         let (hash, now) = (session.hash(), session.now());
@@ -106,7 +131,7 @@ impl Workspace {
             Some(_) => (Tone::Bad, texts::cant_compare(&there, &here)),
             None if session.cluster().error().is_some() => return,
             // During a presentation, only problems get a notice.
-            None if is_back || self.page.mode.is_presenting => return,
+            None if is_quiet || self.page.mode.is_presenting => return,
             None => (Tone::Plain, texts::no_hash(&here)),
         };
         self.out.notify(tone, text);
@@ -134,7 +159,10 @@ impl Workspace {
         (self.clock.playing, self.clock.rebuilding) = (false, true);
         self.runs[Side::A].seek(a_until, SEEK);
         self.compare_with(Run::of(b));
-        self.expect_pair(Some(PairOpening { until: [a_until, b_until], hash: [a_hash, b_hash] }));
+        let is_earlier = a_hash.and(b_hash).is_none() && codes.into_iter().any(link::is_earlier);
+        self.earlier_link.is_unreported = is_earlier && !has_a;
+        let opening = PairOpening { until: [a_until, b_until], hash: [a_hash, b_hash] };
+        self.expect_pair((!is_earlier).then_some(opening));
         self.verify_pair();
         self.refit(Side::A);
         self.refit(Side::B);

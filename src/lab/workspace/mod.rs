@@ -102,6 +102,7 @@ pub struct Workspace {
     /// A scene's run that continues in the lab, with its edit revision. It becomes the lab's own run once it is changed.
     borrowed: Option<(u64, u64)>,
     opening: Option<links::Opening>,
+    earlier_link: links::EarlierLink,
     /// Counts gestures. All changes of one gesture are undone together.
     undo_group: u64,
     events: Vec<Event>,
@@ -110,8 +111,8 @@ pub struct Workspace {
 impl Workspace {
     /// Opens the link, if one is given and valid, and otherwise the first example. Also returns whether it was the link.
     pub(crate) fn new(page: Page, link: Option<&str>, stored: &StoredRuns) -> (Self, bool) {
-        let (run, opening) = match link.and_then(|code| Session::open(code).ok()) {
-            Some((session, until, hash)) => (Run::of(session), Some((until, hash))),
+        let (run, opening) = match link.and_then(|code| Some((code, Session::open(code).ok()?))) {
+            Some((code, (session, until, hash))) => (Run::of(session), Some((code, until, hash))),
             None => (Run::new(examples::ALL[0].scenario()).expect("the first example is valid"), None),
         };
         let mut workspace = Self {
@@ -128,6 +129,7 @@ impl Workspace {
             history: History::default(),
             borrowed: None,
             opening: None,
+            earlier_link: links::EarlierLink::default(),
             undo_group: 0,
             events: Vec::new(),
         };
@@ -135,8 +137,8 @@ impl Workspace {
         workspace.refit(Side::A);
         workspace.use_default_speed();
         workspace.store_run_id();
-        if let Some((until, hash)) = opening {
-            workspace.play_link(until, hash, false);
+        if let Some((code, until, hash)) = opening {
+            workspace.play_link(code, until, hash, false);
         }
         (workspace, opening.is_some())
     }

@@ -2,7 +2,8 @@
 //!
 //! The words describe only what the clients saw. The mistake behind it could be anywhere, so they don't guess at it.
 
-use netsplit_checkers::{Checker, sequential};
+use netsplit_checkers::Checker;
+use netsplit_checkers::models::sequential;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::Names;
 use netsplit_scenario::model::StepAction;

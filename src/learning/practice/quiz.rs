@@ -1,6 +1,6 @@
 //! A quiz covers one chapter or the whole book. Its link names everything that decides them, so it gives the same questions forever.
 
-use netsplit_sim::revision::Revision;
+use netsplit_scenario::format::upgrade::REVISION;
 
 use crate::draws::Draws;
 use crate::kinds::{Asked, Cases, Variant};
@@ -13,8 +13,8 @@ const VERSIONS: [(bool, Cases); 4] =
 /// The versions of new quizzes.
 const BOOK_VERSION: usize = 3;
 const CHAPTER_VERSION: usize = 4;
-/// The revision of the simulator when the first quiz was shared.
-const FIRST_REVISION: Revision = Revision(8);
+/// The revision of the first shared quiz.
+const FIRST_REVISION: u8 = 8;
 
 /// The whole book's quiz draws one variant from each list, and shuffles them.
 const OF_BOOK: [&[&str]; 10] = [
@@ -71,7 +71,8 @@ pub fn scenes_of_quiz(chapter: u32) -> Vec<&'static str> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quiz {
     version: usize,
-    revision: Revision,
+    /// It changes no question, but stays in the link, which identifies the reader's stored answers.
+    revision: u8,
     chapter: Option<u32>,
     pub seed: u32,
 }
@@ -79,7 +80,7 @@ pub struct Quiz {
 impl Quiz {
     /// A quiz on the whole book.
     pub fn new(seed: u32) -> Self {
-        Self { version: BOOK_VERSION, revision: Revision::CURRENT, chapter: None, seed }
+        Self { version: BOOK_VERSION, revision: REVISION, chapter: None, seed }
     }
 
     /// `None` if the chapter has no quiz.
@@ -97,7 +98,7 @@ impl Quiz {
 
     /// Such as `#/quiz/v3/r15/12345`, or `#/quiz/v4/r15/c3/12345` for chapter 3.
     pub fn fragment(self) -> String {
-        let (version, revision, seed) = (self.version, self.revision.0, self.seed);
+        let (version, revision, seed) = (self.version, self.revision, self.seed);
         match self.chapter {
             Some(chapter) => format!("#/quiz/v{version}/r{revision}/c{chapter}/{seed}"),
             None => format!("#/quiz/v{version}/r{revision}/{seed}"),
@@ -122,9 +123,9 @@ impl Quiz {
             return Err(texts::unknown_version(version, VERSIONS.len()));
         }
         let revision = number("r", texts::REVISION_PART)?;
-        let is_known = |revision: &Revision| (FIRST_REVISION..=Revision::CURRENT).contains(revision);
-        let known = u8::try_from(revision).ok().map(Revision).filter(is_known);
-        let revision = known.ok_or_else(|| texts::unknown_revision(revision, Revision::CURRENT.0))?;
+        let known =
+            u8::try_from(revision).ok().filter(|revision| (FIRST_REVISION..=REVISION).contains(revision));
+        let revision = known.ok_or_else(|| texts::unknown_revision(revision, REVISION))?;
         let chapter = has_chapter.then(|| number("c", texts::CHAPTER_PART)).transpose()?;
         if let Some(chapter) = chapter.filter(|chapter| variants_of(*chapter).is_empty()) {
             return Err(texts::unknown_chapter(chapter));
@@ -141,7 +142,7 @@ impl Quiz {
 
     fn ask(self, variant: &Variant, draws: &mut Draws) -> Asked {
         let (_, cases) = VERSIONS[self.version - 1];
-        variant.ask(draws, self.revision, cases)
+        variant.ask(draws, cases)
     }
 
     fn on_book(self) -> Vec<Asked> {

@@ -1,9 +1,7 @@
 //! Builds and plays the scenario behind a question. Nodes and clients are indices, and times are whole milliseconds.
 
 use netsplit_diagram::{Overlay, Recorder, Scope, View};
-use netsplit_scenario::model::{
-    Client, Home, Link, Node, Overrides, ParameterValue, Revision, Step, StepAction,
-};
+use netsplit_scenario::model::{Client, Home, Link, Node, Overrides, ParameterValue, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
@@ -55,12 +53,8 @@ pub(crate) fn value_words(names: impl IntoIterator<Item = impl ToString>) -> Vec
 pub(crate) struct Script(Scenario);
 
 impl Script {
-    pub(crate) fn new(
-        protocol: &str,
-        revision: Revision,
-        nodes: impl IntoIterator<Item = impl Into<String>>,
-    ) -> Self {
-        let mut scenario = Scenario { revision, ..Scenario::empty(protocol) };
+    pub(crate) fn new(protocol: &str, nodes: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        let mut scenario = Scenario::empty(protocol);
         scenario.nodes = nodes.into_iter().map(|name| Node::new(name, Position::default())).collect();
         scenario.network.base = Span::from_ms(DELAY_MS);
         Self(scenario)

@@ -24,5 +24,6 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
+    replication_messages: &["Store"],
     ..Profile::DEFAULT
 };

@@ -3,7 +3,6 @@
 use netsplit_sim::ids::{NodeId, Version};
 use netsplit_sim::observe::milestone::{Milestone, Order};
 use netsplit_sim::protocol::{Context, Request};
-use netsplit_sim::revision::Fix;
 use netsplit_watch_macro::watched;
 
 use super::about::{NOTE_DELIVERED, NOTE_HELD_BACK};
@@ -19,7 +18,7 @@ impl Broadcast {
         let version = Version { counter: self.disk.journal.time.lamport + 1, node: origin };
         let update = Update { request, origin, order, number: 0, after, version };
         context.milestone(Milestone::Broadcast { op: request.op, order });
-        if !self.is_submitted(request, context) {
+        if !self.is_submitted(request) {
             self.shop_mut().sales += 1;
         }
         if update.sender() == self.me {
@@ -35,9 +34,8 @@ impl Broadcast {
 
     /// Whether this node has already sent the request to the sequencer. If the request arrives again, it is the same sale,
     /// and may still be delivered even though the shop has closed since.
-    pub(super) fn is_submitted(&self, request: Request, context: &Context<'_, Self>) -> bool {
-        context.revision().has(Fix::SaleIsCountedOnce)
-            && self.disk.submitted.get(&(request.op, self.me, self.order)).is_some()
+    pub(super) fn is_submitted(&self, request: Request) -> bool {
+        self.disk.submitted.get(&(request.op, self.me, self.order)).is_some()
     }
 
     /// Gives a message this node's next sequence number, and sends it to all other nodes.

@@ -1,6 +1,5 @@
 //! The messages of the broadcast protocol, and their captions.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use netsplit_sim::ids::{NodeId, Value, Version};
@@ -10,23 +9,13 @@ use netsplit_sim::protocol::{Label, Request};
 
 use super::SEQUENCER;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub struct Message {
     /// The timestamps of the send event.
     pub time: Rc<LogicalTime>,
     pub body: Body,
     /// The number with which the receiver acknowledges it, if the sender wants an acknowledgement.
     pub id: Option<u64>,
-}
-
-/// A missing id adds nothing to the hash, so that stored runs without retransmission keep their hashes.
-impl Hash for Message {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.time, &self.body).hash(state);
-        if let Some(id) = self.id {
-            id.hash(state);
-        }
-    }
 }
 
 #[derive(Clone, Debug, Hash)]

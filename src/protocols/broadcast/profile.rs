@@ -79,5 +79,6 @@ pub(crate) static PROFILE: Profile = Profile {
     purpose: Purpose::Broadcast,
     has_registers: |parameters| super::apply(parameters) == super::Apply::Overwrite,
     flaws: super::Flaw::ALL,
+    replication_messages: &["Broadcast"],
     ..Profile::DEFAULT
 };

@@ -3,7 +3,7 @@
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
 
-pub(crate) static RECOVERY: Recovery = Recovery {
+const RECOVERY: Recovery = Recovery {
     messages: &[("State", MessageRole::Repair(Mechanism::Snapshot))],
     notes: &[("became the head", NoteRole::BecameHead), ("dropped a replica", NoteRole::DroppedReplica)],
     ..Recovery::NONE
@@ -40,5 +40,7 @@ pub(crate) static PROFILE: Profile = Profile {
     coordinator: Coordinator::Head,
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
+    replication_messages: &["Update"],
+    recovery: RECOVERY,
     ..Profile::DEFAULT
 };

@@ -7,7 +7,6 @@ use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{LinkQuality, NodeSetup, Position, Setup};
 use netsplit_sim::time::Span;
 
@@ -16,7 +15,6 @@ const NODES: u16 = 3;
 fn main() {
     let node = |n: u16| NodeSetup::new(format!("n{}", n + 1), Position { x_km: i32::from(n) * 500, y_km: 0 });
     let setup = Setup {
-        revision: Revision::CURRENT,
         seed: 1,
         sites: Vec::new(),
         nodes: (0..NODES).map(node).collect(),

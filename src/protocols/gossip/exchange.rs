@@ -7,7 +7,6 @@ use netsplit_watch_macro::watched;
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::Span;
 
 use super::about::note;
@@ -117,9 +116,7 @@ impl Gossip {
         let ask = self.settings.pushes && self.settings.pulls && !self.disk.covers(&base);
         let known = self.disk.known();
         let mut objects = self.disk.since(&base);
-        if self.settings.flaw == Flaw::KeepsLargerTotal
-            && context.revision().includes(LaterFix::LargerTotalIsSentWhole)
-        {
+        if self.settings.flaw == Flaw::KeepsLargerTotal {
             // The receiver compares totals, so it needs a counter's unchanged entries too.
             objects =
                 objects.iter().filter_map(|(slot, _)| Some((*slot, self.disk.get(*slot)?.clone()))).collect();

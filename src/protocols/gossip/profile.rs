@@ -1,10 +1,8 @@
 //! How the lab and the command line present gossip replication.
 
+use crate::profile::alternatives::{Aim, KEEP_BOTH, KEEP_LAST, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, Recovery};
 use crate::profile::{Counted, DATA_TYPES, Offered, Preset, PresetValue, Profile, WriteCost};
-
-/// The ids of the presets in which every node exchanges its state with every other node.
-pub(crate) const MULTI_LEADER: [&str; 2] = ["multi-leader", "multi-leader-siblings"];
 
 const GOSSIP: Preset = Preset {
     id: "gossip",
@@ -17,7 +15,7 @@ const GOSSIP: Preset = Preset {
 const EVERY_PEER: (&str, PresetValue) = ("fan_out", PresetValue::Max);
 const ANTI_ENTROPY: (&str, PresetValue) = ("mode", PresetValue::Exactly(0));
 
-pub(crate) static RECOVERY: Recovery = Recovery {
+const RECOVERY: Recovery = Recovery {
     messages: &[
         ("News", MessageRole::Repair(Mechanism::Merge)),
         ("Rumours", MessageRole::Repair(Mechanism::Merge)),
@@ -30,9 +28,10 @@ pub(crate) static PROFILE: Profile = Profile {
     menu_rank: 40,
     presets: &[
         // With two nodes, one peer is every peer. Such a run is called gossip, so this preset comes first.
-        GOSSIP,
+        Preset { usual_choices: &[("data", "lww-register")], ..GOSSIP },
         Preset {
-            id: MULTI_LEADER[0],
+            id: "multi-leader",
+            is_multi_leader: true,
             phrase: "multi-leader (last write wins)",
             explanation: "Every node accepts writes, and passes them on later. In a conflict, the later timestamp wins.",
             system: "DynamoDB global tables",
@@ -42,7 +41,8 @@ pub(crate) static PROFILE: Profile = Profile {
             ..Preset::DEFAULT
         },
         Preset {
-            id: MULTI_LEADER[1],
+            id: "multi-leader-siblings",
+            is_multi_leader: true,
             phrase: "multi-leader (siblings)",
             explanation: "Every node accepts writes, and passes them on later. In a conflict, both values are kept.",
             system: "CouchDB",
@@ -84,5 +84,11 @@ pub(crate) static PROFILE: Profile = Profile {
     merges_states: true,
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
+    replication_messages: &["News", "Rumours"],
+    alternatives: &[
+        offer(Aim::KeptWrite, KEEP_BOTH, &[("data", PresetValue::Choice("mv-register"))]),
+        offer(Aim::OverwrittenWrite, KEEP_LAST, &[("data", PresetValue::Choice("lww-register"))]),
+    ],
+    recovery: RECOVERY,
     ..Profile::DEFAULT
 };

@@ -1,8 +1,5 @@
 //! How the lab and the command line present the lock protocol.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::revision::Fix;
-
 use crate::profile::{Coordinator, Preset, Profile, Purpose};
 
 pub(crate) static PROFILE: Profile = Profile {
@@ -25,7 +22,6 @@ pub(crate) static PROFILE: Profile = Profile {
     drawn_timers: &["Lease"],
     why_not_guaranteed: super::contract::why_not_guaranteed,
     purpose: Purpose::Lock,
-    later_calls: &[(CallKind::Add, Fix::LockWorkerAdds)],
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT
 };

@@ -33,7 +33,6 @@ pub struct Layout {
     /// cluster.
     pub regions: Vec<u16>,
     /// How many replicas of each shard each region has. If it is empty, the parameter `placement` decides.
-    /// [`Layout::keep_to_regions`] appends a marker.
     pub rooms: Vec<u16>,
     /// The scheme's index in [`ALL`].
     pub scheme: u16,
@@ -65,9 +64,6 @@ pub enum Placement {
     /// In as many regions as possible, then on the next nodes.
     Spread,
 }
-
-/// Ends [`Layout::rooms`] since revision 17. The placement depends on the revision, and a new field would break other programs.
-const KEEPS_TO_REGIONS: u16 = u16::MAX;
 
 mod common {
     pub(super) const REPLICAS: usize = 0;
@@ -187,30 +183,19 @@ impl Layout {
         self.regions.get(node.index()).copied().unwrap_or(0)
     }
 
-    /// Makes every scheme place data only in the regions that have replicas, as runs do since revision 17. Call it after
-    /// setting [`Layout::rooms`].
-    pub fn keep_to_regions(&mut self) {
-        if !self.rooms.is_empty() && !self.keeps_to_regions() {
-            self.rooms.push(KEEPS_TO_REGIONS);
-        }
-    }
-
-    pub(super) fn keeps_to_regions(&self) -> bool {
-        self.rooms.last() == Some(&KEEPS_TO_REGIONS)
-    }
-
     /// Whether a scheme may choose this node. An operator can choose any.
     pub(super) fn may_store(&self, node: NodeId) -> bool {
-        !self.keeps_to_regions() || self.room(self.region(node)) != Some(0)
+        self.room(self.region(node)) != Some(0)
     }
 
-    fn counts_by_region(&self) -> &[u16] {
-        self.rooms.strip_suffix(&[KEEPS_TO_REGIONS]).unwrap_or(&self.rooms)
+    /// Whether any node of the cluster may store data.
+    pub fn can_store(&self) -> bool {
+        self.nodes.iter().any(|node| self.may_store(*node))
     }
 
     /// The number of replicas of each shard in a region, if each region has its own replica count.
     pub fn room(&self, region: u16) -> Option<usize> {
-        let room = self.counts_by_region().get(usize::from(region)).copied().unwrap_or(0);
+        let room = self.rooms.get(usize::from(region)).copied().unwrap_or(0);
         (!self.rooms.is_empty()).then_some(usize::from(room))
     }
 
@@ -220,7 +205,7 @@ impl Layout {
         if !self.rooms.is_empty() {
             // Count the nodes outside the cluster too, because they may join.
             let nodes = |region| self.regions.iter().filter(|of| **of == region).count();
-            let regions = (0..).zip(self.counts_by_region());
+            let regions = (0..).zip(&self.rooms);
             return regions.map(|(region, room)| nodes(region).min(usize::from(*room))).sum::<usize>().max(1);
         }
         (self.common(common::REPLICAS).max(1) as usize).min(self.nodes.len())
@@ -290,13 +275,6 @@ impl Layout {
             0 if self.nodes.len() < 3 => 1,
             0 => 3,
             count => count.min(self.nodes.len()),
-        }
-    }
-
-    /// Makes the first node the only controller, unless the number of controllers was chosen.
-    pub fn default_to_one_controller(&mut self) {
-        if let Some(count @ 0) = self.common.get_mut(common::CONTROLLERS) {
-            *count = 1;
         }
     }
 

@@ -66,7 +66,7 @@ pub fn turn_from(layout: &Layout, node: NodeId) -> Vec<NodeId> {
 /// result is empty if `named` is.
 pub fn named(layout: &Layout, named: &[NodeId], place: usize) -> Vec<NodeId> {
     let mut here: Vec<NodeId> = Vec::new();
-    if named.is_empty() && layout.keeps_to_regions() {
+    if named.is_empty() && !layout.rooms.is_empty() {
         return here;
     }
     for &node in named {

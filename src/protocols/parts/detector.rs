@@ -31,7 +31,6 @@ use std::collections::VecDeque;
 
 use netsplit_sim::frame::TableView;
 use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::time::{Span, Time};
 
 /// The number of intervals that are kept for each node. The paper keeps 1,000, but a window of 100 adapts
@@ -51,8 +50,6 @@ pub struct Detector {
     heartbeat: Span,
     watched: Vec<Watched>,
     last_checked: Time,
-    /// Shorter intervals aren't used as samples.
-    shortest: Span,
 }
 
 /// The heartbeat history of one monitored node.
@@ -81,10 +78,9 @@ struct Window {
 #[watched]
 impl Detector {
     /// Starts as if every node had just sent a heartbeat.
-    pub fn new(nodes: u16, rule: Rule, heartbeat: Span, now: Time, revision: Revision) -> Self {
+    pub fn new(nodes: u16, rule: Rule, heartbeat: Span, now: Time) -> Self {
         let watched = Watched::new(heartbeat, now);
-        let shortest = Span(if revision.has(Fix::DetectorIgnoresBacklog) { heartbeat.0 / 10 } else { 0 });
-        Self { rule, heartbeat, watched: vec![watched; usize::from(nodes)], last_checked: now, shortest }
+        Self { rule, heartbeat, watched: vec![watched; usize::from(nodes)], last_checked: now }
     }
 
     /// Starts to watch a node beyond those given to [`Self::new`], as if it had just sent a heartbeat.
@@ -104,7 +100,8 @@ impl Detector {
         let watched = &mut self.watched[node.index()];
         let suspected = std::mem::take(&mut watched.suspected);
         let interval = now.since(watched.last);
-        if !suspected && interval >= self.shortest {
+        // Heartbeats that queued up during a pause arrive at once, and say nothing about the usual interval.
+        if !suspected && interval.0 >= self.heartbeat.0 / 10 {
             watched.window.push(interval);
         }
         watched.last = now;

@@ -55,11 +55,6 @@ impl StateMachine {
         &self.past
     }
 
-    /// Adds a write that was applied under another id to [`Self::past`], so that it doesn't count as lost.
-    pub(crate) fn add_to_past(&mut self, op: OpId) {
-        self.past.insert(op);
-    }
-
     /// Builds a fully synced state machine from its parts.
     pub fn of(cells: impl IntoIterator<Item = (Key, Cell)>, answers: Answers, past: AppliedWrites) -> Self {
         let mut store = Store::default();

@@ -44,5 +44,6 @@ pub(crate) static PROFILE: Profile = Profile {
     why_not_guaranteed: super::contract::why_not_guaranteed,
     purpose: Purpose::Consensus,
     flaws: super::Flaw::ALL,
+    replication_messages: &["Accept", "Chosen"],
     ..Profile::DEFAULT
 };

@@ -6,7 +6,6 @@
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Answer, Context, Request};
-use netsplit_sim::revision::LaterFix;
 use netsplit_watch_macro::watched;
 
 use super::{Body, Message, Paxos};
@@ -26,7 +25,7 @@ impl Paxos {
     pub(super) fn redirect(&mut self, request: Request, context: &mut Context<'_, Self>) {
         context.reply(request, Answer::Redirect(self.known_proposer()));
         let proposers = self.first_proposer()..self.nodes;
-        if proposers.len() > 1 && context.revision().includes(LaterFix::AcceptorProbesProposers) {
+        if proposers.len() > 1 {
             self.route.is_confirmed = false;
             // Every node responds to a query, and no node changes its state for one.
             let probe = Message { key: request.call.key(), number: PROBE, op: request.op, body: Body::Query };

@@ -7,13 +7,12 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Context, TimerId};
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::{Span, Time};
 
 use super::about::note;
 use super::disk::{Epoch, Snapshot};
 use super::log_shipping::AppendResult;
-use super::message::{Append, Message, Next, Timer, Unapplied};
+use super::message::{Append, Message, Next, Timer};
 use super::{Flaw, PrimaryBackup, Role};
 
 /// The most out-of-order messages that a backup buffers.
@@ -199,7 +198,7 @@ impl PrimaryBackup {
 
     fn ack(&self, epoch: Epoch, have: u64, next: Next) -> Message {
         let unapplied = if self.settings.acks_when_applied { have.saturating_sub(self.applied) } else { 0 };
-        Message::Ack { epoch, have, next, unapplied: Unapplied(unapplied) }
+        Message::Ack { epoch, have, next, unapplied }
     }
 
     /// Appends the buffered messages that now follow on from the log.
@@ -340,9 +339,7 @@ impl PrimaryBackup {
     pub(super) fn repeat_hello(&mut self, context: &mut Context<'_, Self>) {
         if !self.following.has_match && self.disk.end() == 0 && !self.settings.automatic {
             self.to_all(&Message::Hello, context);
-            if self.revision.includes(LaterFix::ReadReplicaCanBeForced) {
-                self.other_readers(context).iter().for_each(|reader| context.send(reader, Message::Hello));
-            }
+            self.other_readers(context).iter().for_each(|reader| context.send(reader, Message::Hello));
             self.takeover.ask_after(self.settings.resend, context);
         }
     }

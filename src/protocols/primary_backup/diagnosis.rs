@@ -52,7 +52,7 @@ pub(super) fn why(
     let majority_lost_primary = |one: &PrimaryBackup| {
         let heard = working().filter(|other| other.me != one.me && hears(one, other));
         let agreeing = heard.filter(|other| other.role == Role::Backup && followed(other).is_none());
-        !one.failover_needs_majority() || agreeing.count() as u32 + 1 >= one.majority()
+        !one.settings.epochs || agreeing.count() as u32 + 1 >= one.majority()
     };
     let stands = |node: &PrimaryBackup| {
         node.role == Role::Candidate

@@ -6,7 +6,6 @@ use netsplit_watch_macro::watched;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Context, Request, TimerId};
-use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_sim::time::Span;
 
 use super::about::note;
@@ -68,7 +67,7 @@ impl PrimaryBackup {
     /// in-sync set.
     pub(super) fn begin_heartbeats(&mut self, context: &mut Context<'_, Self>) {
         let (rule, heartbeat) = (self.settings.rule, self.settings.heartbeat);
-        self.detector = Detector::new(self.nodes, rule, heartbeat, self.now(context), self.revision);
+        self.detector = Detector::new(self.nodes, rule, heartbeat, self.now(context));
         self.watch(self.leader(), self.now(context));
         if let Some(timer) = self.heartbeat_timer.take() {
             context.cancel_timer(timer);
@@ -111,7 +110,7 @@ impl PrimaryBackup {
     }
 
     fn heartbeat(&self) -> Message {
-        if self.failover_needs_majority() && self.has_lost_primary() {
+        if self.settings.epochs && self.has_lost_primary() {
             return Message::NoPrimary { epoch: self.disk.epoch.get(), stands: self.would_lead() };
         }
         Message::Heartbeat {
@@ -149,10 +148,6 @@ impl PrimaryBackup {
         self.consider_failover(context);
     }
 
-    pub(super) fn failover_needs_majority(&self) -> bool {
-        self.settings.epochs && self.revision.has(Fix::FailoverNeedsMajority)
-    }
-
     /// Whether this node is a backup whose primary is suspected or has stepped down.
     pub(super) fn has_lost_primary(&self) -> bool {
         self.role == Role::Backup && (self.leader() == self.me || !self.is_fit(self.leader()))
@@ -164,7 +159,7 @@ impl PrimaryBackup {
         let epoch = Some(self.disk.epoch.get());
         let agrees =
             |node: &NodeId| self.lost_primary[node.index()] == epoch && !self.detector.suspects(*node);
-        !self.failover_needs_majority() || self.others().filter(agrees).count() as u32 + 1 >= self.majority()
+        !self.settings.epochs || self.others().filter(agrees).count() as u32 + 1 >= self.majority()
     }
 
     /// Whether a node is fit to be primary: it is willing, and this node doesn't suspect it.
@@ -218,11 +213,9 @@ impl PrimaryBackup {
             }
             (false, false) => {
                 self.to_all(&Message::StandDown, context);
-                if self.revision.includes(LaterFix::ReadReplicaCanBeForced) {
-                    self.other_readers(context)
-                        .iter()
-                        .for_each(|reader| context.send(reader, Message::StandDown));
-                }
+                self.other_readers(context)
+                    .iter()
+                    .for_each(|reader| context.send(reader, Message::StandDown));
                 self.take_over(context);
             }
         }
@@ -356,8 +349,7 @@ impl PrimaryBackup {
     /// Whether the log that a candidate is fetching, which now ends at `end`, is shorter than the voter
     /// reported. That happens when the voter loses its disk, and its vote is then out of date.
     pub(super) fn source_has_lost_log(&self, end: u64) -> bool {
-        self.revision.has(Fix::CandidateNoticesLostLog)
-            && self.takeover.source.is_some_and(|(_, promised)| end < promised)
+        self.takeover.source.is_some_and(|(_, promised)| end < promised)
     }
 
     /// Handles a response to `Fetch`. The candidate becomes primary if it now has the voter's whole log, and

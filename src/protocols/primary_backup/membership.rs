@@ -7,7 +7,6 @@
 //! adopts that epoch when a replica reports it, unless the backup had missed a newer one.
 
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::LaterFix;
 use netsplit_watch_macro::watched;
 
 use super::disk::Epoch;
@@ -24,8 +23,7 @@ impl PrimaryBackup {
         // A backup's rejection can tell a node about its own epoch before the controller does.
         let is_waiting = epoch == known && self.role != Role::Primary && !self.disk.resigned.get();
         // After a restart, only the epochs show that this node was promoted by force.
-        let may_be_forced = std::mem::take(&mut self.is_forced)
-            || epoch.node != self.me && self.revision.includes(LaterFix::ForceNeedsNoController);
+        let may_be_forced = std::mem::take(&mut self.is_forced) || epoch.node != self.me;
         if may_be_forced && self.role == Role::Primary && known > epoch {
             self.assume_membership();
         } else if epoch.node != self.me {
@@ -42,20 +40,19 @@ impl PrimaryBackup {
     }
 
     pub(super) fn ask_to_lead(&mut self, by_force: bool, context: &mut Context<'_, Self>) {
-        let is_immediate = by_force && self.revision.includes(LaterFix::ForceNeedsNoController);
-        let is_replaced = is_immediate && self.leading.replaced_by.is_some();
+        let is_replaced = by_force && self.leading.replaced_by.is_some();
         if self.role == Role::Primary && self.membership.leader() == self.me && !is_replaced {
             return context.explain(texts::IS_PRIMARY);
         }
-        if is_immediate {
+        if by_force {
             return self.lead_by_force(context);
         }
-        if !by_force && !self.membership.members.contains(&self.me) {
+        if !self.membership.members.contains(&self.me) {
             return context.explain(texts::NOT_IN_SYNC);
         }
         self.disk.resigned.set(false);
         context.sync();
-        self.proposal = Some(Proposal::Lead { by_force });
+        self.proposal = Some(Proposal::Lead { by_force: false });
         context.explain(texts::NEEDS_CONTROLLER);
     }
 

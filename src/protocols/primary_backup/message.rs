@@ -1,6 +1,5 @@
 //! The messages and timers of primary/backup replication.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use netsplit_sim::ids::Value;
@@ -9,7 +8,6 @@ use netsplit_sim::protocol::{Label, Request};
 use super::disk::{Entry, Epoch, Snapshot};
 use super::session::SessionRead;
 
-/// The order of the variants is part of the run hash: new ones go last.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Append(Append),
@@ -19,7 +17,8 @@ pub enum Message {
         /// The backup's log matches the primary's up to this index.
         have: u64,
         next: Next,
-        unapplied: Unapplied,
+        /// How many of the last entries are flushed, but don't count towards a commit until the backup has applied them.
+        unapplied: u64,
     },
     /// A client's request that only the primary may execute.
     Forward {
@@ -90,19 +89,6 @@ pub enum Message {
         read: SessionRead,
         hops: u16,
     },
-}
-
-/// How many of the last entries in an `Ack` are flushed, but don't count towards a commit until the backup has applied them.
-#[derive(Clone, Copy, Debug)]
-pub struct Unapplied(pub u64);
-
-impl Hash for Unapplied {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        // Stored run hashes don't include a zero.
-        if self.0 > 0 {
-            state.write_u64(self.0);
-        }
-    }
 }
 
 /// Consecutive entries of the sender's log.

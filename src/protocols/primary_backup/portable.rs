@@ -24,7 +24,6 @@ use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sharding::Membership;
 
 use super::about::Settings;
@@ -139,7 +138,7 @@ impl Portable for PrimaryBackup {
 
     fn newest_leader(&self) -> Option<(u64, NodeId)> {
         let Epoch { number, node } = self.newest_epoch();
-        self.revision.includes(LaterFix::ForceNeedsNoController).then_some((number, node))
+        Some((number, node))
     }
 
     fn standing(&self) -> Standing {

@@ -4,13 +4,12 @@
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::protocol::{Answer, Context, Level, Request, TimerId};
-use netsplit_sim::revision::Fix;
 use netsplit_watch_macro::watched;
 
 use super::about::{ReadAt, note};
 use super::disk::Epoch;
 use super::in_sync::Lag;
-use super::message::{Message, Next, Timer, Unapplied};
+use super::message::{Message, Next, Timer};
 use super::{Flaw, PrimaryBackup, Role, retries};
 use crate::texts;
 use netsplit_sim::collections::node_set::Nodes;
@@ -113,10 +112,8 @@ impl PrimaryBackup {
         let peer = Peer { matched, sent: end, ..Peer::default() };
         self.leading =
             Leading { barrier: end, peers: vec![peer; usize::from(self.nodes)], ..Leading::default() };
-        if context.revision().has(Fix::ReadRoundsSurviveRestart) {
-            // The epoch is the same as before the crash, so only the round tells a late confirmation from a current one.
-            self.leading.reads.round = context.monotonic_clock().0;
-        }
+        // The epoch is the same as before the crash, so only the round tells a late confirmation from a current one.
+        self.leading.reads.round = context.monotonic_clock().0;
         self.reset_lag(context);
         if end > 0 {
             for backup in self.log_receivers(context) {
@@ -177,7 +174,7 @@ impl PrimaryBackup {
             known = Some(self.leading.barrier.max(applied).min(self.disk.end()));
         }
         if self.settings.flaw == Flaw::AppliesRetries && known.take().is_some() {
-            op = retries::mark(op, context.revision());
+            op = retries::mark(op);
         }
         let index = match known {
             Some(index) => index,
@@ -187,7 +184,7 @@ impl PrimaryBackup {
             None if self.is_locked(request.call.key()) => return self.wait_for_lock(request, context),
             None => self.write(op, request, context),
         };
-        self.leading.waiting.push(Waiting { index, request, op: retries::answered_as(op) });
+        self.leading.waiting.push(Waiting { index, request, op: retries::original(op) });
         self.commit(context);
         self.arm_resend_timer(context);
     }
@@ -211,14 +208,14 @@ impl PrimaryBackup {
         &mut self,
         from: NodeId,
         epoch: Epoch,
-        (have, unapplied): (u64, Unapplied),
+        (have, unapplied): (u64, u64),
         next: Next,
         context: &mut Context<'_, Self>,
     ) {
         if self.role != Role::Primary || !self.is_current(epoch) {
             return self.on_newer(epoch, context);
         }
-        let counted = have.saturating_sub(unapplied.0).min(self.disk.end());
+        let counted = have.saturating_sub(unapplied).min(self.disk.end());
         let have = have.min(self.disk.end());
         self.track(from);
         let peer = self.leading.peers[from.index()];

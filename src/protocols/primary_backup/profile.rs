@@ -1,5 +1,6 @@
 //! How the lab and the command line present primary-backup replication.
 
+use crate::profile::alternatives::{Aim, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
 
@@ -7,7 +8,7 @@ const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
 const SESSION: PresetValue = PresetValue::Exactly(3);
 
-pub(crate) static RECOVERY: Recovery = Recovery {
+const RECOVERY: Recovery = Recovery {
     messages: &[
         ("Prepare", MessageRole::VoteRequest),
         ("Promise", MessageRole::Vote),
@@ -98,6 +99,8 @@ pub(crate) static PROFILE: Profile = Profile {
             explanation: "A backup replaces a failed primary automatically, so unreplicated writes can be lost.",
             system: "Redis with Sentinel",
             settings: &[("acks", OFF), ("failover", ONE)],
+            // A Redis master serves reads by itself.
+            usual_choices: &[("reads", "unconfirmed")],
             offered: Offered::FromThreeNodes,
             min_replicas: 3,
             ..Preset::DEFAULT
@@ -178,5 +181,24 @@ pub(crate) static PROFILE: Profile = Profile {
     why_not_guaranteed: super::contract::why_not_guaranteed,
     at_levels: Some(super::levels::at_levels),
     flaws: super::Flaw::ALL,
+    replication_messages: &["Append", "Snapshot"],
+    alternatives: &[
+        offer(
+            Aim::FreshRead,
+            ("Use a session token", "With a session token"),
+            &[("reads", PresetValue::Choice("session"))],
+        ),
+        offer(
+            Aim::FreshRead,
+            ("Read at the primary", "At the primary"),
+            &[("reads", PresetValue::Choice("primary"))],
+        ),
+        offer(
+            Aim::KeptWrite,
+            ("Wait for the backups", "With synchronous replication"),
+            &[("acks", PresetValue::Max)],
+        ),
+    ],
+    recovery: RECOVERY,
     ..Profile::DEFAULT
 };

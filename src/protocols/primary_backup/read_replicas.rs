@@ -8,7 +8,6 @@
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Context, MemberChange, NextStep};
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
 
@@ -44,15 +43,11 @@ impl PrimaryBackup {
 
     /// Under a steady load, a replica with an apply delay has never applied its whole log.
     fn has_applied_first_copy(&self) -> bool {
-        !self.revision.includes(LaterFix::JoinWaitsForApply)
-            || self.applied >= self.following.first_copy.unwrap_or(u64::MAX).min(self.disk.end())
+        self.applied >= self.following.first_copy.unwrap_or(u64::MAX).min(self.disk.end())
     }
 
     pub(super) fn command_read_replica(&mut self, command: u8, context: &mut Context<'_, Self>) {
         match command {
-            _ if !self.revision.includes(LaterFix::ReadReplicaCanBeForced) => {
-                context.explain(texts::IS_READ_REPLICA);
-            }
             command::DEMOTE if self.role == Role::Primary => self.demote(context),
             command::DEMOTE => context.explain(texts::IS_NOT_PRIMARY),
             _ if self.role == Role::Primary => context.explain(texts::IS_PRIMARY),

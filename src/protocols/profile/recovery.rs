@@ -2,7 +2,6 @@
 
 /// Messages, timers and notes are given by name, and parameters by id.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Recovery {
     pub messages: &'static [(&'static str, MessageRole)],
     pub notes: &'static [(&'static str, NoteRole)],
@@ -32,7 +31,6 @@ impl Recovery {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MessageRole {
     VoteRequest,
     /// The response to a vote request. It is a refusal if the voter [gives a reason](netsplit_sim::protocol::Context::explain).
@@ -42,7 +40,6 @@ pub enum MessageRole {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mechanism {
     Log,
     Snapshot,
@@ -54,7 +51,6 @@ pub enum Mechanism {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NoteRole {
     Suspected,
     BecameCandidate,

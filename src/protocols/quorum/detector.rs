@@ -4,7 +4,6 @@
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;
 
@@ -27,37 +26,28 @@ impl Quorum {
         now.since(silent.last_asked) < self.rules.timeout * MEMORY
     }
 
-    fn owed_by(&self, node: NodeId, context: &Context<'_, Self>) -> Option<Silent> {
-        let lasts = context.revision().includes(LaterFix::SuspicionNeedsResponse);
-        self.silent.get(&node).copied().filter(|one| lasts || self.is_recent(*one, context.monotonic_clock()))
-    }
-
     pub(super) fn expect_response(&mut self, node: NodeId, context: &Context<'_, Self>) {
-        if node != self.me && context.revision().includes(LaterFix::CoordinatorAvoidsDeadReplica) {
+        if node != self.me {
             let now = context.monotonic_clock();
-            let first_asked = self.owed_by(node, context).map_or(now, |one| one.first_asked);
+            let first_asked = self.silent.get(&node).map_or(now, |one| one.first_asked);
             self.silent.insert(node, Silent { first_asked, last_asked: now });
         }
     }
 
     /// A node's own request proves nothing, because it may be able to send but not to receive.
-    pub(super) fn end_suspicion(&mut self, from: NodeId, message: &Message, context: &Context<'_, Self>) {
+    pub(super) fn end_suspicion(&mut self, from: NodeId, message: &Message) {
         let is_response = matches!(
             message,
             Message::Stored(..) | Message::Fetched(..) | Message::Forwarded(..) | Message::Taken(..)
         );
-        if is_response || !context.revision().includes(LaterFix::SuspicionNeedsResponse) {
+        if is_response {
             self.silent.remove(&from);
         }
     }
 
     fn suspects(&self, context: &Context<'_, Self>) -> Nodes {
         let is_overdue = |one: Silent| context.monotonic_clock().since(one.first_asked) >= self.rules.timeout;
-        self.silent
-            .keys()
-            .copied()
-            .filter(|node| self.owed_by(*node, context).is_some_and(is_overdue))
-            .collect()
+        self.silent.keys().copied().filter(|node| is_overdue(self.silent[node])).collect()
     }
 
     /// The same nodes, with the suspects last.
@@ -85,15 +75,14 @@ impl Quorum {
     ) -> Vec<NodeId> {
         let now = context.monotonic_clock();
         let mut rest: Vec<NodeId> = self.list(key).filter(|node| !asked.contains(*node)).collect();
-        self.sort_nearest_first(&mut rest, context);
+        self.sort_nearest_first(&mut rest);
         let (mut need, mut in_turn) = (self.need(level, key, asked), self.need(level, key, asked));
         let preferred = self.trusted_first(rest.iter().copied(), context).into_iter();
         let chosen: Nodes = preferred.filter(|node| need.takes(*node)).collect();
         let to_measure = self.pass_over(&rest, chosen, (level, key, asked), context);
         rest.retain(|&node| {
-            let is_due = self
-                .owed_by(node, context)
-                .is_some_and(|one| now.since(one.last_asked) >= self.rules.timeout);
+            let is_due =
+                self.silent.get(&node).is_some_and(|one| now.since(one.last_asked) >= self.rules.timeout);
             in_turn.takes(node) && needs_hint || chosen.contains(node) || is_due || to_measure.contains(node)
         });
         for &node in &rest {

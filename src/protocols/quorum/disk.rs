@@ -21,8 +21,6 @@ pub struct Disk {
     /// shows it to clients. It serves only to distinguish a deleted write from a lost one, and to keep dots
     /// unique.
     pub(super) expired: DurableMap<Key, Content>,
-    /// Whether a handover includes `expired`. It doesn't before revision 6.
-    pub(super) hands_over_expired: Kept<bool>,
     pub(super) memory: RequestMemory,
     /// The last timestamp that this node issued. It never issues a timestamp twice.
     pub(super) last_timestamp: Kept<u64>,
@@ -36,4 +34,4 @@ pub struct Disk {
     pub(super) handed_on: Rc<OrderedMap<Key, Content>>,
 }
 
-durable_parts!(Disk: copies, hints, expired, hands_over_expired, memory, last_timestamp, life, generation);
+durable_parts!(Disk: copies, hints, expired, memory, last_timestamp, life, generation);

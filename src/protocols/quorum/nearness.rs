@@ -5,7 +5,6 @@ use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::{Span, Time};
 use netsplit_watch_macro::watched;
 
@@ -29,13 +28,9 @@ pub(super) struct Distance {
 
 #[watched]
 impl Quorum {
-    fn asks_nearest(&self, context: &Context<'_, Self>) -> bool {
-        self.rules.asks_minimum && context.revision().includes(LaterFix::CoordinatorAsksNearest)
-    }
-
     /// A replica that hasn't been measured comes as early as its site allows, so that each one is tried.
-    pub(super) fn sort_nearest_first(&self, replicas: &mut [NodeId], context: &Context<'_, Self>) {
-        if !self.asks_nearest(context) {
+    pub(super) fn sort_nearest_first(&self, replicas: &mut [NodeId]) {
+        if !self.rules.asks_minimum {
             return;
         }
         let is_remote = |node: NodeId| self.regions.of(node) != self.regions.of(self.me);
@@ -59,7 +54,7 @@ impl Quorum {
         let mut due = Nodes::default();
         for &node in replicas.iter().filter(|node| !chosen.contains(**node)) {
             let Some(mut distance) = self.distances.get(&node).copied() else { continue };
-            if self.asks_nearest(context) && self.need(level, key, asked).takes(node) {
+            if self.rules.asks_minimum && self.need(level, key, asked).takes(node) {
                 distance.passes = distance.passes.saturating_add(1);
                 self.distances.insert(node, distance);
                 if distance.passes >= PASSES && self.is_timing_over(distance, context) {
@@ -75,7 +70,7 @@ impl Quorum {
     }
 
     pub(super) fn start_measuring(&mut self, node: NodeId, op: OpId, context: &Context<'_, Self>) {
-        if !self.asks_nearest(context) {
+        if !self.rules.asks_minimum {
             return;
         }
         let mut distance = self.distances.get(&node).copied().unwrap_or_default();

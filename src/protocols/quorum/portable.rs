@@ -7,7 +7,6 @@
 //! Versions never repeat. The new group's timestamps are higher than all that it inherited, and the actors of
 //! its dots include the group's generation.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use netsplit_sim::collections::node_set::Nodes;
@@ -27,19 +26,8 @@ use crate::portable::{Parcels, Part, Portable};
 pub enum Parcel {
     /// A replica's copy of a key, merged with its hints for that key.
     Content(Content),
-    /// The state that isn't tied to a key.
-    Rest { memory: RequestMemory, last_timestamp: u64, expired: Expired },
-}
-
-/// The tombstones that have expired, by key.
-#[derive(Clone, Debug, Default)]
-pub struct Expired(OrderedMap<Key, Content>);
-
-/// An empty record adds nothing to the hash, so that stored runs keep theirs.
-impl Hash for Expired {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.iter().for_each(|entry| entry.hash(state));
-    }
+    /// The state that isn't tied to a key, and the tombstones that have expired.
+    Rest { memory: RequestMemory, last_timestamp: u64, expired: OrderedMap<Key, Content> },
 }
 
 impl Portable for Quorum {
@@ -64,12 +52,10 @@ impl Portable for Quorum {
         let Some(key) = part else {
             let mut memory = self.disk.memory.clone();
             memory.synced();
-            let expired =
-                self.disk.hands_over_expired.get().then(|| Expired(self.disk.expired.as_map().clone()));
             return Some(Parcel::Rest {
                 memory,
                 last_timestamp: self.disk.last_timestamp.get(),
-                expired: expired.unwrap_or_default(),
+                expired: self.disk.expired.as_map().clone(),
             });
         };
         let begun = self.disk.handed_on.get(&key);
@@ -101,8 +87,8 @@ impl Portable for Quorum {
             ) => {
                 memory.merge(others);
                 *last_timestamp = (*last_timestamp).max(*theirs);
-                for (&key, theirs) in more.0.iter() {
-                    let mine = expired.0.or_insert_with(key, || theirs.clone());
+                for (&key, theirs) in more.iter() {
+                    let mine = expired.or_insert_with(key, || theirs.clone());
                     *mine = mine.merged(theirs, Versions::Vectors, false);
                 }
             }
@@ -135,8 +121,7 @@ impl Portable for Quorum {
                     }
                 }
                 (None, Parcel::Rest { memory, last_timestamp, expired }) => {
-                    expired.0.iter().for_each(|(&key, content)| disk.expired.insert(key, content.clone()));
-                    disk.hands_over_expired.set(!expired.0.is_empty());
+                    expired.iter().for_each(|(&key, content)| disk.expired.insert(key, content.clone()));
                     let begun = memory.newest().map_or(0, |version| version.counter);
                     last = last.max(begun).max(*last_timestamp);
                     disk.memory = memory.clone();

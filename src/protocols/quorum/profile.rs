@@ -1,12 +1,14 @@
 //! How the lab and the command line present leaderless quorum replication.
 
+use crate::profile::alternatives::{Aim, KEEP_BOTH, KEEP_LAST, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
 
 const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
+const MAJORITIES: (&str, &str) = ("Use majority quorums", "With majority quorums");
 
-pub(crate) static RECOVERY: Recovery = Recovery {
+const RECOVERY: Recovery = Recovery {
     messages: &[
         ("Repair", MessageRole::Repair(Mechanism::ReadRepair)),
         ("Handoff", MessageRole::Repair(Mechanism::HintedHandoff)),
@@ -105,5 +107,14 @@ pub(crate) static PROFILE: Profile = Profile {
         Ok(())
     }),
     flaws: super::Flaw::ALL,
+    replication_messages: &["Store", "Repair", "Handoff", "Exchange"],
+    alternatives: &[
+        offer(Aim::FreshRead, MAJORITIES, &[("r", PresetValue::Majority), ("w", PresetValue::Majority)]),
+        offer(Aim::KeptWrite, KEEP_BOTH, &[("versions", PresetValue::Choice("vectors"))]),
+        offer(Aim::KeptWrite, MAJORITIES, &[("r", PresetValue::Majority), ("w", PresetValue::Majority)]),
+        offer(Aim::StaleRead, ("Try R = 1", "With R = 1"), &[("r", PresetValue::Exactly(1))]),
+        offer(Aim::OverwrittenWrite, KEEP_LAST, &[("versions", PresetValue::Choice("timestamps"))]),
+    ],
+    recovery: RECOVERY,
     ..Profile::DEFAULT
 };

@@ -6,7 +6,6 @@
 
 use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::Fix;
 use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;
 
@@ -30,7 +29,6 @@ impl Quorum {
         }
         let expired = self.merge(self.disk.expired.get(&key), held);
         self.disk.expired.insert(key, expired);
-        self.disk.hands_over_expired.set(context.revision().has(Fix::ExpiredTombstonesMove));
         self.disk.copies.remove(&key);
         self.sync(context);
         context.note(NOTE_EXPIRED);

@@ -358,7 +358,7 @@ impl Quorum {
         let tried = relay.tried;
         let coordinators = self.coordinators(self.rules.level(request), request.call.key());
         let mut untried: Vec<NodeId> = coordinators.filter(|node| !tried.contains(*node)).collect();
-        self.sort_nearest_first(&mut untried, context);
+        self.sort_nearest_first(&mut untried);
         let Some(&node) = self.trusted_first(untried.into_iter(), context).first() else { return };
         self.start_measuring(node, op, context);
         context.send(node, Message::Forward(request, token));

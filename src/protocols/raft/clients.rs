@@ -4,7 +4,6 @@
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{Answer, HealthCheck, Readiness, Request};
-use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_watch_macro::watched;
 
 use super::about::{ReadMode, Routing};
@@ -38,14 +37,12 @@ impl Raft {
             return self.accept(request, hops, context);
         }
         // A redirect names only one member, and a spare node can't tell whether that one is running.
-        let must_forward =
-            self.leader.is_none() && context.revision().includes(LaterFix::SpareNeverRedirects);
-        let routing = if must_forward { Routing::Forward } else { self.settings.routing };
+        let routing = if self.leader.is_none() { Routing::Forward } else { self.settings.routing };
         match (self.leader.or_else(|| self.member_to_ask(request, 0)), routing) {
             (Some(leader), Routing::Redirect) => context.reply(request, Answer::Redirect(leader)),
             (Some(leader), Routing::Forward) if hops < MAX_HOPS => {
                 context.send(leader, Message::Forward { request, hops: hops + 1 });
-                if self.leader.is_none() && context.revision().has(Fix::SpareAsksSeveralMembers) {
+                if self.leader.is_none() {
                     // Any minority of the members may be down. The leader executes the request only once.
                     let minority = self.members().count() - self.members().majority();
                     for member in (1..=minority).filter_map(|next| self.member_to_ask(request, next)) {

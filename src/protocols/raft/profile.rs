@@ -1,9 +1,10 @@
 //! How the lab and the command line present Raft.
 
+use crate::profile::alternatives::{Aim, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
-use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
+use crate::profile::{Coordinator, Counted, Preset, PresetValue, Profile, WriteCost};
 
-pub(crate) static RECOVERY: Recovery = Recovery {
+const RECOVERY: Recovery = Recovery {
     messages: &[
         ("PreVote", MessageRole::VoteRequest),
         ("RequestVote", MessageRole::VoteRequest),
@@ -68,5 +69,12 @@ pub(crate) static PROFILE: Profile = Profile {
     advanced_parameters: &["first_leader", "announce_commits", "read_batches"],
     at_levels: Some(super::about::at_levels),
     flaws: super::Flaw::ALL,
+    replication_messages: &["Append", "InstallSnapshot"],
+    alternatives: &[offer(
+        Aim::FreshRead,
+        ("Read at the leader", "At the leader"),
+        &[("reads", PresetValue::Choice("read-index"))],
+    )],
+    recovery: RECOVERY,
     ..Profile::DEFAULT
 };

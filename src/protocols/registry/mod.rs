@@ -9,11 +9,9 @@ use netsplit_sim::protocol::{About, Contract, Joining, Parameter, Protocol, Rang
 use netsplit_sim::setup::Setup;
 
 use crate::portable::Portable;
-use crate::profile::recovery::Recovery;
 use crate::profile::{AtLevels, Profile, Purpose};
 use crate::{
-    ALL, AT_LEVELS, CONTROLLER_CHOICES, HAVE_LEADERS, HAVE_REGISTERS, PROFILES, PURPOSES, RECOVERIES,
-    scripted, sharded,
+    ALL, AT_LEVELS, CONTROLLER_CHOICES, HAVE_LEADERS, HAVE_REGISTERS, PROFILES, PURPOSES, scripted, sharded,
 };
 
 /// Everything that is needed to run a protocol without knowing its type.
@@ -54,11 +52,6 @@ impl Entry {
     /// The protocol's profile. It is a lookup and not a field, so that a page that never calls this links no profiles.
     pub fn profile(&self) -> &'static Profile {
         PROFILES.get(usize::from(self.index)).copied().unwrap_or(&scripted::PROFILE)
-    }
-
-    /// The roles of the protocol's messages and notes in a recovery.
-    pub fn recovery(&self) -> &'static Recovery {
-        RECOVERIES.get(usize::from(self.index)).copied().unwrap_or(&Recovery::NONE)
     }
 
     /// The parameters with which the lab starts it: the defaults, except for its [`Profile::lab_choices`].
@@ -160,16 +153,6 @@ macro_rules! register {
 
         /// By [`Entry::index`].
         static PROFILES: &[&profile::Profile] = &[$(&$module::profile::PROFILE),*];
-
-        /// The default. A profile that has its own shadows it.
-        static RECOVERY: profile::recovery::Recovery = profile::recovery::Recovery::NONE;
-
-        /// By [`Entry::index`].
-        static RECOVERIES: &[&profile::recovery::Recovery] = &[$({
-            #[allow(unused_imports, reason = "not every profile has one")]
-            use $module::profile::*;
-            &RECOVERY
-        }),*];
 
         /// By [`Entry::index`].
         static HAVE_LEADERS: &[bool] = &[$($module::profile::PROFILE.coordinator.is_one_node()),*];

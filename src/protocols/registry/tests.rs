@@ -100,8 +100,8 @@ fn every_protocol_has_complete_presets() {
 
 #[test]
 fn replication_messages_are_messages_of_their_protocol() {
-    for about in ALL.iter().map(|entry| (entry.about)()) {
-        for name in crate::profile::replication_messages(about.id) {
+    for (about, profile) in ALL.iter().map(|entry| ((entry.about)(), entry.profile())) {
+        for name in profile.replication_messages {
             assert!(about.messages.iter().any(|kind| kind.name == *name), "{}: no {name}", about.id);
         }
     }
@@ -178,7 +178,7 @@ fn only_the_built_in_protocol_has_no_module() {
 #[test]
 fn a_recovery_names_only_what_its_protocol_has() {
     for entry in ALL {
-        let (about, recovery) = ((entry.about)(), entry.recovery());
+        let (about, recovery) = ((entry.about)(), &entry.profile().recovery);
         for (name, _) in recovery.messages {
             assert!(about.messages.iter().any(|kind| kind.name == *name), "{name}");
         }

@@ -1,13 +1,9 @@
 //! The messages, timers and notes of the sharding layer.
-//!
-//! The numbers of kinds are part of the run hash. The layer's first kinds come before those of the shards' protocol, so kinds
-//! that were added later come after them. Kinds that a protocol has gained since then come last.
 
 use std::rc::Rc;
 
-use netsplit_sim::protocol::{About, Kind, Protocol};
+use netsplit_sim::protocol::{About, Protocol};
 
-use super::member::MemberEffects;
 use crate::describe::kinds;
 
 /// Indices into [`About::notes`].
@@ -24,6 +20,13 @@ pub mod note {
     pub const MERGED: u8 = 9;
     pub const REPLACED: u8 = 10;
     pub const RESUMED: u8 = 11;
+    pub const ELECTED: u8 = 12;
+    pub const MEMBERS_CHANGED: u8 = 13;
+    pub const ABORTED: u8 = 14;
+    pub const UNSEALED: u8 = 15;
+    pub const PROMOTED: u8 = 16;
+    pub const DROPPED: u8 = 17;
+    pub const ADDED: u8 = 18;
 }
 
 const NOTES: &[(&str, &str)] = &[
@@ -39,6 +42,19 @@ const NOTES: &[(&str, &str)] = &[
     ("joined ranges", "Two small adjacent ranges were merged."),
     ("took a node out", "A node was unresponsive for too long, so other nodes take over its shards."),
     ("resumed a transfer", "After a crash, a transfer resumes where it stopped."),
+    ("leads the controller", "The controller’s members have elected this node."),
+    ("controller changed", "A node has joined or left the controller."),
+    (
+        "aborted a handover",
+        "The handover can’t finish as planned, so the old shards serve again until it is retried.",
+    ),
+    ("unsealed", "This replica serves requests again, because its handover was aborted."),
+    ("promoted a replica", "The controller has chosen a new primary, or a new head of the chain."),
+    (
+        "dropped a replica",
+        "The controller has taken a replica out of its group, so writes no longer wait for it.",
+    ),
+    ("added a replica", "The controller has put a replica back into its group."),
 ];
 
 const TIMERS: &[(&str, &str)] = &[
@@ -47,6 +63,8 @@ const TIMERS: &[(&str, &str)] = &[
     ("Retry", "Resend the messages that got no response."),
     ("Linger", "Send the current batch of messages."),
     ("Deadline", "Respond to a query with the results so far."),
+    ("Controller", "A timer of the controller’s Raft group expires."),
+    ("Controller heartbeat", "Send the controller a heartbeat."),
 ];
 
 const MESSAGES: &[(&str, &str)] = &[
@@ -68,6 +86,16 @@ const MESSAGES: &[(&str, &str)] = &[
     ("Installed", "Each member of a new shard has all the data that the shard starts with."),
     ("Finished", "A new shard is ready to take over."),
     ("Batch", "Several messages sent as one."),
+    // From here on, in the order of `Control`.
+    ("Controller", "The controller’s members elect a leader, or replicate its decisions."),
+    ("Controller leader", "The controller’s leader tells a node where to send its reports."),
+    ("Ping", "A node checks whether a replica is responding."),
+    ("Pong", "A node responds to a ping, or announces that it was promoted by force."),
+    ("Want data", "A member that missed its shard’s handover asks the others for the initial data."),
+    (
+        "Controller heartbeat",
+        "A node tells the controller that it is alive, and which change of members it proposes.",
+    ),
 ];
 
 /// The layer's messages and timers that a client's request can pass through.
@@ -111,99 +139,13 @@ fn has_layer(about: &About) -> bool {
     about.messages.get(2).is_some_and(|kind| kind.name == MESSAGES[2].0)
 }
 
-/// Indices into [`LATER_NOTES`].
-pub(super) mod later_note {
-    pub(in crate::sharded) const ELECTED: u8 = 0;
-    pub(in crate::sharded) const MEMBERS_CHANGED: u8 = 1;
-    pub(in crate::sharded) const ABORTED: u8 = 2;
-    pub(in crate::sharded) const UNSEALED: u8 = 3;
-    pub(in crate::sharded) const PROMOTED: u8 = 4;
-    pub(in crate::sharded) const DROPPED: u8 = 5;
-    pub(in crate::sharded) const ADDED: u8 = 6;
-}
+/// The label of the first kind of [`super::message::Control`].
+pub(super) const FIRST_CONTROL: u8 = 18;
 
-const LATER_NOTES: &[(&str, &str)] = &[
-    ("leads the controller", "The controller’s members have elected this node."),
-    ("controller changed", "A node has joined or left the controller."),
-    (
-        "aborted a handover",
-        "The handover can’t finish as planned, so the old shards serve again until it is retried.",
-    ),
-    ("unsealed", "This replica serves requests again, because its handover was aborted."),
-    ("promoted a replica", "The controller has chosen a new primary, or a new head of the chain."),
-    (
-        "dropped a replica",
-        "The controller has taken a replica out of its group, so writes no longer wait for it.",
-    ),
-    ("added a replica", "The controller has put a replica back into its group."),
-];
-
-const LATER_TIMERS: &[(&str, &str)] = &[
-    ("Controller", "A timer of the controller’s Raft group expires."),
-    ("Controller heartbeat", "Send the controller a heartbeat."),
-];
-
-/// In the order of [`super::message::Control`].
-const LATER_MESSAGES: &[(&str, &str)] = &[
-    ("Controller", "The controller’s members elect a leader, or replicate its decisions."),
-    ("Controller leader", "The controller’s leader tells a node where to send its reports."),
-    ("Ping", "A node checks whether a replica is responding."),
-    ("Pong", "A node responds to a ping, or announces that it was promoted by force."),
-    ("Want data", "A member that missed its shard’s handover asks the others for the initial data."),
-    (
-        "Controller heartbeat",
-        "A node tells the controller that it is alive, and which change of members it proposes.",
-    ),
-];
-
-/// By protocol: how many of its messages, timers and notes come before the layer's later kinds. Stored run hashes rely on these
-/// numbers. For any other protocol, all of them do.
-const EARLIER_KINDS: &[(&str, [u8; 3])] = &[
-    ("single", [1, 0, 0]),
-    ("primary-backup", [14, 4, 9]),
-    ("quorum", [13, 7, 10]),
-    ("abd", [4, 2, 4]),
-    ("gossip", [7, 1, 5]),
-    ("raft", [11, 9, 18]),
-];
-
-/// The numbers of the first of the layer's later kinds.
-#[derive(Clone, Copy)]
-pub(super) struct LaterKinds {
-    pub(super) messages: u8,
-    pub(super) timers: u8,
-    pub(super) notes: u8,
-}
-
-impl LaterKinds {
-    pub(super) fn after(protocol: &About) -> Self {
-        let all = [&protocol.messages, &protocol.timers, &protocol.notes].map(|kinds| kinds.len() as u8);
-        let known = EARLIER_KINDS.iter().find(|(id, _)| *id == protocol.id);
-        let [messages, timers, notes] = known.map_or(all, |(_, counts)| *counts);
-        Self { messages: OWN_MESSAGES + messages, timers: OWN_TIMERS + timers, notes: OWN_NOTES + notes }
-    }
-
-    /// Moves a member's newest kinds behind the layer's later ones.
-    pub(super) fn renumber(self, effects: &mut MemberEffects) {
-        let skip = |kind: &mut u8, first: u8, later: &[(&str, &str)]| {
-            *kind += if *kind >= first { later.len() as u8 } else { 0 };
-        };
-        effects
-            .sends
-            .iter_mut()
-            .for_each(|(_, wire)| skip(&mut wire.label.kind, self.messages, LATER_MESSAGES));
-        effects.timers.iter_mut().for_each(|(_, _, label)| skip(label, self.timers, LATER_TIMERS));
-        effects.notes.iter_mut().for_each(|note| skip(note, self.notes, LATER_NOTES));
-    }
-
-    /// By label: whether a kind of message belongs to the controller or to failure detection.
-    pub(super) fn control_kinds(self) -> Rc<[bool]> {
-        let own = MESSAGES
-            .iter()
-            .map(|(name, _)| ["Map", "Want map", "Report", "Alive", "Finished"].contains(name));
-        let protocol = (OWN_MESSAGES..self.messages).map(|_| false);
-        own.chain(protocol).chain(LATER_MESSAGES.iter().map(|_| true)).collect()
-    }
+/// By label: whether a kind of message belongs to the controller or to failure detection.
+pub(super) fn control_kinds() -> Rc<[bool]> {
+    let manages = |name| ["Map", "Want map", "Report", "Alive", "Finished"].contains(name);
+    (0..).zip(MESSAGES).map(|(label, (name, _))| label >= FIRST_CONTROL || manages(name)).collect()
 }
 
 // The kinds of the shards' own protocol come after these.
@@ -216,16 +158,10 @@ pub fn about<P: Protocol>() -> About {
     with_layer(P::about())
 }
 
-/// A protocol's description, with the sharding layer's kinds around its own.
+/// A protocol's description, with the sharding layer's kinds before its own.
 pub fn with_layer(mut about: About) -> About {
-    let later = LaterKinds::after(&about);
-    let insert =
-        |own, at: u8, all: &mut Vec<Kind>| _ = all.splice(usize::from(at)..usize::from(at), kinds(own));
-    insert(MESSAGES, 0, &mut about.messages);
-    insert(TIMERS, 0, &mut about.timers);
-    insert(NOTES, 0, &mut about.notes);
-    insert(LATER_MESSAGES, later.messages, &mut about.messages);
-    insert(LATER_TIMERS, later.timers, &mut about.timers);
-    insert(LATER_NOTES, later.notes, &mut about.notes);
+    about.messages.splice(..0, kinds(MESSAGES));
+    about.timers.splice(..0, kinds(TIMERS));
+    about.notes.splice(..0, kinds(NOTES));
     about
 }

@@ -3,7 +3,6 @@
 use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Context, Promotion};
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sharding::ShardId;
 use netsplit_watch_macro::watched;
 
@@ -32,7 +31,7 @@ impl Sharded {
             let place = target.map(|node| place(node).map(|place| NodeId(place as u16)));
             // A shard ignores a command whose target isn't one of its members.
             let Some(target) = place.map_or(Some(None), |place| place.map(Some)) else { continue };
-            if is_forced && self.would_escape_seal(id, context) {
+            if is_forced && self.would_escape_seal(id) {
                 context.explain(crate::texts::IS_HANDED_OVER);
                 continue;
             }
@@ -45,9 +44,8 @@ impl Sharded {
     }
 
     /// Whether a forced promotion would make a primary that a handover doesn't seal, and whose writes it would lose.
-    fn would_escape_seal(&self, id: ShardId, context: &Context<'_, Self>) -> bool {
+    fn would_escape_seal(&self, id: ShardId) -> bool {
         self.supervision().is_some()
-            && context.revision().includes(LaterFix::ForceNeedsNoController)
             && self.disk.records.map.moves.iter().any(|moved| moved.sealing && moved.from.contains(&id))
     }
 
@@ -59,7 +57,7 @@ impl Sharded {
         };
         let mut view = ReplicaView::default();
         member.view(&mut view);
-        if view.leads && context.revision().includes(LaterFix::ForcedPrimaryAnnouncesItself) {
+        if view.leads {
             for node in self.others().filter(|node| !copy.shard.members.contains(node)) {
                 self.send_control(node, Control::Forced(id), context);
             }

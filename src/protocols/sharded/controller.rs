@@ -9,11 +9,9 @@ use netsplit_sim::action::Reshape;
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::{Move, ShardId, ShardMap};
 use netsplit_watch_macro::watched;
 
-use super::about::later_note;
 use super::membership::Heartbeat;
 use super::message::{Message, Report};
 use super::shard_map::{self, ControllerState};
@@ -128,9 +126,7 @@ impl Sharded {
         let Some(state) = self.leader_state() else { return };
         // The parameters may have changed while there was no leader.
         let parameters = |layout: &Layout| (layout.scheme, layout.common.clone(), layout.own.clone());
-        if context.revision().has(Fix::ControllerIsReplicated)
-            && parameters(&state.layout) != parameters(&self.layout)
-        {
+        if parameters(&state.layout) != parameters(&self.layout) {
             self.apply_parameters(context);
         }
         let after = self.layout.replace().map(|after| (after.0 / REPORT.0).max(SILENT.into()));
@@ -187,7 +183,7 @@ impl Sharded {
     /// Aborts the handover if a node that it needs has failed, or if it takes too long, as it does when a link between two of
     /// its nodes is cut. The sealed shards would otherwise wait for the repair.
     fn abort_if_stuck(&mut self, context: &mut Context<'_, Self>) {
-        let may_abort = context.revision().has(Fix::HandoverCanBeAborted) && !self.has(Flaw::NeverAborts);
+        let may_abort = !self.has(Flaw::NeverAborts);
         let Some(state) = self.leader_state().filter(|_| may_abort) else { return };
         let is_stuck = |moved: &Move| {
             let members = &moved.to.members;
@@ -207,22 +203,19 @@ impl Sharded {
             let mut state = ControllerState::clone(&state);
             let mut map = shard_map::aborted(&mut state);
             map.version += 1;
-            context.note(self.later.notes + later_note::ABORTED);
+            context.note(note::ABORTED);
             self.decide_map(state, map, context);
         }
     }
 
-    /// A new shard is ready to take over. If handovers can be aborted, all new shards take over together, because an old shard
+    /// A new shard is ready to take over. All new shards take over together, because an old shard
     /// that has given away some of its keys can't serve again.
     pub(super) fn on_finished(&mut self, shard: ShardId, context: &mut Context<'_, Self>) {
         let Some(state) = self.leader_state() else { return };
-        let mut switching = vec![shard];
-        if context.revision().has(Fix::HandoverCanBeAborted) {
-            self.observed.ready.insert(shard);
-            switching = state.map.moves.iter().map(|moved| moved.to.id).collect();
-            if switching.is_empty() || !switching.iter().all(|id| self.observed.ready.contains(id)) {
-                return;
-            }
+        self.observed.ready.insert(shard);
+        let switching: Vec<_> = state.map.moves.iter().map(|moved| moved.to.id).collect();
+        if switching.is_empty() || !switching.iter().all(|id| self.observed.ready.contains(id)) {
+            return;
         }
         let switch = |map: ShardMap, id| shard_map::after(&map, &state.layout, id);
         if let Some(map) = switching.into_iter().try_fold(ShardMap::clone(&state.map), switch) {
@@ -242,12 +235,7 @@ impl Sharded {
         if let Err(reason) = result {
             context.note(note::REFUSED);
             context.explain(reason);
-            if context.revision().has(Fix::ControllerIsReplicated) {
-                self.decide(
-                    ControllerState { last_change: number, ..ControllerState::clone(&state) },
-                    context,
-                );
-            }
+            self.decide(ControllerState { last_change: number, ..ControllerState::clone(&state) }, context);
         }
     }
 
@@ -275,13 +263,11 @@ impl Sharded {
         change(&mut state.layout)?;
         state.last_change = number.unwrap_or(state.last_change);
         let mut map = shard_map::next(&mut state, old);
-        if context.revision().has(Fix::HandoverCanBeAborted) {
-            state.doomed.clear();
-            if map.moves != old.moves && old.moves.iter().any(|moved| moved.sealing) {
-                context.note(self.later.notes + later_note::ABORTED);
-                let aborted = shard_map::aborted(&mut state);
-                map = shard_map::next(&mut state, &aborted);
-            }
+        state.doomed.clear();
+        if map.moves != old.moves && old.moves.iter().any(|moved| moved.sealing) {
+            context.note(note::ABORTED);
+            let aborted = shard_map::aborted(&mut state);
+            map = shard_map::next(&mut state, &aborted);
         }
         if map.moves != old.moves || map.nodes != old.nodes || map.picture != old.picture {
             state.map = Rc::new(map);

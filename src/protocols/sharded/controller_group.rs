@@ -12,7 +12,7 @@ use netsplit_sim::protocol::{Context, Protocol};
 use netsplit_sim::sharding::{ControllerRole, ControllerStatus};
 use netsplit_watch_macro::watched;
 
-use super::about::later_note;
+use super::about::note;
 use super::controller::Observations;
 use super::message::Control;
 use super::shard_map::ControllerState;
@@ -133,7 +133,7 @@ impl Sharded {
         let Some(raft) = &mut self.disk.raft else { return };
         let effects = context.environment().within(None, |inner| handler(raft, inner));
         for (after, timer, id) in effects.timers {
-            context.set_timer_as(id, after, Timer::Controller { timer, label: self.later.timers });
+            context.set_timer_as(id, after, Timer::Controller(timer));
         }
         effects.cancelled.into_iter().for_each(|timer| context.cancel_timer(timer));
         if effects.synced {
@@ -146,7 +146,7 @@ impl Sharded {
             self.take_office(context);
         }
         if effects.notes.contains(&raft::note::MEMBERS_CHANGED) && self.is_leader() {
-            context.note(self.later.notes + later_note::MEMBERS_CHANGED);
+            context.note(note::MEMBERS_CHANGED);
         }
         let Some(map) = self.state(!self.has(Flaw::PublishesUncommitted)).map(|state| Rc::clone(&state.map))
         else {
@@ -160,7 +160,7 @@ impl Sharded {
     }
 
     fn take_office(&mut self, context: &mut Context<'_, Self>) {
-        context.note(self.later.notes + later_note::ELECTED);
+        context.note(note::ELECTED);
         self.observed = Observations::default();
         for (node, silent) in (0..).map(NodeId).zip(&mut self.silent) {
             *silent = if node == self.me || self.up.contains(&node) { 0 } else { SILENT };

@@ -8,10 +8,8 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap};
 
-use super::about::later_note;
 use super::disk::{Arrival, Copy, State};
 use super::member::{Image, Parcel};
 use super::message::{Control, Digests, Holds, Message};
@@ -66,10 +64,8 @@ impl Sharded {
         for &from in &moved.from {
             let Some(old) = map.shard(from) else { return };
             let known = self.collecting.or_default(to).sealed.or_default(from);
-            if context.revision().has(Fix::HandoverCanBeAborted) {
-                // A member that has failed since it was sealed can't send its data. Any other members will do, if there are enough.
-                known.retain(|member, _| !self.health.is_unresponsive(*member));
-            }
+            // A member that has failed since it was sealed can't send its data. Any other members will do, if there are enough.
+            known.retain(|member, _| !self.health.is_unresponsive(*member));
             let known = known.clone();
             for member in self.sealable(map, old).into_iter().filter(|member| !known.contains_key(member)) {
                 if member == self.me {
@@ -166,7 +162,7 @@ impl Sharded {
         }
         if missing.is_empty() {
             self.collecting.remove(&to);
-            self.install(to, image, true, context);
+            self.install(to, image, context);
             return;
         }
         for ((member, from), parts) in missing {
@@ -223,10 +219,9 @@ impl Sharded {
         self.disk.records.map.moves.iter().any(|moved| moved.to.id == to)
     }
 
-    /// Whether this node may seal for a move. If it can unseal, its own map must say so, or an older map could undo the seal.
-    pub(super) fn may_seal_for(&self, to: ShardId, context: &Context<'_, Self>) -> bool {
-        let can_unseal = context.revision().has(Fix::HandoverCanBeAborted);
-        self.disk.records.map.moves.iter().any(|moved| moved.to.id == to && (moved.sealing || !can_unseal))
+    /// Whether this node may seal for a move. Its own map must say so, or an older map could undo the seal.
+    pub(super) fn may_seal_for(&self, to: ShardId) -> bool {
+        self.disk.records.map.moves.iter().any(|moved| moved.to.id == to && moved.sealing)
     }
 
     /// Restarts the sealed replicas whose handover the controller has aborted. No new shard has served their keys, and none of
@@ -244,7 +239,7 @@ impl Sharded {
                 self.disk.drop_copy(id);
             } else if let Some(copy) = self.disk.copy(id) {
                 copy.state = State::Serving;
-                context.note(self.later.notes + later_note::UNSEALED);
+                context.note(note::UNSEALED);
                 self.reboot_member(id);
                 self.with_member(id, context, |member, around| member.start(around));
             }
@@ -368,7 +363,7 @@ impl Sharded {
                 settled.iter().filter_map(|(part, digest)| Some((*part, here(part, *digest)?.clone())));
             let image = image.collect();
             self.collecting.remove(&shard);
-            self.install(shard, image, false, context);
+            self.install(shard, image, context);
             self.send(by, Message::Installed { shard }, context);
         } else {
             self.collecting.or_default(shard).settled = Some((by, Rc::clone(settled)));
@@ -377,7 +372,7 @@ impl Sharded {
     }
 
     /// Starts this node's replica of a new shard.
-    fn install(&mut self, id: ShardId, mut image: Image, collector: bool, context: &mut Context<'_, Self>) {
+    fn install(&mut self, id: ShardId, mut image: Image, context: &mut Context<'_, Self>) {
         if self.has(Flaw::SkipsWhenResumed) && self.resumed {
             image.pop_last();
         }
@@ -389,8 +384,7 @@ impl Sharded {
         copy.installed = vec![me];
         let image = Rc::new(image);
         // A member that missed the handover may need the data after the collector has failed.
-        let keeps_image = collector || context.revision().has(Fix::HandoverCanBeAborted);
-        copy.image = keeps_image.then(|| Rc::clone(&image));
+        copy.image = Some(Rc::clone(&image));
         let fitted = self.fitted(&self.inner, &members);
         let member = (self.family.make)(place, members.len() as u16, &fitted, Some((id.0, &image)));
         self.disk.members.insert(id, member);

@@ -9,7 +9,6 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_sim::sharding::Move;
 use netsplit_watch_macro::watched;
 
@@ -68,35 +67,29 @@ impl Health {
 impl Sharded {
     pub(super) fn on_report_timer(&mut self, context: &mut Context<'_, Self>) {
         self.send_report(true, context);
-        if context.revision().includes(LaterFix::RoutesAreProbed) {
-            self.probe_routes(context);
+        self.probe_routes();
+        for node in self.health.tick() {
+            self.send_control(node, Control::Ping, context);
         }
-        if context.revision().has(Fix::NodesRouteByThemselves) {
-            for node in self.health.tick() {
-                self.send_control(node, Control::Ping, context);
-            }
-        }
-        if context.revision().has(Fix::HandoverCanBeAborted) {
-            self.request_missed_data(context);
-        }
+        self.request_missed_data(context);
     }
 
-    fn probe_routes(&mut self, context: &Context<'_, Self>) {
+    fn probe_routes(&mut self) {
         self.health.without_controller =
             if self.is_leader() { 0 } else { self.health.without_controller + 1 };
         if self.health.without_controller > CONTROLLER_LOST {
             let (map, me) = (Rc::clone(&self.disk.records.map), self.me);
             for shard in map.shards.iter().filter(|shard| !shard.members.contains(&me)) {
                 // This expects a response from the chosen replica, so the replica gets pings.
-                self.target(shard, context);
+                self.target(shard);
             }
         }
     }
 
-    /// Reports without waiting for the timer. Before revision 6 this counted as an interval too, so a fast transfer could make
+    /// Reports without waiting for the timer. It doesn't count as an interval, or a fast transfer would make
     /// healthy nodes look silent.
     pub(super) fn report(&mut self, context: &mut Context<'_, Self>) {
-        self.send_report(!context.revision().has(Fix::ControllerIsReplicated), context);
+        self.send_report(false, context);
     }
 
     /// Tells the controller what this node has served and copied.

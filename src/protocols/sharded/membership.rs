@@ -7,11 +7,10 @@ use std::rc::Rc;
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sharding::{Membership, Shard, ShardId, ShardMap};
 use netsplit_watch_macro::watched;
 
-use super::about::later_note;
+use super::about::note;
 use super::message::{Control, ReplicaReport};
 use super::next_membership::{Liveness, Replica, next_membership};
 use super::shard_map::ControllerState;
@@ -39,7 +38,7 @@ impl Sharded {
 
     pub(super) fn schedule_heartbeat(&self, context: &mut Context<'_, Self>) {
         if let Some(supervision) = self.supervision() {
-            context.set_timer(supervision.heartbeat, Timer::Heartbeat { label: self.later.timers + 1 });
+            context.set_timer(supervision.heartbeat, Timer::Heartbeat);
         }
     }
 
@@ -135,8 +134,6 @@ impl Sharded {
 
     /// Records how a committed map changes the memberships.
     pub(super) fn note_epochs(&self, map: &ShardMap, context: &mut Context<'_, Self>) {
-        // A forced epoch can have the same number as the one before it.
-        let may_be_forced = context.revision().includes(LaterFix::ForceNeedsNoController);
         for (id, new) in &map.memberships.0 {
             let Some(old) = map.shard(*id).map(|shard| self.disk.records.map.membership(shard)) else {
                 continue;
@@ -145,15 +142,13 @@ impl Sharded {
                 one.members.iter().any(|member| !other.members.contains(member))
             };
             for (has_happened, note) in [
-                (has_more(&old, new), later_note::DROPPED),
-                (has_more(new, &old), later_note::ADDED),
-                (
-                    new.leader_since != old.leader_since || may_be_forced && new.leader() != old.leader(),
-                    later_note::PROMOTED,
-                ),
+                (has_more(&old, new), note::DROPPED),
+                (has_more(new, &old), note::ADDED),
+                // A forced epoch can have the same number as the one before it.
+                (new.leader_since != old.leader_since || new.leader() != old.leader(), note::PROMOTED),
             ] {
                 if has_happened {
-                    context.note(self.later.notes + note);
+                    context.note(note);
                 }
             }
         }

@@ -7,6 +7,7 @@ use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::protocol::{Answer, Label, Protocol, Request, SessionToken, Token};
 use netsplit_sim::sharding::{ShardId, ShardMap};
 
+use super::about::FIRST_CONTROL;
 use super::member::{Parcel, Wire};
 use crate::portable::Part;
 use crate::raft;
@@ -112,11 +113,7 @@ pub enum Message {
         shard: ShardId,
     },
     Batch(Vec<Self>),
-    /// `kind` is its label, which depends on the shards' protocol.
-    Control {
-        kind: u8,
-        control: Control,
-    },
+    Control(Control),
     /// In a single group: a message of its protocol.
     Own(Wire),
     /// In a single group: the controller's background traffic, which a diagram treats like heartbeats.
@@ -140,7 +137,7 @@ pub enum Control {
 }
 
 /// One replica's part of a heartbeat.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Hash)]
 pub struct ReplicaReport {
     pub shard: ShardId,
     pub standing: Standing,
@@ -148,15 +145,16 @@ pub struct ReplicaReport {
     pub newest_leader: Option<(u64, NodeId)>,
 }
 
-/// Messages are part of a run's hash, and the runs of stored links had no `newest_leader`.
-impl std::hash::Hash for ReplicaReport {
-    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
-        (self.shard, self.standing).hash(state);
-    }
-}
-
 impl Control {
-    pub(super) fn index(&self) -> u8 {
+    fn bytes(&self) -> u32 {
+        match self {
+            Self::Raft(message) => <raft::Raft as Protocol>::label(message).bytes + message.decision_bytes(),
+            Self::Heartbeat(standings) => SMALL + 32 * standings.len() as u32,
+            _ => SMALL,
+        }
+    }
+
+    fn index(&self) -> u8 {
         match self {
             Self::Raft(_) => 0,
             Self::Leader(_) => 1,
@@ -273,15 +271,9 @@ impl Message {
             Self::Settled { parts, .. } => own(14, SMALL + 12 * parts.len() as u32, None),
             Self::Installed { .. } => own(15, SMALL, None),
             Self::Finished { .. } => own(16, SMALL, None),
-            Self::Control { kind, control: Control::Raft(message) } => {
-                own(*kind, <raft::Raft as Protocol>::label(message).bytes + message.decision_bytes(), None)
-            }
-            Self::Control { kind, control: Control::Heartbeat(standings) } => {
-                own(*kind, SMALL + 32 * standings.len() as u32, None)
-            }
             Self::Own(wire) => wire.label,
             Self::Routine(message) => message.label(),
-            Self::Control { kind, .. } => own(*kind, SMALL, None),
+            Self::Control(control) => own(FIRST_CONTROL + control.index(), control.bytes(), None),
             Self::Batch(messages) => {
                 let labels = messages.iter().map(Self::label);
                 own(17, SMALL + labels.map(|label| label.bytes).sum::<u32>(), None)

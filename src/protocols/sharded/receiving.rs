@@ -59,7 +59,7 @@ impl Sharded {
                 continue;
             }
             let Some(old) = map.shard(from) else { break true };
-            let holder = self.target(old, context);
+            let holder = self.target(old);
             if self.sent.insert(Sent::Pull(moved.to.id, from)) {
                 self.send(holder, Message::Pull { to: moved.to.id, from, after }, context);
             }

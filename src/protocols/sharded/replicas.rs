@@ -5,7 +5,6 @@ use std::rc::Rc;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Context;
-use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::{ShardId, ShardMap};
 use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;
@@ -93,9 +92,7 @@ impl Sharded {
         }
         self.save(context);
         self.announce_epochs(&before, context);
-        if context.revision().has(Fix::HandoverCanBeAborted) {
-            self.unseal_aborted(context);
-        }
+        self.unseal_aborted(context);
         self.try_held(context);
         self.step_after(Span(1), context);
     }

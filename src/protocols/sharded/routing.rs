@@ -9,7 +9,6 @@ use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::{
     Answer, Context, HealthCheck, Level, Load, Readiness, Request, SessionToken, Token,
 };
-use netsplit_sim::revision::{Fix, LaterFix};
 use netsplit_sim::sharding::{Shard, ShardId};
 
 use super::message::{Job, Message, asking_node};
@@ -50,7 +49,7 @@ impl Sharded {
             }
             return;
         }
-        let to = self.target(shard, context);
+        let to = self.target(shard);
         self.traffic.passed_on += 1;
         match job {
             Job::One { request, .. }
@@ -71,12 +70,8 @@ impl Sharded {
     }
 
     /// Chooses the replica for a request, and expects a response from it.
-    pub(super) fn target(&mut self, shard: &Shard, context: &Context<'_, Self>) -> NodeId {
-        let to = if context.revision().has(Fix::NodesRouteByThemselves) {
-            self.preferred_replica(shard)
-        } else {
-            shard.members.iter().copied().min_by_key(|node| !self.up.contains(node)).unwrap_or(self.me)
-        };
+    pub(super) fn target(&mut self, shard: &Shard) -> NodeId {
+        let to = self.preferred_replica(shard);
         self.health.expect(to);
         to
     }
@@ -182,9 +177,7 @@ impl Sharded {
     }
 
     fn run_or_forward(&mut self, from: NodeId, shard: ShardId, job: Job, context: &mut Context<'_, Self>) {
-        if context.revision().includes(LaterFix::QueryIsForwardedWhole)
-            && let Some(leader) = self.leader_for_query(from, &job)
-        {
+        if let Some(leader) = self.leader_for_query(from, &job) {
             let version = self.disk.records.map.version;
             return self.send(leader, Message::Forward { job, version }, context);
         }

@@ -9,7 +9,6 @@ use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::OpId;
 use netsplit_sim::protocol::{Answer, Ask, Context, Protocol, Request, SessionToken};
-use netsplit_sim::revision::Fix;
 use netsplit_sim::sharding::ShardId;
 
 use super::message::{Job, Message, asker};
@@ -43,7 +42,7 @@ impl Sharded {
         );
         context.set_timer(self.layout.deadline(), Timer::Deadline(query));
         // This node's own parts wait in its queue, so that the other shards don't wait for them.
-        let queues_own = context.has_service_time() && context.revision().has(Fix::WorkIsChargedWhereDone);
+        let queues_own = context.has_service_time();
         let session = SessionToken::from_token(context.token().as_ref());
         for job in self.by_shard(Job::Parts(parts, session)) {
             if queues_own && job.key().is_some_and(|key| self.keeps_key(key)) {

@@ -3,8 +3,7 @@
 use crate::profile::recovery::{NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Offered, Preset, Profile, WriteCost};
 
-pub(crate) static RECOVERY: Recovery =
-    Recovery { notes: &[("in doubt", NoteRole::InDoubt)], ..Recovery::NONE };
+const RECOVERY: Recovery = Recovery { notes: &[("in doubt", NoteRole::InDoubt)], ..Recovery::NONE };
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("two-phase-commit"),
@@ -29,5 +28,6 @@ pub(crate) static PROFILE: Profile = Profile {
     drawn_timers: &["Votes", "Verdict"],
     why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
+    recovery: RECOVERY,
     ..Profile::DEFAULT
 };

@@ -20,7 +20,6 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::SiteId;
 use netsplit_sim::protocol::{About, Parameter, Range};
-use netsplit_sim::revision::Fix;
 use netsplit_sim::setup::{LinkSetup, Mix, Setup};
 use netsplit_sim::time::Time;
 
@@ -142,7 +141,6 @@ fn convert(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Built, Ve
     let has_transactions = place.is_some_and(|place| (protocols[place].about)().transactions);
     clients(&mut check, scenario, has_transactions);
     let mut setup = Setup {
-        revision: scenario.revision,
         seed: scenario.seed,
         sites: scenario.sites.clone(),
         nodes: scenario.nodes.clone(),
@@ -151,12 +149,11 @@ fn convert(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Built, Ve
         links: links(&mut check, scenario),
         keys: scenario.keys,
     };
-    if scenario.revision.has(Fix::ZeroOperationsIsNoLimit) {
-        setup
-            .clients
-            .iter_mut()
-            .for_each(|client| client.operations = client.operations.filter(|most| *most > 0));
-    }
+    // A limit of 0 is no limit.
+    setup
+        .clients
+        .iter_mut()
+        .for_each(|client| client.operations = client.operations.filter(|most| *most > 0));
     bookmarks(&mut check, scenario);
     let Some(entry) = place.and_then(|place| protocols.get(place)) else {
         let abouts: Vec<_> = protocols.iter().map(|entry| (entry.about)()).collect();

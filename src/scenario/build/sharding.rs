@@ -3,7 +3,6 @@
 use netsplit_protocols::Entry;
 use netsplit_protocols::partitioning::{self, Block, Layout, Partitioner};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::revision::{Fix, LaterFix};
 
 use super::given_values;
 use crate::build::validate::Validator;
@@ -19,11 +18,9 @@ impl Scenario {
         netsplit_protocols::find(&self.protocol.name).is_some_and(|entry| self.has_controller_with(entry))
     }
 
-    /// The key that requests for `x` go to. A user's script knows only the numbered keys, as does a shard map before revision 15,
-    /// so there it is the first of those.
+    /// The key that requests for `x` go to. A user's script knows only the numbered keys, so there it is the first of those.
     pub fn quiet_key(&self) -> Key {
-        let is_unmapped = !self.revision.includes(LaterFix::ShardsHaveQuietKey) && self.has_controller();
-        if self.protocol.script.is_some() || is_unmapped { Key(0) } else { Key::QUIET }
+        if self.protocol.script.is_some() { Key(0) } else { Key::QUIET }
     }
 
     pub(crate) fn has_controller_with(&self, entry: &Entry) -> bool {
@@ -77,15 +74,8 @@ pub(super) fn checked(check: &mut Validator, scenario: &Scenario, protocol: u16)
         values[index] = value;
     }
     set_values(&mut layout, &values);
-    if !scenario.revision.has(Fix::ControllerIsReplicated) {
-        layout.default_to_one_controller();
-    }
-    if scenario.revision.includes(LaterFix::DataStaysAtSites) {
-        let may_store = |node: &NodeId| layout.room(layout.region(*node)) != Some(0);
-        if !layout.nodes.is_empty() && !layout.nodes.iter().any(may_store) {
-            check.add("nodes", texts::ONLY_SPARES_HAVE_REPLICAS);
-        }
-        layout.keep_to_regions();
+    if !layout.nodes.is_empty() && !layout.can_store() {
+        check.add("nodes", texts::ONLY_SPARES_HAVE_REPLICAS);
     }
     (!layout.nodes.is_empty()).then_some(layout)
 }

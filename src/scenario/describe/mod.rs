@@ -114,8 +114,8 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
             texts::swapped(client, k, operation.call.writes().map_or_else(String::new, value), took)
         }
         Outcome::NotSwapped => texts::not_swapped(client, k, took),
-        Outcome::Refused(why) => texts::refused(client, wording::reason(why), took),
-        Outcome::Unknown(why) => texts::unknown(client, asked, wording::reason(why), took),
+        Outcome::Refused(why) => texts::refused(client, why, took),
+        Outcome::Unknown(why) => texts::unknown(client, asked, why, took),
     }
 }
 
@@ -167,7 +167,7 @@ pub fn tick(tick: &Tick<'_>, names: &Names) -> String {
 pub fn with_reason(mut event: String, id: EventId, cluster: &Cluster) -> String {
     for reason in cluster.reasons(id) {
         event.push_str(": ");
-        event.push_str(wording::reason(reason));
+        event.push_str(reason);
     }
     event
 }
@@ -277,4 +277,9 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
         EventKind::Started { node } => texts::started(names.node(node)),
         EventKind::Acted { .. } => texts::ACTED.to_owned(),
     }
+}
+
+/// The notice for a run that was upgraded from an earlier revision. `is_numbered`: it names a message or a request by number.
+pub fn earlier_version(is_numbered: bool) -> String {
+    [texts::EARLIER_VERSION, if is_numbered { texts::NUMBERS_MAY_DIFFER } else { "" }].concat()
 }

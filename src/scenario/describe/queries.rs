@@ -1,6 +1,5 @@
 //! Describes queries over several keys: how complete the response is, and whether two writes were atomic.
 
-use netsplit_protocols::wording;
 use netsplit_sim::history::{History, Many, Operation, Outcome, Query};
 use netsplit_sim::ids::Key;
 use netsplit_sim::protocol::About;
@@ -49,8 +48,8 @@ pub fn outcome(query: &Query, history: &History, about: &About) -> String {
     let took = units::span(returned.since(query.invoked));
     if about.transactions {
         match (parts(query, history).first().map(|part| part.outcome), query.many) {
-            (Some(Outcome::Refused(why)), _) => return texts::nothing_done(took, wording::reason(why)),
-            (Some(Outcome::Unknown(why)), _) => return texts::all_or_nothing(took, wording::reason(why)),
+            (Some(Outcome::Refused(why)), _) => return texts::nothing_done(took, why),
+            (Some(Outcome::Unknown(why)), _) => return texts::all_or_nothing(took, why),
             (_, Many::Pair { .. }) => return texts::written_together(took),
             _ => {}
         }
@@ -165,7 +164,7 @@ mod tests {
         (state(query), outcome(query, &history, &about))
     }
 
-    const LATE: Outcome = Outcome::Unknown("its shard did not answer in time");
+    const LATE: Outcome = Outcome::Unknown(netsplit_sim::reasons::SHARD_TIMEOUT);
 
     #[test]
     fn an_answer_says_whether_it_is_exact_or_partial() {

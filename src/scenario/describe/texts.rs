@@ -114,6 +114,8 @@ texts! {
     noted(node, note) = "{node}: {note}";
     UNKNOWN_NOTE = "unknown event";
     on_hold(message) = "held: {message}";
+    EARLIER_VERSION = "This run was made with an earlier version of Netsplit, so its figures may differ from the original’s.";
+    NUMBERS_MAY_DIFFER = " It names a message or a request by number, which may now be another one.";
     released(message) = "released: {message}";
     local_event(node) = "{node} had a local event";
     sent_message(node, receivers) = "{node} sent a message to {receivers}";

@@ -52,7 +52,7 @@ impl Scenario {
         }
         self.add_to_partitions(id.into(), SiteId(client.region));
         self.insert_step(at, Action::SetPace(id, client.pace));
-        self.clients.push(Client { pace: Pace::ABSENT, ..client });
+        self.clients.push(Client { pace: Pace::Absent, ..client });
         id
     }
 

@@ -9,4 +9,5 @@ pub(crate) mod serde_impl;
 pub mod text;
 pub mod toml_tree;
 pub mod tree;
+pub mod upgrade;
 pub(crate) mod write;

@@ -1,5 +1,5 @@
 //! Implements serde's traits for a scenario, mainly for JSON. Fields, rules and problems are the same as in a scenario
-//! file, except that a missing `revision` means the first one, as in a link.
+//! file, except that a missing `revision` means the first one, as in a link or a saved run.
 
 use std::fmt;
 
@@ -7,6 +7,7 @@ use serde::de::{Error, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::format::tree::{Table, Tree, Value};
+use crate::format::{text, upgrade};
 use crate::model::Scenario;
 use crate::problem::Problem;
 use crate::problem::texts;
@@ -20,7 +21,7 @@ impl Serialize for Scenario {
 impl<'de> Deserialize<'de> for Scenario {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let tree = Tree::deserialize(deserializer)?;
-        crate::format::text::read_stored(tree).map(|(scenario, _)| scenario).map_err(|problems| {
+        text::read(&upgrade::stored(tree)).map(|(scenario, _)| scenario).map_err(|problems| {
             let lines: Vec<String> = problems.iter().map(Problem::to_string).collect();
             D::Error::custom(lines.join("\n"))
         })

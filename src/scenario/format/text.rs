@@ -2,7 +2,7 @@
 //!
 //! ```toml
 //! version = 1
-//! revision = 17         # which bug fixes apply; all of them by default
+//! revision = 18         # the newest by default; an earlier one is upgraded
 //! title = "One backup far away"
 //! seed = 7
 //!
@@ -103,13 +103,17 @@
 //! The page never calls [`parse`], so its module holds no parser of TOML: it only reads what [`crate::format::plain`] wrote.
 
 use crate::format::tree::{Tree, Value, field};
-use crate::model::Revision;
 use crate::model::limits;
 use crate::problem::texts;
 use crate::{Built, Problem, Scenario};
 
 /// Reads a scenario from text and checks it.
 pub fn parse(text: &str) -> Result<Scenario, Vec<Problem>> {
+    of_file(&tree(text)?)
+}
+
+/// The first half of [`parse`].
+pub fn tree(text: &str) -> Result<Tree, Vec<Problem>> {
     if text.len() > limits::TEXT_BYTES {
         let expected = texts::at_most_bytes(limits::TEXT_BYTES);
         return Err(vec![Problem::general(texts::expected(expected, text.len()))]);
@@ -119,8 +123,13 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Problem>> {
         let message = if text.contains('#') { texts::ONLY_COMMENTS } else { texts::EMPTY_FILE };
         return Err(vec![Problem::general(message)]);
     }
-    let (mut scenario, _) = read(&tree)?;
-    if scenario.sites.is_empty() && !scenario.links.is_empty() && !has_positions(&tree) {
+    Ok(tree)
+}
+
+/// The second half of [`parse`].
+pub fn of_file(tree: &Tree) -> Result<Scenario, Vec<Problem>> {
+    let (mut scenario, _) = read(tree)?;
+    if scenario.sites.is_empty() && !scenario.links.is_empty() && !has_positions(tree) {
         scenario.place_by_round_trips();
     }
     Ok(scenario)
@@ -135,19 +144,8 @@ fn has_positions(tree: &Tree) -> bool {
         .any(|list| matches!(list, Value::List(items) if items.iter().any(is_placed)))
 }
 
-/// Reads a scenario from a link or a saved run. It must replay as it did then, so a missing `revision` means the first
-/// one.
-pub(crate) fn read_stored(mut tree: Tree) -> Result<(Scenario, Built), Vec<Problem>> {
-    if let Value::Table(fields) = &mut tree.value
-        && fields.iter().all(|(name, _)| name != "revision")
-    {
-        fields.push(("revision".to_owned(), Value::Integer(Revision::FIRST.0.into()).into()));
-    }
-    read(&tree)
-}
-
 /// Reads a scenario from a tree and builds it, which checks it.
-fn read(tree: &Tree) -> Result<(Scenario, Built), Vec<Problem>> {
+pub fn read(tree: &Tree) -> Result<(Scenario, Built), Vec<Problem>> {
     let mut scenario = crate::format::read::scenario(tree)?;
     scenario.allow_removals();
     match crate::build(&scenario) {

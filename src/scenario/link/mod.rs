@@ -13,6 +13,7 @@ use netsplit_sim::time::{Span, Time};
 
 use crate::format::fields::{Reader, span};
 use crate::format::tree::{Table, Tree, Value};
+use crate::format::{text, upgrade};
 use crate::link::packing::{Damage, Moment, PLAIN, WITH_SITES, pack, unpack, unpack_deflated};
 use crate::model::limits;
 use crate::problem::texts;
@@ -23,7 +24,7 @@ pub struct SharedRun {
     pub scenario: Scenario,
     /// The instant to show.
     pub until: Time,
-    /// The hash of the run at that instant, if it is known.
+    /// The hash of the run at that instant, if it is known. An earlier revision's hash is dropped, because today's simulator gives another.
     pub hash: Option<u64>,
 }
 
@@ -46,6 +47,11 @@ pub fn decode(link: &str) -> Result<SharedRun, Vec<Problem>> {
     open(link).map(|(shared, _)| shared)
 }
 
+/// Whether a link was made with an earlier revision, so that its figures may differ from those that its sender saw.
+pub fn is_earlier(link: &str) -> bool {
+    unwrap(&payload(link)).is_ok_and(|(_, tree)| upgrade::is_earlier(&tree))
+}
+
 /// Like [`decode`], with the scenario built.
 pub(crate) fn open(link: &str) -> Result<(SharedRun, Built), Vec<Problem>> {
     let payload = payload(link);
@@ -54,7 +60,8 @@ pub(crate) fn open(link: &str) -> Result<(SharedRun, Built), Vec<Problem>> {
         let message = texts::only_expected(texts::at_most_a_day(limits::TIME.as_ms()));
         return Err(vec![Problem { line: None, field: "until_ms".to_owned(), message }]);
     }
-    let (scenario, built) = crate::format::text::read_stored(tree)?;
+    let (scenario, built) = text::read(&tree)?;
+    let hash = hash.filter(|_| !upgrade::is_earlier(&tree));
     // The checksum is the same for versions 1 and 2.
     if payload.starts_with(if scenario.sites.is_empty() { "2." } else { "1." }) {
         return Err(whole(texts::DAMAGED));
@@ -152,10 +159,13 @@ fn unwrap(payload: &str) -> Result<(Moment, Tree), Vec<Problem>> {
     let words = match version {
         "1" => PLAIN,
         "2" => WITH_SITES,
-        "3" => return unpack(packed, limits::TEXT_BYTES).map_err(damaged),
+        "3" => {
+            let (moment, tree) = unpack(packed, limits::TEXT_BYTES).map_err(damaged)?;
+            return Ok((moment, upgrade::stored(tree)));
+        }
         _ => return Err(whole(texts::newer_link(format_args!("{version:?}")))),
     };
     let bytes = unpack_deflated(words, packed, limits::TEXT_BYTES).map_err(damaged)?;
     let mut tree = crate::format::plain::read(&String::from_utf8(bytes).map_err(|_| whole(texts::NO_TEXT))?)?;
-    Ok((take_moment(&mut tree)?, tree))
+    Ok((take_moment(&mut tree)?, upgrade::stored(tree)))
 }

@@ -234,7 +234,7 @@ impl Sources<'_> {
             has.map_or(0, |has| has.members.iter().filter(is_new).count() as u64)
         };
         let keys = written(self.frame).into_iter().filter(|key| map.counts(*key)).map(new_copies).sum();
-        // Before revision 6, a change that is still in the first node's queue isn't listed as waiting.
+        // A change that moves nothing leaves the map's version as it is.
         let is_idle =
             self.frame.now > before.at && self.frame.nodes.first().is_some_and(|first| first.queue == 0);
         let is_decided = self.frame.waiting_changes == 0 && (map.version > before.map.version || is_idle);

@@ -16,6 +16,7 @@ mod step;
 
 use std::collections::BTreeMap;
 
+use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, Key};
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::random::Jitter;
@@ -24,7 +25,6 @@ use netsplit_sim::time::{Span, Time};
 
 pub use lock::{Lock, Locks};
 pub use netsplit_protocols::scripted::Script;
-pub use netsplit_sim::revision::Revision;
 pub use netsplit_sim::setup::{ClientSetup as Client, Home, NodeSetup as Node};
 pub use netsplit_sim::sites::{Coordinates, Site};
 pub use partitioning::{Block, Partitioning};
@@ -37,8 +37,6 @@ pub const VERSION: u64 = 1;
 /// Everything that determines a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
-    /// Which bug fixes apply to the run.
-    pub revision: Revision,
     /// For the window's title; may be empty.
     pub title: String,
     /// A description in a few sentences; may be empty.
@@ -211,6 +209,21 @@ impl ProtocolChoice {
 }
 
 impl Scenario {
+    /// Whether a step names a message by its number. Any change of the run can give that number to another message.
+    pub fn has_numbered_messages(&self) -> bool {
+        self.script.iter().any(|step| {
+            matches!(
+                step.action,
+                StepAction::Do(
+                    Action::DropMessage(_)
+                        | Action::DuplicateMessage(_)
+                        | Action::HoldMessage(_)
+                        | Action::ReleaseMessage(_)
+                )
+            )
+        })
+    }
+
     /// Whether a node, a client or a site has this name.
     pub fn has_name(&self, name: &str) -> bool {
         self.nodes.iter().any(|node| node.name == name)
@@ -221,7 +234,6 @@ impl Scenario {
     /// No nodes and no clients, and everything else by default.
     pub fn empty(protocol: impl Into<String>) -> Self {
         Self {
-            revision: Revision::CURRENT,
             title: String::new(),
             note: String::new(),
             seed: 1,

@@ -6,7 +6,6 @@ use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Choice, Consistency, Contract, Joining, Level, Promise, Promotion};
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::time::{Span, Time};
 
 use super::Session;
@@ -137,7 +136,6 @@ impl Session {
 
     fn forces_read_replica(&self, node: NodeId, command: u8) -> bool {
         self.is_read_replica(node)
-            && self.scenario().revision.includes(LaterFix::ReadReplicaCanBeForced)
             && self
                 .about()
                 .commands
@@ -295,9 +293,6 @@ impl Session {
         let mut calls = each.next().unwrap_or_default();
         for others in each {
             calls.retain(|kind| others.contains(kind));
-        }
-        for (kind, fix) in self.runner.built.entry.profile().later_calls {
-            calls.retain(|other| other != kind || self.scenario().revision.has(*fix));
         }
         calls
     }

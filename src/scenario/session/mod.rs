@@ -205,7 +205,7 @@ impl Session {
     }
 
     pub fn recovery(&self) -> &'static Recovery {
-        self.runner.built.entry.recovery()
+        &self.profile().recovery
     }
 
     pub fn purpose(&self) -> Purpose {

@@ -11,7 +11,6 @@ use crate::model::StepAction;
 const REFUSED: [&str; 2] = ["refused a change", "refused a command"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Refusal {
     /// The index in the scenario's script.
     pub step: usize,

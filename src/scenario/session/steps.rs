@@ -2,8 +2,6 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::EventId;
-use netsplit_sim::protocol::Promotion;
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::trace::EventKind;
 
@@ -69,17 +67,8 @@ impl Session {
         let phrasing = Phrasing::of_played(had_effect);
         let waits =
             self.runner.cluster.waiting_commands().any(|event| self.step_of_event(event) == Some(step));
-        let is_forced = |id: &str| {
-            self.about.commands.iter().any(|one| one.id == id && one.promotion == Some(Promotion::Forced))
-        };
-        // In earlier revisions, `force` only asks the controller, which may or may not grant it later.
-        let may_be_granted = !had_effect
-            && self.runner.built.has_controller
-            && matches!(action, StepAction::Command { command, .. } if is_forced(command))
-            && !self.scenario().revision.includes(LaterFix::ForceNeedsNoController);
         let describe = |names: &describe::Names, action: &StepAction| {
-            let waiting = describe::waiting_command(names, &self.about, action, waits)
-                .filter(|_| waits || may_be_granted);
+            let waiting = describe::waiting_command(names, &self.about, action, waits).filter(|_| waits);
             waiting.unwrap_or_else(|| describe::step(names, &self.about, action, phrasing))
         };
         let Some(resolved) = self.runner.resolved.iter().find(|resolved| resolved.step == step) else {

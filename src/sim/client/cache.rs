@@ -4,7 +4,6 @@
 use super::Client;
 use crate::history::{Call, History, Operation, Outcome};
 use crate::ids::{EventId, Version};
-use crate::revision::{LaterFix, Revision};
 use crate::time::{Span, Time};
 
 /// The last response that a client got for a key.
@@ -28,7 +27,7 @@ impl Client {
     }
 
     /// Caches the result of an operation that has ended.
-    pub(crate) fn keep(&mut self, ended: &Operation, history: &History, at: Time, revision: Revision) {
+    pub(crate) fn keep(&mut self, ended: &Operation, history: &History, at: Time) {
         // A cache hit doesn't renew the entry.
         if self.setup.cache == Span::ZERO || ended.node.is_none() {
             return;
@@ -43,15 +42,12 @@ impl Client {
             _ => Outcome::Pending,
         };
         let (key, event) = (ended.call.key(), ended.returned_event);
-        let compares_all = revision.includes(LaterFix::CacheComparesAllResponses) || !self.session.is_empty();
         let differs = |other: Outcome| match (other, told) {
-            (Outcome::Values(a), Outcome::Values(b)) if compares_all => {
-                history.values(a) != history.values(b)
-            }
+            (Outcome::Values(a), Outcome::Values(b)) => history.values(a) != history.values(b),
             _ => other != told,
         };
         let last = self.cache.get(&key).map(|&kept| match kept.skipped {
-            Some((other, event)) if compares_all && differs(other) => Kept { event, ..kept },
+            Some((other, event)) if differs(other) => Kept { event, ..kept },
             _ => kept,
         });
         let new = Kept { outcome: told, version: ended.version, event, at, skipped: None };
@@ -75,9 +71,9 @@ mod tests {
     use crate::setup::ClientSetup;
 
     /// The cache's response after these reads. Each has the event of its call, the event of its return, and its value.
-    fn cached_after(reads: &[[u8; 3]], revision: Revision) -> Option<Outcome> {
+    fn cached_after(reads: &[[u8; 3]]) -> Option<Outcome> {
         let setup = ClientSetup { cache: Span::from_s(1), ..ClientSetup::default() };
-        let mut client = Client::new(1, ClientId(0), 1, setup, revision);
+        let mut client = Client::new(1, ClientId(0), 1, setup);
         let call = Call::Read { key: Key(0) };
         for &[invoked, returned, value] in reads {
             let read = Operation {
@@ -93,7 +89,7 @@ mod tests {
                 outcome: Outcome::Read(Some(Value(value.into()))),
                 version: None,
             };
-            client.keep(&read, &History::default(), Time::ZERO, revision);
+            client.keep(&read, &History::default(), Time::ZERO);
         }
         client.recall(call, Time::ZERO).map(|kept| kept.outcome)
     }
@@ -101,13 +97,12 @@ mod tests {
     #[test]
     fn a_slow_response_is_not_cached_after_the_client_has_read_a_newer_value() {
         let reads = [[1, 8, 1], [2, 10, 2], [5, 20, 3], [12, 25, 2]];
-        assert_eq!(cached_after(&reads, Revision::CURRENT), None);
-        assert_eq!(cached_after(&reads, Revision(10)), Some(Outcome::Read(Some(Value(2)))));
+        assert_eq!(cached_after(&reads), None);
     }
 
     #[test]
     fn overlapping_reads_that_agree_fill_the_cache_again() {
         let reads = [[1, 8, 1], [2, 10, 2], [5, 20, 2], [12, 25, 2]];
-        assert_eq!(cached_after(&reads, Revision::CURRENT), Some(Outcome::Read(Some(Value(2)))));
+        assert_eq!(cached_after(&reads), Some(Outcome::Read(Some(Value(2)))));
     }
 }

@@ -72,7 +72,7 @@ struct Record {
     last_failure: Option<Time>,
     last_search: Option<Time>,
     by_node: Vec<Results>,
-    /// By node. It is empty unless the policy compares failure rates.
+    /// By node.
     reliability: Vec<Reliability>,
     turn: usize,
 }
@@ -87,9 +87,7 @@ impl Record {
     }
 
     fn count(&mut self, attempt: Attempt, has_succeeded: bool) {
-        if let Some(own) = self.reliability.get_mut(attempt.node.index()) {
-            own.add(attempt.sent, has_succeeded);
-        }
+        self.reliability[attempt.node.index()].add(attempt.sent, has_succeeded);
     }
 
     /// Whether one node fails where another has passed since, so that the fault is the node's and not the shard's.
@@ -137,7 +135,6 @@ enum Prospect {
 #[derive(Clone, Debug)]
 pub(crate) struct FailoverPolicy {
     timeout: Span,
-    compares_rates: bool,
     last_heard: Vec<Option<Time>>,
     /// By node: the checks and timeouts since it last responded, in all scopes.
     unanswered: Vec<u32>,
@@ -148,10 +145,9 @@ pub(crate) struct FailoverPolicy {
 }
 
 impl FailoverPolicy {
-    pub(crate) fn new(nodes: usize, timeout: Span, compares_rates: bool) -> Self {
+    pub(crate) fn new(nodes: usize, timeout: Span) -> Self {
         Self {
             timeout,
-            compares_rates,
             last_heard: vec![None; nodes],
             unanswered: vec![0; nodes],
             unresponsive: Nodes::default(),
@@ -183,10 +179,7 @@ impl FailoverPolicy {
                 call,
                 last_failure: None,
                 last_search: None,
-                reliability: vec![
-                    Reliability::default();
-                    if self.compares_rates { by_node.len() } else { 0 }
-                ],
+                reliability: vec![Reliability::default(); by_node.len()],
                 by_node,
                 turn: 0,
             });

@@ -206,9 +206,6 @@ impl Cluster {
             self.apply(&each, cause);
         }
         self.state.network.relocate(endpoint, site);
-        if let Some(client) = endpoint.client() {
-            self.state.clients[client.index()].routing.legacy.fallback = None;
-        }
     }
 
     fn expand_site_action(&self, site: SiteId, what: SiteAction) -> Vec<Action> {

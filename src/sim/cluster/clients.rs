@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::Cluster;
 use super::messages::{CLIENT_MESSAGE_BYTES, FURTHER_REQUEST_BYTES, Payload};
+use crate::client::Client;
 use crate::client::{Kept, Start};
 use crate::collections::sorting::InOrder;
 use crate::history::{Call, History, Many, Operation, Outcome, Query, QueryId, ValuesId};
@@ -14,8 +15,7 @@ use crate::observe::activity::SentBatch;
 use crate::protocol::{Answer, Ask, Ballot, Label, Request, Token, Told, Weighed};
 use crate::queue::Due;
 use crate::reasons;
-use crate::revision::Fix;
-use crate::setup::{Pace, PaceKind};
+use crate::setup::Pace;
 use crate::time::Span;
 use crate::trace::{EventKind, REQUEST};
 
@@ -23,14 +23,11 @@ impl Cluster {
     pub(super) fn schedule_first_tick(&mut self, id: ClientId) {
         let client = &mut self.state.clients[id.index()];
         client.new_round();
-        if client.pace == Pace::Silent {
-            return;
-        }
         // A closed-loop client starts immediately. An open-loop client first waits for one random interval.
-        let gap = match client.pace.kind() {
-            PaceKind::Absent => None,
-            PaceKind::Open { .. } => client.gap(),
-            PaceKind::Closed { .. } | PaceKind::Job { .. } | PaceKind::Silent => Some(Span::ZERO),
+        let gap = match client.pace {
+            Pace::Absent | Pace::Silent => None,
+            Pace::Open { .. } => client.gap(),
+            Pace::Closed { .. } | Pace::Job { .. } => Some(Span::ZERO),
         };
         if let Some(gap) = gap {
             let at = client.setup.starts.max(self.state.now) + gap;
@@ -233,13 +230,11 @@ impl Cluster {
         let Operation { client: id, call, .. } = self.history.operations[op.index()];
         let client = &mut self.state.clients[id.index()];
         let unanswered = client.waiting.iter().position(|one| one.op == op && one.attempt == attempt);
-        if unanswered.is_some() || !self.revision.has(Fix::ClientKeepsLeader) {
-            client.doubt_leader(call);
-        }
         let Some(unanswered) = unanswered else { return };
+        client.doubt_leader(call);
         let tried = client.waiting[unanswered].node;
-        client.routes.remove(&client.route_of(call));
-        let better = self.fail_over(op, tried);
+        client.routes.remove(&Client::route_of(call));
+        let better = self.fail_over(op);
         let client = &mut self.state.clients[id.index()];
         let waiting = &mut client.waiting[unanswered];
         client.restraint.timed_out(&client.setup, self.state.now);
@@ -419,10 +414,7 @@ impl Cluster {
     }
 
     pub(super) fn query_timed_out(&mut self, query: QueryId) {
-        let Query { client, node, invoked_event, returned, .. } = self.history.queries[query.0 as usize];
-        if returned.is_none() && self.has_legacy_failover() {
-            self.legacy_timed_out_at(client, node);
-        }
+        let Query { client, invoked_event, .. } = self.history.queries[query.0 as usize];
         self.finish_query(
             invoked_event,
             client,
@@ -508,7 +500,7 @@ impl Cluster {
         let operation = &self.history.operations[op.index()];
         let Operation { call, outcome, .. } = *operation;
         let client = &mut self.state.clients[operation.client.index()];
-        client.keep(operation, &self.history, self.state.now, self.revision);
+        client.keep(operation, &self.history, self.state.now);
         match (outcome, call) {
             (Outcome::Read(value), _) => client.saw(call.key(), value),
             (Outcome::Values(id), _) => client.saw(call.key(), self.history.values(id).last().copied()),

@@ -9,7 +9,6 @@ use crate::time::Time;
 
 /// An entry of a client's cache.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Cached {
     /// The outcome of a read that hits the entry.
     pub outcome: Outcome,

@@ -44,9 +44,7 @@ impl Cluster {
             }
             Payload::Answer(_, answer, _) => (None, Some(answer.clone())),
             Payload::Moved(_, node, _) => (None, Some(Answer::Moved(*node))),
-            Payload::HealthCheck | Payload::Check(_) => {
-                (Some(Caption::word(Topic::Routine, "health check")), None)
-            }
+            Payload::Check(_) => (Some(Caption::word(Topic::Routine, "health check")), None),
             _ => (None, None),
         };
         if let Some(observed) = &mut self.observed {

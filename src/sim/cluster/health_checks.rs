@@ -14,8 +14,8 @@ use crate::sharding::ShardMap;
 use crate::time::Time;
 use crate::trace::{REQUEST, RESPONSE};
 
-pub(super) const HEALTH_CHECK: Label = Label { kind: REQUEST, bytes: 16, op: None, version: None };
-pub(super) const HEALTH_RESPONSE: Label = Label { kind: RESPONSE, ..HEALTH_CHECK };
+const HEALTH_CHECK: Label = Label { kind: REQUEST, bytes: 16, op: None, version: None };
+const HEALTH_RESPONSE: Label = Label { kind: RESPONSE, ..HEALTH_CHECK };
 
 #[derive(Clone, Copy, Hash)]
 pub(super) struct Check {

@@ -4,14 +4,12 @@ use super::Cluster;
 use super::messages::Payload;
 use crate::ids::NodeId;
 use crate::protocol::{Load, Request};
-use crate::revision::Fix;
 
 impl Cluster {
     /// In a sharded cluster, a node pays only for the operations that it executes itself.
     pub(super) fn load(&self, node: NodeId, slot: u32) -> Load {
         let (replicas, payload) = (&self.state.replicas, self.state.flights[slot as usize].payload.as_ref());
-        let is_sharded =
-            || self.revision.has(Fix::WorkIsChargedWhereDone) && replicas.shard_map(node).is_some();
+        let is_sharded = || replicas.shard_map(node).is_some();
         let executed = |requests: &mut dyn Iterator<Item = &Request>| match requests
             .filter(|request| !replicas.forwards(node, request))
             .count()
@@ -20,7 +18,7 @@ impl Cluster {
             count => Load::Operations(u16::try_from(count).unwrap_or(u16::MAX)),
         };
         match payload {
-            Some(Payload::HealthCheck | Payload::Check(_)) => Load::Light,
+            Some(Payload::Check(_)) => Load::Light,
             Some(Payload::Peer(message)) if is_sharded() => replicas.load(node, *message),
             Some(Payload::Request(request, _)) if is_sharded() => executed(&mut std::iter::once(request)),
             Some(Payload::Batch(requests)) if is_sharded() => {
@@ -35,10 +33,7 @@ impl Cluster {
     /// Only requests are shed, because the other messages between nodes finish work that has already started.
     pub(super) fn may_be_shed(&self, slot: u32) -> bool {
         match self.state.flights[slot as usize].payload {
-            Some(Payload::Peer(message)) => {
-                self.revision.has(Fix::WorkIsChargedWhereDone)
-                    && self.state.replicas.is_forwarded_request(message)
-            }
+            Some(Payload::Peer(message)) => self.state.replicas.is_forwarded_request(message),
             _ => true,
         }
     }

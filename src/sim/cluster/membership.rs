@@ -17,7 +17,6 @@ use crate::ids::{Endpoint, EndpointKind, EventId, Key, NodeId};
 use crate::node::Work;
 use crate::protocol::{Joining, MemberChange, NextStep, Roster};
 use crate::queue::Due;
-use crate::revision::LaterFix;
 use crate::setup::{Home, Setup};
 use crate::time::{Span, Time};
 use crate::trace::EventKind;
@@ -40,10 +39,7 @@ impl Membership {
             Joining::Never => false,
             Joining::Members | Joining::ReadReplicas => true,
             // A spare node that a client names is a router.
-            Joining::Controller => {
-                setup.revision.includes(LaterFix::SpareStartsWhenItJoins)
-                    && setup.clients.iter().all(|client| client.home != Home::Node(id))
-            }
+            Joining::Controller => setup.clients.iter().all(|client| client.home != Home::Node(id)),
         };
         let spares = (0..).map(NodeId).zip(&setup.nodes).filter(|(id, node)| node.spare && starts_later(*id));
         let roster = Roster { absent: spares.map(|(id, _)| id).collect(), added: Nodes::default() };

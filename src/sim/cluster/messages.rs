@@ -13,7 +13,6 @@ use crate::observe::activity::{ActivityKind, Service};
 use crate::protocol::{Answer, Ask, Label, Request, SessionToken, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;
-use crate::revision::Fix;
 use crate::sharding::ShardMap;
 use crate::time::{Span, Time};
 use crate::trace::{DropCause, EventKind};
@@ -59,8 +58,6 @@ pub(super) enum Payload {
     Batch(Vec<(Request, Option<Token>)>),
     /// A redirect to this node, with the shard map for a client that caches it.
     Moved(OpId, NodeId, Rc<ShardMap>),
-    /// With legacy failover, a client asks whether a node is responding, or the node says that it is.
-    HealthCheck,
     Check(Box<(Check, CheckMessage)>),
 }
 
@@ -70,12 +67,7 @@ impl Payload {
             Self::Request(..) => 1,
             Self::Batch(requests) => requests.len(),
             Self::Ask(ask, _) => ask.parts.len(),
-            Self::Peer(_)
-            | Self::Answer(..)
-            | Self::Told(..)
-            | Self::Moved(..)
-            | Self::HealthCheck
-            | Self::Check(_) => 0,
+            Self::Peer(_) | Self::Answer(..) | Self::Told(..) | Self::Moved(..) | Self::Check(_) => 0,
         };
         u16::try_from(operations).unwrap_or(u16::MAX)
     }
@@ -112,7 +104,7 @@ impl Cluster {
         let now = self.state.now;
         // The link draws its random numbers even for an edited message, so that later messages get the same
         // numbers.
-        let mut passage = if from == to && self.revision.has(Fix::WorkIsChargedWhereDone) {
+        let mut passage = if from == to {
             // A node queues work for itself without the network.
             Passage::Arrives { at: now + Span(1), again: None }
         } else {
@@ -291,11 +283,7 @@ impl Cluster {
                         self.told(cause, told);
                     }
                     Payload::Check(check) => self.receive_check(cause, from, to, *check),
-                    Payload::Peer(_)
-                    | Payload::Request(..)
-                    | Payload::Ask(..)
-                    | Payload::Batch(_)
-                    | Payload::HealthCheck => {}
+                    Payload::Peer(_) | Payload::Request(..) | Payload::Ask(..) | Payload::Batch(_) => {}
                 }
             }
             EndpointKind::Node(node)

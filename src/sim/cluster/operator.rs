@@ -9,7 +9,6 @@ use crate::action::Reshape;
 use crate::ids::{EventId, NodeId};
 use crate::node::Work;
 use crate::queue::Due;
-use crate::revision::Fix;
 use crate::sharding::ControllerStatus;
 use crate::time::Span;
 
@@ -66,9 +65,7 @@ impl Cluster {
         });
         let is_first = operator.changes.len() == 1;
         self.offer_changes();
-        if !self.revision.has(Fix::ControllerIsReplicated) {
-            self.state.operator.changes.clear();
-        } else if is_first {
+        if is_first {
             self.state.queue.push(self.state.now + REPEAT_AFTER, Due::Changes);
         }
     }

@@ -1,8 +1,6 @@
 //! How a client chooses a node: by the last redirect, by its copy of the shard map if it caches one, or by its home. If that
 //! node has failed, the client's [`FailoverPolicy`] chooses another.
 
-mod legacy;
-
 use std::rc::Rc;
 
 use super::{Cluster, State};
@@ -11,29 +9,23 @@ use crate::collections::sorting::InOrder;
 use crate::history::{Call, Operation, Outcome, Query, QueryId};
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId};
 use crate::reasons;
-use crate::revision::LaterFix;
 use crate::setup::{ClientSetup, Failover, Setup};
 use crate::sharding::ShardMap;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Routing {
-    /// `None` for a client that never leaves its node, and before [`LaterFix::ClientFindsServingNode`].
+    /// `None` for a client that never leaves its node.
     policy: Option<FailoverPolicy>,
-    pub(super) legacy: legacy::LegacyFailover,
     /// The newest shard map that the client has received. It only routes by it with [`ClientSetup::caches_map`].
     map: Option<Rc<ShardMap>>,
 }
 
 impl Routing {
     pub(super) fn new(setup: &Setup, client: &ClientSetup, asks_all: bool) -> Self {
-        let fails_over = (client.failover != Failover::Off || client.caches_map)
-            && !asks_all
-            && setup.nodes.len() > 1
-            && setup.revision.includes(LaterFix::ClientFindsServingNode);
-        let compares_rates = setup.revision.includes(LaterFix::ClientAvoidsLossyLink);
-        let policy =
-            fails_over.then(|| FailoverPolicy::new(setup.nodes.len(), client.timeout, compares_rates));
-        Self { policy, ..Self::default() }
+        let fails_over =
+            (client.failover != Failover::Off || client.caches_map) && !asks_all && setup.nodes.len() > 1;
+        let policy = fails_over.then(|| FailoverPolicy::new(setup.nodes.len(), client.timeout));
+        Self { policy, map: None }
     }
 
     pub(super) fn checks_health(&self) -> bool {
@@ -62,10 +54,6 @@ impl State {
 }
 
 impl Cluster {
-    pub(super) fn has_legacy_failover(&self) -> bool {
-        !self.revision.includes(LaterFix::ClientFindsServingNode)
-    }
-
     fn policy(&mut self, id: ClientId) -> Option<&mut FailoverPolicy> {
         self.state.clients[id.index()].routing.policy.as_mut()
     }
@@ -74,7 +62,7 @@ impl Cluster {
     /// that is the case only if its home node is unresponsive.
     pub fn fallback_node(&self, id: ClientId) -> Option<NodeId> {
         let (routing, home) = (&self.state.clients.get(id.index())?.routing, self.state.home(id));
-        let Some(policy) = &routing.policy else { return routing.legacy.fallback_from(home) };
+        let policy = routing.policy.as_ref()?;
         let scopes = [Scope::Writes(None), Scope::Reads(None)].into_iter();
         scopes
             .filter(|scope| policy.avoids(*scope, home))
@@ -89,9 +77,6 @@ impl Cluster {
 
     /// The node for the first attempt of an operation, or of a multi-key query if there is no call.
     pub(super) fn first_node(&mut self, id: ClientId, call: Option<Call>) -> NodeId {
-        if self.has_legacy_failover() {
-            return self.legacy_first_node(id, call);
-        }
         let client = &self.state.clients[id.index()];
         let told = call
             .and_then(|call| client.redirected_to(call))
@@ -212,12 +197,9 @@ impl Cluster {
         }
     }
 
-    /// Records an operation's timeout at `tried`. Returns the node for a retry, if failover knows a better one than the next.
-    pub(super) fn fail_over(&mut self, op: OpId, tried: NodeId) -> Option<NodeId> {
+    /// Records an operation's timeout. Returns the node for a retry, if failover knows a better one than the next.
+    pub(super) fn fail_over(&mut self, op: OpId) -> Option<NodeId> {
         let Operation { client: id, call, invoked_event, .. } = self.history.operations[op.index()];
-        if self.has_legacy_failover() {
-            return self.legacy_fail_over(id, call, tried);
-        }
         let request = self.attempt_of(op)?;
         self.request_failed(invoked_event, id, request);
         let chosen = self.first_node(id, Some(call));
@@ -235,9 +217,6 @@ impl Cluster {
     /// `asked` is the node to which the client last sent the operation.
     pub(super) fn learn_from_response(&mut self, cause: EventId, op: OpId, asked: NodeId, outcome: Outcome) {
         let Operation { client: id, call, invoked, .. } = self.history.operations[op.index()];
-        if self.has_legacy_failover() {
-            return self.legacy_served_through(id, asked);
-        }
         if reasons::is_unavailable(outcome) {
             self.state.clients[id.index()].forget_redirects_to(asked, call);
         }
@@ -275,9 +254,7 @@ impl Cluster {
 
     pub(super) fn heard_from(&mut self, id: ClientId, node: NodeId) {
         let now = self.state.now;
-        if self.has_legacy_failover() {
-            self.legacy_heard_from(id, node);
-        } else if let Some(policy) = self.policy(id) {
+        if let Some(policy) = self.policy(id) {
             policy.heard_from(node, now);
         }
     }
@@ -285,9 +262,6 @@ impl Cluster {
     /// Checks whether the nodes that a client has left have recovered. It does so only when it sends a request, so that an
     /// idle cluster is quiet.
     pub(super) fn recheck_nodes(&mut self, cause: EventId, id: ClientId, call: Option<Call>) {
-        if self.has_legacy_failover() {
-            return self.legacy_check_health(cause, id);
-        }
         let (routing, sent) = (&mut self.state.clients[id.index()].routing, self.state.now);
         let scope = routing.scope(call);
         let Some(policy) = &mut routing.policy else { return };

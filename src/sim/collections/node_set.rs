@@ -1,26 +1,12 @@
 //! A set of nodes, stored as a bitmap.
 
-use std::hash::{Hash, Hasher};
-
 use crate::ids::NodeId;
 
 const WORDS: usize = 4;
 
 /// A set that can contain any of the first [`Nodes::MOST`] nodes. Inserting any other node has no effect.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Nodes([u64; WORDS]);
-
-/// Sets appear in messages, so they are part of the run hash. A set within the first 64 nodes hashes as a
-/// single word, because existing links depend on that.
-impl Hash for Nodes {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let [first, rest @ ..] = &self.0;
-        first.hash(state);
-        for (place, word) in rest.iter().enumerate().filter(|(_, word)| **word != 0) {
-            (place, *word).hash(state);
-        }
-    }
-}
 
 /// The index of a node's word, and its bit mask within that word.
 fn place(node: NodeId) -> (usize, u64) {
@@ -112,7 +98,6 @@ impl FromIterator<NodeId> for Nodes {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::digest::Digest;
 
     #[test]
     fn a_node_counts_once() {
@@ -142,18 +127,5 @@ mod tests {
         assert!(four.majority_in(four.without(NodeId(4))));
         let all = Nodes::first(256);
         assert!(all.majority_in(Nodes::first(129)) && !all.majority_in(Nodes::first(128)));
-    }
-
-    /// Existing links depend on this hash.
-    #[test]
-    fn few_nodes_hash_as_one_word() {
-        let hash = |value: &dyn Fn(&mut Digest)| {
-            let mut digest = Digest::default();
-            value(&mut digest);
-            digest.finish()
-        };
-        let of = |nodes: Nodes| hash(&|digest| nodes.hash(digest));
-        assert_eq!(of(Nodes::first(5)), hash(&|digest| 0b1_1111_u64.hash(digest)));
-        assert_ne!(of(Nodes::default().with(NodeId(64))), of(Nodes::default().with(NodeId(128))));
     }
 }

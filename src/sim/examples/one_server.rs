@@ -10,7 +10,6 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, Value, Version};
 use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 
@@ -29,7 +28,6 @@ fn run(crashes: bool) -> Cluster {
         ..ClientSetup::new("Ada", Position { x_km: 1_000, y_km: 0 })
     };
     let setup = Setup {
-        revision: Revision::CURRENT,
         seed: 1,
         sites: Vec::new(),
         nodes: vec![NodeSetup::new("n1", Position::default())],

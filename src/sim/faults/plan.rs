@@ -13,10 +13,6 @@ use crate::setup::{LinkQuality, Setup};
 use crate::sites::{SiteAction, site_of};
 use crate::time::{Span, Time};
 
-// Earlier name, for code outside this repository.
-#[doc(hidden)]
-pub use fault_at_node as befall;
-
 /// A plan of random faults. Everything is repaired at `until`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultPlan {

@@ -20,10 +20,6 @@ use crate::random::{Purpose, stream};
 use crate::setup::NodeSetup;
 use crate::time::{Span, Time};
 
-// Earlier names, for code outside this repository.
-#[doc(hidden)]
-pub use {RandomFailures as Wear, Reliability as Breakdowns};
-
 /// A plan of random crashes and restarts. Everything is repaired at `until`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RandomFailures {

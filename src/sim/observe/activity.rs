@@ -10,10 +10,6 @@ use crate::ids::{ClientId, EventId, MessageId, NodeId, OpId};
 use crate::observe::service::RecordedSurvey;
 use crate::time::{Span, Time};
 
-// Earlier names, for code outside this repository.
-#[doc(hidden)]
-pub use {ActivityKind as What, SentBatch as Gathered};
-
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
     pub nodes: Tail<Step>,

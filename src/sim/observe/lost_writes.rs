@@ -11,10 +11,6 @@ use crate::collections::ordered::OrderedMap;
 use crate::ids::{EventId, Key, NodeId, OpId, Version};
 use crate::time::Time;
 
-// Earlier name, for code outside this repository.
-#[doc(hidden)]
-pub use LossKind as How;
-
 /// An acknowledged write, with everything that a replica needs to identify it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {

@@ -9,7 +9,6 @@ use crate::observe::lost_writes::Name;
 use crate::observe::milestone::Milestone;
 use crate::random::Random;
 use crate::replicas::MessageSlot;
-use crate::revision::Revision;
 use crate::time::{Span, Time};
 
 /// For cancelling a timer.
@@ -29,7 +28,6 @@ pub struct Context<'a, P: Protocol> {
 pub struct Environment<'a> {
     pub(crate) clock: Time,
     pub(crate) monotonic_clock: Time,
-    pub(crate) revision: Revision,
     pub(crate) token: Option<Token>,
     pub(crate) client_caches_map: bool,
     pub(crate) has_service_time: bool,
@@ -146,7 +144,6 @@ impl Environment<'_> {
         let environment = Environment {
             clock: self.clock,
             monotonic_clock: self.monotonic_clock,
-            revision: self.revision,
             token,
             client_caches_map: self.client_caches_map,
             has_service_time: self.has_service_time,
@@ -174,7 +171,6 @@ impl<'a, P: Protocol> Context<'a, P> {
         let Environment {
             clock,
             monotonic_clock,
-            revision,
             token,
             client_caches_map,
             has_service_time,
@@ -188,7 +184,6 @@ impl<'a, P: Protocol> Context<'a, P> {
         let environment = Environment {
             clock: *clock,
             monotonic_clock: *monotonic_clock,
-            revision: *revision,
             token: token.clone(),
             client_caches_map: *client_caches_map,
             has_service_time: *has_service_time,
@@ -220,11 +215,6 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// A clock that drifts like [`Self::clock`], but never jumps. Timers follow this one.
     pub fn monotonic_clock(&self) -> Time {
         self.environment.monotonic_clock
-    }
-
-    /// Which bug fixes apply to this run.
-    pub fn revision(&self) -> Revision {
-        self.environment.revision
     }
 
     pub fn roster(&self) -> &'a Roster {

@@ -7,7 +7,6 @@ use crate::level::Level;
 
 /// Asks whether a request would be served. It takes the request's path through the cluster, but changes nothing.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct HealthCheck {
     pub call: Call,
     pub level: Level,
@@ -30,7 +29,6 @@ impl HealthCheck {
 
 /// The way in which a replica would handle a request, judging by its own state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Readiness {
     Serves,
     Forwards(NodeId),

@@ -5,7 +5,6 @@ use crate::ids::NodeId;
 
 /// The membership changes that a protocol supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Joining {
     /// The protocol assumes a fixed group.
     Never,
@@ -19,7 +18,6 @@ pub enum Joining {
 
 /// A join or a departure that the operator has asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MemberChange {
     pub node: NodeId,
     pub is_join: bool,
@@ -27,7 +25,6 @@ pub struct MemberChange {
 
 /// The operator's next step in a [`MemberChange`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NextStep {
     /// Call [`super::Protocol::on_reshape`] on this node.
     Ask(NodeId),
@@ -40,7 +37,6 @@ pub enum NextStep {
 
 /// The nodes that exist now, as service discovery would list them. It says nothing about whether they respond.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Roster {
     /// The spare nodes that haven't joined yet, and the nodes that have left.
     pub absent: Nodes,

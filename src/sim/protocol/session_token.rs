@@ -1,7 +1,5 @@
 //! The token with which a client keeps its session guarantees while it moves between replicas.
 
-use std::hash::{Hash, Hasher};
-
 use super::Token;
 
 /// The first word of a [`Token`] that holds a [`SessionToken`].
@@ -11,7 +9,6 @@ const ENTRY_WORDS: usize = 3;
 
 /// A place in a log. Every position of a newer epoch is higher than those of an older one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub struct LogPosition {
     pub epoch: u64,
     pub index: u64,
@@ -25,7 +22,7 @@ impl LogPosition {
 
 /// The highest position that a client has written or read in each log. It travels as a [`Token`], but a client merges all
 /// that it gets, and sends the result with its requests for every key.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct SessionToken(Option<Token>);
 
 impl SessionToken {
@@ -70,15 +67,6 @@ impl SessionToken {
                 }
                 self.0 = Some(words.into());
             }
-        }
-    }
-}
-
-impl Hash for SessionToken {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        // Stored run hashes don't include an empty token.
-        for entry in self.positions() {
-            entry.hash(state);
         }
     }
 }

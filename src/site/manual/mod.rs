@@ -26,10 +26,7 @@ const PICTURES: &str = "docs/use/pictures/";
 /// Each page that was split, and the pages that have its sections now. Links to those sections are forwarded.
 const SPLIT: &[(&str, &[&str])] = &[
     ("the-lab", &["lab-reference"]),
-    (
-        "scenario-file",
-        &["revisions", "scenario-nodes", "scenario-clients", "scenario-network", "scenario-script"],
-    ),
+    ("scenario-file", &["scenario-nodes", "scenario-clients", "scenario-network", "scenario-script"]),
     ("protocols", &["protocols-with-a-leader", "protocols-without-a-leader", "other-protocols"]),
 ];
 

@@ -7,7 +7,9 @@ use crate::content::Content;
 use crate::document::Page;
 use crate::widgets::Links;
 
-pub(super) fn pages(content: &Content) -> [Page; 3] {
+const REVISIONS: &str = "manual/scenario-file/#revisions";
+
+pub(super) fn pages(content: &Content) -> [Page; 4] {
     let book = &content.book;
     let mut scenes = vec![(format!("#/scene/{}", book.start.scene.slug), String::new())];
     let mut guided = Vec::new();
@@ -35,6 +37,13 @@ pub(super) fn pages(content: &Content) -> [Page; 3] {
         page(content, "theatre.html", "The scenes have moved", "", &scenes),
         page(content, "lab.html", "The lab has moved", "lab/", &guided),
         page(content, "course.html", "The lesson plans have moved", "teach/", &[]),
+        page(
+            content,
+            "manual/revisions/index.html",
+            "This page has moved",
+            REVISIONS,
+            &[(String::new(), REVISIONS.to_owned())],
+        ),
     ]
 }
 

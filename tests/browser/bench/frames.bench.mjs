@@ -6,8 +6,6 @@ import { closePage, dist, launch, openPage } from '../support/harness.mjs';
 import { centre, goTo, linkOf, openLab, openTool, play } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 
-/** A revision that both the last release and `AIMS_RELEASE` can play. */
-const RELEASED_REVISION = 12;
 /** The release whose frame times `baselineAim` refers to. */
 const AIMS_RELEASE = '7495b363';
 const ROUNDS = 3;
@@ -193,9 +191,8 @@ try {
   for (const run of RUNS) {
     // The builds take turns, so that both meet the same load on the machine.
     const results = servers.map(() => []);
-    const scenario = `revision = ${RELEASED_REVISION}\n${run.scenario}`;
     for (let round = 0; round < ROUNDS; round++) {
-      for (const [index, server] of servers.entries()) results[index].push(await measure(browser, server.url, { ...run, scenario }));
+      for (const [index, server] of servers.entries()) results[index].push(await measure(browser, server.url, run));
     }
     const [own, baseline] = results.map((rounds) => rounds.toSorted((a, b) => a.busy - b.busy)[ROUNDS >> 1]);
     const aim = run.baselineAim ? `; against ${AIMS_RELEASE}, the aim is at most ${run.baselineAim}` : '';

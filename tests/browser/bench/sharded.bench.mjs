@@ -1,7 +1,7 @@
 // Measures what a sharded run costs with 9 and with 90 nodes, and how its background messages grow.
 //
 // Usage: node sharded.bench.mjs NETSPLIT [PREVIOUS_NETSPLIT]
-// Without a previous build of the command, it compares with revision 5, whose first node is the only controller.
+// Without a previous build of the command, it compares with a cluster whose first node is the only controller.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,16 +18,16 @@ const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 /**
  * Raft shards with three replicas on a hash ring, and three clients that send 100 requests a second each.
  * @param {number} nodes
- * @param {string} revision
+ * @param {number} controllers 0 for the default.
  */
-function scenario(nodes, revision) {
+function scenario(nodes, controllers) {
   const list = (count, item) => Array.from({ length: count }, (_, index) => item(index + 1)).join(', ');
-  return `${revision}
+  return `
     keys = ${nodes * 10}
     nodes = [${list(nodes, (n) => `{ name = 'n${n}' }`)}]
     clients = [${list(3, (n) => `{ name = 'c${n}', home = 'n${n}', pace = { kind = 'open', per_second = 100 } }`)}]
     protocol = { name = 'raft' }
-    partitioning = { scheme = 'ring', replicas = 3, virtual_nodes = 1 }`;
+    partitioning = { scheme = 'ring', replicas = 3, virtual_nodes = 1, controllers = ${controllers} }`;
 }
 
 /**
@@ -43,11 +43,11 @@ function run(program, text, seconds) {
   return { ms: performance.now() - start, metrics: JSON.parse(output).metrics };
 }
 
-console.log(`\nA sharded run beside ${previous ? 'the previous build' : 'revision 5'} (medians of ${ROUNDS} alternating rounds):`);
+console.log(`\nA sharded run beside ${previous ? 'the previous build' : 'one controller'} (medians of ${ROUNDS} alternating rounds):`);
 for (const [nodes, seconds] of [[9, 60], [90, 15]]) {
   const rounds = Array.from({ length: ROUNDS }, () => ({
-    now: run(command, scenario(nodes, ''), seconds),
-    before: run(previous ?? command, scenario(nodes, previous ? '' : 'revision = 5'), seconds),
+    now: run(command, scenario(nodes, 0), seconds),
+    before: run(previous ?? command, scenario(nodes, previous ? 0 : 1), seconds),
   }));
   const [now, before] = ['now', 'before'].map((side) => median(rounds.map((round) => round[side].ms)).toFixed(0));
   const ratio = median(rounds.map((round) => round.now.ms / round.before.ms)).toFixed(2);

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, linkOf, metric, netsplit, openLab, openSettings, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import { expect } from '../support/timing.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -216,25 +217,18 @@ test('crash and restart from the menu of a node', async () => {
   await closePage(page);
 });
 
-test('an old link replays its bug, and is rerun with the fixes', async () => {
-  const failover = (revision) => `
-revision = ${revision}
-keys = 20
-protocol = { name = "primary-backup", acks = 0, failover = "automatic", suspect_after = "1s" }
-nodes = [{ name = "east" }, { name = "west", x_km = 12000 }, { name = "witness", x_km = 200 }]
-clients = [{ name = "app", x_km = 12000, home = "west", starts = "3s", mix = { write = 1 }, pace = { kind = "closed", think_ms = 20 } }]
-script = [{ at = "500ms", action = "isolate", site = "east" }, { at = "4s", action = "heal-all" }]`;
-  const [old, fixed] = [1, 12].map((revision) => linkOf(failover(revision), 5000));
+test('an earlier link plays with every fix, and says so once', async () => {
+  // At revision 1, east deposed west when it returned.
+  const old = '3.eTFutYHIr6AlTwOs8LKlUn_-FCbzb9xxXuDeSC3EduBPTfa-fubqJeUErX05NRJo9SgaKYq8QaHI8Ageqcgfct0ZDqQz9w3hreBwAiiEaCzxXXuwlB7u';
   const page = await openPage(site.browser, `${site.url}#/lab/${old}`);
   await waitForApp(page);
-  await page.waitForSelector('[data-node="east"][data-leads="true"]');
-  await page.waitForSelector('[data-lost]');
-  await control(page, 'rerun-with-fixes').click();
-  const { hash } = JSON.parse(netsplit('run', fixed, '--json'));
+  const { hash } = JSON.parse(netsplit('run', old, '--json'));
   await page.waitForSelector(`[data-run-hash="${hash}"]`);
   await page.waitForSelector('[data-node="west"][data-leads="true"]');
-  await page.waitForSelector('[data-lost]', { state: 'detached' });
-  assert.equal(await control(page, 'rerun-with-fixes').count(), 0);
+  await expect(page.locator('[data-notice="plain"]')).toContainText('earlier version');
+  await page.reload();
+  await page.waitForSelector(`[data-run-hash="${hash}"]`);
+  await expect(page.locator('[data-notice]')).toHaveCount(0);
   assertClean(page);
   await closePage(page);
 });

@@ -35,6 +35,7 @@ const FORMS = [
   ['lab/#/chapter/1/the-card', 'book/1/service-level-agreements/', drawn('promises')],
   ['lab.html?embed#/chapter/1/big-or-many', 'book/1/horizontal-scaling/deeper/?embed', drawn('big-or-many')],
   ['lab/#/present/guided.batching~A~~3~cluster~0~~~~outcome~0', 'lab/#/present/', 'iframe[src$="#/scene/batching"]'],
+  ['manual/revisions/', 'manual/scenario-file/#revisions', '#revisions'],
   ['theatre.html#/term/', 'glossary/', '.term-list'],
   ['#/term/timeouts', 'glossary/timeout/', '.term'],
   ['lab.html#/term/vector-clock', 'glossary/vector-clock/', '.term'],

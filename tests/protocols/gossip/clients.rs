@@ -43,7 +43,7 @@ fn each_type_of_data_refuses_by_name_what_is_not_its_own() {
                 continue;
             };
             let word = ["registers", "registers", "counters", "sets"][data as usize];
-            assert!(why.contains(if index == 1 { "compare and set" } else { word }), "{why}");
+            assert!(why.contains(if index == 1 { "compare-and-set" } else { word }), "{why}");
         }
     }
 }
@@ -103,7 +103,7 @@ fn an_element_that_a_copy_does_not_show_can_t_be_removed_there() {
     cluster.act(&Action::Heal(NodeId(1).into(), ClientId(1).into()));
     ask(&mut cluster, 0, insert(5));
     let refused = ask(&mut cluster, 1, remove(5));
-    assert_eq!(refused, Outcome::Refused("this copy does not show that element"));
+    assert_eq!(refused, Outcome::Refused("the element isn’t in this replica’s set"));
     cluster.act(&Action::HealAll);
     settle(&mut cluster);
     assert_eq!(ask(&mut cluster, 1, remove(5)), Outcome::Written);

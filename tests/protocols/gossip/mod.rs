@@ -17,7 +17,6 @@ use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 
@@ -44,7 +43,6 @@ fn parameters(data: u64, exchange: u64, mode: u64) -> Vec<u64> {
 fn setup(seed: u64, nodes: u16) -> Setup {
     let position = Position { x_km: 0, y_km: 0 };
     Setup {
-        revision: Revision::CURRENT,
         seed,
         sites: Vec::new(),
         nodes: (0..nodes)

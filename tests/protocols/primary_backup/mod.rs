@@ -25,7 +25,6 @@ use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, OpId, Value};
 use netsplit_sim::protocol::{Promise, Protocol};
 use netsplit_sim::random::Jitter;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
@@ -41,7 +40,6 @@ const N3: NodeId = NodeId(2);
 fn room(nodes: u16) -> Setup {
     let here = Position { x_km: 0, y_km: 0 };
     Setup {
-        revision: Revision::CURRENT,
         seed: 1,
         sites: Vec::new(),
         nodes: (0..nodes)

@@ -3,8 +3,6 @@
 use netsplit_protocols::primary_backup::note;
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::Promise;
-use netsplit_sim::revision::Revision;
-use netsplit_sim::setup::Setup;
 
 use super::{N1, N3, Play, room};
 
@@ -92,15 +90,13 @@ fn logs_that_parted_long_ago_become_one_again() {
 /// arrive before those.
 #[test]
 fn a_replaced_primary_that_is_back_stays_a_backup() {
-    for (revision, primary) in [(Revision::CURRENT, 1), (Revision::FIRST, 0)] {
-        let mut play = Play::of(&Setup { revision, ..room(3) }, &[("acks", 1), ("failover", 1)]);
-        play.until(105).cut_off(N1, 3).until(1_005);
-        play.act(Action::HealAll).write(1, 100);
-        play.until(1_040);
-        assert_eq!(play.nodes(), [(false, Some(100)), (true, Some(100)), (false, Some(100))]);
-        play.until(2_000).write(1, 200);
-        play.until(3_000);
-        assert_eq!(play.nodes(), [0, 1, 2].map(|node| (node == primary, Some(200))), "{revision:?}");
-        assert!(play.broken(&[Promise::Linearizable, Promise::NoLostWrites, Promise::Converges]).is_empty());
-    }
+    let mut play = Play::of(&room(3), &[("acks", 1), ("failover", 1)]);
+    play.until(105).cut_off(N1, 3).until(1_005);
+    play.act(Action::HealAll).write(1, 100);
+    play.until(1_040);
+    assert_eq!(play.nodes(), [(false, Some(100)), (true, Some(100)), (false, Some(100))]);
+    play.until(2_000).write(1, 200);
+    play.until(3_000);
+    assert_eq!(play.nodes(), [0, 1, 2].map(|node| (node == 1, Some(200))));
+    assert!(play.broken(&[Promise::Linearizable, Promise::NoLostWrites, Promise::Converges]).is_empty());
 }

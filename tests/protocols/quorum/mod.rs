@@ -14,7 +14,6 @@ use netsplit_sim::frame::{Frame, TableView};
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, Value};
 use netsplit_sim::protocol::Protocol;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
@@ -47,7 +46,6 @@ fn line(kilometres: &[i32]) -> Setup {
         ..ClientSetup::default()
     };
     Setup {
-        revision: Revision::CURRENT,
         seed: 1,
         sites: Vec::new(),
         nodes: kilometres.iter().enumerate().map(node).collect(),

@@ -88,7 +88,7 @@ fn each_site_has_as_many_replicas_as_it_is_told() {
     machine.act(&read(4, K));
     until(&mut machine, 10);
     assert!(
-        matches!(machine.history().operations[0].outcome, Outcome::Refused(why) if why.contains("at the site"))
+        matches!(machine.history().operations[0].outcome, Outcome::Refused(why) if why == netsplit_sim::reasons::NO_LOCAL_REPLICA)
     );
     assert!(ms(10) == machine.now());
 }

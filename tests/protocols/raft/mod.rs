@@ -20,7 +20,6 @@ use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, OpId, Value};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::random::Jitter;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
@@ -61,7 +60,6 @@ mod tell {
 /// Nodes and silent clients at one place, all links 1 ms one way, nothing random but the protocol.
 fn room(seed: u64, nodes: u16, clients: u16) -> Setup {
     Setup {
-        revision: Revision::CURRENT,
         seed,
         sites: Vec::new(),
         nodes: (0..nodes)

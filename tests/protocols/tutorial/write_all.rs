@@ -21,7 +21,6 @@ pub(crate) use contract::{calls, contract};
 use flaws::Flaw;
 
 const PRIMARY: NodeId = NodeId(0);
-/// Users read this reason, but it is also part of the run hash, so changing it changes stored runs.
 const UNSUPPORTED: &str = "this store supports only reads, writes and deletes";
 
 #[derive(Clone)]

@@ -9,7 +9,6 @@ use netsplit_protocols::partitioning::{self, Layout};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::sharding::{ShardMap, ShardingView};
 use netsplit_sim::time::{Span, Time};
@@ -30,7 +29,6 @@ impl Case {
         let number = netsplit_protocols::ALL.iter().position(|entry| (entry.about)().id == protocol);
         let mut case = Self {
             setup: Setup {
-                revision: Revision::CURRENT,
                 seed: 1,
                 sites: Vec::new(),
                 nodes: (0..=nodes)

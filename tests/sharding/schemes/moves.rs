@@ -160,7 +160,9 @@ fn moves_are_counted_by_hand() {
 fn the_only_controller_and_the_last_replicas_can_not_leave() {
     let mut layout = layout("ring", 100, 4, 3);
     assert_eq!(layout.clone().reshape(&Reshape::Leave(NodeId(0))), Ok(()));
-    layout.default_to_one_controller();
+    let controllers =
+        netsplit_protocols::partitioning::layout::parameters().iter().position(|one| one.id == "controllers");
+    layout.common[controllers.expect("every scheme has it")] = 1;
     for node in [0, 4, 9] {
         assert!(layout.reshape(&Reshape::Leave(NodeId(node))).is_err(), "{node}");
     }

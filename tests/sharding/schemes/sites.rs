@@ -32,7 +32,6 @@ fn data_stays_at_the_sites_that_have_replicas() {
             let mut rooms: Vec<u16> = (0..4).map(|_| random.below(3) as u16).collect();
             rooms[random.below(2) as usize] = 1 + random.below(2) as u16;
             let mut layout = Layout { rooms: rooms.clone(), ..layout(scheme, 40, 7, 2) };
-            layout.keep_to_regions();
             let mut has_same_nodes = true;
             for _ in 0..30 {
                 // A directory leaves it to the operator to use a node that joins.
@@ -56,7 +55,6 @@ fn data_stays_at_the_sites_that_have_replicas() {
 fn the_last_node_at_those_sites_can_not_leave() {
     for scheme in schemes() {
         let mut layout = Layout { rooms: vec![0, 1], ..layout(scheme, 40, 4, 1) };
-        layout.keep_to_regions();
         let refusal = layout.reshape(&Reshape::Remove(NodeId(3)));
         assert_eq!(refusal, Err("it is the last node at the sites that have replicas"), "{scheme}");
         assert!(layout.place().iter().all(|shard| shard.owners == ids([3])), "{scheme}");

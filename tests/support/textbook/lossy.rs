@@ -1,11 +1,10 @@
-//! Failover does no harm: on lossy links, a client is served as often as without failover, and as under revision 12.
+//! Failover does no harm: on lossy links, a client is served as often as without failover.
 
 use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Link, Overrides};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::ids::ClientId;
 use netsplit_sim::random::{Purpose, stream};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{Failover, Pace};
 use netsplit_sim::time::{Span, Time};
 
@@ -61,17 +60,20 @@ pub fn served(scenario: &Scenario) -> f64 {
     (1..=SEEDS).map(of_seed).sum::<f64>() / SEEDS as f64
 }
 
+/// `flaw` changes only the run with failover.
+///
 /// # Errors
-/// Gives the three fractions, followed by the scenario as a file.
-pub fn check(scenario: &Scenario) -> Result<(), String> {
-    let mut without = scenario.clone();
+/// Gives both fractions, followed by the scenario as a file.
+pub fn check(scenario: &Scenario, flaw: fn(&mut Scenario)) -> Result<(), String> {
+    let (mut with, mut without) = (scenario.clone(), scenario.clone());
+    flaw(&mut with);
     without.clients[0].failover = Failover::Off;
-    let [own, without, older] =
-        [scenario, &without, &Scenario { revision: Revision(12), ..scenario.clone() }].map(served);
-    if own + TOLERANCE < without.max(older) {
-        let file = text::write(scenario);
+    let [own, without] = [&with, &without].map(served);
+    if own + TOLERANCE < without {
         return Err(format!(
-            "{own:.3} are served, but {without:.3} without failover and {older:.3} under revision 12\n{file}"
+            "{own:.3} are served, but {without:.3} without failover
+{}",
+            text::write(&with)
         ));
     }
     Ok(())

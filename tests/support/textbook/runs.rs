@@ -1,20 +1,21 @@
 //! Plays a case, and compares it with the predictions before the fault, during it, and after its repair.
 
-use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::meters::{Request, Window};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::time::{Span, Time};
 
 use super::case::{Case, Fault};
 use super::prediction::{Question, Rule};
 use super::world::{Phase, World};
 
+/// `flaw` changes the scenario without the textbook's knowledge.
+///
 /// # Errors
 /// Describes the first disagreement, followed by the scenario as a file.
-pub fn check(case: &Case, revision: Revision) -> Result<(), String> {
+pub fn check(case: &Case, flaw: fn(&mut Scenario)) -> Result<(), String> {
     let timeout = case.timeout();
     // A sharded cluster's nodes need a fixed time to notice each other's failures and recoveries.
     let settle = timeout * 6 + Span::from_s(if case.sharding.is_some() { 4 } else { 1 });
@@ -25,7 +26,7 @@ pub fn check(case: &Case, revision: Revision) -> Result<(), String> {
     let faulty = window(end(healthy) + settle, 7);
     let repaired = window(end(faulty) + settle, 3);
     let mut scenario = case.scenario(end(healthy), end(faulty));
-    scenario.revision = revision;
+    flaw(&mut scenario);
     let file = text::write(&scenario);
     let mut session = Session::new(scenario).map_err(|problems| format!("{problems:?}\n{file}"))?;
     session.advance(end(repaired), u64::MAX);

@@ -14,7 +14,7 @@ const EVENTS: &str = "time,worker,phase,op,key,value
 ";
 
 fn mapped(text: &str, columns: &str) -> Recording {
-    let opened = Recording::open(text, Reading { columns, ..Reading::default() });
+    let opened = crate::formats::open(text, Reading { columns, ..Reading::default() });
     opened.unwrap_or_else(|problem| panic!("{problem}\n{text}")).1
 }
 
@@ -89,7 +89,7 @@ fn sums_are_noticed_in_every_format() {
         assert!(all.iter().all(|(_, verdict, why)| verdict.name() == "unknown" && !why.is_empty()));
     }
     let files = [("a", "2"), ("b", "null")].map(|(name, sum)| (name.to_owned(), line.replace("SUM", sum)));
-    let (_, history) = Recording::open_all(&files, Reading::default()).expect("a history");
+    let (_, history) = crate::formats::open_all(&files, Reading::default()).expect("a history");
     assert_eq!(verdict(&history), "unknown");
     assert!(history.observations.notes.iter().any(|note| note.ends_with("`2` in line 1 of a")));
     for text in both("op,value", "add,1 get,1") {

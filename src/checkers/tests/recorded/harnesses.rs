@@ -1,8 +1,9 @@
 //! Tests histories as test harnesses write them: with their own field names, in several files, or with
 //! nothing that tests a model.
 
+use super::open;
 use super::user_files::{opened, refused};
-use crate::formats::{Reading, is_history, open, open_all};
+use crate::formats::{Reading, is_history, open_all};
 use crate::history::observation::{Observations, Outcome};
 use crate::testing::judge;
 use crate::{DEFAULT_BUDGET, Input, Verdict, find, recording};
@@ -19,7 +20,9 @@ fn result(seen: &Observations) -> &'static str {
 fn joined(texts: &[&str]) -> Result<Observations, String> {
     let files: Vec<_> =
         ('a'..).zip(texts).map(|(name, text)| (name.to_string(), (*text).to_owned())).collect();
-    open_all(&files, Reading::default()).map(|(_, seen)| seen).map_err(|problem| problem.to_string())
+    open_all(&files, Reading::default())
+        .map(|(_, seen)| seen.observations)
+        .map_err(|problem| problem.to_string())
 }
 
 #[test]
@@ -153,7 +156,7 @@ fn assumptions_that_can_change_the_result_are_noted() {
         assert!(notes.iter().any(|one| one.contains(note)), "{notes:?}");
     }
     let namesakes = [(); 2].map(|()| ("log".to_owned(), table.to_owned()));
-    let (_, seen) = open_all(&namesakes, Reading::default()).expect("a history");
+    let seen = open_all(&namesakes, Reading::default()).expect("a history").1.observations;
     assert!(seen.notes[0].contains("treated as one client"));
 }
 

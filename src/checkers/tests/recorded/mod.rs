@@ -14,3 +14,11 @@ mod styles;
 mod ties;
 mod untimed;
 pub(super) mod user_files;
+
+use crate::Observations;
+use crate::formats::{Format, Problem, Reading};
+
+/// Reads a file's operations, without the rest of its evidence.
+fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
+    crate::formats::open(text, reading).map(|(format, seen)| (format, seen.observations))
+}

@@ -6,7 +6,7 @@ use crate::recording::Recording;
 use crate::{Bounds, DEFAULT_BUDGET, find};
 
 pub(super) fn mapped(text: &str, columns: &str) -> Recording {
-    let opened = Recording::open(text, Reading { columns, ..Reading::default() });
+    let opened = crate::formats::open(text, Reading { columns, ..Reading::default() });
     opened.unwrap_or_else(|problem| panic!("{problem}\n{text}")).1
 }
 
@@ -130,7 +130,7 @@ fn a_reply_for_a_missing_key_is_not_a_value() {
         assert_says(&history, "linearizable", expected);
     }
     let (_, initial) =
-        Recording::open(&unfamiliar, Reading { initial: "VOID", ..Reading::default() }).unwrap();
+        crate::formats::open(&unfamiliar, Reading { initial: "VOID", ..Reading::default() }).unwrap();
     assert_says(&initial, "linearizable", "holds");
 }
 

@@ -1,8 +1,9 @@
 //! Tests histories as people record and save them: the spelling of numbers and headers, and files that are too
 //! large.
 
+use super::open;
 use super::user_files::{opened, refused};
-use crate::formats::{Format, Reading, open, write};
+use crate::formats::{Format, Reading, write};
 use crate::history::observation::Outcome;
 use crate::testing::{in_words, judge};
 

@@ -245,7 +245,7 @@ fn no_style_gives_a_wrong_result_and_the_named_option_gives_the_right_one() {
         let (style, is_broken) = (Style::new(random), random.one_in(2));
         let operations = operations(random, is_broken, &style.errors);
         let text = style.write(&operations);
-        let opened = Recording::open(&text, Reading::default());
+        let opened = crate::formats::open(&text, Reading::default());
         let (_, mut history) = opened.unwrap_or_else(|problem| panic!("seed {seed}: {problem}\n{text}"));
         let is_stale = is_broken && operations[operations.len() - 1].value != Some(99);
         for (model, is_broken) in [("linearizable", is_broken), ("bounded-staleness", is_stale)] {
@@ -291,7 +291,7 @@ fn the_same_records_give_the_same_results_in_a_table_in_json_and_in_json_lines()
         last.end = pick(random, &[last.end, End::OkWithError]);
         let results = [Layout::Rows, Layout::Objects, Layout::Lines].map(|layout| {
             let text = Style { layout, ..style.clone() }.write(&operations);
-            let (_, history) = Recording::open(&text, Reading::default()).expect(&text);
+            let (_, history) = crate::formats::open(&text, Reading::default()).expect(&text);
             let results = history.explain_all(Bounds::default(), DEFAULT_BUDGET);
             (results.into_iter().map(|(_, verdict, _)| verdict.name()).collect::<Vec<_>>(), text)
         });

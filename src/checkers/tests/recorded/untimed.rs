@@ -1,7 +1,8 @@
 //! Tests histories without times, in textbook notation and in tables.
 
+use super::open;
 use super::user_files::{opened, refused};
-use crate::formats::{Format, Reading, detect, open, write};
+use crate::formats::{Format, Reading, detect, write};
 use crate::history::observation::{Call, Outcome};
 use crate::models::MODELS;
 use crate::{DEFAULT_BUDGET, Input, Verdict, find, recording};

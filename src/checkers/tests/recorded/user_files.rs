@@ -1,7 +1,8 @@
 //! Regression tests for users' files. Each represents a kind of file that was once rejected or misread.
 
+use super::open;
 use crate::Verdict;
-use crate::formats::{Format, Reading, columns, detect, is_history, open, write};
+use crate::formats::{Format, Reading, columns, detect, is_history, write};
 use crate::history::observation::{Observations, Outcome};
 use crate::testing::{history, judge};
 

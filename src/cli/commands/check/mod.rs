@@ -8,7 +8,7 @@ pub(crate) mod options;
 use std::path::Path;
 
 use netsplit_checkers::formats::jsonl::BYTES_LIMIT;
-use netsplit_checkers::formats::{Format, Reading};
+use netsplit_checkers::formats::{self, Format, Reading};
 use netsplit_checkers::recording::Recording;
 use netsplit_checkers::{Checker, Observations, Verdict, VerdictKind, find, recording};
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ pub(crate) fn check(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply,
     if options.more.is_empty() && Path::new(&options.file).is_dir() {
         return folder::check_all(options, read);
     }
-    let opened = Recording::open_all(&read_all(options, read)?, reading(options));
+    let opened = formats::open_all(&read_all(options, read)?, reading(options));
     let (_, history) = opened.map_err(|problem| format!("{problem}\n"))?;
     let history = options.settle(history);
     let source = if options.more.is_empty() { &options.file } else { "note" };
@@ -85,7 +85,7 @@ fn reading(options: &CheckOptions) -> Reading<'_> {
 }
 
 fn history(file: &str, text: &str, options: &CheckOptions) -> Result<Recording, String> {
-    let opened = Recording::open(text, reading(options));
+    let opened = formats::open(text, reading(options));
     opened.map(|(_, history)| options.settle(history)).map_err(|problem| format!("{file}: {problem}\n"))
 }
 

@@ -206,7 +206,9 @@ fn several_files_are_one_history() {
 #[test]
 fn unchecked_sums_are_unknown_here_and_in_the_lab() {
     let text = "client,start,end,op,key,value,reply,node\na,1,2,add,x,1,1,n1\nb,3,4,add,x,1,1,n2\n";
-    let lab = netsplit_experiments::history_check::open("h", text, "", "").expect("a history");
+    let lab =
+        netsplit_experiments::history_check::open(&[("h".to_owned(), text.to_owned())], &Default::default())
+            .expect("a history");
     assert_eq!(lab.notes.len(), 2);
     for model in ["linearizable", "all"] {
         let reply = with_files(&["check", "h", "--json", "--model", model], &[("h", text)]);

@@ -120,7 +120,7 @@ mod tests {
     fn the_kind_of_export_is_named_and_can_be_chosen() {
         let recognised = grade(&[], "cs_425_2026_fall.zip");
         assert!(
-            recognised.error.starts_with("Netsplit recognised a Canvas export. Use --from"),
+            recognised.error.contains("Netsplit recognised a Canvas export. Use --from"),
             "{}",
             recognised.error
         );

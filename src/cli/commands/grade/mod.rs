@@ -24,12 +24,15 @@ pub(crate) fn grade(
     let task = &options.task;
     let link = if code_in(task).is_some() { None } else { read(task)? };
     let link = link.as_deref().unwrap_or(task);
-    let marking = Assignment::read(link).and_then(|assignment| Marking::new(assignment, options.threads));
-    let marking = marking.map_err(|why| format!("the assignment: {why}\n"))?;
+    let refuse = |why| format!("the assignment: {why}\n");
+    let assignment = Assignment::read(link).map_err(refuse)?;
+    let mut error = assignment.remark().map(|remark| format!("{remark}\n")).unwrap_or_default();
+    let marking = Marking::new(assignment, options.threads).map_err(refuse)?;
     if options.gradebook {
-        return gradebook::gradebook(marking, options, watcher);
+        let reply = gradebook::gradebook(marking, options, watcher)?;
+        return Ok(Reply { error: error + &reply.error, ..reply });
     }
-    let (mut code, mut error, mut all) = (0, String::new(), Vec::new());
+    let (mut code, mut all) = (0, Vec::new());
     for file in &options.answers {
         let text = read(file).and_then(|text| text.ok_or_else(|| missing(file, "")));
         match text.and_then(|text| Submissions::read(&text).map_err(|why| format!("{file}: {why}\n"))) {
@@ -68,8 +71,8 @@ fn complete_addresses(mark: &mut Mark, root: &str) {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_gradebook::assignment::Assignment;
     use netsplit_gradebook::assignment::token::Token;
+    use netsplit_gradebook::assignment::{Assignment, open};
 
     use crate::tests::{netsplit, with_files};
 
@@ -81,10 +84,14 @@ mod tests {
             ("answers.txt", include_str!("fixtures/old-answers.txt")),
         ];
         let reply = with_files(&["mark", "task.txt", "answers.txt"], &files);
-        assert_eq!(
-            reply.out.lines().collect::<Vec<_>>(),
-            include_str!("fixtures/old-marks.csv").lines().collect::<Vec<_>>()
-        );
+        assert!(reply.error.contains("earlier version"), "{}", reply.error);
+        // The last column is the run's link, which is written anew.
+        let rows = |table: &str| -> Vec<_> {
+            let row =
+                |line: &str| line.rsplit_once(',').map(|(cells, link)| (cells.to_owned(), open(link).ok()));
+            table.lines().map(row).collect()
+        };
+        assert_eq!(rows(&reply.out), rows(include_str!("fixtures/old-marks.csv")));
     }
 
     #[test]

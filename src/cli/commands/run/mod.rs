@@ -1,7 +1,7 @@
 //! `netsplit run`: plays a scenario and says what happened.
 //!
-//! As JSON: `protocol`; `revision`; `seed`; `time_ns`, the instant reached; `hash`, the hash of the run there, 16 hexadecimal digits;
-//! `replay`, `"verified"` or `"differs"` if a link told the hash and nothing of its run was changed, else
+//! As JSON: `protocol`; `revision`, which is always the newest; `seed`; `time_ns`, the instant reached; `hash`, the hash of the run there, 16 hexadecimal digits;
+//! `replay`, `"verified"` or `"differs"` if a link of this revision told the hash and nothing of its run was changed, else
 //! `null`; `full`, whether the record filled up before the instant; `metrics`, an object of numbers by name, `null` where
 //! there was nothing to measure; and `verdicts` ([`crate::verdict`]), each with `promised`: whether the protocol guarantees it,
 //! given the settings and the faults of this run. `skipped_steps` has the numbers, from 1, of the steps that were
@@ -17,9 +17,10 @@ use netsplit_checkers::{Observations, Verdict};
 use netsplit_scenario::describe::units;
 use netsplit_scenario::describe::{self, Names};
 use netsplit_scenario::export::timeline::{Entry, timeline};
+use netsplit_scenario::format::upgrade::REVISION;
 use netsplit_scenario::metrics::Metrics;
 use netsplit_scenario::metrics::meters::Window;
-use netsplit_scenario::model::{Revision, StepAction};
+use netsplit_scenario::model::StepAction;
 use netsplit_scenario::{Metric, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Progress;
@@ -106,7 +107,10 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     } else {
         played.summary(options.metrics)
     };
-    Ok(Reply { code: u8::from(fails || replay == Some("differs")), ..Reply::good(out) })
+    let is_numbered = played.session.scenario().has_numbered_messages();
+    let error =
+        shared.is_earlier.then(|| wrapped(&describe::earlier_version(is_numbered), 0)).unwrap_or_default();
+    Ok(Reply { code: u8::from(fails || replay == Some("differs")), out, error })
 }
 
 /// Whether one of the verdicts is such as `--fail-on` says.
@@ -195,7 +199,7 @@ impl Played {
         let mut json = json!({
             "protocol": session.about().id,
             "flaw": session.flaw_so_far().map(|flaw| flaw.id),
-            "revision": session.scenario().revision.0,
+            "revision": REVISION,
             "seed": session.scenario().seed,
             "time_ns": session.now().0,
             "hash": format!("{:016x}", session.hash()),
@@ -321,18 +325,11 @@ impl Played {
             None if self.full => "The run stopped early, because it reached its event limit.\n".to_owned(),
             None => String::new(),
         };
-        let old = match scenario.revision {
-            Revision::CURRENT => String::new(),
-            Revision(old) => format!(
-                "This run uses revision {old}. For the latest bug fixes, set `revision = {}` in\nits scenario (`netsplit text` prints a link’s scenario).\n",
-                Revision::CURRENT.0
-            ),
-        };
         let flaw = session
             .flaw_so_far()
             .map_or_else(String::new, |flaw| format!("With a deliberate flaw: {}.\n", flaw.title));
         format!(
-            "{title}\n{}: {}, {}; seed {}, {}; run {:016x}{replay}\n{flaw}{old}{full}",
+            "{title}\n{}: {}, {}; seed {}, {}; run {:016x}{replay}\n{flaw}{full}",
             session.about().title,
             units::count(scenario.nodes.len() as u64, "node"),
             units::count(scenario.clients.len() as u64, "client"),

@@ -420,3 +420,26 @@ fn a_stale_read_from_a_cache_is_blamed_on_the_cache() {
         assert!(out.contains("This is expected: a client serves reads from its cache"), "{out}");
     }
 }
+
+#[test]
+fn an_earlier_link_gets_a_notice_instead_of_a_replay() {
+    let reply = netsplit(&["run", "3.TnXPI4Go1rkHPa0o3a9MyCX-DRdNv-Y3wvDSxX3e8QSbin3qg0vZiK76", "--json"]);
+    let report: Value = serde_json::from_str(&reply.out).expect("JSON");
+    assert_eq!((reply.code, &report["replay"], &report["revision"]), (0, &Value::Null, &REVISION.into()));
+    let notice = reply.error.replace('\n', " ");
+    assert!(notice.contains("earlier version") && notice.contains("by number"), "{notice}");
+}
+
+#[test]
+fn a_file_without_a_revision_is_the_newest_unless_it_is_a_saved_run() {
+    let bare = r#"{"protocol": {"name": "single"}, "nodes": [{"name": "n1"}], "clients": [{"name": "c1", "operations": 0}]}"#;
+    let toml = "protocol = { name = 'single' }\nnodes = [{ name = 'n1' }]\nclients = [{ name = 'c1', operations = 0 }]";
+    let saved = format!(r#"{{"scenario": {bare}, "time_ns": 1000000000, "hash": "0123456789abcdef"}}"#);
+    let pinned = format!("revision = 4\n{toml}");
+    for (file, is_earlier) in [(bare, false), (toml, false), (&saved, true), (&pinned, true)] {
+        let reply = with_files(&["run", "file", "--json"], &[("file", file)]);
+        let report: Value = serde_json::from_str(&reply.out).expect("JSON");
+        let (is_silent, has_notice) = (report["metrics"]["operations"] == 0.0, !reply.error.is_empty());
+        assert_eq!((reply.code, is_silent, has_notice), (0, is_earlier, is_earlier), "{file}");
+    }
+}

@@ -10,7 +10,7 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::protocol::{Promise, Range};
 use netsplit_sim::random::{Purpose, Random, stream};
-use netsplit_sim::setup::PaceKind;
+use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
 use super::{FaultSearcher, FaultType, Outcome, Violation};
@@ -102,9 +102,9 @@ impl Timescales {
         let timers =
             timers.filter(|(about, _)| matches!(about.range, Range::Time { .. })).map(|(_, ns)| Span(ns));
         let clients = session.scenario().clients.iter().flat_map(|client| {
-            let pause = match client.pace.kind() {
-                PaceKind::Closed { think } => think,
-                PaceKind::Open { per_second } if per_second > 0.0 => Span::from_ms_f64(1_000.0 / per_second),
+            let pause = match client.pace {
+                Pace::Closed { think } => think,
+                Pace::Open { per_second } if per_second > 0.0 => Span::from_ms_f64(1_000.0 / per_second),
                 _ => Span::ZERO,
             };
             [client.timeout, pause]

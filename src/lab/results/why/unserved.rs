@@ -24,11 +24,9 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
     let took = units::span(request.returned.unwrap_or(run.session.now()).since(request.invoked));
     let (title, outcome) = match request.outcome {
         Outcome::Pending => (texts::is_waiting(client, kind, took), String::new()),
-        Outcome::Refused(why) => {
-            (texts::was_refused(client, kind), texts::refusal(describe::wording::reason(why)))
-        }
+        Outcome::Refused(why) => (texts::was_refused(client, kind), texts::refusal(why)),
         Outcome::Unknown(why) if !describe::wording::is_timeout(why) => {
-            (texts::has_no_result(client, kind), texts::refusal(describe::wording::reason(why)))
+            (texts::has_no_result(client, kind), texts::refusal(why))
         }
         Outcome::Unknown(_) if request.call.kind() == CallKind::Read => {
             (texts::timed_out(client, kind, took), String::new())

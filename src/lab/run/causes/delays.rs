@@ -1,6 +1,5 @@
 //! Delayed replication: steps that delay every message of a kind that takes writes to another replica.
 
-use netsplit_protocols::profile::replication_messages;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::faults::edit::{MessageEdit, Messages};
 use netsplit_sim::time::Span;
@@ -11,7 +10,7 @@ impl Run {
     /// The kinds of message that replicate, each with its label.
     pub(crate) fn replication_kinds(&self) -> impl Iterator<Item = (u8, &'static str)> {
         let about = self.session.about();
-        replication_messages(about.id).iter().filter_map(move |name| {
+        self.session.profile().replication_messages.iter().filter_map(move |name| {
             Some((about.messages.iter().position(|kind| kind.name == *name)? as u8, *name))
         })
     }

@@ -292,10 +292,10 @@ impl Run {
     fn ended_at(&self, trace: &RequestTrace) -> Option<Obstacle> {
         let place = trace.stop.as_ref()?.place;
         let (how, what) = match trace.operation.outcome {
-            Outcome::Refused(why) if place.node().is_none() => (Mishap::Error(wording::reason(why)), ""),
+            Outcome::Refused(why) if place.node().is_none() => (Mishap::Error(why), ""),
             _ if place.node().is_none() => return None,
             Outcome::Refused(why) | Outcome::Unknown(why) if !wording::is_timeout(why) => {
-                (Mishap::Error(wording::reason(why)), texts::RESPONDS_WITH_ERROR)
+                (Mishap::Error(why), texts::RESPONDS_WITH_ERROR)
             }
             _ => (Mishap::Stalled, texts::HOLDS_IT),
         };

@@ -172,24 +172,6 @@ fn a_change_waits_while_the_controller_has_no_leader() {
 }
 
 #[test]
-fn before_revision_6_no_change_is_sent_while_the_first_node_is_down() {
-    let mut lab = open(RING);
-    let mut scenario = lab.run(Side::A).session.scenario().clone();
-    scenario.revision = netsplit_sim::revision::Revision(5);
-    lab.workspace.edit(Side::A, scenario);
-    lab.act_by_menu(Action::Crash(NodeId(0)));
-    lab.set_membership(NodeId(4), true);
-    assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Crash(..))]));
-    assert!(
-        lab.workspace
-            .out
-            .notices()
-            .last()
-            .is_some_and(|notice| notice.text.contains("is the only controller"))
-    );
-}
-
-#[test]
 fn a_split_point_is_dragged_nudged_and_put_into_force() {
     let mut lab = open("Range or hash sharding");
     play(&mut lab, 300);

@@ -51,8 +51,7 @@ fn five_cities(protocol: &str, script: &str) -> Lab {
         ("Calgary", 51, -114),
         ("Mumbai", 19, 73),
     ];
-    let mut file =
-        format!("revision = 15\nseed = 6\nkeys = 6\nprotocol = {{ {protocol} }}\nscript = [{script}]\n");
+    let mut file = format!("seed = 6\nkeys = 6\nprotocol = {{ {protocol} }}\nscript = [{script}]\n");
     for (number, (city, latitude, longitude)) in (1..).zip(cities) {
         file += &format!("[[sites]]\nname = '{city}'\nlatitude = {latitude}\nlongitude = {longitude}\n");
         file += &format!("[[nodes]]\nname = 'n{number}'\nsite = '{city}'\n");

@@ -190,19 +190,16 @@ fn a_link_and_an_embed_open_on_the_same_values() {
 }
 
 #[test]
-fn sharding_keeps_x_unless_the_link_is_old() {
-    for (revision, key) in [(14, Key(0)), (15, Key::QUIET)] {
-        let mut lab = watching("synchronous");
-        write(&mut lab, ADA);
-        let mut scenario = lab.run(Side::A).session.scenario().clone();
-        scenario.revision.0 = revision;
-        change_scheme(&mut scenario, netsplit_protocols::partitioning::find("range"));
-        assert!(lab.apply(|lab| lab.workspace.edit(Side::A, scenario)));
-        settle(&mut lab);
-        assert_eq!(lab.workspace.watched(), key);
-        assert_eq!(replicas(&lab).len(), usize::from(lab.run(Side::A).session.group_size()));
-        assert!(got(&lab, ADA).starts_with("wr"));
-    }
+fn sharding_keeps_x() {
+    let mut lab = watching("synchronous");
+    write(&mut lab, ADA);
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
+    change_scheme(&mut scenario, netsplit_protocols::partitioning::find("range"));
+    assert!(lab.apply(|lab| lab.workspace.edit(Side::A, scenario)));
+    settle(&mut lab);
+    assert_eq!(lab.workspace.watched(), Key::QUIET);
+    assert_eq!(replicas(&lab).len(), usize::from(lab.run(Side::A).session.group_size()));
+    assert!(got(&lab, ADA).starts_with("wr"));
 }
 
 #[test]

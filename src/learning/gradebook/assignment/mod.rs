@@ -29,9 +29,6 @@ use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
 pub use rules::Permission;
-// Its earlier name, for programs outside this repository.
-#[doc(hidden)]
-pub use rules::Permission as Part;
 
 /// The maximum number of goals. This limit and [`WORDS`] keep an assignment small enough for a link.
 pub const GOALS: usize = 6;
@@ -143,6 +140,11 @@ impl Assignment {
     /// Whether students change a cluster, as opposed to solving a puzzle or an exercise.
     pub fn is_design(&self) -> bool {
         self.puzzle().is_none() && self.exercise().is_none()
+    }
+
+    /// A warning for whoever grades it, if its cluster is from an earlier version.
+    pub fn remark(&self) -> Option<&'static str> {
+        link::is_earlier(&self.start).then_some(texts::EARLIER_VERSION)
     }
 
     /// The name of its puzzle, if it is one.

@@ -144,7 +144,6 @@ pub fn admitted(terms: &Terms, start: &Scenario, mut run: Scenario) -> Result<Sc
         outage.remove_load_from(&mut run);
     }
     let own = Scenario {
-        revision: start.revision,
         seed: start.seed,
         title: start.title.clone(),
         ..settled(run, terms.permits(Permission::Faults))

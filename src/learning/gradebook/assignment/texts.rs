@@ -30,6 +30,7 @@ texts! {
     nodes_in(count, site) = "{count} in {site}";
     NODE = "node";
     NO_TOKENS = "No submissions were found in this text. A submission begins with “netsplit:”.";
+    EARLIER_VERSION = "This assignment was made with an earlier version of Netsplit. It is graded on today’s simulator, so a borderline result may differ from what a student saw then.";
     EDITED = "This token was edited or truncated: its checksum doesn’t match its name and run.";
     NO_SCRIPT = "The assignment doesn’t allow a custom protocol.";
     SCRIPTED_START = "a design can’t start with a custom protocol; assign an exercise instead";

@@ -1,7 +1,6 @@
 //! The availability of replicas at three sites. The simulator tries a write for each combination of failed sites.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -12,7 +11,7 @@ use crate::texts;
 
 const SITES: [&str; 3] = ["London", "Cairo", "Tokyo"];
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, cases: Cases) -> Question {
     // With uptimes in tenths, the probability of each combination is a whole number of thousandths.
     let uptimes = SITES.map(|_| draws.pick(&[9_u64, 9, 9, 8, 8, 7]));
     let (site_of, quorum) = first_accepted(|| {
@@ -33,7 +32,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, cases: Cases) -> Q
     // A bit is set for each failed site. The last combination leaves no node to ask.
     for failed in [0, 1, 2, 4, 3, 5, 6] {
         let is_down = |site: usize| failed >> site & 1 == 1;
-        let mut script = Script::new("quorum", revision, (0..replicas).map(node_name));
+        let mut script = Script::new("quorum", (0..replicas).map(node_name));
         script.set_count("w", quorum);
         script.set_time("timeout", 40);
         script.add_client("Ada", site_of.iter().position(|site| !is_down(*site)).expect("a site is up"));

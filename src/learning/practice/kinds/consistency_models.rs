@@ -1,10 +1,9 @@
 //! The strongest consistency model that a small history satisfies. The checkers decide it, and supply the witnesses.
 
-use netsplit_checkers::observation::{Call, Observation, Outcome, Session};
+use netsplit_checkers::history::observation::{Call, Observation, Outcome, Session};
 use netsplit_checkers::{ALL, Checker, DEFAULT_BUDGET, Input, Observations, Verdict};
 use netsplit_sim::history;
 use netsplit_sim::ids::{Key, OpId, Value};
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -23,7 +22,7 @@ static CHECKERS: [Checker; 3] = [ALL[0], ALL[6], ALL[9]];
 static OTHER_CAUSAL_CHECKERS: [Checker; 2] = [ALL[7], ALL[8]];
 
 /// Asks only about linearizability and sequential consistency, with four operations on one key.
-pub(super) fn strong(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
+pub(super) fn strong(draws: &mut Draws, cases: Cases) -> Question {
     let checkers = &CHECKERS[..2];
     let violated = draws.below(checkers.len() + 1);
     let history = first_accepted(|| {
@@ -37,11 +36,11 @@ pub(super) fn strong(draws: &mut Draws, revision: Revision, cases: Cases) -> Que
     Question {
         given: texts::SHORT_HISTORY_GIVEN.to_owned(),
         ask: texts::SHORT_HISTORY_ASK.to_owned(),
-        ..question(&history, checkers, violated, revision)
+        ..question(&history, checkers, violated)
     }
 }
 
-pub(super) fn with_causal(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
+pub(super) fn with_causal(draws: &mut Draws, cases: Cases) -> Question {
     // The number of models that it violates, from the strongest down.
     let violated = draws.below(MODELS.len() + 1);
     let history = loop {
@@ -57,7 +56,7 @@ pub(super) fn with_causal(draws: &mut Draws, revision: Revision, cases: Cases) -
         }
     };
     let explanation = [texts::HISTORY_EXPLAINED, texts::CAUSAL_MODEL_EXPLAINED].join(" ");
-    Question { explanation, ..question(&history, &CHECKERS, violated, revision) }
+    Question { explanation, ..question(&history, &CHECKERS, violated) }
 }
 
 /// Whether the history violates this many of the models, from the strongest down, and satisfies the rest.
@@ -68,8 +67,8 @@ fn violates_first(checkers: &[Checker], violated: usize, history: &Observations)
         .all(|(model, checker)| (check(checker, history) == Verdict::Holds) == (model >= violated))
 }
 
-fn question(history: &Observations, checkers: &[Checker], violated: usize, revision: Revision) -> Question {
-    let diagram = diagram(history, revision);
+fn question(history: &Observations, checkers: &[Checker], violated: usize) -> Question {
+    let diagram = diagram(history);
     let (mut choices, mut runs) = (Vec::new(), Vec::new());
     for (model, checker) in checkers.iter().enumerate() {
         let (reason, run) = match check(checker, history) {
@@ -210,8 +209,8 @@ fn value_name(value: Option<Value>) -> String {
 }
 
 /// Only a run can be recorded, so one node plays the calls, and each bar then gets the history's result.
-fn diagram(history: &Observations, revision: Revision) -> Diagram {
-    let mut script = Script::new("quorum", revision, ["n1"]);
+fn diagram(history: &Observations) -> Diagram {
+    let mut script = Script::new("quorum", ["n1"]);
     script.set_keys(KEYS.len() as u32);
     for name in &history.sessions {
         script.add_client(name, 0);

@@ -3,7 +3,6 @@
 use netsplit_scenario::Session;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::faults::edit::MessageEdit;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::time::Span;
 
 use super::{Cases, first_accepted};
@@ -29,12 +28,12 @@ struct Broadcast {
     vector: [usize; SENDERS],
 }
 
-pub(super) fn fifo(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
-    first_accepted(|| draw_question(draws, revision, false))
+pub(super) fn fifo(draws: &mut Draws, _: Cases) -> Question {
+    first_accepted(|| draw_question(draws, false))
 }
 
-pub(super) fn causal(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
-    first_accepted(|| draw_question(draws, revision, true))
+pub(super) fn causal(draws: &mut Draws, _: Cases) -> Question {
+    first_accepted(|| draw_question(draws, true))
 }
 
 /// When the client calls the write. Its node broadcasts it one delay later.
@@ -43,10 +42,10 @@ fn call_ms(index: usize) -> u64 {
 }
 
 /// `None` unless a message depends on another sender's undelivered message, which is where the two orders differ.
-fn draw_question(draws: &mut Draws, revision: Revision, is_causal: bool) -> Option<Question> {
+fn draw_question(draws: &mut Draws, is_causal: bool) -> Option<Question> {
     let delivered = draws.between(1, 3);
     let senders: Vec<_> = (0..delivered + ASKED).map(|_| draws.below(SENDERS)).collect();
-    let mut script = Script::new("broadcast", revision, NODES);
+    let mut script = Script::new("broadcast", NODES);
     script.set_choice("delivery", if is_causal { "causal" } else { "fifo" });
     script.add_clients();
     let delay = |ms| MessageEdit::Delay(Span::from_ms(ms));

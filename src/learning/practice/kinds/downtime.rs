@@ -2,7 +2,6 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
-use netsplit_sim::revision::Revision;
 
 use super::Cases;
 use crate::draws::Draws;
@@ -14,17 +13,17 @@ use crate::texts;
 /// The tenths of a percent in the whole.
 const ALWAYS: u64 = 1000;
 
-pub(super) fn needing_any(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
-    generate(draws, revision, false)
+pub(super) fn needing_any(draws: &mut Draws, _: Cases) -> Question {
+    generate(draws, false)
 }
 
-pub(super) fn needing_all(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
-    generate(draws, revision, true)
+pub(super) fn needing_all(draws: &mut Draws, _: Cases) -> Question {
+    generate(draws, true)
 }
 
-fn generate(draws: &mut Draws, revision: Revision, needs_all: bool) -> Question {
+fn generate(draws: &mut Draws, needs_all: bool) -> Question {
     let (machines, down) = (draws.between(2, 3), draws.pick(&[100, 200]));
-    let [with_any, with_all] = [1, machines].map(|needed| downtime(revision, machines, needed, down));
+    let [with_any, with_all] = [1, machines].map(|needed| downtime(machines, needed, down));
     let percent = |tenths| texts::percent(decimal(tenths));
     let product = |factor| joined(vec![percent(factor); machines], " × ");
     let (given, answer, explanation) = if needs_all {
@@ -51,12 +50,12 @@ fn generate(draws: &mut Draws, revision: Revision, needs_all: bool) -> Question 
 }
 
 /// The result and each machine's downtime are in tenths of a percent.
-fn downtime(revision: Revision, machines: usize, needed: usize, down: u64) -> u64 {
+fn downtime(machines: usize, needed: usize, down: u64) -> u64 {
     let mut total = 0;
     // A bit is set for each failed machine.
     for failed in 0..1_usize << machines {
         let is_down = |machine: usize| failed >> machine & 1 == 1;
-        let mut script = Script::new("quorum", revision, (0..machines).map(node_name));
+        let mut script = Script::new("quorum", (0..machines).map(node_name));
         script.set_count("r", needed);
         script.add_client("Ada", (0..machines).find(|machine| !is_down(*machine)).unwrap_or(0));
         let mut probability = ALWAYS;

@@ -3,7 +3,6 @@
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Outcome};
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -20,7 +19,7 @@ const START_MS: u64 = 1000;
 /// The delay from a customer to her shop. The question gives the times at which requests reach London.
 const CLIENT_MS: u64 = 1;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, _: Cases) -> Question {
     let (delay, sales, cut, crash) = first_accepted(|| {
         let mut tens = |least, most| 10 * draws.between(least, most) as u64;
         let (delay, mut at) = (tens(2, 4), 0);
@@ -36,7 +35,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Quest
         (sales[0] + delay < cut && sales.iter().any(is_in_flight) && at > crash)
             .then_some((delay, sales, cut, crash))
     });
-    let mut script = Script::new("primary-backup", revision, SHOPS);
+    let mut script = Script::new("primary-backup", SHOPS);
     script.set_count("acks", 0);
     script.set_time("resend", 2000);
     script.set_choice("epochs", "off");

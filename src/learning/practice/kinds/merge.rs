@@ -5,7 +5,6 @@ use netsplit_scenario::Session;
 use netsplit_sim::frame::Shape;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::Value;
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -19,16 +18,16 @@ const NODES: [&str; 3] = ["Ada", "Bo", "Chie"];
 /// Long enough for a round of gossip and its responses.
 pub(super) const PHASE_MS: u64 = 100;
 
-pub(super) fn counters(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
-    first_accepted(|| counter(draws, revision))
+pub(super) fn counters(draws: &mut Draws, _: Cases) -> Question {
+    first_accepted(|| counter(draws))
 }
 
-pub(super) fn sets(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    first_accepted(|| set(draws, revision, cases))
+pub(super) fn sets(draws: &mut Draws, cases: Cases) -> Question {
+    first_accepted(|| set(draws, cases))
 }
 
-pub(super) fn script(data: &str, nodes: &[&str], revision: Revision) -> Script {
-    let mut script = Script::new("gossip", revision, nodes.iter().copied());
+pub(super) fn script(data: &str, nodes: &[&str]) -> Script {
+    let mut script = Script::new("gossip", nodes.iter().copied());
     script.set_choice("data", data);
     script.set_count("fan_out", nodes.len() - 1);
     script.add_clients();
@@ -50,8 +49,8 @@ fn run(session: Session, at_ms: u64, words: Vec<(String, String)>) -> Vec<Run> {
 }
 
 /// `None` unless each replica is ahead in some entry, and both have heard of every node.
-fn counter(draws: &mut Draws, revision: Revision) -> Option<Question> {
-    let mut script = script("pn-counter", &NODES, revision);
+fn counter(draws: &mut Draws) -> Option<Question> {
+    let mut script = script("pn-counter", &NODES);
     let mut at = 1;
     for phase in 0..3 {
         let group = match phase {
@@ -105,8 +104,8 @@ fn entries(session: &Session, replica: usize) -> [u64; 3] {
 }
 
 /// `None` unless one replica removes an element that the other inserts, and some element doesn't survive.
-fn set(draws: &mut Draws, revision: Revision, cases: Cases) -> Option<Question> {
-    let mut script = script("or-set", &NODES[..2], revision);
+fn set(draws: &mut Draws, cases: Cases) -> Option<Question> {
+    let mut script = script("or-set", &NODES[..2]);
     let value = |element: usize| Value(element as u64 + 1);
     let initial = draws.distinct(3, texts::ELEMENTS.len());
     for (at, element) in (1..).zip(&initial) {

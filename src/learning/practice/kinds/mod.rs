@@ -21,8 +21,6 @@ mod timestamps;
 mod total_order;
 mod write_latency;
 
-use netsplit_sim::revision::Revision;
-
 use crate::draws::Draws;
 use crate::question::Question;
 use crate::texts;
@@ -44,7 +42,7 @@ pub(crate) struct Variant {
     chapters: &'static [u32],
     /// The id of the scene that teaches it, or that comes closest.
     pub(crate) scene: &'static str,
-    generate: fn(&mut Draws, Revision, Cases) -> Question,
+    generate: fn(&mut Draws, Cases) -> Question,
 }
 
 /// The cases that a generator may ask. It ignores this if all of its cases are diagnostic.
@@ -153,7 +151,7 @@ impl Kind {
         let is_taught = |variant: &&Variant| chapter.is_none_or(|number| variant.chapters.contains(&number));
         let variants: Vec<_> = self.variants.iter().filter(is_taught).collect();
         let mut draws = Draws::new(seed, self.id);
-        draws.pick(&variants).ask(&mut draws, Revision::CURRENT, Cases::All)
+        draws.pick(&variants).ask(&mut draws, Cases::All)
     }
 }
 
@@ -177,8 +175,8 @@ impl Variant {
         KINDS.iter().find(is_own).expect("every variant has a kind")
     }
 
-    pub(crate) fn ask(&self, draws: &mut Draws, revision: Revision, cases: Cases) -> Asked {
-        Asked { kind: self.kind(), scene: self.scene, question: (self.generate)(draws, revision, cases) }
+    pub(crate) fn ask(&self, draws: &mut Draws, cases: Cases) -> Asked {
+        Asked { kind: self.kind(), scene: self.scene, question: (self.generate)(draws, cases) }
     }
 }
 

@@ -2,7 +2,6 @@
 
 use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::{Call, Outcome};
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -16,7 +15,7 @@ const SHOPS: [&str; 3] = ["London", "Cairo", "Tokyo"];
 const CUSTOMERS: [&str; 4] = ["Ada", "Bo", "Chie", "Dev"];
 const STEP_MS: u64 = 50;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, _: Cases) -> Question {
     let seats = draws.between(5, 9);
     // By customer: the shops that serve the two reads.
     let routes = first_accepted(|| {
@@ -30,7 +29,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Quest
             && occurs(|first, second| (1..=first).contains(&second)))
         .then_some(routes)
     });
-    let mut script = Script::new("quorum", revision, SHOPS);
+    let mut script = Script::new("quorum", SHOPS);
     script.set_count("r", 1);
     script.set_count("w", 1);
     script.set_choice("repair", "off");

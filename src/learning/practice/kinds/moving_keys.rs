@@ -3,7 +3,6 @@
 use netsplit_protocols::partitioning::{modulo, ring};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -22,11 +21,11 @@ const SLOTS: usize = 18;
 const KEYS_ON_RING: usize = 9;
 const RADIUS: f64 = 146.0;
 
-pub(super) fn with_modulo(draws: &mut Draws, _: Revision, cases: Cases) -> Question {
+pub(super) fn with_modulo(draws: &mut Draws, cases: Cases) -> Question {
     first_accepted(|| by_modulo(draws, cases).filter(moves_only_some))
 }
 
-pub(super) fn with_ring(draws: &mut Draws, _: Revision, cases: Cases) -> Question {
+pub(super) fn with_ring(draws: &mut Draws, cases: Cases) -> Question {
     first_accepted(|| on_ring(draws, cases).filter(moves_only_some))
 }
 

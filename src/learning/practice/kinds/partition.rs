@@ -2,7 +2,6 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -31,15 +30,15 @@ struct Case {
     stays_available: Vec<bool>,
 }
 
-pub(super) fn around_hub(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    generate(draws, revision, cases, true)
+pub(super) fn around_hub(draws: &mut Draws, cases: Cases) -> Question {
+    generate(draws, cases, true)
 }
 
-pub(super) fn with_majority(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    generate(draws, revision, cases, false)
+pub(super) fn with_majority(draws: &mut Draws, cases: Cases) -> Question {
+    generate(draws, cases, false)
 }
 
-fn generate(draws: &mut Draws, revision: Revision, cases: Cases, has_hub: bool) -> Question {
+fn generate(draws: &mut Draws, cases: Cases, has_hub: bool) -> Question {
     let customers = SHOPS.len() - usize::from(has_hub);
     let case = first_accepted(|| {
         let cable =
@@ -48,7 +47,7 @@ fn generate(draws: &mut Draws, revision: Revision, cases: Cases, has_hub: bool) 
         let stays_available = (0..customers).map(|_| draws.one_in(3)).collect();
         Some(Case { has_hub, cables, stays_available }).filter(|case| case.is_worth_asking(cases))
     });
-    let (choices, runs) = (0..customers).map(|shop| case.request(shop, revision)).unzip();
+    let (choices, runs) = (0..customers).map(|shop| case.request(shop)).unzip();
     Question {
         given: if has_hub { texts::HUB_GIVEN } else { texts::MAJORITY_GIVEN }.to_owned(),
         ask: texts::PARTITION_ASK.to_owned(),
@@ -91,12 +90,12 @@ impl Case {
             && (occurs(true, true) || !self.has_hub && cases == Cases::All)
     }
 
-    fn request(&self, shop: usize, revision: Revision) -> (Choice, Run) {
+    fn request(&self, shop: usize) -> (Choice, Run) {
         let (name, reached) = (SHOPS[shop], self.reached(shop));
         // Around a hub, a request involves only two shops.
         let (names, home) = if self.has_hub { (vec![name, SHOPS[HUB]], 0) } else { (SHOPS.to_vec(), shop) };
         let nodes = names.len();
-        let mut script = Script::new("quorum", revision, names);
+        let mut script = Script::new("quorum", names);
         script.set_count("r", self.quorum());
         script.set_time("timeout", 40);
         script.set_choice("short", if self.stays_available[shop] { "accept" } else { "refuse" });

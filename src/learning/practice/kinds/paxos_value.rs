@@ -4,7 +4,6 @@ use netsplit_scenario::Session;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::frame::Shape;
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -30,10 +29,10 @@ struct Round {
     accepting: usize,
 }
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, cases: Cases) -> Question {
     // The number of different values that the promises report.
     let reported = if cases == Cases::All { draws.pick(&[0, 1, 1, 2, 2, 2]) } else { 2 };
-    first_accepted(|| draw_question(draws, revision, cases, reported))
+    first_accepted(|| draw_question(draws, cases, reported))
 }
 
 fn draw_rounds(draws: &mut Draws) -> [Round; PROPOSALS] {
@@ -63,12 +62,12 @@ fn is_diagnostic([earlier @ .., ada]: &[Round; PROPOSALS]) -> bool {
     })
 }
 
-fn draw_question(draws: &mut Draws, revision: Revision, cases: Cases, reported: usize) -> Option<Question> {
+fn draw_question(draws: &mut Draws, cases: Cases, reported: usize) -> Option<Question> {
     let mut proposers = draws.distinct(PROPOSALS, PROPOSERS);
     proposers.put_in_order();
     let ada = ACCEPTORS + proposers[PROPOSALS - 1];
     let name = |index: usize| if index == ada { "Ada".to_owned() } else { node_name(index) };
-    let mut script = Script::new("paxos", revision, (0..ACCEPTORS + PROPOSERS).map(name));
+    let mut script = Script::new("paxos", (0..ACCEPTORS + PROPOSERS).map(name));
     script.set_count("proposers", PROPOSERS);
     script.set_time("retry", NEVER_MS);
     let rounds =

@@ -2,7 +2,6 @@
 
 use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::{Call, Outcome};
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -13,7 +12,7 @@ use crate::texts;
 
 const READ_MS: u64 = 100;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, _: Cases) -> Question {
     let (replicas, written) = first_accepted(|| {
         let replicas = draws.between(5, 7);
         let written = draws.between(2, replicas - 1);
@@ -22,7 +21,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Quest
     });
     let order = draws.distinct(replicas, replicas);
     let (fresh, stale) = order.split_at(written);
-    let mut script = Script::new("quorum", revision, (0..replicas).map(node_name));
+    let mut script = Script::new("quorum", (0..replicas).map(node_name));
     script.set_count("w", written);
     script.set_choice("repair", "off");
     let (writer, reader) = (script.add_client("Ada", fresh[0]), script.add_client("Bo", stale[0]));

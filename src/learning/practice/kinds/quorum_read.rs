@@ -2,7 +2,6 @@
 
 use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::{Call, Outcome};
-use netsplit_sim::revision::Revision;
 use netsplit_sim::time::Time;
 
 use super::{Cases, first_accepted};
@@ -14,11 +13,11 @@ use crate::texts;
 
 const READ_MS: u64 = 300;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    first_accepted(|| draw_question(draws, revision, cases))
+pub(super) fn generate(draws: &mut Draws, cases: Cases) -> Question {
+    first_accepted(|| draw_question(draws, cases))
 }
 
-fn draw_question(draws: &mut Draws, revision: Revision, cases: Cases) -> Option<Question> {
+fn draw_question(draws: &mut Draws, cases: Cases) -> Option<Question> {
     let replicas = draws.pick(&[4, 5, 5, 5]);
     let (writes, quorum) = (draws.between(3, 4), draws.between(2, replicas - 1));
     // By replica: the only write that reaches it. Every write reaches at least one.
@@ -31,7 +30,7 @@ fn draw_question(draws: &mut Draws, revision: Revision, cases: Cases) -> Option<
         return None;
     }
 
-    let mut script = Script::new("quorum", revision, (0..replicas).map(node_name));
+    let mut script = Script::new("quorum", (0..replicas).map(node_name));
     script.set_count("r", quorum);
     script.set_count("w", 1);
     script.set_choice("repair", "off");

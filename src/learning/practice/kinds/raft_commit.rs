@@ -1,7 +1,6 @@
 //! The entries that a Raft leader has committed. In the simulator, its writes reach fewer and fewer followers.
 
 use netsplit_diagram::view::Bands;
-use netsplit_sim::revision::Revision;
 
 use super::Cases;
 use super::raft_election::{MOST_ENTRIES, NODES, campaign, cluster, row, table, terms};
@@ -14,13 +13,13 @@ use crate::texts;
 /// The time for an election, or for a write and its acknowledgements.
 const STEP_MS: u64 = 100;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, _: Cases) -> Question {
     // The third longest log differs from its neighbours, so any other number of copies gives another index.
     let third = draws.between(2, MOST_ENTRIES - 1);
     let (second, fourth) = (draws.between(third + 1, MOST_ENTRIES), draws.between(1, third - 1));
     let lengths = [draws.between(second, MOST_ENTRIES), second, third, fourth, draws.between(1, fourth)];
     let order = draws.distinct(NODES, NODES);
-    let (leader, mut script) = (order[0], cluster(revision));
+    let (leader, mut script) = (order[0], cluster());
     // The election supplies the first entry.
     campaign(&mut script, STEP_MS, leader);
     for index in 2..=lengths[0] {

@@ -5,7 +5,6 @@ use netsplit_diagram::view::Bands;
 use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::time::Span;
 
 use super::Cases;
@@ -23,27 +22,23 @@ const ELECTED_MS: u64 = 5 + 2 * DELAY_MS + 4;
 /// The longest log that fits on a phone.
 pub(super) const MOST_ENTRIES: usize = 6;
 
-pub(super) fn lagging(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    Question {
-        explanation: texts::LAGGING_EXPLAINED.to_owned(),
-        ..generate(draws, revision, cases, 2, only_lag)
-    }
+pub(super) fn lagging(draws: &mut Draws, cases: Cases) -> Question {
+    Question { explanation: texts::LAGGING_EXPLAINED.to_owned(), ..generate(draws, cases, 2, only_lag) }
 }
 
-pub(super) fn diverged(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    generate(draws, revision, cases, 4, lengths_mislead)
+pub(super) fn diverged(draws: &mut Draws, cases: Cases) -> Question {
+    generate(draws, cases, 4, lengths_mislead)
 }
 
 fn generate(
     draws: &mut Draws,
-    revision: Revision,
     cases: Cases,
     most_rounds: usize,
     is_worth_asking: fn(&[Vec<u64>]) -> bool,
 ) -> Question {
     loop {
         let rounds = draws.between(2, most_rounds) as u64;
-        let (mut script, start) = (draw_past(draws, revision, rounds), (rounds + 1) * ROUND_MS);
+        let (mut script, start) = (draw_past(draws, rounds), (rounds + 1) * ROUND_MS);
         let crashed = draws.one_in(3).then(|| draws.below(NODES));
         let session = script.play(start - 2);
         let logs: Vec<_> = (0..NODES).map(|node| terms(&session, node)).collect();
@@ -61,8 +56,8 @@ fn generate(
     }
 }
 
-pub(super) fn cluster(revision: Revision) -> Script {
-    let mut script = Script::new("raft", revision, (0..NODES).map(node_name));
+pub(super) fn cluster() -> Script {
+    let mut script = Script::new("raft", (0..NODES).map(node_name));
     // As in the paper's figure 2. No node times out unless the script says so.
     for extension in ["prevote", "keep_leader", "check_quorum"] {
         script.set_choice(extension, "off");
@@ -75,8 +70,8 @@ pub(super) fn cluster(revision: Revision) -> Script {
 }
 
 /// In each round, every node hears the election, but the winner reaches only some of them before it crashes.
-fn draw_past(draws: &mut Draws, revision: Revision, rounds: u64) -> Script {
-    let mut script = cluster(revision);
+fn draw_past(draws: &mut Draws, rounds: u64) -> Script {
+    let mut script = cluster();
     let mut writes = 0;
     for round in 1..=rounds {
         let (start, order) = (round * ROUND_MS, draws.distinct(NODES, NODES));

@@ -2,7 +2,6 @@
 
 use netsplit_scenario::Session;
 use netsplit_sim::history::Call;
-use netsplit_sim::revision::Revision;
 
 use super::merge::{PHASE_MS, script};
 use super::{Cases, first_accepted};
@@ -16,7 +15,7 @@ const WRITERS: [&str; 5] = ["Ada", "Bo", "Chie", "Dev", "Eli"];
 /// Long enough for a request and its response.
 const REQUEST_MS: u64 = 25;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, _: Cases) -> Question {
     // By writer: the earlier writer whose value it reads.
     let sources = first_accepted(|| {
         let sources: Vec<_> =
@@ -25,7 +24,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Quest
         // A value outlives a later one, so keeping the newest few goes wrong.
         (1..WRITERS.len()).any(|writer| is_replaced(writer) && !is_replaced(writer - 1)).then_some(sources)
     });
-    let (mut script, mut at) = (script("mv-register", &WRITERS, revision), 1);
+    let (mut script, mut at) = (script("mv-register", &WRITERS), 1);
     for (writer, source) in sources.iter().enumerate() {
         if let Some(source) = source {
             script.connect_only(at, &[writer, *source]);

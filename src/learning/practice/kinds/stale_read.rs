@@ -1,7 +1,6 @@
 //! The value that a distant replica returns while writes are in flight. The simulator plays the writes and the read.
 
 use netsplit_sim::history::{Call, Outcome};
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -19,22 +18,22 @@ const START_MS: u64 = 20;
 /// The delay from a customer to her shop. The question gives the times at which requests reach the shops.
 const CLIENT_MS: u64 = 1;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, cases: Cases) -> Question {
     // The number of sales that the read sees.
     let seen = first_accepted(|| {
         Some(draws.pick(&[0, 1, 1, 2, 2, SALES])).filter(|seen| cases.allow(*seen < SALES))
     });
-    first_accepted(|| draw_question(draws, revision, seen))
+    first_accepted(|| draw_question(draws, seen))
 }
 
-fn draw_question(draws: &mut Draws, revision: Revision, seen: usize) -> Option<Question> {
+fn draw_question(draws: &mut Draws, seen: usize) -> Option<Question> {
     let (seats, shop) = (draws.between(5, 9), draws.between(1, 2));
     let mut tens = |least, most| 10 * draws.between(least, most) as u64;
     let (delays, sales) = ([0, tens(2, 4), tens(5, 8)], [0, tens(1, 2), tens(3, 4)]);
     // Every other time is a multiple of ten, so the read never ties with an arrival.
     let read_ms = sales[SALES - 1] + tens(0, 6) + 5;
 
-    let mut script = Script::new("quorum", revision, SHOPS);
+    let mut script = Script::new("quorum", SHOPS);
     script.set_count("r", 1);
     script.set_count("w", 1);
     script.set_choice("repair", "off");

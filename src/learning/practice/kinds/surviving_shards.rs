@@ -2,7 +2,6 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -14,7 +13,7 @@ use crate::texts;
 const SERVERS: [&str; 4] = ["n1", "n2", "n3", "n4"];
 const SHARDS: [&str; 4] = ["A", "B", "C", "D"];
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, _: Cases) -> Question {
     let destroyed = draws.distinct(2, SERVERS.len());
     // By shard: the servers that store it.
     let holders = first_accepted(|| {
@@ -33,7 +32,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Quest
         (occurs(1) && occurs(2) && (0..SERVERS.len()).all(is_spread)).then_some(holders)
     });
     let choice = |(name, servers): (&&str, &Vec<usize>)| {
-        let mut script = Script::new("quorum", revision, servers.iter().map(|server| SERVERS[*server]));
+        let mut script = Script::new("quorum", servers.iter().map(|server| SERVERS[*server]));
         script.set_count("r", 1);
         script.add_clients();
         for (replica, server) in servers.iter().enumerate() {

@@ -5,7 +5,6 @@ use netsplit_diagram::view::Bands;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::faults::edit::MessageEdit;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::time::Span;
 
 use super::Cases;
@@ -24,18 +23,18 @@ struct Message {
     received: Option<u64>,
 }
 
-pub(super) fn of_lamport_clock(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    let (diagram, events, asked) = draw_event(draws, revision, cases);
+pub(super) fn of_lamport_clock(draws: &mut Draws, cases: Cases) -> Question {
+    let (diagram, events, asked) = draw_event(draws, cases);
     question(diagram, &events, &events[asked], Timestamps::Lamport)
 }
 
-pub(super) fn of_vector_clock(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
-    let (diagram, events, asked) = draw_event(draws, revision, cases);
+pub(super) fn of_vector_clock(draws: &mut Draws, cases: Cases) -> Question {
+    let (diagram, events, asked) = draw_event(draws, cases);
     question(diagram, &events, &events[asked], Timestamps::Vector)
 }
 
-pub(super) fn causal_past(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
-    let (diagram, events, asked) = draw_event(draws, revision, Cases::Diagnostic);
+pub(super) fn causal_past(draws: &mut Draws, _: Cases) -> Question {
+    let (diagram, events, asked) = draw_event(draws, Cases::Diagnostic);
     let event = &events[asked];
     let mut others: Vec<_> = events.iter().filter(|other| other.lane != event.lane).collect();
     others.put_in_order_by_key(|other| other.name.as_bytes()[0]);
@@ -57,9 +56,9 @@ pub(super) fn causal_past(draws: &mut Draws, revision: Revision, _: Cases) -> Qu
 }
 
 /// A run, its events, and the index of the event to ask about.
-fn draw_event(draws: &mut Draws, revision: Revision, cases: Cases) -> (Diagram, Vec<Stamped>, usize) {
+fn draw_event(draws: &mut Draws, cases: Cases) -> (Diagram, Vec<Stamped>, usize) {
     loop {
-        let Some(diagram) = draw_run(draws, revision) else { continue };
+        let Some(diagram) = draw_run(draws) else { continue };
         let events = stamp(&diagram.recording, &diagram.view);
         let asked = events.len() - 1 - draws.below(3);
         let event = &events[asked];
@@ -74,8 +73,8 @@ fn draw_event(draws: &mut Draws, revision: Revision, cases: Cases) -> (Diagram, 
 }
 
 /// `None` if a message is still in flight at the end, or an arrow would pass through another event.
-fn draw_run(draws: &mut Draws, revision: Revision) -> Option<Diagram> {
-    let mut script = Script::new("broadcast", revision, NODES);
+fn draw_run(draws: &mut Draws) -> Option<Diagram> {
+    let mut script = Script::new("broadcast", NODES);
     let (mut messages, mut lanes) = (Vec::<Message>::new(), Vec::new());
     let slots = draws.between(9, 11) as u64;
     for slot in 1..=slots {

@@ -1,7 +1,6 @@
 //! The updates that a node has delivered under total order broadcast. The simulator delays the sequencer's messages.
 
 use netsplit_sim::faults::edit::MessageEdit;
-use netsplit_sim::revision::Revision;
 use netsplit_sim::time::Span;
 
 use super::delivery::deliveries;
@@ -19,7 +18,7 @@ const UPDATES: [&str; 5] = ["A", "B", "C", "D", "E"];
 const ARRIVED: usize = UPDATES.len() - 1;
 const STEP_MS: u64 = 20;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, _: Cases) -> Question {
     // By update: its place in the sequence.
     let places = first_accepted(|| {
         let places = draws.distinct(UPDATES.len(), UPDATES.len());
@@ -27,7 +26,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, _: Cases) -> Quest
         // One update is still held back, and another was held back and then delivered.
         (missing < ARRIVED && !places.iter().filter(|place| **place < missing).is_sorted()).then_some(places)
     });
-    let mut script = Script::new("broadcast", revision, NODES);
+    let mut script = Script::new("broadcast", NODES);
     script.set_choice("delivery", "total");
     script.add_clients();
     let arrival_ms = |update: usize| (UPDATES.len() + 2 + update) as u64 * STEP_MS;

@@ -1,7 +1,6 @@
 //! The latency of a replicated write, from a map with the delays of its links. The simulator measures the write.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::revision::Revision;
 
 use super::{Cases, first_accepted};
 use crate::draws::Draws;
@@ -12,7 +11,7 @@ use crate::texts;
 
 const START_MS: u64 = 10;
 
-pub(super) fn generate(draws: &mut Draws, revision: Revision, cases: Cases) -> Question {
+pub(super) fn generate(draws: &mut Draws, cases: Cases) -> Question {
     let replicas = draws.pick(&[3, 4, 5, 5]);
     // By replica. The first is the coordinator, whose link leads to the client.
     let delays: Vec<u64> =
@@ -25,7 +24,7 @@ pub(super) fn generate(draws: &mut Draws, revision: Revision, cases: Cases) -> Q
         cases.allow((2..running).contains(&quorum)).then_some(quorum)
     });
 
-    let mut script = Script::new("quorum", revision, (0..replicas).map(node_name));
+    let mut script = Script::new("quorum", (0..replicas).map(node_name));
     script.set_count("w", quorum);
     script.add_client("Ada", 0);
     let far_end = |link: usize| if link == 0 { client(0) } else { node(link) };

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::revision::Revision;
 use netsplit_test_seeds::scaled;
 
 use super::frozen::facts;
@@ -16,7 +15,7 @@ const OFF_THE_PATH: (u32, &str) = (5, "delivery");
 #[ignore = "slow"]
 fn a_chapters_quiz_has_a_few_different_questions_on_the_scenes_that_it_names() {
     for (chapter, seed) in (1..=5).flat_map(|chapter| (0..scaled(100_u64)).map(move |seed| (chapter, seed))) {
-        let revision = 8 + seed % u64::from(Revision::CURRENT.0 - 7);
+        let revision = 8 + seed % u64::from(netsplit_scenario::format::upgrade::REVISION - 7);
         let link = format!("/v4/r{revision}/c{chapter}/{seed}");
         let questions = Quiz::read(&link).expect("the link is valid").questions();
         let different: BTreeSet<_> = questions.iter().map(|asked| facts(&asked.question)).collect();

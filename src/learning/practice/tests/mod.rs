@@ -10,7 +10,6 @@ mod spoken;
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_diagram::Canvas;
-use netsplit_sim::revision::Revision;
 use netsplit_test_seeds::scaled;
 
 use crate::address::Address;
@@ -51,7 +50,7 @@ fn generate(id: &str, seed: u64) -> Question {
 
 fn generate_among(cases: Cases, id: &str, seed: u64) -> Question {
     let variant = Variant::called(id);
-    variant.ask(&mut Draws::new(seed, variant.kind().id), Revision::CURRENT, cases).question
+    variant.ask(&mut Draws::new(seed, variant.kind().id), cases).question
 }
 
 /// The answer as a reader would enter it.

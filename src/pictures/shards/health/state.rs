@@ -5,7 +5,6 @@ use netsplit_scenario::Session;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::observe::service::{ClientReach, Reach, ShardService, Survey};
-use netsplit_sim::revision::LaterFix;
 use netsplit_sim::setup::{ClientSetup, Failover, Home, Setup};
 
 use super::{Condition, texts};
@@ -225,13 +224,12 @@ impl Routes<'_> {
             (is_forwarded || links.to.contains(self.members[replica]))
                 && self.service.executors[replica][kind].is_some_and(|executor| links.from.contains(executor))
         };
-        let searches = self.setup.revision.includes(LaterFix::ClientFindsServingNode);
         if setup.caches_map {
             let is_allowed = |replica: &usize| {
                 setup.failover == Failover::AnySite || links.local.contains(self.members[*replica])
             };
             return executes(self.choose(&|node| links.local.contains(node), &responds))
-                || searches && (0..self.members.len()).filter(is_allowed).any(executes);
+                || (0..self.members.len()).filter(is_allowed).any(executes);
         }
         let serves_through = |entry: NodeId| {
             let own = self.members.iter().position(|member| *member == entry);
@@ -247,7 +245,7 @@ impl Routes<'_> {
             Failover::AnySite => responds(*node),
         };
         self.entry(setup, links, &responds).is_some_and(serves_through)
-            || searches && self.reach.up.iter().filter(may_find).any(serves_through)
+            || self.reach.up.iter().filter(may_find).any(serves_through)
     }
 
     /// The region that the nodes know, which a move to another site doesn't change.

@@ -12,7 +12,7 @@ fn ms(ms: u64) -> Time {
 
 /// A detector that has received `count` heartbeats exactly every 100 ms.
 fn regular(rule: Rule, count: u64) -> Detector {
-    let mut detector = Detector::new(1, rule, BEAT, Time::ZERO, Revision::CURRENT);
+    let mut detector = Detector::new(1, rule, BEAT, Time::ZERO);
     (1..=count).for_each(|i| _ = detector.heard(N, ms(100 * i)));
     detector
 }
@@ -89,7 +89,7 @@ fn phi_adapts_to_a_network_that_became_slower() {
 /// that it then takes to detect a crash.
 fn trade_off(rule: Rule) -> (u32, f64) {
     let mut random = stream(7, Purpose::Node, 0, 0);
-    let mut detector = Detector::new(1, rule, BEAT, Time::ZERO, Revision::CURRENT);
+    let mut detector = Detector::new(1, rule, BEAT, Time::ZERO);
     let (mut wrong, mut last) = (0, Time::ZERO);
     for i in 1..=20_000u64 {
         let arrives = ms(100 * i) + Span::from_ms_f64(random.exponential(15.0));

@@ -19,7 +19,6 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::{Endpoint, Key, NodeId};
 use netsplit_sim::protocol::{About, Parameter};
-use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::setup::{LinkQuality, Setup};
 use netsplit_sim::time::Time;
 
@@ -56,7 +55,6 @@ pub struct ScriptState {
     quiet_key: Key,
     /// See [`Entry::controller_choices`].
     controller_choices: &'static [(&'static str, &'static str)],
-    revision: Revision,
 }
 
 impl ScriptState {
@@ -82,7 +80,6 @@ impl ScriptState {
             departed: Vec::new(),
             quiet_key: scenario.quiet_key(),
             controller_choices: entry.controller_choices(),
-            revision: scenario.revision,
         }
     }
 
@@ -282,9 +279,7 @@ impl ScriptState {
             let mut values = before.to_vec();
             // A parameter that counts replicas, such as Raft's voters, keeps following its default.
             for (value, Parameter { range, .. }) in values.iter_mut().zip(&about.parameters) {
-                if self.revision.has(Fix::AddedReplicasCount)
-                    && *value == range.default_value(self.group_size())
-                {
+                if *value == range.default_value(self.group_size()) {
                     *value = range.default_value(group);
                 }
             }

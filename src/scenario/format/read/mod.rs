@@ -11,12 +11,13 @@ use netsplit_sim::time::{Span, Time};
 use crate::describe::units;
 use crate::format::fields::{ExpectedField, Fields, Reader, ms, number, span, whole};
 use crate::format::tree::{Tree, Value, field, text_field};
+use crate::format::upgrade::{REVISION, upgrade};
 use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::settings::{self, Choices, Inner, Number, Setting, Visitor};
 use crate::model::{
     Block, Bookmark, Client, Coordinates, Home, Link, Lock, Locks, Node, Overrides, ParameterValue,
-    Parameters, Partitioning, ProtocolChoice, Revision, Role, Scenario, Script, Site, VERSION,
+    Parameters, Partitioning, ProtocolChoice, Role, Scenario, Script, Site, VERSION,
 };
 use crate::problem::texts;
 use crate::problem::{Problem, did_you_mean, one_of};
@@ -25,7 +26,7 @@ pub use step::{ACTIONS, step_action};
 
 pub(crate) use step::HONEST;
 
-/// Reads a scenario. Ranges and references are validated later.
+/// Reads a scenario, and upgrades it if it is of an earlier revision. Ranges and references are validated later.
 pub fn scenario(tree: &Tree) -> Result<Scenario, Vec<Problem>> {
     let reader = Reader::default();
     let scenario = read(&reader, tree);
@@ -46,12 +47,10 @@ fn read(reader: &Reader, tree: &Tree) -> Scenario {
     let only = texts::only_version(VERSION);
     fields.value("version", &only, |value| whole(value).filter(|version: &u64| *version == VERSION));
     let (names, empty) = (names_in(tree), Scenario::empty(""));
-    let known = |revision: &Revision| (Revision::FIRST..=Revision::CURRENT).contains(revision);
-    let revision = fields.value("revision", &texts::a_revision(Revision::CURRENT.0), |value| {
-        whole(value).map(Revision).filter(known)
+    let revision = fields.value("revision", &texts::a_revision(REVISION), |value| {
+        whole(value).filter(|revision| (1..=REVISION).contains(revision))
     });
-    let scenario = Scenario {
-        revision: revision.unwrap_or(empty.revision),
+    let mut scenario = Scenario {
         title: fields.text("title"),
         note: fields.text("note"),
         seed: fields.integer("seed", 0..=limits::WHOLE as i64).unwrap_or(empty.seed),
@@ -69,6 +68,7 @@ fn read(reader: &Reader, tree: &Tree) -> Scenario {
         seat: fields.integer("seat", 1..=limits::KEYS.into()).map(|seat: u32| Key(seat - 1)),
     };
     fields.finish();
+    upgrade(&mut scenario, revision.unwrap_or(REVISION));
     scenario
 }
 

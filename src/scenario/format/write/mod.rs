@@ -9,6 +9,7 @@ use netsplit_sim::time::Span;
 
 use crate::build::text_name;
 use crate::format::tree::{Table, Tree, Value};
+use crate::format::upgrade::REVISION;
 use crate::model::names::Names;
 use crate::model::settings::{self, Choices, Inner, Number, Setting, Visitor};
 use crate::model::{
@@ -62,7 +63,7 @@ pub(crate) fn scenario(scenario: &Scenario) -> Table {
     );
     fields.put_list("bookmarks", scenario.bookmarks.iter().map(bookmark).collect(), Value::List);
     // Always written, because files and links have different defaults. In last place it costs a link the fewest bits.
-    fields.put("revision", integer(u64::from(scenario.revision.0)));
+    fields.put("revision", integer(REVISION));
     fields.0
 }
 

@@ -18,7 +18,7 @@ const PACES: [Kind<Pace>; 5] = [
     ("open", texts::OPEN, Pace::Open { per_second: 50.0 }),
     ("silent", texts::SILENT, Pace::Silent),
     ("job", texts::JOB, Pace::Job { accesses: 10, compute: Span::from_ms(1) }),
-    ("absent", texts::ABSENT, Pace::ABSENT),
+    ("absent", texts::ABSENT, Pace::Absent),
 ];
 
 const PATTERNS: [Kind<KeyPick>; 5] = [
@@ -132,13 +132,13 @@ const EXPONENT: super::Scale = ("", 0.0, limits::SHAPE, 0.1, 2.0);
 pub fn pace(pace: &mut Pace, is_there: bool, each: &mut dyn Visitor) -> bool {
     each.table("pace", is_there, &mut |each| {
         let setting = Setting::choice("pace", texts::PACE, texts::PACE_HELP);
-        let is_same = |(.., other): &Kind<Pace>| discriminant(&other.kind()) == discriminant(&pace.kind());
+        let is_same = |(.., other): &Kind<Pace>| discriminant(other) == discriminant(pace);
         let old = PACES.iter().position(is_same).unwrap_or(0);
-        if !super::choose(each, &setting, &PACES, old, pace) || pace.is_absent() {
+        if !super::choose(each, &setting, &PACES, old, pace) {
             return;
         }
         match pace {
-            Pace::Silent => {}
+            Pace::Absent | Pace::Silent => {}
             Pace::Closed { think } => {
                 let scale = ("ms", 0.0, SPAN, 1.0, 200.0);
                 let setting = Setting::new("think_ms", texts::THINK, texts::THINK_HELP, scale).needed();

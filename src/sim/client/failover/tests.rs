@@ -20,7 +20,7 @@ fn write(node: NodeId, sent_ms: u64) -> Attempt {
 
 /// The policy after a write to the home node has timed out, with these results of the search.
 fn after_timeout(responsive: &[NodeId], passing: &[NodeId]) -> FailoverPolicy {
-    let mut policy = FailoverPolicy::new(3, Span::from_ms(100), true);
+    let mut policy = FailoverPolicy::new(3, Span::from_ms(100));
     assert_eq!(policy.search(write(HOME, 0), &NODES, at(50)), NODES);
     responsive.iter().for_each(|node| policy.heard_from(*node, at(60)));
     passing.iter().for_each(|node| policy.passed(write(*node, 50), at(70)));
@@ -76,7 +76,7 @@ fn it_leaves_a_node_that_passes_checks_but_serves_nothing() {
 #[test]
 fn overdue_requests_share_a_search_and_many_nodes_take_turns() {
     let nodes: Vec<NodeId> = Nodes::first(19).iter().collect();
-    let mut policy = FailoverPolicy::new(nodes.len(), Span::from_ms(100), true);
+    let mut policy = FailoverPolicy::new(nodes.len(), Span::from_ms(100));
     let rounds = [0, 10, 60, 120].map(|ms| policy.search(write(HOME, ms), &nodes, at(ms + 50)));
     assert_eq!(rounds.each_ref().map(Vec::len), [7, 0, 7, 7]);
     assert_eq!(rounds.into_iter().flatten().collect::<Nodes>().count(), 19);

@@ -4,7 +4,7 @@ mod rules;
 
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::link::{SharedRun, encode};
-use netsplit_scenario::model::{ParameterValue, Revision, Role, Step, StepAction};
+use netsplit_scenario::model::{ParameterValue, Role, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::setup::{Failover, Pace};
@@ -230,28 +230,6 @@ fn a_submission_has_to_name_the_node_that_it_moves() {
     };
     assert_eq!(judged(Role::Leader.id().into()), Err(texts::NO_MOVED_ROLE.to_owned()));
     assert!(judged(NodeId(0).into()).is_ok());
-}
-
-#[test]
-fn a_token_is_graded_at_the_revision_of_its_task() {
-    // Raft's clients are redirected less often since revision 2.
-    let at = |revision| {
-        let mut scenario = Scenario { revision, ..cluster("raft", &[]) };
-        scenario
-            .protocol
-            .parameters
-            .insert("routing".to_owned(), ParameterValue::Choice("redirect".to_owned()));
-        scenario
-    };
-    let measured = |of_task, of_token| {
-        let mut task = Assignment::new(code(at(of_task)));
-        task.terms.goals[2].condition = "messages_per_operation < 100".to_owned();
-        mark(task, at(of_token)).judged.expect("allowed").remove(2).measured
-    };
-    let (old, new) = (Revision::FIRST, Revision::CURRENT);
-    assert_ne!(measured(old, old), measured(new, new));
-    assert_eq!(measured(old, new), measured(old, old));
-    assert_eq!(measured(new, old), measured(new, new));
 }
 
 #[test]

@@ -53,7 +53,7 @@ fn played(scenario: Scenario) -> Session {
 /// Whether each operation succeeded. Whatever did not was refused because a node is full.
 fn accepted(session: &Session) -> Vec<bool> {
     let is_accepted = |outcome: Outcome| match outcome {
-        Outcome::Refused(why) if why.starts_with("full") => false,
+        Outcome::Refused(netsplit_sim::reasons::NODE_FULL) => false,
         outcome => {
             assert!(outcome.is_success(), "{}: {outcome:?}", session.about().id);
             true

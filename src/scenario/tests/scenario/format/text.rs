@@ -56,7 +56,7 @@ fn the_short_form_is_short() {
         text::write(&Scenario::default()),
         "\
 version = 1
-revision = 17
+revision = 18
 
 [protocol]
 name = \"primary-backup\"

@@ -1,10 +1,8 @@
-//! Each fix of `netsplit_sim::revision`: the bug under an earlier revision, and its absence today.
+//! The smallest runs that once showed a bug in a protocol or in the clients.
 
 use netsplit_protocols::primary_backup::note;
+use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
-use netsplit_scenario::link::{self, SharedRun};
-use netsplit_scenario::model::Revision;
-use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
 use netsplit_sim::time::{Span, Time};
@@ -18,9 +16,8 @@ fn run(scenario: &str, seconds: u64) -> Session {
     session
 }
 
-/// The run under revision 1, and under the current one.
-fn before_and_after(scenario: &str, seconds: u64) -> [Session; 2] {
-    ["revision = 1\n", ""].map(|revision| run(&format!("{revision}{scenario}"), seconds))
+fn written(session: &Session) -> usize {
+    session.cluster().history().operations.iter().filter(|one| one.outcome == Outcome::Written).count()
 }
 
 fn leader_and_epoch(session: &Session) -> (&str, u64) {
@@ -30,7 +27,7 @@ fn leader_and_epoch(session: &Session) -> (&str, u64) {
 
 #[test]
 fn an_old_primary_that_returns_from_far_away_deposes_nobody() {
-    let [mut before, mut after] = before_and_after(
+    let mut session = run(
         r#"keys = 20
         protocol = { name = "primary-backup", acks = 0, failover = "automatic", suspect_after = "1s" }
         nodes = [{ name = "east" }, { name = "west", x_km = 12000 }, { name = "witness", x_km = 200 }]
@@ -38,32 +35,26 @@ fn an_old_primary_that_returns_from_far_away_deposes_nobody() {
         script = [{ at = "500ms", action = "isolate", site = "east" }, { at = "5s", action = "heal-all" }]"#,
         8,
     );
-    assert_eq!(leader_and_epoch(&before).0, "east");
-    assert!(!before.lost_writes().discarded.is_empty());
-    assert_eq!(leader_and_epoch(&after), ("west", 1));
-    assert_eq!(after.lost_writes().discarded, []);
+    assert_eq!(leader_and_epoch(&session), ("west", 1));
+    assert_eq!(session.lost_writes().discarded, []);
 }
 
 #[test]
 fn one_cut_link_starts_no_election() {
-    let [before, after] = before_and_after(
+    let session = run(
         r#"protocol = { name = "primary-backup", acks = 1, failover = "automatic" }
         nodes = [{ name = "a" }, { name = "b", x_km = 3000 }, { name = "hub", x_km = 1500, y_km = 9000 }]
         clients = [{ name = "app", home = "a", starts = "1s", mix = { write = 1 }, pace = { kind = "closed", think_ms = 50 } }]
         script = [{ at = "400ms", action = "cut", between = ["a", "b"] }]"#,
         5,
     );
-    let written = |session: &Session| {
-        session.cluster().history().operations.iter().filter(|one| one.outcome == Outcome::Written).count()
-    };
-    assert_eq!(written(&before), 0);
-    assert_eq!(leader_and_epoch(&after), ("a", 0));
-    assert!(written(&after) > 20, "{}", written(&after));
+    assert_eq!(leader_and_epoch(&session), ("a", 0));
+    assert!(written(&session) > 20, "{}", written(&session));
 }
 
 #[test]
 fn a_client_keeps_the_leader_until_a_request_times_out() {
-    let [before, after] = before_and_after(
+    let session = run(
         r#"protocol = { name = "primary-backup", routing = "redirect" }
         nodes = [{ name = "n1" }, { name = "n2", x_km = 500 }, { name = "n3", y_km = 500 }]
         clients = [{ name = "app", home = "n2", timeout = "200ms", mix = { write = 1 }, pace = { kind = "closed", think_ms = 50 } }]
@@ -77,13 +68,12 @@ fn a_client_keeps_the_leader_until_a_request_times_out() {
         let events = session.cluster().trace().kept().iter();
         events.filter(|event| matches!(event.kind, EventKind::Retried { .. })).count()
     };
-    assert!(redirects(&before) > 30, "{}", redirects(&before));
-    assert_eq!(redirects(&after), 2, "once to n1, and once to n3");
+    assert_eq!(redirects(&session), 2, "once to n1, and once to n3");
 }
 
 #[test]
 fn phi_accrual_trusts_healthy_nodes_after_a_long_pause() {
-    let [before, after] = before_and_after(
+    let session = run(
         r#"protocol = { name = "primary-backup", failover = "automatic", detector = "phi" }
         nodes = [{ name = "n1" }, { name = "n2", x_km = 500 }]
         script = [{ at = "1s", action = "pause", node = "n2" }, { at = "8s", action = "resume", node = "n2" }]"#,
@@ -93,8 +83,7 @@ fn phi_accrual_trusts_healthy_nodes_after_a_long_pause() {
         let late = session.cluster().trace().kept().iter().filter(|event| event.at.0 > Span::from_s(9).0);
         late.filter(|event| matches!(event.kind, EventKind::Noted { note: note::SUSPECTS, .. })).count()
     };
-    assert!(late_alarms(&before) > 20, "{}", late_alarms(&before));
-    assert_eq!(late_alarms(&after), 0);
+    assert_eq!(late_alarms(&session), 0);
 }
 
 #[test]
@@ -110,18 +99,8 @@ fn a_candidate_takes_over_even_if_the_log_that_it_is_fetching_is_wiped() {
             { at = "2.13s", action = "wipe", node = "n3" },
             { at = "2.14s", action = "restart", node = "n3" },
         ]"#;
-    let (before, after) =
-        (run(&format!("revision = 3\n{scenario}"), 8), run(&format!("revision = 4\n{scenario}"), 8));
-    assert_eq!(leader(before.cluster()), None);
-    assert_eq!(before.hash(), 0x541a_af0b_b8d8_21fb, "old links must replay");
-    assert_eq!(leader_and_epoch(&after), ("n2", 1));
-}
-
-/// The run under revision 4, which must have this hash, and under revision 5.
-fn around_revision_5(scenario: &str, old_hash: u64) -> [Session; 2] {
-    let runs = [4, 5].map(|revision| run(&format!("revision = {revision}\n{scenario}"), 1));
-    assert_eq!(runs[0].hash(), old_hash, "old links must replay");
-    runs
+    let session = run(scenario, 8);
+    assert_eq!(leader_and_epoch(&session), ("n2", 1));
 }
 
 #[test]
@@ -144,13 +123,10 @@ fn a_duplicate_of_a_released_grant_does_not_give_the_lock_two_holders() {
             { at_ms = 160, action = "write", client = "b", value = 2 },
             { at_ms = 210, action = "write", client = "a2", value = 3 },
         ]"#;
-    let [mut before, mut after] = around_revision_5(scenario, 0x15a4_85ef_4a74_0611);
-    let sentence =
-        "Ada took the lock with token 1 before Bo had released token 2, and neither lease had expired.";
-    assert_eq!(violation(&mut before, "mutual-exclusion").as_deref(), Some(sentence));
-    assert_eq!(violation(&mut after, "mutual-exclusion"), None);
+    let mut session = run(scenario, 1);
+    assert_eq!(violation(&mut session, "mutual-exclusion"), None);
     let is_stored = |event: &&Event| matches!(event.kind, EventKind::Visible { .. });
-    let stored = after.cluster().trace().kept().iter().filter(is_stored);
+    let stored = session.cluster().trace().kept().iter().filter(is_stored);
     assert_eq!(stored.map(|event| event.at.as_ms() as u64).collect::<Vec<_>>(), [203, 307, 312]);
 }
 
@@ -169,8 +145,7 @@ fn a_duplicated_request_is_one_sale() {
             { at_ms = 200, action = "command", node = "n2", command = "close" },
             { at_ms = 200, action = "command", node = "n3", command = "close" },
         ]"#;
-    let answers = around_revision_5(scenario, 0xae38_dbd4_7a90_3449).map(|session| lanes(&session).remove(0));
-    assert_eq!(answers, ["no answer yet", "yes: seat 7 unsold"]);
+    assert_eq!(lanes(&run(scenario, 1))[0], "yes: seat 7 unsold");
 }
 
 #[test]
@@ -178,72 +153,32 @@ fn a_limit_of_zero_operations_is_no_limit() {
     let scenario = r#"protocol = { name = "single" }
         nodes = [{ name = "n1" }]
         clients = [{ name = "c1", operations = 0 }]"#;
-    let [before, after] = around_revision_5(scenario, 0x0202_e5cb_a77c_9b16);
-    assert!(before.cluster().history().operations.is_empty());
-    assert_eq!(after.hash(), run(&scenario.replace(", operations = 0", ""), 1).hash());
-    assert!(!after.cluster().history().operations.is_empty());
+    let session = run(scenario, 1);
+    assert_eq!(session.hash(), run(&scenario.replace(", operations = 0", ""), 1).hash());
+    assert!(!session.cluster().history().operations.is_empty());
 }
 
 #[test]
-fn the_lock_refuses_additions_before_revision_7() {
+fn a_locks_worker_executes_additions() {
     let scenario = r#"protocol = { name = "lock" }
         nodes = [{ name = "n1" }, { name = "n2", x_km = 500 }, { name = "n3", y_km = 500 }]
         clients = [{ name = "c1", home = "n3", mix = { read = 1, write = 1, add = 1, cas = 1 }, pace = { kind = "open", per_second = 100 } }]"#;
-    let [before, after] = [6, 7].map(|revision| run(&format!("revision = {revision}\n{scenario}"), 1));
-    assert_eq!(before.hash(), 0xf71b_ff3d_b04c_9088, "old links must replay");
-    for (session, can_add) in [(before, false), (after, true)] {
-        let mut operations = session.cluster().history().operations.iter();
-        let has_added = operations.any(|one| one.call.kind() == CallKind::Add && one.outcome.is_success());
-        assert_eq!([has_added, session.supported_calls().contains(&CallKind::Add)], [can_add; 2]);
-    }
+    let session = run(scenario, 1);
+    let mut operations = session.cluster().history().operations.iter();
+    assert!(operations.any(|one| one.call.kind() == CallKind::Add && one.outcome.is_success()));
+    assert!(session.supported_calls().contains(&CallKind::Add));
 }
 
 #[test]
-fn a_failed_shard_drives_a_client_from_a_healthy_node_before_revision_8() {
+fn a_failed_shard_drives_no_client_from_a_healthy_node() {
     let scenario = r#"keys = 12
         protocol = { name = "single" }
         partitioning = { scheme = "range", replicas = 1 }
         nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }]
         clients = [{ name = "Ada", home = "n1", failover = true, timeout = "500ms", pace = { kind = "open", per_second = 50 } }]
         script = [{ at = "1s", action = "crash", node = "n3" }]"#;
-    let [before, after] = [7, 8].map(|revision| run(&format!("revision = {revision}\n{scenario}"), 4));
-    assert_eq!(before.hash(), 0x6665_1b1b_6332_a932, "old links must replay");
-    let stays = |session: &Session| {
-        session.cluster().history().operations.iter().all(|one| one.node.is_some_and(|node| node.0 == 0))
-    };
-    assert_eq!([stays(&before), stays(&after)], [false, true]);
-}
-
-#[test]
-fn files_default_to_the_current_revision_and_saved_runs_to_the_first() {
-    let file = "protocol = { name = \"raft\" }\nnodes = [{ name = \"n1\" }]\n";
-    assert_eq!(text::parse(file).expect("a scenario").revision, Revision::CURRENT);
-    let saved = r#"{ "protocol": { "name": "raft" }, "nodes": [{ "name": "n1" }] }"#;
-    assert_eq!(serde_json::from_str::<Scenario>(saved).expect("a scenario").revision, Revision::FIRST);
-}
-
-#[test]
-fn every_writer_keeps_the_revision() {
-    for revision in [Revision::FIRST, Revision::CURRENT] {
-        let scenario = Scenario { revision, ..Scenario::default() };
-        let written = text::write(&scenario);
-        assert!(written.contains(&format!("revision = {}\n", revision.0)), "{written}");
-        assert_eq!(text::parse(&written).as_ref(), Ok(&scenario));
-        let json = serde_json::to_string(&scenario).expect("JSON");
-        assert_eq!(serde_json::from_str::<Scenario>(&json).expect("a scenario"), scenario);
-        let shared = SharedRun { scenario, until: Time::ZERO, hash: None };
-        assert_eq!(link::decode(&link::encode(&shared).expect("short")), Ok(shared));
-    }
-}
-
-#[test]
-fn an_unknown_revision_is_refused() {
-    for revision in [0, Revision::CURRENT.0 + 1] {
-        let file =
-            format!("revision = {revision}\nprotocol = {{ name = \"raft\" }}\nnodes = [{{ name = \"n1\" }}]");
-        let problem = text::parse(&file).expect_err("unknown")[0].to_string();
-        assert!(problem.contains("revision") && problem.contains("newer version"), "{problem}");
-    }
+    let session = run(scenario, 4);
+    assert!(session.cluster().history().operations.iter().all(|one| one.node == Some(NodeId(0))));
 }
 
 #[test]
@@ -262,16 +197,12 @@ fn a_restarted_primary_ignores_confirmations_from_before_its_crash() {
             { at = "5510ms", action = "restart", node = "n1" },
             { at = "5511ms", action = "read", client = "c1" },
         ]"#;
-    let is_answered = |revision: &str| {
-        let session = run(&format!("{revision}\n{scenario}"), 7);
-        session.cluster().history().operations[3].outcome.is_success()
-    };
-    assert_eq!(["revision = 8", ""].map(is_answered), [true, false]);
+    assert!(!run(scenario, 7).cluster().history().operations[3].outcome.is_success());
 }
 
 #[test]
 fn a_spare_raft_node_sends_no_client_to_a_crashed_member() {
-    let [before, after] = before_and_after(
+    let session = run(
         r#"protocol = { name = "raft", members = 3, routing = "redirect" }
         nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }, { name = "spare" }]
         clients = [{ name = "app", home = "spare", pace = { kind = "silent" } }]
@@ -279,12 +210,7 @@ fn a_spare_raft_node_sends_no_client_to_a_crashed_member() {
         4,
     );
     let outcome = |session: &Session| session.cluster().history().operations[0].outcome;
-    assert_ne!(outcome(&before), Outcome::Written);
-    assert_eq!(outcome(&after), Outcome::Written);
-}
-
-fn around_revision_15(scenario: &str, seconds: u64) -> [Session; 2] {
-    [14, 15].map(|revision| run(&format!("revision = {revision}\n{scenario}"), seconds))
+    assert_eq!(outcome(&session), Outcome::Written);
 }
 
 fn last_outcome(session: &Session) -> Outcome {
@@ -310,53 +236,47 @@ fn the_quiet_key_moves_with_the_first_key_and_is_not_counted() {
                     {{ at = "8s", action = "read", client = "c1", key = "x" }},
                 ]"#
             );
-            let [mut before, mut after] = around_revision_15(&scenario, 9);
-            let read = |value| Outcome::Read(Some(Value(value)));
-            assert_eq!([&before, &after].map(last_outcome), [read(2), read(1)], "{scheme}, {protocol}");
-            assert_eq!(after.lost_writes().discarded, [], "{scheme}, {protocol}");
+            let mut session = run(&scenario, 9);
+            assert_eq!(last_outcome(&session), Outcome::Read(Some(Value(1))), "{scheme}, {protocol}");
+            assert_eq!(session.lost_writes().discarded, [], "{scheme}, {protocol}");
             let counts = |session: &mut Session| {
                 let sharding = session.sharding().expect("it is sharded");
                 assert_eq!(sharding.map.owner(Key::QUIET).map(|shard| shard.members[0].0), Some(2));
                 (sharding.moved.keys, sharding.nodes.iter().map(|node| node.keys).collect::<Vec<_>>())
             };
-            assert_eq!(counts(&mut before), counts(&mut after), "{scheme}, {protocol}");
+            let mut without_x = run(&scenario.replace(r#"key = "x""#, "key = 1"), 9);
+            assert_eq!(counts(&mut without_x), counts(&mut session), "{scheme}, {protocol}");
         }
     }
 }
 
 #[test]
 fn a_single_node_that_applies_retries_keeps_accepting_writes() {
-    let runs = around_revision_15(
+    let session = run(
         r#"protocol = { name = "single", flaw = "applies-retries" }
         nodes = [{ name = "n1" }]
         clients = [{ name = "c1", operations = 600, mix = { write = 1 }, pace = { kind = "closed", think_ms = 1 } }]"#,
         10,
     );
-    let written = |session: Session| {
-        session.cluster().history().operations.iter().filter(|one| one.outcome == Outcome::Written).count()
-    };
-    assert_eq!(runs.map(written), [513, 600]);
+    assert_eq!(written(&session), 600);
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_primary_that_applies_retries_keeps_accepting_writes() {
-    let runs = around_revision_15(
+    let session = run(
         r#"protocol = { name = "primary-backup", flaw = "applies-retries" }
         nodes = [{ name = "n1" }, { name = "n2" }]
         network = { duplicate = 1 }
         clients = [{ name = "c1", operations = 700, mix = { write = 1 }, pace = { kind = "closed", think_ms = 1 } }]"#,
         10,
     );
-    let [before, after] = runs.map(|session| {
-        session.cluster().history().operations.iter().filter(|one| one.outcome == Outcome::Written).count()
-    });
-    assert!(before < 700 && after == 700, "{before}, {after}");
+    assert_eq!(written(&session), 700);
 }
 
 #[test]
 fn keeping_the_larger_total_loses_no_sequential_increment() {
-    let runs = around_revision_15(
+    let session = run(
         r#"protocol = { name = "gossip", data = "pn-counter", exchange = "pull", flaw = "keeps-larger-total" }
         nodes = [{ name = "n1" }, { name = "n2" }]
         clients = [{ name = "c1", home = "n1", pace = { kind = "silent" } }, { name = "c2", home = "n2", pace = { kind = "silent" } }]
@@ -367,11 +287,7 @@ fn keeping_the_larger_total_loses_no_sequential_increment() {
         ]"#,
         8,
     );
-    assert_eq!(runs.each_ref().map(last_outcome), [5, 6].map(|total| Outcome::Read(Some(Value(total)))));
-}
-
-fn around_revision_16(scenario: &str, seconds: u64) -> [Session; 2] {
-    [15, 16].map(|revision| run(&format!("revision = {revision}\n{scenario}"), seconds))
+    assert_eq!(last_outcome(&session), Outcome::Read(Some(Value(6))));
 }
 
 /// The percentage of the ended requests from this second on that succeeded.
@@ -390,8 +306,8 @@ fn a_client_leaves_a_lossy_link_and_returns_once_it_is_repaired() {
             { at = "1s", action = "set-link", between = ["c1", "n1"], loss = 0.25 },
             { at = "40s", action = "set-link", between = ["c1", "n1"], loss = 0 },
         ]"#;
-    let [before, after] = around_revision_16(scenario, 40).map(|session| percent_served(&session, 15));
-    assert!(before < 75 && after >= 95, "{before}, {after}");
+    let served = percent_served(&run(scenario, 40), 15);
+    assert!(served >= 95, "{served}");
     assert_eq!(run(scenario, 55).cluster().fallback_node(ClientId(0)), None);
 }
 
@@ -402,8 +318,8 @@ fn a_client_keeps_its_best_lossy_link_but_still_leaves_it_after_a_crash() {
         clients = [{ name = "c1", home = "n1", pace = { kind = "closed", think_ms = 40 }, failover = true }]
         links = [{ between = ["c1", "n1"], loss = 0.1 }, { between = ["c1", "n2"], loss = 0.35 }, { between = ["c1", "n3"], loss = 0.35 }]
         script = [{ at = "60s", action = "crash", node = "n1" }]"#;
-    let [before, after] = around_revision_16(scenario, 60).map(|session| percent_served(&session, 5));
-    assert!(before + 3 < after && after >= 77, "{before}, {after}");
+    let served = percent_served(&run(scenario, 60), 5);
+    assert!(served >= 77, "{served}");
     assert!(percent_served(&run(scenario, 120), 66) >= 25);
 }
 
@@ -421,9 +337,7 @@ fn a_coordinator_stops_waiting_for_a_dead_replica() {
     ] {
         let scenario =
             format!("protocol = {{ name = 'quorum', silence = '200ms', {settings} }}\n{DEAD_REPLICA}");
-        let [before, after] = around_revision_16(&scenario, 10);
-        let served = [percent_served(&before, 5), percent_served(&after, 5)];
-        assert!(served[0] < 97 && served[1] == 100, "{settings}: {served:?}");
+        assert_eq!(percent_served(&run(&scenario, 10), 5), 100, "{settings}");
     }
 }
 
@@ -449,7 +363,7 @@ fn a_suspected_replica_is_asked_rarely_and_gets_its_hints_and_its_turn_back() {
 }
 
 #[test]
-fn a_refused_change_is_reported_with_its_reason_at_any_revision() {
+fn a_refused_change_is_reported_with_its_reason() {
     let scenario = r#"keys = 12
         protocol = { name = "quorum" }
         partitioning = { scheme = "ring", replicas = 3 }
@@ -457,14 +371,13 @@ fn a_refused_change_is_reported_with_its_reason_at_any_revision() {
         clients = [{ name = "c1" }]
         script = [{ at = "2s", action = "leave", node = "n2" }, { at = "5s", action = "join", node = "n4" }]"#;
     for (seconds, expected) in [(4, [0.0, 1.0]), (15, [1.0, 0.0])] {
-        for mut session in around_revision_16(scenario, seconds) {
-            let refusals: Vec<_> = session.refusals().map(|refusal| (refusal.step, refusal.reason)).collect();
-            assert_eq!(refusals, [(0, "there would be fewer nodes than replicas per shard")]);
-            assert_eq!(
-                ["moved.done", "moved.refused"].map(|name| session.metrics().value(name)),
-                expected.map(Some)
-            );
-        }
+        let mut session = run(scenario, seconds);
+        let refusals: Vec<_> = session.refusals().map(|refusal| (refusal.step, refusal.reason)).collect();
+        assert_eq!(refusals, [(0, "there would be fewer nodes than replicas per shard")]);
+        assert_eq!(
+            ["moved.done", "moved.refused"].map(|name| session.metrics().value(name)),
+            expected.map(Some)
+        );
     }
 }
 
@@ -496,8 +409,12 @@ fn repeated_crashes_are_not_taken_for_a_lossy_link() {
         script = [{}]"#,
         (0..8).map(cycle).collect::<Vec<_>>().join(", ")
     );
-    let [before, after] = around_revision_16(&scenario, 50).map(|session| session.hash());
-    assert_eq!(before, after);
+    // After each restart the client returns to n1, which it wouldn't do if it took the link for lossy.
+    let mut session = run(&scenario, 0);
+    for second in (0..8).map(|index| 6 * index + 8) {
+        session.advance(Time::ZERO + Span::from_s(second), u64::MAX);
+        assert_eq!(session.cluster().fallback_node(ClientId(0)), None, "at {second} s");
+    }
 }
 
 #[test]
@@ -530,10 +447,9 @@ fn ranges_stay_at_the_sites_that_have_replicas() {
             clients = [{{ name = "app", site = "home", mix = {{ write = 1 }} }}]
             script = [{{ at = "2s", action = "split", key = 15 }}]"#
         );
-        let [before, after] = [16, 17].map(|revision| run(&format!("revision = {revision}\n{scenario}"), 10));
+        let session = run(&scenario, 10);
         let held = |session: &Session| [0, 1, 2].map(|node| session.cluster().view(NodeId(node)).keys.len());
-        assert!(held(&before)[2] > 0, "{scheme}");
-        let [a, b, c] = held(&after);
+        let [a, b, c] = held(&session);
         assert!(a > 20 && a == b && c == 0, "{scheme}: {a}, {b} and {c}");
     }
 }
@@ -546,7 +462,6 @@ fn the_sites_that_have_replicas_need_a_node_from_the_start() {
         nodes = [{ name = "a", site = "abroad" }, { name = "b", site = "home", spare = true }]"#;
     let problems = text::parse(scenario).and_then(Session::new).err().expect("it is refused");
     assert!(problems[0].message.contains("isn’t a spare"), "{problems:?}");
-    run(&format!("revision = 16\n{scenario}"), 1);
 }
 
 #[test]
