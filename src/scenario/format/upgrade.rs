@@ -32,15 +32,22 @@ pub(super) fn upgrade(scenario: &mut Scenario, from: u8) {
 
 /// Whether a scenario is of an earlier revision, so that its figures may differ from those that its author saw.
 pub fn is_earlier(tree: &Tree) -> bool {
-    field(tree, "revision").and_then(whole).is_some_and(|revision: u8| revision < REVISION)
+    earlier_revision(tree).is_some()
+}
+
+pub(crate) fn earlier_revision(tree: &Tree) -> Option<u8> {
+    field(tree, "revision").and_then(whole).filter(|revision| *revision < REVISION)
 }
 
 /// The first links and saved runs had no `revision`, so in those a missing one means 1.
-pub fn stored(mut tree: Tree) -> Tree {
-    if field(&tree, "revision").is_none()
-        && let Value::Table(fields) = &mut tree.value
-    {
-        fields.push(("revision".to_owned(), Value::Integer(1).into()));
+pub fn stored(tree: Tree) -> Tree {
+    if field(&tree, "revision").is_some() { tree } else { at_revision(tree, 1) }
+}
+
+pub(crate) fn at_revision(mut tree: Tree, revision: u8) -> Tree {
+    if let Value::Table(fields) = &mut tree.value {
+        fields.retain(|(name, _)| name != "revision");
+        fields.push(("revision".to_owned(), Value::Integer(revision.into()).into()));
     }
     tree
 }

@@ -47,9 +47,23 @@ pub fn decode(link: &str) -> Result<SharedRun, Vec<Problem>> {
     open(link).map(|(shared, _)| shared)
 }
 
+/// Reads the link of a run that someone made by changing the run of `origin`. If both are of earlier revisions, it gets the
+/// upgrade of `origin`, so that the two differ only in what that person changed.
+pub fn decode_variant(link: &str, origin: &str) -> Result<Scenario, Vec<Problem>> {
+    let (_, mut tree) = unwrap(&payload(link))?;
+    if let Some(revision) = earlier_revision(origin).filter(|_| upgrade::is_earlier(&tree)) {
+        tree = upgrade::at_revision(tree, revision);
+    }
+    text::read(&tree).map(|(scenario, _)| scenario)
+}
+
 /// Whether a link was made with an earlier revision, so that its figures may differ from those that its sender saw.
 pub fn is_earlier(link: &str) -> bool {
-    unwrap(&payload(link)).is_ok_and(|(_, tree)| upgrade::is_earlier(&tree))
+    earlier_revision(link).is_some()
+}
+
+fn earlier_revision(link: &str) -> Option<u8> {
+    upgrade::earlier_revision(&unwrap(&payload(link)).ok()?.1)
 }
 
 /// Like [`decode`], with the scenario built.

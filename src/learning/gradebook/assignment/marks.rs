@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::format::csv::quoted;
+use netsplit_scenario::link::decode_variant;
 use netsplit_scenario::model::ParameterValue;
 use netsplit_scenes::diagram::puzzle::Puzzle;
 use netsplit_sim::collections::sorting::InOrder;
@@ -16,7 +17,7 @@ use super::rules::admitted;
 use super::solutions::Tested;
 use super::texts;
 use super::token::Token;
-use super::{Assignment, Terms, link_of, open, puzzles};
+use super::{Assignment, Terms, first_problem, link_of, open, puzzles};
 use crate::csv::without_formulas;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -37,6 +38,7 @@ pub struct Mark {
 pub struct Marker {
     terms: Terms,
     start: Scenario,
+    start_link: String,
     puzzle: Option<Puzzle>,
     wants_check: bool,
     known: Vec<(Scenario, Result<Vec<Reached>, String>)>,
@@ -47,12 +49,20 @@ pub struct Marker {
 impl Marker {
     pub fn new(assignment: Assignment) -> Result<Self, String> {
         let puzzle = assignment.puzzle().map(puzzles::open).transpose()?;
-        let Assignment { terms, start, wants_check } = assignment;
+        let Assignment { terms, start: start_link, wants_check } = assignment;
         let start = match &puzzle {
             Some(puzzle) => puzzle.start().scenario().clone(),
-            None => open(&start)?,
+            None => open(&start_link)?,
         };
-        Ok(Self { best: (start.clone(), 0), start, puzzle, terms, wants_check, known: Vec::new() })
+        Ok(Self {
+            best: (start.clone(), 0),
+            start,
+            start_link,
+            puzzle,
+            terms,
+            wants_check,
+            known: Vec::new(),
+        })
     }
 
     pub fn mark(&mut self, token: &Token) -> Mark {
@@ -64,7 +74,8 @@ impl Marker {
             needed: self.terms.needed(),
             tested: None,
         };
-        let (run, is_edited) = (open(&token.link), token.is_edited(self.wants_check));
+        let run = decode_variant(&token.link, &self.start_link).map_err(first_problem);
+        let is_edited = token.is_edited(self.wants_check);
         // Opening a link starts its script, but a script is refused with or without an engine.
         let lacks_engine = netsplit_scripting::take_engine_problem().is_some();
         match run {

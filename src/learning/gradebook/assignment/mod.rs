@@ -23,8 +23,8 @@ pub mod token;
 pub mod trials;
 pub mod victim;
 
-use netsplit_scenario::Scenario;
 use netsplit_scenario::link::{self, percent_decoded};
+use netsplit_scenario::{Problem, Scenario};
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
@@ -199,9 +199,11 @@ pub fn code_in(address: &str) -> Option<&str> {
 }
 
 pub fn open(code: &str) -> Result<Scenario, String> {
-    let shared = link::decode(code)
-        .map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())?;
-    Ok(shared.scenario)
+    link::decode(code).map(|shared| shared.scenario).map_err(first_problem)
+}
+
+fn first_problem(problems: Vec<Problem>) -> String {
+    problems.first().map(ToString::to_string).unwrap_or_default()
 }
 
 /// Empty if the scenario is too large for a link.
