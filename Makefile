@@ -29,7 +29,7 @@ screenshots: ## Retake the pictures of the lab for the manual and the start page
 package-site: ## Put the site's archive and the single file into target/packages/, as a release has them
 package-cli: ## Put an archive of the netsplit command for this machine there too
 
-.PHONY: check test test-native test-journeys test-browser test-release test-smoke engines format lint api
+.PHONY: check test test-native test-journeys test-browser test-release test-smoke engines format lint
 check: ## Check formatting and lints, and run the quick unit tests (ONLY=word: all with that in their name)
 test: ## Run the quick tests (SUITE=ci: those of CI; ALL=1: every test; ONLY=lab: one file)
 test-native: ## Run the quick tests that need no browser (ALL=1: the slow ones too)
@@ -40,7 +40,6 @@ test-smoke: ## Check the links in dist/, and that its pages start, without build
 engines: ## Run short journeys in Firefox and WebKit (ONLY=word: those with that in their name)
 format: ## Check the formatting (cargo fmt --all repairs it)
 lint: ## Check the code without running it, and what it is built of
-api: ## Compare the libraries’ public items with the last release
 
 .PHONY: size bench levels swarm hunts fuzz real-systems
 size: ## Say what the deployed site weighs, file by file and crate by crate

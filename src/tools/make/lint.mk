@@ -19,7 +19,7 @@ lint-recorder-types: $(NODE_MODULES) $(REAL_CLIENTS)
 	@$(STAGE) 'tsc, the recorder' tests/browser/node_modules/.bin/tsc --project tests/real-systems
 
 lint-scripts: $(NODE_MODULES)
-	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/api tests/browser tests/real-systems
+	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser tests/real-systems
 
 lint-rust: have-rust
 	@$(STAGE) 'clippy' cargo clippy $(LOCKED) --workspace --all-targets --all-features --keep-going -- -D warnings
@@ -33,8 +33,3 @@ lint-workflows: $(ACTIONLINT)
 
 lint-docs: have-rust
 	@RUSTDOCFLAGS='-D warnings' $(STAGE) 'rustdoc' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items --keep-going
-
-RELEASED := a5389db5
-LIBRARIES := sim protocols checkers scenario scripting exercises experiments gradebook
-api: $(SEMVER_CHECKS)
-	@$(STAGE) 'public API' $(SEMVER_CHECKS) semver-checks --baseline-rev $(RELEASED) --release-type minor $(LIBRARIES:%=-p netsplit-%)

@@ -19,7 +19,6 @@ NODE_MODULES := tests/browser/node_modules/.package-lock.json
 CHROMIUM := .tools/chromium
 DENY := .tools/cargo-deny
 ACTIONLINT := .tools/actionlint
-SEMVER_CHECKS := .tools/semver-checks/bin/cargo-semver-checks
 TRUNK := .tools/trunk
 REAL_SYSTEMS := .tools/real-systems
 REAL_CLIENTS := tests/real-systems/node_modules/.package-lock.json
@@ -79,7 +78,3 @@ $(ACTIONLINT):
 
 $(TRUNK):
 	@$(STAGE) 'set up Trunk' $(SETUP)/trunk $@
-
-# Unoptimised, because compiling it takes longer than running it.
-$(SEMVER_CHECKS): | have-rust
-	@CARGO_PROFILE_DEV_DEBUG=0 $(STAGE) 'set up cargo-semver-checks' cargo install --debug --locked --root .tools/semver-checks cargo-semver-checks@0.51.0

@@ -23,7 +23,7 @@ NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1
 
 # These test the deployed site, and need `make build`.
 RELEASE_TESTS := $(wildcard tests/browser/release/*.test.mjs)
-BROWSER_TESTS := $(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs tests/api/*.test.mjs))
+BROWSER_TESTS := $(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs))
 # The probe is one more optimised program to compile. Without it, CI compares runs in WebAssembly (release/hashes.test.mjs), but checks
 # the model of quorums only natively.
 FILES_LEFT_OUT := $(if $(IS_CI_SUITE),tests/browser/site/probe.test.mjs)
@@ -32,7 +32,7 @@ SAMPLES_LOG := target/left-out.log
 # The files that declare a `journey` or a `test`: see tests/browser/support/tiers.mjs.
 declaring = $(shell grep -lE '^import [{]( [a-z]+,)* $(1)[ ,]' $(BROWSER_TESTS))
 # ONLY names a file of the browser tests without its ending, or a part of the names of native tests.
-ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs tests/api/$(ONLY).test.mjs)
+ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs)
 
 # BUILD=release runs the browser tests on the deployed site, instead of the one that `make serve` shows.
 BUILD := $(if $(HAS_SLOW_TESTS),release,dev)

@@ -63,13 +63,15 @@ for (const [device, [input, options, activate]] of [
   });
 }
 
-test('a node is added while a key is watched', async () => {
+test('a node is added while a key is watched, and the meters unfold', async () => {
   const page = await openPage(site.browser, site.url, LAPTOP);
   await waitForApp(page);
   await control(page, 'watch-key').click();
   await control(page, 'add-node').click();
   await page.click('[data-add-at="London"]');
   await expect(page.locator('[data-held]')).toHaveCount(4);
+  await control(page, 'all-keys').locator('summary').click();
+  await expect(page.locator('[data-meter="availability"]')).toBeVisible();
   assertClean(page);
   await closePage(page);
 });

@@ -73,7 +73,20 @@ test('a crash offers failover and a restart, which fit on a phone', async () => 
   await closePage(page);
 });
 
-test('a button ends a pause, and a long list of steps unfolds', async () => {
+test('on a phone, the More menu has the manual, the load and Reset', async () => {
+  const page = await open(OUTAGE, { viewport: PHONE, touch: true });
+  const manual = await page.request.get(await control(page, 'manual').evaluate((link) => link.href));
+  assert.ok(manual.ok(), manual.url());
+  for (const name of ['more', 'more-load']) await control(page, name).tap();
+  await expect(page.locator('[data-meter="throughput"]')).toBeVisible();
+  await expect(page.locator('.link.cut')).toHaveCount(1);
+  for (const name of ['more', 'more-reset']) await control(page, name).tap();
+  await expect(page.locator('.link.cut')).toHaveCount(0);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a button ends a pause, and a long list of steps unfolds and is replayed', async () => {
   const slowdowns = Array.from({ length: 18 }, (_, n) => `{ at_ms = ${3000 + n}, action = "slow", node = "n2", times = ${18 - n} }`);
   const page = await open(cities('name = "quorum"', `${slowdowns.join(', ')}, { at = "4s", action = "pause", node = "n3" }`));
   await page.getByRole('button', { name: 'Resume Tokyo', exact: true }).click();
@@ -83,6 +96,8 @@ test('a button ends a pause, and a long list of steps unfolds', async () => {
   assert.equal(await page.locator('[data-story-step="9"]').count(), 0);
   await control(page, 'story-unfold').click();
   await page.locator('[data-story-step="9"]').waitFor();
+  await control(page, 'watch').click();
+  await expect(page.locator('#stage')).toHaveAttribute('data-playing', 'true');
   assertClean(page);
   await closePage(page);
 });

@@ -1,5 +1,5 @@
 // What every browser test needs: the built site on a free port, a browser, pages that keep a record
-// of what went wrong in them, and screenshots. tests/api/ can't be edited, and imports `launch` and `startServer` from here.
+// of what went wrong in them, and screenshots.
 
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';

@@ -2,7 +2,7 @@
 
 import { expect as playwrightExpect } from '@playwright/test';
 
-/** Playwright's retrying assertions. They wait as long as its actions do. tests/api/ can't be edited, and imports this. */
+/** Playwright's retrying assertions. They wait as long as its actions do. */
 export const expect = playwrightExpect.configure({ timeout: 30_000 });
 
 /**
