@@ -14,13 +14,11 @@ use crate::workspace::Workspace;
 
 /// The key under which this tab stores the submissions. The value is the assignment's code, and then a line for each document:
 /// [`READ`] or [`UNREADABLE`], its name, a space, and its text or problem, both percent-encoded. A line with
-/// [`CHOSEN`] has the kind of export that the lecturer chose. Earlier versions stored a token on each line,
-/// or [`UNGRADED`] and a reason.
+/// [`CHOSEN`] has the kind of export that the lecturer chose.
 pub const ANSWERS: &str = "netsplit.answers";
 const READ: &str = "+ ";
 const UNREADABLE: &str = "- ";
 const CHOSEN: &str = "= ";
-const UNGRADED: &str = "! ";
 
 impl Assignments {
     pub fn class(&self) -> &Class {
@@ -69,7 +67,7 @@ impl Assignments {
     /// isn't part of the lab's first download.
     pub fn recall_submissions(&mut self, workspace: &mut Workspace) {
         let Some(lines) = self.stored_submissions() else { return };
-        let (mut documents, mut tokens, mut chosen) = (Vec::new(), Vec::new(), None);
+        let (mut documents, mut chosen) = (Vec::new(), None);
         for line in lines.lines() {
             let (mark, rest) = line.split_at_checked(2).unwrap_or_default();
             let (name, text) = rest.split_once(' ').unwrap_or_default();
@@ -78,13 +76,9 @@ impl Assignments {
                 READ => documents.push(Document { name, text: Ok(text) }),
                 UNREADABLE => documents.push(Document { name, text: Err(text) }),
                 CHOSEN => chosen = Site::from_id(rest),
-                UNGRADED => documents.push(Document { name: String::new(), text: Err(rest.to_owned()) }),
-                _ => tokens.push(line),
+                _ => {}
             }
         }
-        documents.extend(
-            (!tokens.is_empty()).then(|| Document { name: String::new(), text: Ok(tokens.join("\n")) }),
-        );
         self.documents = documents;
         show(workspace);
         self.choose_export(&mut workspace.out, chosen);

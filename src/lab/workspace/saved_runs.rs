@@ -24,8 +24,6 @@ const MOST_BYTES: usize = 200_000;
 /// How many steps of undo to store, and whether to store the branches and the compared run. The first that fits is
 /// used.
 const DETAIL_LEVELS: [(usize, bool); 4] = [(12, true), (3, true), (0, true), (3, false)];
-/// The format version of a guided scene's progress. With any other value, the scene starts again.
-const PROGRESS_FORMAT: &str = "2";
 const RUN: &str = "run ";
 /// Ends the first line of a run that needs scripting. Decoding all of its links to find that out would slow down every reload.
 const SCRIPTED: &str = " scripted";
@@ -125,7 +123,7 @@ impl SavedRun {
             let (guide, current, count) =
                 (self.progress.guide.write(), self.branches.current, branches.lines().count());
             Some(format!(
-                "{RUN}{number} {scene} {PROGRESS_FORMAT} {guide} {current} {count} {run} {compared}{mark}\n{branches}"
+                "{RUN}{number} {scene} {guide} {current} {count} {run} {compared}{mark}\n{branches}"
             ))
         };
         DETAIL_LEVELS.into_iter().filter_map(text).find(|text| text.len() <= room)
@@ -135,11 +133,7 @@ impl SavedRun {
         let (run, branches) = text.strip_suffix('\n')?.split_once('\n').unwrap_or((text.trim_end(), ""));
         let mut words = run.strip_prefix(RUN)?.split(' ').skip(1);
         let slug = Some(words.next()?.to_owned()).filter(|word| word != NOTHING);
-        let guide = match (words.next()?, words.next()?) {
-            (PROGRESS_FORMAT, guide) => Guide::read(guide)?,
-            _ => Guide::default(),
-        };
-        let progress = SceneProgress { slug, guide };
+        let progress = SceneProgress { slug, guide: Guide::read(words.next()?)? };
         let (current, count): (usize, usize) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
         if branches.lines().count() != count {
             return None;
@@ -382,15 +376,6 @@ mod tests {
     }
 
     #[test]
-    fn a_scene_stored_in_the_old_format_restarts() {
-        let (saved, open) = saved(1..=1);
-        // The old format had an answer and measures there.
-        let text = saved.write(&open).replacen(" floor 2 ", " floor quarter ", 1);
-        let run = read(&text).take(1).expect("the run is there");
-        assert_eq!((run.progress.slug.as_deref(), run.progress.guide), (Some("floor"), Guide::default()));
-    }
-
-    #[test]
     #[ignore = "slow"]
     fn a_truncated_or_forged_run_is_ignored() {
         let (saved, open) = saved(1..=2);
@@ -420,7 +405,7 @@ mod tests {
             &text.replacen("\n1 0", "\n0 -", 1),
             &text.replacen("\n1 0", "\n1 2", 1),
             &text.replacen(" 1 3 ", " 7 3 ", 1),
-            &text.replacen(" floor 2 ", " floor 2 A", 1),
+            &text.replacen(" floor ", " floor A", 1),
             &text.replacen(":", "", 1),
             &text.replacen("1.1,", "1.x,", 1),
             &text.replacen("1.1,", "99999999999999999999.1,", 1),

@@ -79,18 +79,6 @@ fn the_chosen_kind_of_export_survives_more_files_and_a_reload_but_not_clearing()
 }
 
 #[test]
-fn submissions_that_an_earlier_version_stored_are_read_whole() {
-    let lab = with_assignment();
-    let assignment = lab.assignment().expect("it is set");
-    let tokens = ["Mina", "Jun"].map(|name| Token::new(name, &assignment.start));
-    let stored =
-        format!("{}\n{}\n{}\n! class.csv: line 3 has no token", assignment.code(), tokens[0], tokens[1]);
-    let lab = reloaded(&lab, Some(stored));
-    assert_eq!(lab.assignments.class().tokens(), tokens);
-    assert!(format!("{:?}", lab.assignments.class()).contains("class.csv: line 3 has no token"));
-}
-
-#[test]
 fn a_forbidden_change_does_not_happen_but_faults_and_the_lecturers_changes_do() {
     let mut teacher = with_assignment();
     let mut student = reloaded(&teacher, None);
