@@ -54,9 +54,9 @@ fn half(lab: &Lab, half: usize, current: usize, handle: &Handle) -> Html {
     let cell = |run: &Measured, column: Column, is_outdated: bool| {
         let (tile, code) = (table.tile(run, column), run.link.clone());
         let strength = format!("--strength: {:.3}", lab.all_modes.strength(run, column));
-        // The cells of a row open the same run, so one tab stop is enough. Scripts can still read the hidden columns.
+        // The cells of a row open the same run, so one tab stop is enough.
         let mut cell = html! {
-            <td data-column={column.id()} data-cost={tile.cost} data-shade={tile.shade.to_string()} hidden={!columns.contains(&column)}>
+            <td data-column={column.id()} data-cost={tile.cost} data-shade={tile.shade.to_string()}>
                 <button type="button" title={texts::OPEN_RUN} disabled={is_slide || is_outdated} tabindex={(column != columns[0]).then_some("-1")} data-remark={lab.all_modes.remark(run, column)}
                     onclick={handle.press(move |lab, side| open_cell(&mut lab.workspace, side, &code, column.measured_at()))}>{ tile.text }</button>
             </td>
@@ -83,7 +83,7 @@ fn half(lab: &Lab, half: usize, current: usize, handle: &Handle) -> Html {
                     } else { <span>{ name }</span> }
                 </th>
                 if let Some(Ok(runs)) = row.map(|row| &row.runs) {
-                    { for Column::ALL.map(|column| cell(&runs[half], column, index >= current)) }
+                    { for columns.iter().map(|column| cell(&runs[half], *column, index >= current)) }
                 } else {
                     <td colspan={columns.len().to_string()}>{ row.and_then(|row| row.runs.as_ref().err().cloned()).unwrap_or_default() }</td>
                 }

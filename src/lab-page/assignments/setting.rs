@@ -203,7 +203,7 @@ fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, handle: &Handle) -> Ht
         0 => texts::solve_it_first(TRIES, marks.iter().map(Mark::reached).max().unwrap_or(0), goals),
     };
     html! {
-        <p data-guessed={guessed.len().to_string()}>
+        <p>
             if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, handle.press(|lab, _| lab.assignments.try_guessing(&mut lab.workspace.out))) } } else { { says } }
         </p>
     }

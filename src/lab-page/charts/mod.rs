@@ -225,7 +225,7 @@ fn Numbers(ChartProps { figure, select, open: open_run, .. }: &ChartProps) -> Ht
                             <th scope="col">{ title.clone() }if !unit.is_empty() { { ", " }{ *unit } }</th>
                         }) }</tr></thead>
                         <tbody>{ for table.rows.iter().enumerate().map(|(index, row)| html! {
-                            <tr data-operation={row.op.map(|op| op.0.to_string())}>
+                            <tr>
                                 { for row.cells.iter().enumerate().map(|one| cell(one, index)) }</tr>
                         }) }</tbody>
                     </table>

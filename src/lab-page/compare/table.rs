@@ -58,7 +58,7 @@ fn gist(table: &CompareTable, titles: &[String; 2]) -> Html {
             }
         };
         html! {
-            <div class="gist" data-gist={row.figure.metric.name.clone()}>
+            <div class="gist">
                 <h3>{ row.figure.metric.title.clone() }</h3>{ side(0, Trend::Better) }{ side(1, Trend::Worse) }
             </div>
         }
@@ -122,7 +122,7 @@ fn check_rows(rows: &[ResultComparison]) -> Html {
     let row = |row: &ResultComparison| {
         let (class, [a, b]) = (way(row.trend), &row.results);
         html! {
-            <tr data-compare-verdict={a.name} data-a={a.kind.name()} data-b={b.kind.name()}>
+            <tr>
                 <th scope="row" title={a.explanation}>{ a.title }</th>
                 { state(a) }
                 { state(b) }

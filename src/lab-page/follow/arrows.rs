@@ -17,7 +17,7 @@ pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
         let back = Curve { from: curve.to, to: curve.from, ..*curve };
         let length = if route.look == Look::Critical { 12.0 } else { 8.0 };
         html! {
-            <g data-hop={route.look.name()} data-from={names.endpoint(route.from).to_owned()} data-to={names.endpoint(route.to).to_owned()}>
+            <g data-hop={route.look.name()}>
                 { path("casing", shaft(*curve)) }
                 { message(*curve, route.look == Look::Lost, length) }
                 if route.is_both_ways { { head(back, length) } }

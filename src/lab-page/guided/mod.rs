@@ -49,7 +49,7 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
                     { for table.map(|table| table::view(table, scene, guide)) }
                 </div>
             }
-            <div class="talk" data-step={step} data-state={state} data-id={dialogue.current_beat().name.clone()}>
+            <div class="talk" data-step={step} data-state={state}>
                 if dialogue.is_over() && !is_part { <p class="card">{ scene.card.clone() }{ " " }<span>{ linked(&name) }</span></p> }
                 <p class="say">{ rich_text(&dialogue, dialogue.text()) }</p>
                 if let Some(answer) = dialogue.answer().filter(|_| !dialogue.is_bet_revealed()) {

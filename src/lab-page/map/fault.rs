@@ -33,7 +33,7 @@ pub(super) fn tag(tag: &FaultTag) -> Html {
         _ => None,
     };
     html! {
-        <g class="fault-tag" data-fault={kind} data-fault-on={tag.on.clone()}
+        <g class="fault-tag" data-fault={kind}
             role={label.as_ref().map(|_| "img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>
             if let Some(anchor) = tag.anchor { { line("", area.centre(), anchor) } }
             { rect("", area, half) }

@@ -75,7 +75,7 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
             { props.band.clone() }
             <div class={classes!("stage", props.picture.is_tiled.then_some("with-tiles"), has_many_sites.then_some("many-sites"), scissors)} id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
-                data-north={props.picture.north.map(px)} aria-label={texts::MAP_HELP}>
+                aria-label={texts::MAP_HELP}>
                 <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.picture) }</svg>
                 <svg class="layer links" viewBox={view_box.clone()} role="group" aria-label={texts::LINKS}>
                     { lower_layer(&props.picture, prefix) }
@@ -166,7 +166,7 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
 
 fn moving(mark: &MoveMark) -> Html {
     html! {
-        <g key={format!("move-{}", mark.id)} data-moving={mark.id.clone()}>
+        <g key={format!("move-{}", mark.id)}>
             { link::stroke("move-arrow", mark.curve, [None, Some("url(#moving)")]) }
         </g>
     }

@@ -62,8 +62,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
             <g {id} data-node={endpoint.name.clone()} role="button" data-state={mark.state.map(ReplicaState::id)}
                 data-voted={mark.vote.as_ref().and_then(|vote| vote.candidate.clone())}
                 data-leads={mark.leads.to_string()} data-values={mark.values.to_string()}
-                data-blocks={(!mark.shards.is_empty()).then(|| mark.shards.clone())}
-                data-standing-by={mark.standing_by.then_some("true")} data-lit={mark.lit.then_some("true")}
+                data-standing-by={mark.standing_by.then_some("true")}
                 tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={endpoint.spoken.clone()}
                 aria-pressed={endpoint.selected.to_string()}>
                 if mark.housing == Housing::Card { { card(own_card, "") } }

@@ -52,7 +52,7 @@ pub(super) fn tolerance(note: &ToleranceNote) -> Html {
     let area = note.area.centred_on(Point::default());
     html! {
         <g class={classes!("tolerance-note", note.is_warning.then_some("exceeded"))} role="img" aria-label={note.text.clone()}
-            data-tolerates={note.tolerated.to_string()} data-warning={note.is_warning.to_string()} transform={translate(note.area.centre())}>
+            data-tolerates={note.tolerated.to_string()} transform={translate(note.area.centre())}>
             { rect("", area, TAG_HEIGHT / 2.0) }
             { fitted("", 4.5, &note.text, TAG_FONT_SIZE, area.width - 28.0) }
         </g>

@@ -23,8 +23,6 @@ pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Ht
             && mark.cell.side > 2.0 * radius
             && !(has_chairs && shown.label.is_some())
     });
-    let in_words: Vec<ValueTile> =
-        shown.tiles.iter().map(|tile| ValueTile { chair: None, ..tile.clone() }).collect();
     let area = match (&mark.tile, key) {
         (Some(tile), _) => {
             let area = tile.value.unwrap_or_default();
@@ -56,18 +54,14 @@ pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Ht
     let badges =
         [("set-badge write-set", texts::WRITE_SET, -1.0), ("set-badge read-set", texts::READ_SET, 1.0)];
     html! {
-        <g class="held" aria-hidden="true">
+        <g class="held" aria-hidden="true" data-held={mark.endpoint.name.clone()}>
             if has_cells { { cells(mark, shown, detail) } }
-            if has_chairs { { side_by_side(&shown.tiles, area) } }
-            <g data-held={mark.endpoint.name.clone()}>
             if let Some(key) = key {
                 <g transform="translate(-32 0)">{ fitted("key", 6.0, &if key.contains(' ') { key.clone() } else { texts::key_is(key) }, 20.0, 36.0) }</g>
             }
-            // Scripts find the value here, even if the cells or a chair take its place.
-            <g display={(has_cells || has_chairs).then_some("none")}>{ side_by_side(&in_words, area) }</g>
+            if has_chairs || !has_cells { { side_by_side(&shown.tiles, area) } }
             if mark.status == Status::Down { { symbol("down-cross", CROSS, area.centre(), area.height / 20.0) } }
             { for shown.sets.into_iter().zip(badges).filter_map(badge) }
-            </g>
         </g>
     }
 }

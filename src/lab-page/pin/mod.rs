@@ -10,8 +10,7 @@ use crate::widgets::prelude::*;
 
 pub(crate) fn slider(handle: &Handle) -> Html {
     let lab = handle.read();
-    let Some(Slider { name, title, help, position, last_position, value, unit }) =
-        lab.pin.slider(&lab.workspace)
+    let Some(Slider { title, help, position, last_position, value, unit }) = lab.pin.slider(&lab.workspace)
     else {
         return Html::default();
     };
@@ -19,7 +18,7 @@ pub(crate) fn slider(handle: &Handle) -> Html {
         <>
             <label class="pinned-name" for="pinned" title={help}>{ title }</label>
             { typed(html! {
-                <input type="range" id="pinned" data-control="pinned" data-pinned={name} min="0" max={last_position.to_string()}
+                <input type="range" id="pinned" data-control="pinned" min="0" max={last_position.to_string()}
                     value={position.to_string()} aria-valuetext={format!("{value} {unit}").trim_end().to_owned()}
                     oninput={handle.enter(|lab, _, position| lab.pin.drag(&position))}
                     onchange={handle.enter(|lab, _, position| lab.move_pin(&position))}

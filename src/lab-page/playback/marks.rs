@@ -10,7 +10,7 @@ use crate::widgets::prelude::*;
 
 /// The marks are a shortcut for the pointer. Keyboards and screen readers reach the same steps through “Why?”.
 pub(super) fn view(lab: &Lab, handle: &Handle) -> Html {
-    if lab.stepper.is_open() || lab.story.hides_marks || !lab.story.is_shown(&lab.workspace) {
+    if lab.stepper.is_open() || !lab.story.is_shown(&lab.workspace) {
         return Html::default();
     }
     let steps = lab.story.steps();
@@ -19,20 +19,13 @@ pub(super) fn view(lab: &Lab, handle: &Handle) -> Html {
         let start = if step.event.is_some() { Start::Near(step.at, number) } else { Start::Last };
         html! {
             <span class={classes!(step.is_fault.then_some("fault"), step.event.is_none().then_some("now"))} ~style={style(&format!("left:{left:.1}%"))}
-                title={text.clone()} data-story-step={number.to_string()} data-flag={step.flag.clone()}
-                onclick={handle.press(move |lab, _| lab.open_steps(start))}><span hidden=true>{ text }</span></span>
+                title={text} data-story-step={number.to_string()} data-flag={step.flag.clone()}
+                onclick={handle.press(move |lab, _| lab.open_steps(start))} />
         }
     };
-    let is_folded = steps.last().is_some_and(|last| last.number > steps.len());
     html! {
         <div class="step-marks" data-story="" aria-hidden="true">
             { for steps.iter().zip(positions(steps, lab.run(Side::A).session.horizon())).map(mark) }
-            // Scripts rely on these hooks whether the stepper is open or not.
-            <button hidden=true data-control="watch" onclick={handle.press(|lab, _| lab.open_steps(Start::Replay))} />
-            <button hidden=true data-control="story-close" onclick={handle.press(|lab, _| lab.story.hides_marks = true)} />
-            if is_folded {
-                <button hidden=true data-control="story-unfold" onclick={handle.press(|lab, _| lab.story.show_middle(&mut lab.workspace, true))} />
-            }
         </div>
     }
 }

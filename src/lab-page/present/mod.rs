@@ -107,7 +107,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
         has_controls.then_some("with-controls")
     );
     html! {
-        <section {class} aria-label={texts::PRESENTATION} data-step={step} data-blank={present.is_blank().to_string()}>
+        <section {class} aria-label={texts::PRESENTATION} data-step={step}>
             <h1>{ if title.is_empty() { texts::THIS_RUN } else { title } }
                 if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list().len()) }</span> }
             </h1>

@@ -55,7 +55,7 @@ fn lost_writes(
                     let select = handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(op))));
                     let call = session.cluster().history().operations[op.index()].call;
                     let name = call.writes().map_or_else(|| describe::call_kind(call.kind()).to_owned(), describe::value);
-                    html! { <><button type="button" class="text" data-gone={op.0.to_string()} onclick={select}>{ name }</button>{ " " }</> }
+                    html! { <><button type="button" class="text" onclick={select}>{ name }</button>{ " " }</> }
                 }) }
             </li>
         }

@@ -13,7 +13,7 @@ use netsplit_shards_page::move_meters;
 use crate::widgets::buttons::toggle;
 use crate::widgets::prelude::*;
 
-/// The ring if the run shows it, and the count of moved keys for screen readers and scripts.
+/// The ring if the run shows it, and the count of moved keys for screen readers.
 pub(crate) fn beside_map(handle: &Handle) -> Html {
     let lab = &*handle.read();
     let side = handle.side(lab);

@@ -58,14 +58,14 @@ fn fifth_node(example: &str) -> Lab {
 #[test]
 fn the_two_examples_predict_each_other_and_the_ring_moves_a_fifth() {
     let (lab, ring) = picture(fifth_node(RING), "stage");
-    assert!(ring.contains("8 of 40 keys move to n5."), "{ring}");
     let alternative = |lab: &Lab| lab.run(Side::A).moves.change.as_ref()?.alternative.map(|(_, moved)| moved);
     assert_eq!([&lab, &fifth_node(MODULO)].map(alternative), [Some(34), Some(8)]);
     assert_eq!(ring.matches(r#"class="ring-legend""#).count(), 2);
     let status = picture(lab, "status").1;
+    assert!(status.contains("8 of 40 keys move to "), "{status}");
     let sources = r#"from <span translate="no">n3</span> and <span translate="no">n4</span>"#;
     assert!(status.contains(sources) && !status.contains("even share"), "{status}");
-    let modulo = picture(fifth_node(MODULO), "stage").1;
+    let modulo = picture(fifth_node(MODULO), "status").1;
     assert!(modulo.contains("34 of 40 keys move."), "{modulo}");
 }
 

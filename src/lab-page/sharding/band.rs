@@ -1,11 +1,8 @@
 //! The band above the map of a sharded cluster: the key-space bar, and a line about the selection with its controls.
 
-use netsplit_lab::page::emphasis::plain;
-use netsplit_lab::results::status::{self, Status};
 use netsplit_lab::sharding::{band, gestures};
 use netsplit_shards::bar::histogram::suggestion;
 use netsplit_shards::bar::input::Input;
-use netsplit_shards::headline::{Headline, Tone};
 use netsplit_shards::tile::label::text_width;
 use netsplit_shards_page::{bar, headline};
 use web_sys::{Element, HtmlElement};
@@ -49,7 +46,6 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
             move || drop(watch)
         }
     });
-    let hooks = status_hooks(handle);
     let (lab, width) = (&*handle.read(), f64::from(*width));
     let (side, workspace) = (handle.side(lab), &lab.workspace);
     let run = lab.run(side);
@@ -83,20 +79,8 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
             if let Some(picture) = picture { { bar::view(&picture, spoken, &on_bar) } }
             <div class="band-controls">{ ring::switch(handle) }{ finder(handle) }</div>
             <div class="band-line"><p>{ line }</p>{ controls.unwrap_or_default() }</div>
-            { hooks }
         </div>
     }
-}
-
-/// The hooks of the band's headline, for as long as the band has none to show. They then repeat the status.
-fn status_hooks(handle: &Handle) -> Html {
-    let lab = &mut *handle.write();
-    let side = handle.side(lab);
-    if lab.band_feedback(side).is_some() {
-        return Html::default();
-    }
-    let line = as_headline(&lab.status(side).unwrap_or_default());
-    html! { <p class="unseen" aria-hidden="true">{ headline::view(&line, None) }</p> }
 }
 
 fn finder(handle: &Handle) -> Html {
@@ -127,14 +111,4 @@ pub(crate) fn split_button(handle: &Handle) -> Html {
     html! {
         <button type="button" class="pill main" data-control="split-hot" title={suggestion(&split)} {onclick}>{ texts::split(&split.label) }</button>
     }
-}
-
-/// A status in the terms of the band's hooks.
-fn as_headline(status: &Status) -> Headline {
-    let tone = match status.tone {
-        status::Tone::Plain | status::Tone::Latency => Tone::Plain,
-        status::Tone::Stale => Tone::AtRisk,
-        status::Tone::Lost | status::Tone::Failed => Tone::Bad,
-    };
-    Headline { title: plain(&status.text), tone, aside: plain(&status.detail), ..Headline::default() }
 }

@@ -127,9 +127,9 @@ fn the_selected_shard_has_a_button_for_each_gesture() {
 }
 
 #[test]
-fn the_ring_view_has_the_hooks_but_no_bar() {
+fn the_ring_view_has_a_band_but_no_bar() {
     let (_, html) = picture(open(RING), "band");
-    assert!(html.contains("data-headline") && !html.contains("data-bar"), "{html}");
+    assert!(html.contains("shard-band") && !html.contains("data-bar"), "{html}");
     assert!(picture(open(MODULO), "band").1.contains("data-bar"));
     assert_eq!(picture(fresh(), "band").1, "");
 }
@@ -160,7 +160,7 @@ fn the_band_names_the_selected_key_on_every_screen_and_at_every_size() {
                 (lab, html) = picture(lab, "band");
                 keep("band-states", &format!("{shards} shards, {state}, {width}"), &html);
                 assert_eq!(html.contains("k25 → shard"), state != "plain", "{html}");
-                assert_eq!(values(&html, "data-headline").len(), 1, "{html}");
+                assert_eq!(values(&html, "data-headline").len(), usize::from(state != "plain"), "{html}");
             }
         }
     }

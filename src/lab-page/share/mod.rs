@@ -68,7 +68,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                             </div>
                         </div>
                     },
-                    Err(why) => html! { <p data-refused="true">{ why.clone() }</p> },
+                    Err(why) => html! { <p>{ why.clone() }</p> },
                 } }
             </details>
             if let Some(snippet) = lab.snippet(lab.shown_side()) {

@@ -40,7 +40,7 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
         Some(hold.borrow_mut().follow(latest, lab.run(Side::A), lab.clock()))
     });
     let tone = headline.as_ref().map_or(Tone::Plain, |headline| headline.status.tone);
-    let has_meters = handle.read().shows_meters();
+    let has_meters = handle.read().shows_meters() && !has_table(&handle.read());
     let meters = has_meters.then(|| list::in_column(handle, tone));
     let moved_keys = SHARDING.get().filter(|_| headline.is_some()).map(|code| (code.move_meters)(handle));
     let lab = &mut *handle.write();

@@ -7,7 +7,7 @@ use web_sys::Element;
 use super::caption::selection;
 use super::{tabs, texts};
 use crate::present::views::question_card;
-use crate::widgets::buttons::{press, toggle};
+use crate::widgets::buttons::toggle;
 use crate::widgets::handle::act;
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
@@ -51,16 +51,11 @@ pub(crate) fn OpenPanel(HandleProps { handle }: &HandleProps) -> Html {
         let choose = handle.to(To::A).press(move |lab, _| lab.choose_panel(panel));
         toggle(format!("panel-{}", panel.0), view.title, panel == open.panel, choose)
     };
-    let former = Panel::MERGED.map(|(name, panel)| {
-        press(format!("panel-{name}"), "", handle.press(move |lab, _| lab.choose_panel(panel)))
-    });
     let height = lab.workspace.panel_height();
     let enlarge = if height.is_full() { texts::SHOW_MAP } else { texts::ENLARGE_PANEL };
     html! {
         <>
             { resizer(height, handle) }
-            // Scripts can rely on a button for every panel that there has been.
-            <div hidden=true>{ for former }if views.len() == 1 { { choice(&open) } }</div>
             <div class="panel-head">
                 if views.len() > 1 {
                     <div class="panel-choice" role="group" aria-label={texts::VIEWS}>{ for views.iter().map(choice) }</div>

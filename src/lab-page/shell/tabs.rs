@@ -3,7 +3,6 @@
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::widgets::buttons::press;
 use crate::widgets::dom::use_drawn;
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
@@ -38,9 +37,6 @@ pub(crate) const TABS: &[Tab] = &[
     Tab { title: texts::ASSIGNMENT, name: Panel::ASSIGNMENT, panels: &[Panel::ASSIGNMENT, Panel::GRADING] },
 ];
 
-/// These have hidden buttons, because their hooks are stable.
-const FORMER_TABS: &[[Panel; 1]] = &[[Panel::EVENTS], [Panel::FAULT_SEARCH], [Panel::SWEEP]];
-
 /// The tab of the open panel. “Why?” takes the panel's place while it is open.
 pub(super) fn open(lab: &Lab) -> Option<&'static Tab> {
     let panel = lab.page().panel.filter(|_| !lab.stepper.is_open())?;
@@ -74,9 +70,6 @@ pub(crate) fn Tabs(HandleProps { handle }: &HandleProps) -> Html {
             </button>
         }
     };
-    let former = |panels: &'static [Panel; 1]| {
-        press(format!("open-{}", panels[0].0), "", handle.to(To::A).press(|lab, _| lab.toggle_tab(panels)))
-    };
     // The content security policy forbids the `style` attribute. Setting a property fails only on a read-only style.
     let toolbox = use_node_ref();
     use_drawn(&toolbox, lab.workspace.panel_height().percent(), |toolbox: &HtmlElement, percent| {
@@ -85,7 +78,6 @@ pub(crate) fn Tabs(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <section class="toolbox" ref={toolbox} aria-label={texts::TOOLS}>
             <div class="tabs">{ for offered(lab).map(button) }</div>
-            <div hidden=true>{ for FORMER_TABS.iter().map(former) }</div>
             if let Some(tab) = open {
                 <div class="panel" id="panel" tabindex="-1">
                     <h2 class="unseen">{ tab.title }</h2>

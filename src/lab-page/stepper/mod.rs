@@ -66,15 +66,11 @@ pub(crate) fn StepperContent(HandleProps { handle }: &HandleProps) -> Html {
                 }
                 <span>{ texts::step_of(index + 1, sequence.last + 1) }</span>
             </header>
-            <p {class} data-step-headline=""><strong>{ marked(&stop.lead, names) }{ " " }</strong>{ marked(&reason, names) }</p>
+            <p {class}><strong>{ marked(&stop.lead, names) }{ " " }</strong>{ marked(&reason, names) }</p>
             <div class="step-body">
                 if let Some(earlier) = &sequence.earlier { <p class="earlier">{ earlier }</p> }
                 <ol class={classes!("step-list", (sequence.stops.len() >= LONG_LIST).then_some("long"))} ref={list}>{ for (0..listed).map(|row| step(lab, sequence, row, index, handle)) }</ol>
                 { chart }
-                // Scripts rely on this hook at every step.
-                if let Some(lost) = sequence.answer.as_ref().and_then(|answer| answer.lost.as_ref()).filter(|_| !answers_here) {
-                    <span hidden=true data-lost={lost.count.to_string()} />
-                }
             </div>
             { buttons(lab, handle) }
         </>

@@ -16,7 +16,7 @@ pub(super) fn view(PauseBar { title, first, parts }: &PauseBar, current: usize) 
         let is_later = running.map_or(current <= *first, |running| index > running);
         html! {
             <>
-                <span class={classes!((running == Some(index)).then_some("current"), is_later.then_some("later"))} data-pause-part={length.0.to_string()}
+                <span class={classes!((running == Some(index)).then_some("current"), is_later.then_some("later"))}
                     ~style={style(&format!("flex-grow:{:.0}", 100.0 * length.as_ms() / total))}><b>{ *name }</b>{ " " }<small>{ time.clone() }</small></span>
                 if let Some(until) = until { <i class={classes!("number", (*until > current).then_some("later"))}>{ until }</i> }
             </>

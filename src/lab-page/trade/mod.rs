@@ -30,7 +30,7 @@ pub(crate) fn TradeButton(HandleProps { handle }: &HandleProps) -> Html {
 #[component]
 pub(crate) fn DesignsTable(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let Some(Table { period, caption, designs, rows, hidden_rows, is_counting, is_outdated, choice }) =
+    let Some(Table { caption, designs, rows, is_counting, is_outdated, choice, .. }) =
         lab.trade.table(lab.run(Side::A))
     else {
         return Html::default();
@@ -39,13 +39,12 @@ pub(crate) fn DesignsTable(HandleProps { handle }: &HandleProps) -> Html {
         |(name, design): (String, &'static str)| html! { <th scope="col" data-design={design}>{ name }</th> };
     html! {
         <section class="designs" aria-label={texts::BOTH_DESIGNS}>
-            <table aria-busy={is_outdated.then_some("true")} data-designs={if is_counting || is_outdated { "counting" } else { "final" }} data-from-ns={period.from_ns.to_string()} data-to-ns={period.until_ns.to_string()}>
+            <table aria-busy={is_outdated.then_some("true")} data-designs={if is_counting || is_outdated { "counting" } else { "final" }}>
                 <thead><tr>
                     <td>{ button(Icon::CLOSE, texts::CLOSE, "designs-close", false, handle.press(|lab, _| lab.trade.close_table(&mut lab.workspace))) }<span>{ caption }</span></td>
                     { for designs.into_iter().zip(DESIGNS).map(heading) }
                 </tr></thead>
                 <tbody>{ for rows.into_iter().map(row) }</tbody>
-                <tbody hidden=true>{ for hidden_rows.into_iter().map(row) }</tbody>
             </table>
             if let Some(id) = choice {
                 <a data-control="choice" href={site_address(&format!("examples/{id}/"))} target="_blank">{ texts::WHEN_TO_CHOOSE }</a>

@@ -62,7 +62,6 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
         None => operation.invoked_event,
     });
     let onkeydown = handle.keys(move |sign, shift| key_action(sign, shift, goes_to));
-    let points = drawn.bars.iter().filter(|bar| bar.point.is_some()).count();
     let narrated = drawn.bars.iter().take(MAX_NARRATED).map(|bar| &history.operations[bar.op.index()]);
     html! {
         <div class="op-view">
@@ -77,9 +76,7 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
                 <div class="op-frame" ref={frame}>
                     <div class="op-ground" ref={ground} id="operations" tabindex="0" role="application"
                         aria-label={texts::OPERATIONS_OF_CLIENTS} aria-roledescription={texts::TIMELINE}
-                        aria-describedby="op-summary op-keys" {onkeydown}
-                        data-bars={drawn.bars.len().to_string()} data-points={points.to_string()}
-                        data-follows={window.follow.to_string()}>
+                        aria-describedby="op-summary op-keys" {onkeydown}>
                         { drawing(lab, &drawn, handle) }
                     </div>
                 </div>
@@ -204,7 +201,6 @@ fn bar(lab: &Lab, bar: &Bar, handle: &Handle) -> Html {
     let fits = (label.chars().count() as f64) * LETTER.0 < width - LETTER.1;
     html! {
         <g key={op.0} {class} data-op={op.0.to_string()} data-state={state} data-witness={is_witness.to_string()}
-            data-from={format!("{:.1}", bar.from)} data-to={format!("{:.1}", bar.to)}
             onclick={handle.press(move |lab, side| operations::select(&mut lab.workspace.runs[side], op, &mut lab.workspace.out))}>
             <title>{ sentence(lab, operation) }</title>
             <rect x={px(bar.from)} y={px(y)} width={px(width)} height={px(height)} rx="2" />

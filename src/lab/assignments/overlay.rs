@@ -93,8 +93,7 @@ fn mark_meter(meter: &mut Meter, miss: &Miss, is_test: bool) {
             (number.metric, number.estimate) = (String::new(), None);
             (number.text, number.unit) = (text.clone(), *unit);
             number.tone = if miss.is_about_lost_writes() { NumberTone::Lost } else { NumberTone::Failed };
-            (part.other, part.status, part.is_measuring, part.is_unchanged, part.unweighted) =
-                Default::default();
+            (part.other, part.status, part.is_measuring, part.is_unchanged) = Default::default();
             meter.subtitle.clone_from(&miss.harm);
             meter.headline.warning.clone_from(&miss.when);
             if !is_test {

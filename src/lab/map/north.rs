@@ -6,7 +6,6 @@
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 
-use super::Map;
 use crate::geometry::{Orientation, Point};
 use crate::run::Run;
 use crate::run::projection::{difference, project, sum, unproject};
@@ -55,16 +54,6 @@ fn level(run: &Run) -> Option<Orientation> {
     Some(Orientation::with_axes([Point::new(x / length, y / length), Point::new(-y / length, x / length)]))
 }
 
-impl Map<'_> {
-    /// In the middle of the view, in degrees clockwise from up. `None` without a world map.
-    pub(super) fn north(&self) -> Option<f64> {
-        self.world()?;
-        let view = self.state.view;
-        let south = view.orientation.apply(axes(unproject(view.place(view.middle)))[1]);
-        Some(libm::atan2(-south.x, south.y).to_degrees())
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use netsplit_scenario::edit::templates::with_sites;
@@ -103,7 +92,8 @@ mod tests {
             let [from, to] = [0, 1].map(|site| view.point(project(sites[site])));
             assert!(to.x > from.x && to.y < from.y, "{cities:?}: {from:?} {to:?}");
             assert_eq!(view.place(to), project(sites[1]));
-            assert!(lab.picture(Side::A).north.is_some_and(|north| north.abs() < 40.0), "{cities:?}");
+            let south = view.orientation.apply(axes(unproject(view.place(view.middle)))[1]);
+            assert!(libm::atan2(south.x, south.y).to_degrees().abs() < 40.0, "{cities:?}");
         }
     }
 

@@ -46,7 +46,7 @@ impl Panel {
         Self::SETUP,
     ];
 
-    /// The names of former panels, which links and scripts still use, each with the panel that has its content.
+    /// The names of former panels, which links still use, each with the panel that has its content.
     pub const MERGED: [(&str, Self); 4] = [
         ("data", Self::NODE_STATE),
         ("words", Self::NODE_STATE),

@@ -35,7 +35,6 @@ pub struct Pin {
 }
 
 pub struct Slider {
-    pub name: String,
     pub title: String,
     pub help: String,
     pub position: usize,
@@ -116,7 +115,7 @@ impl Pin {
     }
 
     pub fn slider(&self, workspace: &Workspace) -> Option<Slider> {
-        let (Control { name, title, help, field, .. }, stops, own) =
+        let (Control { title, help, field, .. }, stops, own) =
             self.stops(&workspace.runs[Side::A]).filter(|_| self.is_shown(workspace))?;
         let Field::Number { unit, .. } = field else { return None };
         let position = self.dragged.filter(|position| *position < stops.len()).unwrap_or(own);
@@ -127,7 +126,7 @@ impl Pin {
             value => (value, unit),
         };
         let (value, last_position) = (units::tick(value), stops.len() - 1);
-        Some(Slider { name, title, help, position, last_position, value, unit })
+        Some(Slider { title, help, position, last_position, value, unit })
     }
 
     /// Any text that isn't a position ends the drag.

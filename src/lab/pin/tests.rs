@@ -31,7 +31,7 @@ fn pin(lab: &mut Lab, name: &str) {
 }
 
 fn pinned(lab: &Lab) -> Option<String> {
-    lab.pin.slider(&lab.workspace).map(|slider| slider.name)
+    lab.pin.slider(&lab.workspace).and(lab.pin.name.clone())
 }
 
 fn values(lab: &Lab) -> Vec<f64> {

@@ -44,10 +44,6 @@ pub struct Story {
     derived: Option<u64>,
     /// The changes of someone else's link, until the user changes the run. They are empty while it opens.
     link: Option<Vec<Told>>,
-    /// Whether a long list shows its middle too.
-    is_unfolded: bool,
-    /// Whether a script has removed the marks from the time bar, until the next gesture.
-    pub hides_marks: bool,
     slow_motion: SlowMotion,
 }
 
@@ -63,19 +59,13 @@ impl Story {
 
     /// Call it when a step has been added at the playhead.
     pub(crate) fn on_gesture(&mut self) {
-        (self.link, self.derived, self.is_unfolded, self.hides_marks) = Default::default();
+        (self.link, self.derived) = Default::default();
         self.slow_motion.on_gesture();
     }
 
     /// Call it when the run has a different past.
     pub(crate) fn invalidate(&mut self) {
         *self = Self { slow_motion: std::mem::take(&mut self.slow_motion), ..Self::default() };
-    }
-
-    /// Unfolds or folds the middle of a long list.
-    pub fn show_middle(&mut self, workspace: &mut Workspace, is_shown: bool) {
-        self.is_unfolded = is_shown;
-        workspace.take_snapshot();
     }
 
     /// Catches up with run A's new frame. The watched key adds steps of its own, and the period of its next repair.
@@ -98,7 +88,7 @@ impl Story {
         if let Some(link) = self.link.as_mut().filter(|link| link.is_empty()) {
             *link = telling::changes(&workspace.runs, now);
         }
-        self.steps = self.derive(workspace, of_key, self.is_unfolded);
+        self.steps = self.derive(workspace, of_key, false);
     }
 
     /// Whether the steps are those of an incident. Otherwise they are a link's changes.

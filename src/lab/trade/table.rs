@@ -38,8 +38,6 @@ pub struct Table {
     pub caption: String,
     pub designs: [String; 2],
     pub rows: Vec<Row>,
-    /// The other rows, for scripts that read the page.
-    pub hidden_rows: Vec<Row>,
     pub is_counting: bool,
     /// Whether it is still the table from before the last change.
     pub is_outdated: bool,
@@ -58,23 +56,22 @@ impl Trade {
     pub fn table(&self, run: &Run) -> Option<Table> {
         let (designs, Shown { outcomes, headings }) = self.designs.as_ref().zip(self.shown.as_ref())?;
         let (pair, now) = (Pair::of(outcomes), run.session.now());
-        let [larger, smaller] = pair.request_times();
-        let (mut rows, mut hidden_rows) = (Vec::new(), Vec::new());
-        use Measure::*;
-        for measure in [Throughput, Failed, larger, smaller, VisibleTime, Stale, Lost, Nodes] {
+        let row = |measure| {
             let (id, title, subtitle) = title(pair, measure);
             let cells = pair.both(|outcome| {
                 cell(pair, measure, outcome, outcome.totals_at(now), outcome.is_counting(now))
             });
-            let row = Row { id, title, subtitle, cells, is_different: is_different(pair, measure) };
-            if pair.is_shown(measure) && measure != smaller { rows.push(row) } else { hidden_rows.push(row) }
-        }
+            Row { id, title, subtitle, cells, is_different: is_different(pair, measure) }
+        };
+        use Measure::*;
+        // The other kind of request has its time in this row's notes.
+        let [time, _] = pair.request_times();
+        let measures = [Throughput, Failed, time, VisibleTime, Stale, Lost, Nodes];
         Some(Table {
             period: pair.after.period,
             caption: offer::describe(pair.after.period),
             designs: headings.clone(),
-            rows,
-            hidden_rows,
+            rows: measures.into_iter().filter(|measure| pair.is_shown(*measure)).map(row).collect(),
             is_counting: pair.after.is_counting(now),
             is_outdated: !designs.is_measured,
             choice: choice::page(outcomes.each_ref().map(|outcome| outcome.design.as_str())),

@@ -20,7 +20,7 @@ pub(crate) fn grouped(count: u32) -> String {
 pub(crate) fn view(app: &App) -> Html {
     let (bench, results) = (&app.bench, &app.bench.results);
     html! {
-        <div class="panel passed" data-passed="" role="region" aria-label={texts::ALL_PASSED} tabindex="0">
+        <div class="panel passed" role="region" aria-label={texts::ALL_PASSED} tabindex="0">
             <header>
                 <h2 class="good">{ texts::ALL_PASSED }</h2>
                 if bench.is_outdated() { <span class="flag">{ texts::OUTDATED }</span> }

@@ -83,7 +83,7 @@ fn status(app: &App) -> String {
 }
 
 fn problem_panel(problem: &str) -> Html {
-    html! { <div class="panel" data-problem=""><h2 class="bad">{ texts::CANT_TEST }</h2><p>{ texts::because(problem) }</p></div> }
+    html! { <div class="panel"><h2 class="bad">{ texts::CANT_TEST }</h2><p>{ texts::because(problem) }</p></div> }
 }
 
 fn progress(app: &App) -> Html {

@@ -160,7 +160,7 @@ impl Card {
         let button = |index: usize| {
             let (onclick, is_shown) =
                 (ctx.link().callback(move |_| Message::ShowRun(index)), self.run == Some(index));
-            html! { <button type="button" class="action compact" data-run={index.to_string()} aria-pressed={is_shown.to_string()} {onclick}>{ runs[index].label.clone() }</button> }
+            html! { <button type="button" class="action compact" aria-pressed={is_shown.to_string()} {onclick}>{ runs[index].label.clone() }</button> }
         };
         html! {
             if !runs.is_empty() {

@@ -2,7 +2,7 @@
 //! Among words, it is only its letter.
 
 use netsplit_geometry::Rect;
-use netsplit_shards::tile::{Chip, Flag, Replica};
+use netsplit_shards::tile::{Chip, Flag};
 use netsplit_sim::ids::NodeId;
 use yew::prelude::*;
 
@@ -24,26 +24,13 @@ pub fn chip(chip: &Chip, holder: NodeId) -> Html {
         let (inner, height) = (area.grown(-2.0), (area.height - 4.0) * fraction);
         rect("chip-copied", Rect { y: inner.bottom() - height, height, ..inner }, 2.0)
     };
-    let content = html! {
-        <>
+    html! {
+        <g {class} data-chip={replica.label.clone()} data-holder={holder.index().to_string()} data-role={replica.role.id()} data-serves={replica.can_serve.to_string()}>
             if replica.is_lit { { rect("chip-ring", area.grown(if chip.is_bare { -0.5 } else { 1.5 }), corner + 1.5) } }
             { rect("chip-face", area.grown(-1.0), corner) }
             { for replica.copied.map(copied) }
             { label(&chip.letter) }
-        </>
-    };
-    with_hooks(replica, holder, class, content)
-}
-
-/// Only the hooks of a replica that has no chip.
-pub(crate) fn unseen(replica: &Replica, holder: NodeId) -> Html {
-    with_hooks(replica, holder, Classes::new(), Html::default())
-}
-
-fn with_hooks(replica: &Replica, holder: NodeId, class: Classes, content: Html) -> Html {
-    html! {
-        <g {class} data-chip={replica.label.clone()} data-key={replica.key.0.to_string()} data-holder={holder.index().to_string()}
-            data-role={replica.role.id()} data-serves={replica.can_serve.to_string()}>{ content }</g>
+        </g>
     }
 }
 

@@ -28,7 +28,7 @@ pub fn bar(load: &NodeLoad, area: Rect) -> Html {
         words.is_none().then_some("thin")
     );
     html! {
-        <g {class} data-load={level} data-busy={load.percent()}
+        <g {class} data-load={level}
             data-queue={load.has_queue().then(|| load.waiting.to_string())}>
             { rect("load-track", area, corner) }{ rect("load-used", Rect { width: area.width * busy, ..area }, corner) }
             { for words.as_ref().map(label) }

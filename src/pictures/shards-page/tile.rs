@@ -8,7 +8,7 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::NodeId;
 use yew::prelude::*;
 
-use crate::chip::{chip, flag, unseen};
+use crate::chip::{chip, flag};
 use crate::key_dots::key_dots;
 use crate::{load, px};
 
@@ -44,7 +44,6 @@ pub fn tile(tile: &Tile, node: NodeId) -> Html {
             { rect("tile-face", Rect::new(0.0, 0.0, shape.width, shape.height), CORNER.min(shape.height / 4.0)) }
             { for tile.badge.map(badge) }
             <g>{ for tile.chips.iter().map(|one| chip(one, node)) }</g>
-            <g display="none">{ for tile.counted.iter().map(|one| unseen(one, node)) }</g>
             <g>{ for tile.labels.iter().map(label) }</g>
             { for tile.flag.iter().map(flag) }
             { for tile.mark.map(mark) }

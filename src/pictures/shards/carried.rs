@@ -14,7 +14,6 @@ pub struct Carried {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct DropTarget {
-    pub name: String,
     /// Its left, top, width and height.
     pub area: [f64; 4],
     pub is_under_pointer: bool,

@@ -2,7 +2,6 @@
 
 /// A section of the site, with its link in the header.
 #[derive(Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Area {
     Chapters,
     Lab,

@@ -56,7 +56,7 @@ pub(crate) fn overview(links: &Links<'_>, chapter: &Chapter) -> Html {
     };
     html! {
         if !all.is_empty() {
-            <section class="main-path" data-short-path="">
+            <section class="main-path">
                 <div><h2>{ "The main path" }</h2>{ progress(links, chapter) }</div>
                 <ol>{ for all.into_iter().zip(1..).map(item) }</ol>
             </section>

@@ -59,7 +59,7 @@ fn page(
     let link =
         |(old, path): &(String, String)| html! { <a href={links.to(path)} data-old={old.clone()}></a> };
     let body = html! {
-        <main class="column narrow prose" data-forwards="">
+        <main class="column narrow prose">
             <h1>{ title }</h1>
             <p><a href={links.to(home)} data-home="">{ "Go to the new address" }</a></p>
             <div hidden=true>{ for fragments.iter().map(link) }</div>

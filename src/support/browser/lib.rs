@@ -19,7 +19,6 @@ pub fn show_panic(panic: &std::panic::PanicHookInfo<'_>) {
 }
 
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub enum Storage {
     /// Shared by all tabs, and kept after they close.
     Local,

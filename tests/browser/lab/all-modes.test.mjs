@@ -61,10 +61,11 @@ for (const [device, options] of sample('devices', Object.entries({ laptop: LAPTO
 
 test('a link, a slide, a picture, a CSV file and the command show the same table', async () => {
   const page = await openTable(LAPTOP);
+  await control(page, 'modes-columns').click();
+  await expect(page.locator('[data-mode="raft"] td')).toHaveCount(12);
   const expected = await numbers(page);
   await cutTokyo(page);
   await control(page, 'modes-fault').click();
-  await control(page, 'modes-columns').click();
   await page.waitForURL(/fault=leader&columns=all/);
   await ready(page);
   assert.equal((await saved(page, 'csv')).trim(), netsplit('compare', page.url(), '--cut-off-leader', '--csv').trim());

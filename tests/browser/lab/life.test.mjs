@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, netsplit, openFirstExample, openLab, openPresent, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
+import { control, linkOf, netsplit, openFirstExample, openLab, openPresent, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
 import { journey, sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -131,7 +131,9 @@ for (const [how, missing] of Object.entries(MISSING)) {
 }
 
 journey('whatever needs the worker is done when it comes at last', async () => {
-  const page = await openLab(site.browser, site.url, SMALL, { prepare: () => {} });
+  // The link skips the Compare tab's first view, which would start a worker.
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(SMALL)}?tab=runs`, { prepare: () => {} });
+  await waitForApp(page);
   await playUntil(page, 200);
   const lose = async (begin, idle) => {
     await page.context().route(MODULE, block);
@@ -139,8 +141,6 @@ journey('whatever needs the worker is done when it comes at last', async () => {
     await control(page, 'try-again').waitFor();
     if (idle) await page.locator(idle).first().waitFor();
   };
-  // This former tab's hook skips the Compare tab's first view, which would start a worker.
-  await control(page, 'open-runs').dispatchEvent('click');
   await control(page, 'sweep-run').waitFor();
   await lose(() => control(page, 'sweep-run').click(), '.runs[data-running="false"]');
   await tryAgain(page);

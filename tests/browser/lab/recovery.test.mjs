@@ -54,6 +54,8 @@ for (const [input, options, activate] of sample('ways to start an election', DEV
     await expect(page.locator(`[data-voted="${winner}"]`)).toHaveCount(2);
     await expect(page.locator('.pause-bar')).toContainText(/detection.*election.*first commit/);
     await assertGood(page, '[data-story]');
+    await activate(control(page, 'story-previous'));
+    await expect(page.locator('#why [aria-current="step"]')).toContainText('timed out');
     await page.keyboard.press('Escape');
     await expect(page.locator('[data-voted]')).toHaveCount(0);
     assertClean(page);
@@ -73,7 +75,7 @@ for (const [device, [input, options, activate]] of DEVICES.entries()) {
           await settled(page);
           await play(page, true);
         }
-        await expect(page.locator('[data-story]')).toContainText(step);
+        await expect(page.locator(`.step-marks [title*="${step}"]`)).not.toHaveCount(0);
       }
       await expect(page.locator(picture).first()).toBeVisible();
       assertClean(page);

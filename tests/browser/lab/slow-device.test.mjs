@@ -64,7 +64,7 @@ test('a panel gets the focus while the run plays, even if a frame arrives in eve
   });
   // The click arrives in a different pause each time, so that some clicks interrupt a render that has no panel yet.
   for (let pauses = 0; pauses < 8; pauses += 1) {
-    await control(page, 'open-events').evaluate((tab, left) => {
+    await control(page, 'open-inside').evaluate((tab, left) => {
       globalThis.onPause = () => left-- === 0 && queueMicrotask(() => tab.click());
     }, pauses);
     await page.waitForSelector('#panel:focus');

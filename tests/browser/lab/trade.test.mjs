@@ -61,6 +61,9 @@ test('on a phone with reduced motion, the result opens paused, and the map stays
   await control(page, 'trade').waitFor();
   assert.deepEqual(await page.locator('#stage').boundingBox(), map);
   await assertGood(page, '.results');
+  const choice = await page.request.get(await control(page, 'choice').evaluate((link) => link.href));
+  assert.ok(choice.ok(), choice.url());
+  await expect(page.locator('[data-meter]')).toHaveCount(0);
   await control(page, 'designs-close').tap();
   await page.locator('[data-meter="availability"]').waitFor();
   assertClean(page);

@@ -16,8 +16,7 @@ journey('one shard loses its majority, and serves again after “Restart both”
   const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(CRASHES + example, 7000)}`, { newcomer: true, viewport: { width: 1280, height: 720 } });
   await waitForApp(page);
   await page.waitForSelector('[data-availability="B"][data-condition="unavailable"]');
-  assert.match(await page.locator('[data-headline="bad"]').textContent(), /^Shard B has lost its majority/);
-  assert.match(await page.locator('[data-aside]').textContent(), /12 of 60 keys are unavailable/);
+  assert.match(await page.locator('[data-status]').textContent(), /12 of 60 keys are unavailable/);
   assert.match(await page.locator('[data-status]').innerText(), /^Shard B has lost its majority:\sonly n9 is left/);
   const last = await page.locator('[data-availability="F"]').boundingBox();
   assert.ok(last && last.height >= 16 && last.y + last.height <= 720, `the last row is at ${JSON.stringify(last)}`);

@@ -44,7 +44,6 @@ for (const [screen, options] of sample('devices', [['a laptop', {}], ['a phone',
     await finished(page).waitFor();
     await play(page, false);
     assert.ok((await run(page)).ns > before.ns);
-    assert.match(await page.locator('[data-aside]').textContent(), /20 of 72 keys moved to Mumbai/);
     assert.equal(await finished(page).innerText(), '20 of 72 keys moved to Mumbai. Modulo would move 53.');
     assert.equal(await dots(page, '.arrived').count(), 20);
     assert.match(await page.getAttribute('[data-node="n4"]', 'aria-label'), /20 keys/);

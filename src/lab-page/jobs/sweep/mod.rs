@@ -103,7 +103,7 @@ fn capacity_offer(handle: &Handle, remark: &'static str, is_sharded: bool) -> Ht
         Some(press(format!("sweep-capacity-{id}"), label, onclick))
     };
     html! {
-        <p class="sweep-capacity" data-capacity="unlimited">
+        <p class="sweep-capacity">
             <span>{ remark }{ texts::THROUGHPUT_STAYS_FLAT }</span>
             { for button(presets::SHARDS, if is_sharded { texts::SET_CAPACITY } else { texts::SET_CAPACITY_AND_SHARD }) }
             { for button(presets::REPLICAS, texts::SET_CAPACITY_ONLY).filter(|_| !is_sharded) }

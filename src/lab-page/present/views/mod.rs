@@ -24,7 +24,7 @@ pub(crate) fn question_card(lab: &Lab, handle: &Handle) -> Html {
         caption => (present.question(), caption),
     };
     html! {
-        <div class="present-talk" data-hidden={present.hides().then_some("outcome")} role="status">
+        <div class="present-talk" role="status">
             if present.step() == Step::Hidden {
                 if bet.is_some() { <TicketCode address={lab.page().public_address("ticket.html")} /> } else if present.hides() && present.kind() == Kind::Runs { <p>{ texts::OUTCOME_HIDDEN }</p> }
             } else {
@@ -93,7 +93,7 @@ pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
         <>
             if let Some((class, text)) = setting { <p {class}>{ text }</p> }
             if let Some([before, now]) = change {
-                <p class="wall-change" data-change="">{ texts::CHANGE_OF_DESIGN }{ " " }<b>{ before }</b>{ " → " }<b>{ now }</b></p>
+                <p class="wall-change">{ texts::CHANGE_OF_DESIGN }{ " " }<b>{ before }</b>{ " → " }<b>{ now }</b></p>
             }
             { view(handle) }
         </>

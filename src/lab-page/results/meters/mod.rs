@@ -62,7 +62,7 @@ fn number(tag: &'static str, number: &Number, role: &'static str) -> Html {
     }
 }
 
-/// A meter's large number, or the latencies of writes and of reads. Writes come first, because scripts take the first number.
+/// A meter's large number, or the latencies of writes and of reads.
 fn numbers(meter: &Meter, before: Option<&'static str>, handle: &Handle) -> Html {
     let [name, ..] = meter.kind.words();
     let of = |Headline { number: now, other, status, why, is_unchanged, is_estimate, .. }: &Headline,
@@ -127,14 +127,7 @@ fn meter(
 ) -> Html {
     let numbers = numbers(&meter, before, handle);
     let is_measuring = meter.parts().all(|(headline, _)| headline.is_measuring);
-    let Meter {
-        kind,
-        title,
-        subtitle,
-        headline: Headline { warning, unweighted: [earlier, current], .. },
-        strip,
-        ..
-    } = meter;
+    let Meter { kind, title, subtitle, headline: Headline { warning, .. }, strip, .. } = meter;
     let [name, ..] = kind.words();
     let count = |count: &Count| {
         let why = (count.side, count.why);
@@ -156,9 +149,6 @@ fn meter(
             <h2>{ title }</h2>
             <p class="meter-subtitle">{ subtitle }</p>
             { numbers }
-            <p hidden=true>
-                { for [(&strip.by_client, "client"), (&earlier, "before"), (&current, "meter")].into_iter().flat_map(|(all, role)| all.iter().map(move |one| number("span", one, role))) }
-            </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { rows }
             { more }
@@ -175,7 +165,7 @@ fn strip(strip: Strip, kind: Kind, axis: Window, handle: &Handle) -> Html {
     let label = |(index, Label { y, name, number: value }): (usize, &Label)| {
         let is_inner = rows > NAMED_ROWS && (1..rows - 1).contains(&index);
         html! {
-            <text class={classes!("label", is_inner.then_some("inner"))} x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number("tspan", value, "client")) }</text>
+            <text class={classes!("label", is_inner.then_some("inner"))} x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number("tspan", value, "label")) }</text>
         }
     };
     let strip = Rc::new(strip);

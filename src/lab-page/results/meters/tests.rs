@@ -57,20 +57,3 @@ fn a_repair_shows_its_progress_and_a_hot_shard_is_not_unavailable() {
     let conditions = values(&meters, "data-condition");
     assert_eq!(conditions, ["partial", "working", "working", "working"]);
 }
-
-#[test]
-fn by_client_each_latency_is_a_metric_unless_it_leaves_out_a_shard() {
-    let of_clients =
-        |html: &str| values(html, "data-metric").iter().filter(|name| name.contains(".client.")).count();
-    let mut lab = example("six-shards", 4_000);
-    lab.meters.show_by_client(true);
-    let (mut lab, meters) = picture(lab, "meters");
-    assert_eq!(of_clients(&meters), 6, "{meters}");
-    for node in [0, 1] {
-        lab.act_by_menu(Action::Crash(NodeId(node)));
-    }
-    go_to(&mut lab, 8_000);
-    let (_, meters) = picture(lab, "meters");
-    let labels = values(&meters, "data-window").iter().filter(|window| **window == "client").count();
-    assert_eq!((labels, of_clients(&meters)), (6, 0), "{meters}");
-}

@@ -99,7 +99,7 @@ fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
                     <button type="button" class="text" aria-pressed={is_explained.to_string()}
                         onclick={move |_| explain.set(!is_explained)}>{ if is_explained { texts::HIDE_EXPLANATIONS } else { texts::EXPLAIN_SETTINGS } }</button>
                 </div>
-                <p class="summary" data-note="">{ headline::note(lab.shown_run()) }</p>
+                <p class="summary">{ headline::note(lab.shown_run()) }</p>
             </div>
         </div>
     }

@@ -1,4 +1,4 @@
-//! Tests the page's stable attributes (docs/develop/page-hooks.md) while a run plays.
+//! Reads the page's markup while a run plays.
 
 use netsplit_lab::page::panels::Panel;
 use netsplit_lab::run::side::Side;

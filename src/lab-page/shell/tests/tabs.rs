@@ -1,37 +1,35 @@
-//! The tabs, and the names by which links and scripts have ever reached their content.
+//! The tabs, and the names by which links have ever reached their content.
 
 use super::*;
 
-/// Each released panel, its tab at the time, and pieces of its content.
-const RELEASED: [(&str, &str, &[&str]); 16] = [
-    ("inside", "inside", &["data-row=", "Messages in flight"]),
-    ("data", "inside", &["data-replica=", "data-differing"]),
-    ("split", "inside", &["balance.variation", "moved.keys", "available.down_2", "Multi-key queries"]),
-    ("words", "inside", &["k1, k2, …", "tail-latency"]),
-    ("spacetime", "spacetime", &["st-ground"]),
-    ("operations", "spacetime", &["op-view"]),
-    ("events", "events", &["events-search"]),
-    ("code", "events", &[r#"data-view="code""#]),
-    ("story", "events", &["keep-bookmark", r#"data-control="fork""#]),
-    ("clients", "clients", &["data-verdict="]),
-    ("models", "clients", &["data-model="]),
-    ("metrics", "clients", &["read.p50_ms", "time-to-visible"]),
-    ("charts", "clients", &["series-chart"]),
-    ("hunt", "hunt", &["hunt-run"]),
-    ("runs", "runs", &["sweep-preset"]),
-    ("setup", "setup", &[r#"data-control="seed""#]),
+/// Each released panel, and pieces of its content.
+const RELEASED: [(&str, &[&str]); 16] = [
+    ("inside", &["data-row=", "Messages in flight"]),
+    ("data", &["data-replica=", "data-differing"]),
+    ("split", &["balance.variation", "moved.keys", "available.down_2", "Multi-key queries"]),
+    ("words", &["k1, k2, …", "tail-latency"]),
+    ("spacetime", &["st-ground"]),
+    ("operations", &["op-view"]),
+    ("events", &["events-search"]),
+    ("code", &[r#"data-view="code""#]),
+    ("story", &["keep-bookmark", r#"data-control="fork""#]),
+    ("clients", &["data-verdict="]),
+    ("models", &["data-model="]),
+    ("metrics", &["read.p50_ms", "time-to-visible"]),
+    ("charts", &["series-chart"]),
+    ("hunt", &["hunt-run"]),
+    ("runs", &["sweep-preset"]),
+    ("setup", &[r#"data-control="seed""#]),
 ];
 
 #[test]
-fn every_released_panel_name_leads_to_its_content_and_has_its_hooks() {
+fn every_released_panel_name_leads_to_its_content() {
     let code = page("#/example/fifth-node-ring").run(Side::A).session.link().expect("it is short");
-    for (name, tab, content) in RELEASED {
+    for (name, content) in RELEASED {
         let (_, html) = picture(page(&format!("#/lab/{code}?tab={name}")), "tabs");
         for piece in content {
             assert!(html.contains(piece), "tab={name} lacks {piece}");
         }
-        let has = |control: String| values(&html, "data-control").contains(&control.as_str());
-        assert!(has(format!("open-{tab}")) && has(format!("panel-{name}")), "{name}");
     }
 }
 

@@ -65,7 +65,7 @@ fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
             }
             { table::table(run, &overview, Some(Interaction { handle, log_heading: &log_heading })) }
             { for pages::of_logs(lab, &overview, handle) }
-            { for more.map(|more| html! { <p class="small" data-more-nodes="true">{ more }</p> }) }
+            { for more.map(|more| html! { <p class="small">{ more }</p> }) }
             if let Some(why) = run.frame.leaderless.filter(|_| run.viewpoint.is_none()) {
                 <p class="leaderless">{ describe::leaderless(why, &run.names) }</p>
             }
@@ -91,7 +91,7 @@ fn groups(title: String, groups: &[Group]) -> Html {
     let all: usize = groups.iter().map(|group| group.nodes).sum();
     let group = |group: &Group| {
         html! {
-            <li class={group.hue.map(table::hue)} data-nodes={group.nodes.to_string()}>
+            <li class={group.hue.map(table::hue)}>
                 { shapes::bar(group.nodes as f64 / all as f64, None) }<b>{ group.nodes }</b>{ " × " }{ group.label.clone() }
             </li>
         }

@@ -52,8 +52,8 @@ pub(crate) fn table(run: &Run, overview: &Overview, interaction: Option<Interact
                 { for row.election.map(|election| self::election(run, election, !has_log)) }
                 { for row.shards.as_ref().map(|shards| html! { <td class="shards">{ first(shards, SHARDS, shard) }</td> }) }
                 { for row.values.as_ref().zip(interaction).map(|(values, with)| self::values(run, values, overview.key, with.handle)) }
-                { for row.facts.iter().zip(&overview.columns).map(|(facts, column)| html! {
-                    <td class="facts" data-column={column.title}>{ first(facts, FACTS, |one| fact(run, one)) }</td>
+                { for row.facts.iter().map(|facts| html! {
+                    <td class="facts">{ first(facts, FACTS, |one| fact(run, one)) }</td>
                 }) }
                 { for row.log.as_ref().zip(overview.log.as_ref()).map(|(row, window)| log(run, row, window.indexes.start)) }
             </tr>

@@ -70,11 +70,7 @@ impl Map<'_> {
         };
         let target = |node: &NodeId| {
             let Rect { x, y, width, height } = self.footprint((*node).into());
-            DropTarget {
-                name: self.run.names.node(*node).to_owned(),
-                area: [x, y, width, height],
-                is_under_pointer: under == Some(*node),
-            }
+            DropTarget { area: [x, y, width, height], is_under_pointer: under == Some(*node) }
         };
         let targets = shards.map.nodes.iter().filter(can_take).map(target).collect();
         Some(Carried { label: shard.label.clone(), colour: shard.colour, at: (at.x, at.y), targets })

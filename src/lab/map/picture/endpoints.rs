@@ -76,8 +76,6 @@ pub struct NodeMark {
     /// `None` unless the run is about load, or it is noticeably busy. A tile has its own.
     pub load: Option<NodeLoad>,
     pub tile: Option<Opaque<Tile>>,
-    /// The letters of its shards, such as `A C`.
-    pub shards: String,
     pub standing_by: bool,
     /// Whether it, or a shard that it holds, is pointed at.
     pub lit: bool,
@@ -187,7 +185,6 @@ impl<'a> Marks<'a> {
             queue: 0,
             load: None,
             tile: None,
-            shards: String::new(),
             standing_by: false,
             lit: false,
         };

@@ -87,8 +87,6 @@ pub struct MapPicture {
     pub cards: Vec<SiteCard>,
     /// The world map's two axes, its first corner and its width, if it is shown.
     pub map: Option<([Point; 3], f64)>,
-    /// On the world map: the direction of north in its middle, in degrees clockwise from up.
-    pub north: Option<f64>,
     pub has_shops: bool,
     /// Whether the nodes are tiles. Their places are schematic, so the map has no scale.
     pub is_tiled: bool,
@@ -303,7 +301,6 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         cards,
         inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
         map: map.world(),
-        north: map.north(),
         has_shops: map.run.has_shops(),
         is_tiled: map.is_tiled(),
         has_load_rows: map.state.has_load_rows,

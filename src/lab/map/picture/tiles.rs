@@ -124,8 +124,6 @@ impl<'a> TileSource<'a> {
         let content = self.content(&self.map.run.frame.nodes[mark.node.index()]);
         let spoken = content.spoken().join(", ");
         mark.endpoint.spoken = joined(&[&mark.endpoint.spoken, &spoken], ", ");
-        mark.shards =
-            content.replicas.iter().map(|replica| replica.label.as_str()).collect::<Vec<_>>().join(" ");
         mark.standing_by = content.is_standby;
         mark.lit =
             self.map.run.pointed.node == Some(mark.node) || content.replicas.iter().any(|one| one.is_lit);

@@ -111,7 +111,7 @@ impl Meter {
             (number.text, number.unit, number.tone) = (texts::CONFLICT.to_owned(), "", Tone::Failed);
             texts::BETWEEN_WRITES.clone_into(&mut self.subtitle);
             // A percentage from before would suggest that there were no conflicts then.
-            self.headline.unweighted[0].extend(self.headline.other.take());
+            self.headline.other = None;
         }
     }
 }
@@ -273,10 +273,7 @@ impl Meters {
             latencies[0].headline.predict(estimate_ms, before);
         }
 
-        let run = &runs[Side::A];
-        // The ring has no letters that the rows could refer to.
-        let is_by_client = self.is_by_client.unwrap_or_else(|| run.shows_ring());
-        let drawing = strips::Drawing { axis, now, scenario: run.placed(), flags: &flags, is_by_client };
+        let drawing = strips::Drawing { axis, now, scenario: runs[Side::A].placed(), flags: &flags };
         let mut strips = drawing.draw(&sources, &latencies).into_iter();
         let mut latencies = latencies.into_iter().map(|latency| latency.headline);
         let latest = [latencies.next().expect("at least one kind is shown"), consistency, availability];
@@ -288,6 +285,8 @@ impl Meters {
         purpose::adapt(&mut meters, runs, axis);
         meters[1].qualify(&sources, runs);
         meters[0].name_excluded_shards();
+        // The ring has no letters that the rows could refer to.
+        let is_by_client = self.is_by_client.unwrap_or_else(|| runs[Side::A].shows_ring());
         let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &bases, is_by_client));
         let throughput =
             code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &rates, axis, &flags));

@@ -81,7 +81,7 @@ impl Number {
     pub(super) fn of(kind: Kind, reading: &Reading, clients: &[Client]) -> Self {
         let (metric, estimate, trouble) = match kind {
             Kind::Latency { of_writes } => {
-                let number = Self::latency(reading, of_writes, "", &|_| true);
+                let number = Self::latency(reading, of_writes, &|_| true);
                 let unserved = reading.unserved_clients(of_writes);
                 // The window may still have a mean from before the outage.
                 let is_stalled = unserved > 0 && unserved == reading.active_clients(of_writes);
@@ -114,11 +114,9 @@ impl Number {
         Self { metric: metric.to_owned(), estimate, window, text, unit, tone, is_partial: false }
     }
 
-    /// `suffix` names the clients, such as `.client.Ada`.
     pub(super) fn latency(
         reading: &Reading,
         of_writes: bool,
-        suffix: &str,
         includes: &dyn Fn(netsplit_sim::ids::ClientId) -> bool,
     ) -> Self {
         let estimate = reading.latency_ms(of_writes, includes);
@@ -126,7 +124,7 @@ impl Number {
             Some(Estimate { value, .. }) => (milliseconds(value), "ms", Tone::Latency),
             None => (units::NO_SAMPLE.to_owned(), "", Tone::None),
         };
-        let metric = format!("{}{suffix}", reading.latency_metric(of_writes));
+        let metric = reading.latency_metric(of_writes).to_owned();
         Self { metric, estimate, window: reading.window, text, unit, tone, is_partial: false }
     }
 
@@ -144,21 +142,6 @@ impl Number {
     }
 }
 
-/// The metrics that scripts find in the consistency and availability meters, besides the weighted ones.
-pub(super) fn unweighted(kind: Kind, reading: &Reading) -> Vec<Number> {
-    let number = |metric, estimate| Number::fraction(metric, estimate, reading.window, Tone::None);
-    match kind {
-        Kind::Consistency => vec![number("meters.fresh_reads", reading.fresh_reads())],
-        Kind::Availability => {
-            let recovered = reading
-                .after_recovery()
-                .map(|one| number("meters.recovered_availability", one.availability(None)));
-            [number("meters.availability", reading.availability(None))].into_iter().chain(recovered).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
 pub struct Headline {
     pub kind: Kind,
     pub number: Number,
@@ -168,8 +151,6 @@ pub struct Headline {
     pub is_unchanged: bool,
     /// Whether the number is a prediction for a drag.
     pub is_estimate: bool,
-    /// For `other` and for `number`: see [`unweighted`].
-    pub unweighted: [Vec<Number>; 2],
     /// Says why there is no number, such as `no reads yet`.
     pub status: &'static str,
     /// Whether the window is still too short to rely on.
@@ -194,7 +175,6 @@ impl Headline {
             other: None,
             is_unchanged: false,
             is_estimate: false,
-            unweighted: Default::default(),
             status: "",
             is_measuring: false,
             warning: String::new(),
@@ -249,13 +229,11 @@ pub(super) fn headline(kind: Kind, source: &Source, clients: &[Client]) -> Headl
     let why = culprit(kind, &source.requests, reading.window)
         .filter(|_| has_forgery || matches!(number.tone, Tone::Stale | Tone::Failed));
     let why = why.map(|subject| (source.side, subject));
-    let unweighted = [Vec::new(), unweighted(kind, reading)];
     Headline {
         status,
         is_measuring,
         warning,
         why,
-        unweighted,
         reading: reading.clone(),
         has_red_card: source.unserved_clients > 0,
         ..Headline::new(kind, number)

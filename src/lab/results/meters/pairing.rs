@@ -3,7 +3,7 @@
 use netsplit_scenario::metrics::meters::{Estimate, Reading};
 use netsplit_scenario::model::Client;
 
-use super::numbers::{Headline, Kind, Number, Tone, unweighted};
+use super::numbers::{Headline, Kind, Number, Tone};
 use super::texts;
 use crate::run::side::Side;
 use crate::run::time_scale::milliseconds;
@@ -44,7 +44,6 @@ fn match_clients(of_writes: bool, mut pair: [(&mut Number, &Reading); 2]) -> Opt
 impl Headline {
     pub(super) fn compare_with(&mut self, before: &Reading, clients: &[Client]) {
         let mut first = Number::of(self.kind, before, clients);
-        self.unweighted[0] = unweighted(self.kind, before);
         let Kind::Latency { of_writes } = self.kind else { return self.compare_with_fraction(first) };
         let shared = match_clients(of_writes, [(&mut first, before), (&mut self.number, &self.reading)]);
         // A mean that has lost its slowest clients is compared with the earlier mean of the same clients.
@@ -54,11 +53,8 @@ impl Headline {
             && self.lacks_clients()
         {
             let measured = self.reading.measured_clients(of_writes);
-            let own = Number::latency(before, of_writes, "", &|client| measured.contains(&client));
-            self.unweighted[0].push(std::mem::replace(
-                &mut first,
-                Number { metric: String::new(), is_partial: true, ..own },
-            ));
+            let own = Number::latency(before, of_writes, &|client| measured.contains(&client));
+            first = Number { metric: String::new(), is_partial: true, ..own };
         }
         let differs = shared.is_none_or(|(before, now)| latency_differs(before, now, SIGNIFICANT));
         let differs = differs || first.tone != self.number.tone;
@@ -111,7 +107,7 @@ impl Headline {
         if let Kind::Latency { of_writes } = self.kind {
             match_clients(of_writes, [(&mut a.number, &a.reading), (&mut self.number, &self.reading)]);
         }
-        (self.other, self.unweighted[0]) = (Some(a.number), std::mem::take(&mut a.unweighted[1]));
+        self.other = Some(a.number);
         self.why = self.why.or(a.why);
     }
 

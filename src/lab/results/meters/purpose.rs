@@ -51,8 +51,7 @@ pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs,
     };
     (consistency.title, consistency.subtitle) = (title, subtitle.to_owned());
     let Meter { headline, strip, .. } = consistency;
-    (headline.other, headline.status, headline.is_measuring, headline.is_unchanged, headline.unweighted) =
-        Default::default();
+    (headline.other, headline.status, headline.is_measuring, headline.is_unchanged) = Default::default();
     headline.why = headline.why.filter(|_| headline.reading.forged_reads() > 0);
     *strip = Strip::default();
     let height = 100.0 / sides.len() as f64;

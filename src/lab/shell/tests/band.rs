@@ -172,9 +172,8 @@ fn a_chip_is_dragged_to_a_node_that_can_take_it() {
     press(&mut lab, Some(Target::Endpoint(n(1))), start);
     lab.move_pointer(end);
     let carried = lab.map(Side::A).carried().expect("it is being dragged");
-    let targets: Vec<_> =
-        carried.targets.iter().map(|target| (&target.name[..], target.is_under_pointer)).collect();
-    assert_eq!((&carried.label[..], &targets[..]), ("A", &[("n2", false), ("n3", true)][..]));
+    let is_under_pointer: Vec<_> = carried.targets.iter().map(|target| target.is_under_pointer).collect();
+    assert_eq!((&carried.label[..], &is_under_pointer[..]), ("A", &[false, true][..]), "n2 and n3");
     lab.release(end);
     play_on(&mut lab, 3_000);
     assert_eq!(layout(&lab)[0], "A 15 n3");

@@ -92,8 +92,7 @@ fn details(lab: &Lab) -> &str {
 /// The previous design's value and the current one's.
 pub(crate) fn row(lab: &Lab, id: &str) -> [f64; 2] {
     let table = lab.trade.table(lab.run(Side::A)).expect("the table is open");
-    let row =
-        table.rows.into_iter().chain(table.hidden_rows).find(|row| row.id == id).expect("it has this row");
+    let row = table.rows.into_iter().find(|row| row.id == id).expect("it has this row");
     row.cells.map(|cell| cell.value.unwrap_or(f64::NAN))
 }
 

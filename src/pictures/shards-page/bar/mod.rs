@@ -127,7 +127,7 @@ fn histogram(histogram: &Histogram) -> Html {
         <g class="histogram">
             { for histogram.groups.iter().map(group) }
             { for histogram.split.map(|x| path("suggested", format!("M{} 0v{}", px(x), px(histogram.height)))) }
-            if let Some((x, text)) = &histogram.note { <text data-suggested-split="true" x={px(*x)} y="15">{ text.clone() }</text> }
+            if let Some((x, text)) = &histogram.note { <text x={px(*x)} y="15">{ text.clone() }</text> }
             if let Some((x, text)) = histogram.caption { <text x={px(x)} y="15">{ text }</text> }
         </g>
     }

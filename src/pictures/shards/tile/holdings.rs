@@ -124,8 +124,6 @@ impl Tile {
             }
             self.put_count_and_chips(count, &chips, align, room);
         }
-        let is_shown = |replica: &&Replica| self.chips.iter().any(|chip| chip.replica.label == replica.label);
-        self.counted = all.into_iter().filter(|one| !has_many_shards && !is_shown(one)).cloned().collect();
     }
 
     fn put_count_and_chips(

@@ -187,8 +187,6 @@ pub struct Tile {
     pub labels: Vec<Label>,
     pub mark: Option<(Mark, Rect)>,
     pub chips: Vec<Chip>,
-    /// The replicas that have no chip of their own, unless the cluster has too many shards to tell apart.
-    pub counted: Vec<Replica>,
     pub flag: Option<Flag>,
     pub load_bar: Option<Rect>,
     pub load: NodeLoad,

@@ -135,10 +135,7 @@ fn a_tile_has_a_large_chip_for_the_shard_that_it_leads_and_names_the_others() {
 fn more_than_three_shards_are_counted_until_the_node_is_selected() {
     let mut content = node(12, false);
     let tile = full(&content);
-    assert_eq!(
-        (words(&tile), tile.chips.len(), tile.counted.len()),
-        (vec!["n1", "copies 8 more", "4 shards"], 0, 12)
-    );
+    assert_eq!((words(&tile), tile.chips.len()), (vec!["n1", "copies 8 more", "4 shards"], 0));
     content.replicas[4].obstacle = "no leader";
     assert_eq!(letters(&full(&content)), "E");
     content.is_selected = true;

@@ -107,9 +107,6 @@ impl Drawing<'_> {
             Some(Label { y: y(line.in_view().next_back()?), name, number: None })
         };
         strip.labels = spread(lines.iter().filter_map(label).collect());
-        if !is_comparing && (self.scenario.partitioning.is_none() || self.is_by_client) {
-            strip.by_client = by_client(groups, latencies);
-        }
         strip
     }
 
@@ -172,21 +169,6 @@ impl Drawing<'_> {
             }
         }
     }
-}
-
-fn by_client(groups: &[Group], latencies: &[Latency]) -> Vec<Number> {
-    let mut numbers = Vec::new();
-    for Latency { of_writes, headline, included } in latencies {
-        for group in groups {
-            let includes = |client| group.clients.contains(&client);
-            let mut number = Number::latency(&headline.reading, *of_writes, &group.suffix, &includes);
-            if included.is_some() {
-                number.metric.clear();
-            }
-            numbers.push(number);
-        }
-    }
-    numbers
 }
 
 /// Moves labels apart.

@@ -57,8 +57,6 @@ pub struct Strip {
     marks: Vec<(f64, f64, Side, Subject)>,
     /// The points of the latency lines: x, y, and whether the line is that of writes.
     line_points: Vec<(f64, f64, bool)>,
-    /// The latencies of each client or site, for scripts. Readers find them on the map.
-    pub by_client: Vec<Number>,
     /// The latency at the top of the latency strip.
     pub(crate) ceiling_ms: f64,
 }
@@ -138,30 +136,24 @@ impl Strip {
 /// A client, the clients of a site, or all clients.
 struct Group {
     name: String,
-    /// The suffix of its metrics' names.
-    suffix: String,
     clients: Vec<ClientId>,
 }
 
 fn groups(scenario: &Scenario) -> Vec<Group> {
     let clients = || (0..).map(ClientId).zip(&scenario.clients);
-    let named = |kind: &str, name: &str, clients| Group {
-        name: shortened(name),
-        suffix: format!(".{kind}.{name}"),
-        clients,
-    };
+    let named = |name: &str, clients| Group { name: shortened(name), clients };
     let occupied = scenario.site_ids().filter(|site| !scenario.members(*site).is_empty());
     let mut groups: Vec<Group> = if scenario.clients.len() <= CLIENT_ROWS || occupied.count() < 2 {
         // This client only sells seats before the run begins.
         let shown = clients().filter(|(_, client)| {
             scenario.seat.is_none() || client.name != netsplit_scenes::theatre::recorder::OTHERS
         });
-        shown.map(|(id, client)| named("client", &client.name, vec![id])).collect()
+        shown.map(|(id, client)| named(&client.name, vec![id])).collect()
     } else {
         let at = |site| {
             clients().map(|(id, _)| id).filter(|id| scenario.site_of((*id).into()) == Some(site)).collect()
         };
-        scenario.site_ids().zip(&scenario.sites).map(|(id, site)| named("site", &site.name, at(id))).collect()
+        scenario.site_ids().zip(&scenario.sites).map(|(id, site)| named(&site.name, at(id))).collect()
     };
     groups.retain(|group| !group.clients.is_empty());
     if groups.len() > MOST_ROWS { vec![all_clients(texts::ALL_CLIENTS, scenario)] } else { groups }
@@ -187,7 +179,7 @@ fn shortened(name: &str) -> String {
 
 fn all_clients(name: &str, scenario: &Scenario) -> Group {
     let clients = (0..).map(ClientId).take(scenario.clients.len()).collect();
-    Group { name: name.to_owned(), suffix: String::new(), clients }
+    Group { name: name.to_owned(), clients }
 }
 
 /// The requests of one group in one slot. Pairs hold reads, then writes.
@@ -218,8 +210,6 @@ pub(super) struct Drawing<'a> {
     pub(super) now: Time,
     pub(super) scenario: &'a Scenario,
     pub(super) flags: &'a [Flag],
-    /// Whether the user has chosen to see a sharded cluster by client.
-    pub(super) is_by_client: bool,
 }
 
 impl Drawing<'_> {

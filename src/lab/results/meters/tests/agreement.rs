@@ -48,7 +48,7 @@ pub(crate) fn assert_agree(lab: &mut Lab) {
             latency.subtitle
         );
         facts.excluded = excluded_keys(run, headline, &facts.place);
-        facts.assert_latency(headline, &latency.strip.by_client);
+        facts.assert_latency(headline);
     }
     facts.assert_red_clients(&view);
     facts.assert_consistency(&consistency.headline);
@@ -232,7 +232,7 @@ impl Facts<'_> {
     }
 
     /// Each latency is a mean over the clients. One that lacks a client of the other is in brackets.
-    fn assert_latency(&self, headline: &Headline, by_client: &[Number]) {
+    fn assert_latency(&self, headline: &Headline) {
         let kind = headline.kind;
         let Kind::Latency { of_writes } = kind else { panic!("the first meter is {kind:?}") };
         if headline.is_estimate {
@@ -257,15 +257,14 @@ impl Facts<'_> {
             let lacks = |client| !has(number, client) && shown.iter().any(|other| has(other, client));
             assert!(number.is_partial || !self.clients().any(lacks), "{}: {number:?}", self.place);
         }
-        for mark in &self.marks {
-            let name = self.run.names.client(mark.client);
-            let metric = format!("{}.client.{name}", headline.reading.latency_metric(of_writes));
-            let Some(number) = by_client.iter().find(|number| number.metric == metric) else { continue };
-            self.assert_value(number, self.latency_ms(mark.client, of_writes, number.window));
-            if !headline.is_measuring && number.value().is_some() && !mark.latency.is_empty() {
-                let on_map = mark.latency.iter().find(|one| one.of_writes == of_writes);
-                self.assert_value(number, on_map.map(|one| one.ms));
-            }
+        // The clients' labels on the map include every shard.
+        if headline.is_measuring || !headline.excluded.is_empty() {
+            return;
+        }
+        for ClientMark { client, latency, .. } in self.marks.iter().filter(|mark| !mark.latency.is_empty()) {
+            let Some(ms) = self.latency_ms(*client, of_writes, headline.reading.window) else { continue };
+            let is_shown = latency.iter().any(|one| one.of_writes == of_writes && (one.ms - ms).abs() < 1e-6);
+            assert!(is_shown, "{}: the history gives {ms} ms for {client:?}: {latency:?}", self.place);
         }
     }
 
@@ -326,7 +325,7 @@ impl Facts<'_> {
         assert!(is_shown, "{}: {failed:?} is not at {x} in {row:?}", self.place);
     }
 
-    fn assert_consistency(&self, Headline { number, warning, reading, unweighted, .. }: &Headline) {
+    fn assert_consistency(&self, Headline { number, warning, reading, .. }: &Headline) {
         let (place, window) = (&self.place, reading.window);
         let forged =
             self.requests.iter().filter(|one| one.is_forged && one.succeeded && one.is_within(window));
@@ -346,7 +345,7 @@ impl Facts<'_> {
             let is_violated = properties.iter().any(|one| self.result(*one) == Some(VerdictKind::Broken));
             return self.assert_value(number, Some(f64::from(is_violated)));
         }
-        let Some(estimate) = unweighted[1][0].estimate else { return };
+        let Some(estimate) = reading.fresh_reads() else { return };
         assert_eq!(number.value() == Some(1.0), estimate.value == 1.0, "{place}");
         let is_counted = |read: &&Operation| {
             read.query.is_none()

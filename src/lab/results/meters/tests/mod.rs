@@ -62,9 +62,7 @@ fn path<'v>(meter: &'v Meter, class: &str) -> &'v str {
 
 fn all_numbers(view: &MetersView) -> Vec<&Number> {
     let headlines = view.meters.iter().flat_map(Meter::parts);
-    let large = headlines
-        .flat_map(|(one, _)| one.other.iter().chain([&one.number]).chain(one.unweighted.iter().flatten()));
-    large.chain(&view.meters[0].strip.by_client).collect()
+    headlines.flat_map(|(one, _)| one.other.iter().chain([&one.number])).collect()
 }
 
 #[test]
@@ -134,8 +132,7 @@ fn moving_a_replica_away_changes_only_the_latency() {
             && !latency.headline.is_unchanged
     );
     assert_eq!(flags.iter().map(|flag| flag.title.as_str()).collect::<Vec<_>>(), ["Move to Singapore"]);
-    let chie = latency.strip.by_client.iter().find(|number| number.metric == "meters.write_ms.client.Chie");
-    assert_eq!(chie.and_then(Number::value), Some(lab.meters.latencies(Side::A)[2][1].ms));
+    assert_agree(&mut lab);
 }
 
 #[test]

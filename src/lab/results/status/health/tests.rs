@@ -135,7 +135,7 @@ fn the_meters_have_a_row_for_each_shard_and_compare_the_latency_of_the_same_shar
         (latency.headline.number.tone.class(), latency.headline.number.metric.as_str()),
         ("latency", "")
     );
-    assert!(latency.strip.labels.len() == 2 && latency.strip.by_client.is_empty());
+    assert_eq!(latency.strip.labels.len(), 2);
     assert!(
         view.flags.iter().all(|flag| flag.title.starts_with("Crash")) && !view.flags.is_empty(),
         "{:?}",

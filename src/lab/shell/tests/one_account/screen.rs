@@ -110,20 +110,16 @@ pub(super) fn press_a_repair(tab: &mut Tab, choice: usize) -> String {
     label.clone()
 }
 
-fn rows(lab: &Lab) -> Vec<Row> {
+fn rows(lab: &Lab, steps: &[Step]) -> Vec<Row> {
     let row = |step: &Step| {
         Some(Row { number: step.number, at: step.at, event: step.event?, text: plain(&step.text) })
     };
-    lab.story.steps().iter().filter(|_| lab.story.is_shown(&lab.workspace)).filter_map(row).collect()
+    steps.iter().filter(|_| lab.story.is_shown(&lab.workspace)).filter_map(row).collect()
 }
 
-/// Leaves the list folded again.
 fn unfolded_rows(lab: &mut Lab) -> Vec<Row> {
-    let [all, _] = [true, false].map(|is_unfolded| {
-        lab.apply(|lab| lab.story.show_middle(&mut lab.workspace, is_unfolded));
-        rows(lab)
-    });
-    all
+    let steps = lab.story.all_steps(&lab.workspace, &|run| lab.watch.steps(run), Time::MAX);
+    rows(lab, &steps)
 }
 
 impl Screen {
@@ -146,8 +142,10 @@ impl Screen {
             view.counts.iter().find(|count| count.side == side && count.metric == "thrown_away_writes");
         let has_story = !is_comparing && !lab.follow.is_open();
         let story = has_story.then(|| {
-            let is_folded = (1..).zip(rows(lab)).any(|(number, row)| row.number != number);
-            (rows(lab), if is_folded { unfolded_rows(lab) } else { rows(lab) })
+            let shown = rows(lab, lab.story.steps());
+            let is_folded = (1..).zip(&shown).any(|(number, row)| row.number != number);
+            let all = if is_folded { unfolded_rows(lab) } else { rows(lab, lab.story.steps()) };
+            (shown, all)
         });
         let last = lab.story.steps().last().filter(|step| step.event.is_none());
         let listed = lab.stepper.current().map_or(0, |(sequence, _)| sequence.stops.len());
