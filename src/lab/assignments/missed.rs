@@ -74,7 +74,7 @@ impl Miss {
         Some(match statistic {
             "p50_ms" => Self::new(latency, texts::typical_takes(call, &reading)),
             "p99_ms" => Self::new(latency, texts::slow_ones_take(call, &reading)),
-            "success_share" => availability(texts::succeed(&reading, call)),
+            "success_share" | "served_share" => availability(texts::succeed(&reading, call)),
             "on_time_share" => availability(texts::succeed_in_time(&reading)),
             "stale_share" => Self::new(Some(Kind::Consistency), texts::are_stale(&reading)),
             "throughput_per_s" => {

@@ -1,16 +1,19 @@
 //! The goals that a lecturer can choose from, their measurements in words, and the check of a custom goal.
 //!
 //! A link stores only a goal's condition. Its [`Kind`] is recognised from that text, so a kind's condition must never change.
+//! Older links have `success_share` in place of `served_share`, and are graded by it.
 
 mod texts;
 
 use netsplit_scenario::claims::condition::Condition;
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::describe::units;
+use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_scenario::problem::did_you_mean;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::ids::ClientId;
+use netsplit_sim::time::Time;
 
 use super::trials::MEASURED;
 use super::{Goal, Trial};
@@ -58,16 +61,16 @@ const fn limited([id, title, says, condition]: [&'static str; 4], default: f64, 
 pub static KINDS: [Kind; 20] = [
     kind(["no-lost-or-overwritten-writes", "No lost or overwritten writes", "No acknowledged write is lost or overwritten", "thrown_away_writes + overwritten_writes = 0"], Trial::AnyMachine),
     kind(["no-lost-writes", "No lost writes (last write may win)", "No acknowledged write is lost", "thrown_away_writes = 0"], Trial::AnyMachine),
-    kind(["writes-continue", "Writes continue", "At least one client can still write", "write.success_share > 0"], Trial::AnyMachine),
-    kind(["reads-continue", "Reads continue", "At least one client can still read", "read.success_share > 0"], Trial::AnyMachine),
-    limited(["write-availability", "Write availability", "At least {}% of writes succeed", "write.success_share >= {} / 100"], 99.0, "%"),
-    limited(["read-availability", "Read availability", "At least {}% of reads succeed", "read.success_share >= {} / 100"], 99.0, "%"),
-    limited(["write-p99", "Write latency, 99th percentile", "Over 98% of writes succeed, and 99% of those take under {} ms", "write.p99_ms < {} and write.success_share > 0.98"], 150.0, "ms"),
-    limited(["write-median", "Write latency, median", "Over 98% of writes succeed, and half of those take under {} ms", "write.p50_ms < {} and write.success_share > 0.98"], 100.0, "ms"),
-    limited(["read-p99", "Read latency, 99th percentile", "Over 98% of reads succeed, and 99% of those take under {} ms", "read.p99_ms < {} and read.success_share > 0.98"], 50.0, "ms"),
-    limited(["read-median", "Read latency, median", "Over 98% of reads succeed, and half of those take under {} ms", "read.p50_ms < {} and read.success_share > 0.98"], 20.0, "ms"),
+    kind(["writes-continue", "Writes continue", "At least one client can still write", "write.served_share > 0"], Trial::AnyMachine),
+    kind(["reads-continue", "Reads continue", "At least one client can still read", "read.served_share > 0"], Trial::AnyMachine),
+    limited(["write-availability", "Write availability", "At least {}% of writes succeed", "write.served_share >= {} / 100"], 99.0, "%"),
+    limited(["read-availability", "Read availability", "At least {}% of reads succeed", "read.served_share >= {} / 100"], 99.0, "%"),
+    limited(["write-p99", "Write latency, 99th percentile", "Over 98% of writes succeed, and 99% of those take under {} ms", "write.p99_ms < {} and write.served_share > 0.98"], 150.0, "ms"),
+    limited(["write-median", "Write latency, median", "Over 98% of writes succeed, and half of those take under {} ms", "write.p50_ms < {} and write.served_share > 0.98"], 100.0, "ms"),
+    limited(["read-p99", "Read latency, 99th percentile", "Over 98% of reads succeed, and 99% of those take under {} ms", "read.p99_ms < {} and read.served_share > 0.98"], 50.0, "ms"),
+    limited(["read-median", "Read latency, median", "Over 98% of reads succeed, and half of those take under {} ms", "read.p50_ms < {} and read.served_share > 0.98"], 20.0, "ms"),
     limited(["stale-reads", "Stale reads", "At most {}% of reads are stale", "read.stale_share <= {} / 100"], 1.0, "%"),
-    limited(["stale-reads-with-writes", "Stale reads, while writes succeed", "Over 98% of writes succeed, and at most {}% of reads are stale", "read.stale_share <= {} / 100 and write.success_share > 0.98"], 1.0, "%"),
+    limited(["stale-reads-with-writes", "Stale reads, while writes succeed", "Over 98% of writes succeed, and at most {}% of reads are stale", "read.stale_share <= {} / 100 and write.served_share > 0.98"], 1.0, "%"),
     kind(["linearizable", "Linearizability", "Reads and writes are linearizable", "not broken.linearizable"], Trial::AnyMachine),
     kind(["read-your-writes", "Read your writes", "Every client sees its own writes", "not broken.read-your-writes-by-clock"], Trial::AnyMachine),
     kind(["monotonic-reads", "Monotonic reads", "No client reads an older value after a newer one", "not broken.monotonic-reads-by-clock"], Trial::AnyMachine),
@@ -99,12 +102,13 @@ impl Kind {
 impl Goal {
     /// Its kind and its limit, which is 0 if the kind has none. `None` for a custom goal.
     pub fn kind(&self) -> Option<(&'static Kind, f64)> {
+        let condition = self.condition.replace(".success_share", ".served_share");
         KINDS.iter().find_map(|kind| match kind.condition.split_once(LIMIT) {
             Some((before, after)) => {
-                let limit = self.condition.strip_prefix(before)?.strip_suffix(after)?;
+                let limit = condition.strip_prefix(before)?.strip_suffix(after)?;
                 Some((kind, limit.parse().ok().filter(|limit: &f64| limit.is_finite())?))
             }
-            None => (kind.condition == self.condition).then_some((kind, 0.0)),
+            None => (kind.condition == condition).then_some((kind, 0.0)),
         })
     }
 
@@ -155,15 +159,38 @@ pub(super) fn own_measure(name: &str, session: &Session) -> Option<f64> {
         "node_count" => Some(session.scenario().nodes.len() as f64),
         // Unlike `success_share`, this counts requests that are still waiting, so a long timeout can't hide them.
         "on_time_share" => {
-            let deadline = |one: &Operation| one.invoked + Span::from_s(1);
+            let deadline = |one: &Operation| one.invoked + DEADLINE;
             let all = session.cluster().history().operations.iter();
             let due = all.filter(|one| one.invoked >= MEASURED[0] && deadline(one) <= MEASURED[1]);
             let on_time =
                 due.clone().filter(|one| one.outcome.is_success() && one.returned <= Some(deadline(one)));
             Some(on_time.count() as f64 / due.count().max(1) as f64)
         }
-        _ => None,
+        _ => served_share(split_call(name).filter(|(_, statistic)| *statistic == "served_share")?.0, session),
     }
+}
+
+/// Like `success_share`, but a request that has waited for a second by the end counts as not served.
+fn served_share(kind: CallKind, session: &Session) -> Option<f64> {
+    let (mut clients, mut blocked, mut served, mut decided) = (0, 0, 0, 0);
+    for client in (0..session.scenario().clients.len() as u16).map(ClientId) {
+        let own = session.cluster().history().operations.iter().filter(|one| one.client == client);
+        let of_kind = own.clone().filter(|one| one.call.kind() == kind);
+        if of_kind.clone().next().is_none() {
+            continue;
+        }
+        clients += 1;
+        // A client that waits through the whole window has no requests in it, so it counts with an equal weight.
+        blocked += u32::from(
+            own.clone().next_back().is_some_and(|last| last.invoked < MEASURED[0] && last.returned.is_none()),
+        );
+        for one in of_kind.filter(|one| one.invoked >= MEASURED[0]) {
+            served += u32::from(one.outcome.is_success());
+            decided += u32::from(one.returned.is_some() || one.invoked + DEADLINE <= MEASURED[1]);
+        }
+    }
+    let share = |part: u32, all: u32| f64::from(part) / f64::from(all.max(1));
+    (decided + blocked > 0).then(|| share(served, decided) * share(clients - blocked, clients))
 }
 
 /// Refuses a goal that no cluster could meet because it is mistyped, or because its metric doesn't apply to this workload.
@@ -202,7 +229,10 @@ pub fn check(goal: &Goal, start: &Scenario) -> Result<(), String> {
 fn known_names(session: &mut Session) -> Vec<String> {
     let mut names: Vec<String> = session.possible_metrics().into_iter().map(|metric| metric.name).collect();
     names.extend(session.check_results().iter().map(|(name, _)| format!("broken.{name}")));
-    names.extend(["write.success_share", "read.success_share", "read.stale_share"].map(str::to_owned));
+    for statistic in ["success_share", "served_share"] {
+        names.extend(CallKind::ALL.map(|kind| format!("{}.{statistic}", kind.name())));
+    }
+    names.push("read.stale_share".to_owned());
     names
 }
 
@@ -216,7 +246,7 @@ fn split_call(name: &str) -> Option<(CallKind, &str)> {
 pub(super) fn reading(name: &str, value: Option<f64>, session: &Session) -> String {
     match (split_call(name), value) {
         (Some((kind, "p99_ms")), Some(value)) => return texts::finish_within(kind.name(), units::ms(value)),
-        (Some((kind, "success_share")), Some(value)) => {
+        (Some((kind, "success_share" | "served_share")), Some(value)) => {
             return texts::succeed(kind.name(), units::percent(value));
         }
         _ => {}
@@ -230,7 +260,7 @@ pub(super) fn reading(name: &str, value: Option<f64>, session: &Session) -> Stri
         ("on_time_share", ..) => (texts::ON_TIME.to_owned(), "share"),
         ("throughput_per_s", ..) => (texts::THROUGHPUT.to_owned(), ""),
         ("read.stale_share", ..) => (texts::STALE_READS.to_owned(), "share"),
-        (_, Some((kind, "success_share")), _) => (texts::successful(kind.name()), "share"),
+        (_, Some((kind, "success_share" | "served_share")), _) => (texts::successful(kind.name()), "share"),
         (_, Some((kind, "p50_ms")), _) => (texts::of_calls(texts::MEDIAN, kind.name()), "ms"),
         (_, Some((kind, "p99_ms")), _) => (texts::p99(kind.name()), "ms"),
         _ => match session.possible_metrics().into_iter().find(|metric| metric.name == name) {

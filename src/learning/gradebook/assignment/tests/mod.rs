@@ -250,6 +250,27 @@ fn every_listed_goal_is_recognised_accepted_and_measured_in_words() {
 }
 
 #[test]
+fn a_long_timeout_meets_only_the_stored_form_of_an_availability_goal() {
+    let goal = goals::KINDS[4].goal(99.0, Trial::AnyMachine);
+    let stored = Goal { condition: "write.success_share >= 99 / 100".to_owned(), ..goal.clone() };
+    assert_eq!((stored.kind(), stored.requirement()), (goal.kind(), None));
+    let terms = Terms { goals: vec![goal, stored], ..Terms::default() };
+    let think = netsplit_sim::time::Span::from_ms(100);
+    for pace in [Pace::Open { per_second: 4.0 }, Pace::Closed { think }] {
+        // The clients of the node that is destroyed wait for it, and never try another.
+        let mut start = cluster("quorum", &[]);
+        for client in &mut start.clients {
+            (client.timeout, client.pace) = (netsplit_sim::time::Span::from_s(60), pace);
+        }
+        let reached = judge::judge(&terms, &start).expect("it can be judged");
+        assert!(!reached[0].holds && reached[1].holds, "{pace:?}: {reached:?}");
+        assert!(reached[0].value.is_some_and(|share| (0.5..0.8).contains(&share)), "{pace:?}: {reached:?}");
+        let calm = Terms { goals: vec![goals::KINDS[4].goal(100.0, Trial::Calm)], ..Terms::default() };
+        assert!(judge::judge(&calm, &start).expect("it can be judged")[0].holds, "{pace:?}");
+    }
+}
+
+#[test]
 fn a_goal_that_could_never_be_met_is_refused() {
     let start = cluster("raft", &[]);
     let check = |condition: &str| {
