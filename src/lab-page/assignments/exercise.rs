@@ -59,7 +59,7 @@ pub(super) fn Overview(HandleProps { handle }: &HandleProps) -> Html {
             }
             <h2>{ texts::TESTS }</h2>
             <p data-control="task-credit">
-                if assignment.terms.has_partial_credit { { texts::each_test_counts(count) } } else { { texts::all_tests_count(count) } }
+                if assignment.terms.has_partial_credit { { texts::PARTIAL_CREDIT_RULE } } else { { texts::all_tests_count(count) } }
             </p>
             <ol>{ for solutions::test_names(exercise).zip(descriptions).map(test) }</ol>
         </div>

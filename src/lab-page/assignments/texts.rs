@@ -122,11 +122,11 @@ texts! {
     ASSIGN_AN_EXERCISE = "Assign an exercise instead";
     EXERCISE = "Exercise";
     numbered_exercise(number, title) = "{number}. {title}";
-    PARTIAL_CREDIT = "Give partial credit for each test";
-    TESTS_ARE_PUBLIC = "Students write the protocol in JavaScript, and run the same tests that grade it. The starter may already pass some of them.";
+    PARTIAL_CREDIT = "Give partial credit";
+    TESTS_ARE_PUBLIC = "Students write the protocol in JavaScript, and run the same tests that grade it.";
     OPEN_EXERCISE = "Open the exercise";
     TESTS = "Tests";
-    each_test_counts(count) = "Each of these {count} tests earns an equal part of the points.";
+    PARTIAL_CREDIT_RULE = "Each test that the starter fails earns an equal part of the points, but only if the first test passes.";
     all_tests_count(count) = "A solution earns its points only if it passes all {count} tests.";
     random_runs(runs) = "{runs} runs with random faults. The search runs only if the other tests pass, and otherwise counts as failed.";
     FIRST_FAILURES = "Solutions by their first failure";

@@ -18,7 +18,7 @@ mod texts {
         ASSIGNMENT = "Assignment";
         cant_open(why) = "This assignment can’t be opened: {why}. Ask your instructor for the link again.";
         GET_TOKEN = "Get your token";
-        PARTIAL_CREDIT = "Each test earns an equal part of the points, and the fault search counts as one test.";
+        PARTIAL_CREDIT = "Each test that the starter fails earns an equal part of the points, but only if your code passes the first test. The fault search counts as one test.";
         ALL_OR_NOTHING = "A solution earns its points only if it passes every test and the fault search.";
         NOT_TESTED = "The code in the editor hasn’t finished its tests yet.";
         PASSES_ALL = "Your code passes every test.";

@@ -38,7 +38,7 @@ impl Options {
 pub enum Counted {
     #[default]
     Last,
-    /// The one that meets the most goals.
+    /// The one with the highest grade, and then the most goals.
     Best,
 }
 
@@ -129,7 +129,8 @@ impl<'a> Gradebook<'a> {
     fn row(&self, student: &Student, marks: &[Mark]) -> Row {
         let attempts = attempts(student);
         let is_best = self.options.counted == Counted::Best;
-        let rank = |mark: &Mark| (!mark.is_damaged(), if is_best { mark.reached() } else { 0 });
+        let merit = |mark: &Mark| (mark.is_solved(), mark.partial_credit(), mark.reached());
+        let rank = |mark: &Mark| (!mark.is_damaged(), is_best.then(|| merit(mark)));
         // Of several with the same rank, this is the last.
         let counted = (1..).zip(&attempts).max_by_key(|(_, token)| rank(&marks[**token]));
         let token = counted.map(|(_, token)| *token);
@@ -292,7 +293,10 @@ fn without_token(entry: &Entry) -> Option<String> {
 fn details(mark: &Mark) -> String {
     match (&mark.judged, &mark.tested) {
         (Err(why), _) => why.clone(),
-        (_, Some(tested)) => tested.details.clone(),
+        (_, Some(tested)) => match mark.partial_credit() {
+            Some((passed, all)) => format!("{} {}", tested.details, texts::partial_credit(passed, all)),
+            None => tested.details.clone(),
+        },
         (Ok(goals), None) => {
             let missed = mark.missed().map(|number| texts::misses(number, &goals[number - 1].measured));
             missed.chain([mark.how() + "."]).collect::<Vec<_>>().join(" ")

@@ -69,6 +69,7 @@ texts! {
     DAMAGED = "Damaged token";
     NO_TOKEN = "No token";
     misses(goal, measured) = "Goal {goal} isn’t met – {measured}.";
+    partial_credit(passed, all) = "Only the {all} tests that the starter fails earn points, and this code passes {passed} of them.";
     IS_DAMAGED = "The token is incomplete or was edited.";
     counts(number, all, rule) = "Attempt {number} of {all} counts ({rule}).";
     THE_LAST = "the last";

@@ -63,7 +63,7 @@ test('an exercise is assigned, solved on its page, and graded as on the command 
   await page.getByText('1 of 3 solved it').waitFor();
   const row = (name) => control(page, 'students').locator('tr', { has: page.getByRole('link', { name, exact: true }) });
   assert.match(await row('Ana').innerText(), /It syncs before it replies\./);
-  assert.match(await row('Bo').innerText(), /0\.\d+[^]*Passed 1 of \d+ tests[^]*not linearizable/);
+  assert.match(await row('Bo').innerText(), /\s0\s[^]*Passed 1 of \d+ tests[^]*not linearizable/);
   assert.match(await row('Eze').innerText(), /failed on line 1/);
   await assertGood(page);
   const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'marks-csv').click()]);

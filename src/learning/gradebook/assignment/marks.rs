@@ -166,13 +166,16 @@ impl Mark {
 
     /// The submission's part of the points. A partial grade is rounded to two decimals, as in the course sites' exports.
     pub fn grade(&self, points: f64) -> f64 {
-        match &self.tested {
+        match self.partial_credit() {
             _ if self.is_solved() => points,
-            Some(tested) if tested.has_partial_credit => {
-                (100.0 * points * self.reached() as f64 / self.needed as f64).round() / 100.0
-            }
-            _ => 0.0,
+            Some((passed, all)) => (100.0 * points * passed as f64 / all as f64).round() / 100.0,
+            None => 0.0,
         }
+    }
+
+    /// [`Tested::progress`], if the assignment gives points for it.
+    pub(crate) fn partial_credit(&self) -> Option<(usize, usize)> {
+        self.tested.as_ref().filter(|tested| tested.has_partial_credit)?.progress
     }
 
     /// The numbers of the goals that the submission missed, counted from 1.

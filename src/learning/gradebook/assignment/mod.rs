@@ -62,7 +62,7 @@ pub struct Terms {
     pub fixed_nodes: Vec<u16>,
     /// The link of an [`outage::Outage`], or empty.
     pub outage: String,
-    /// Whether each test of an exercise earns its part of the points.
+    /// Whether each test that an exercise's starter fails earns its part of the points.
     pub has_partial_credit: bool,
 }
 

@@ -38,6 +38,9 @@ pub struct Tested {
     pub failing_run: String,
     pub is_starter: bool,
     pub has_partial_credit: bool,
+    /// How many of the tests that the starter fails it passes, and the number of those tests. `None` after a pass, or if it
+    /// fails the first test, because a script that does nothing violates few guarantees.
+    pub progress: Option<(usize, usize)>,
 }
 
 impl Mark {
@@ -199,6 +202,7 @@ impl Testing {
             let test = failure.test.map_or(texts::FAULT_SEARCH, |index| &self.exercise.tests[index].name);
             mark.way = vec![texts::finding(test, &failure.finding.headline)];
             tested.details = self.explain(failure, mark.reached(), mark.needed);
+            tested.progress = self.progress()?;
         } else {
             mark.way = vec![texts::PASSED.to_owned()];
             tested.details = texts::passed_all(mark.needed);
@@ -213,6 +217,21 @@ impl Testing {
         mark.tested = Some(tested.into());
         // Making the link has replayed the run.
         netsplit_scripting::take_engine_problem().map_or(Ok(mark), Err)
+    }
+
+    /// See [`Tested::progress`].
+    fn progress(&self) -> Result<Option<(usize, usize)>, String> {
+        if self.tests.first() != Some(&true) {
+            return Ok(None);
+        }
+        // The starter never gets to the fault search, and this solution hasn't passed it.
+        let (starter, mut passed, mut all) = (Grader::new(&self.exercise, &self.exercise.starter)?, 0, 1);
+        for (index, has_passed) in self.tests.iter().enumerate() {
+            if starter.test(index)?.is_some() {
+                (passed, all) = (passed + usize::from(*has_passed), all + 1);
+            }
+        }
+        Ok(Some((passed, all)))
     }
 
     fn explain(&self, failure: &Failure, passed: usize, all: usize) -> String {

@@ -63,7 +63,7 @@ fn an_assignment_is_read_from_the_students_link_and_only_on_its_own_page() {
 
 #[test]
 #[ignore = "slow"]
-fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise() {
+fn each_test_that_the_starter_fails_earns_its_part_of_the_points_unless_the_assignment_says_otherwise() {
     let mut assignment = Assignment::of_exercise(FIRST);
     // This passes the fixed tests, none of which has a fourth write between two crashes.
     let rare =
@@ -73,14 +73,9 @@ fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise()
     let all = solutions::open(FIRST).expect("it is built in").tests.len() + 1;
     let passed = [all, 1, all - 1, 0];
     assert_eq!(marks.iter().map(Mark::reached).collect::<Vec<_>>(), passed);
-    for (row, passed) in rows.iter().zip(passed) {
-        let grade = row.grade.expect("the token is intact");
-        assert!(
-            (grade - 10.0 * passed as f64 / all as f64).abs() <= 0.005 && row.final_grade().len() <= 4,
-            "{row:?}"
-        );
-        assert_eq!(row.status == Status::Solved, passed == all);
-    }
+    // The starter passes only the first of the six tests.
+    assert_eq!(rows.iter().map(Row::final_grade).collect::<Vec<_>>(), ["10", "0", "8", "0"]);
+    assert!(rows[2].details.ends_with("passes 4 of them.") && rows[2].status == Status::NotSolved);
     assert!(
         rows[1].details.contains(
             "“Crash and restart” failed. Ada's write is missing after a crash (not linearizable): "
@@ -98,6 +93,24 @@ fn each_test_earns_its_part_of_the_points_unless_the_assignment_says_otherwise()
     assignment.terms.has_partial_credit = false;
     let grades: Vec<_> = grade_class(&assignment, &tokens[1..]).0.iter().map(|row| row.grade).collect();
     assert_eq!(grades, [Some(0.0); 3]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_starter_and_a_script_that_only_replies_with_null_get_zero() {
+    let serve = |kind: &str| format!("node.serve('{kind}', (request) => request.reply(null));");
+    let (reads, everything) = (serve("read"), ["read", "write", "add", "cas"].map(serve).concat());
+    for id in netsplit_exercises::catalogue::ids() {
+        let starter = solutions::open(id).expect("it is built in").starter;
+        let commented = format!("{starter}// Mine");
+        let sources = [&starter, &commented, &reads, &everything];
+        let tokens = sources.map(|source| Token::new("Ana", &solution_link(id, source)));
+        for assignment in [Assignment::of_exercise(id), first_edition(id)] {
+            let marks = marks_of(&assignment, &tokens);
+            assert!(assignment.terms.has_partial_credit && marks.iter().all(|mark| mark.tested.is_some()));
+            assert_eq!(marks.iter().map(|mark| mark.grade(100.0)).collect::<Vec<_>>(), [0.0; 4], "{id}");
+        }
+    }
 }
 
 /// An assignment as its link was written before the tests had editions.
