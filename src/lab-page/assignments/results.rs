@@ -13,8 +13,8 @@ use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 
 /// For `data-status`, in the order of [`Status::ALL`].
-const NAMES: [&str; 4] = ["solved", "not-solved", "damaged", "no-token"];
-const SIGNS: [&str; 4] = ["✓", "✗", "!", "–"];
+const NAMES: [&str; 5] = ["solved", "not-solved", "damaged", "no-token", "wrong-assignment"];
+const SIGNS: [&str; 5] = ["✓", "✗", "!", "–", "?"];
 
 pub(super) fn all(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
     let mut warnings = book.warnings();
@@ -37,7 +37,7 @@ fn summary(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
         |status: Status| html! { <i data-status={NAMES[status as usize]}>{ SIGNS[status as usize] }</i> };
     let squares =
         Status::ALL.into_iter().flat_map(|status| (0..book.count(status)).map(move |_| square(status)));
-    let key = |status: Status| html! { <span>{ square(status) }{ texts::status_count(status.words(), book.count(status)) }</span> };
+    let key = |(status, count): (Status, usize)| html! { <span>{ square(status) }{ texts::status_count(status.words(), count) }</span> };
     let (marks, solved) = (lab.assignments.counted_marks(), book.count(Status::Solved));
     let copies = book.rows.iter().filter(|row| row.same_token_as.is_some()).count();
     let is_design = lab.assignment().is_some_and(|assignment| assignment.is_design());
@@ -45,7 +45,7 @@ fn summary(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
         <div class="task">
             <h3 data-marked={book.rows.len().to_string()}>{ texts::solved_it(solved, book.rows.len()) }</h3>
             <p class="class-squares" aria-hidden="true">{ for squares }</p>
-            <p class="class-key" data-control="class-counts">{ for Status::ALL.map(key) }</p>
+            <p class="class-key" data-control="class-counts">{ for book.counts().map(key) }</p>
             if copies > 0 { <p class="remarks">{ texts::share_a_token(copies) }</p> }
             if !is_exercise(lab) {
                 <details data-control="graded-goals">

@@ -52,7 +52,8 @@ impl Assignments {
     /// The token for the user's last graded run, solved or not. `None` until the student has entered a name.
     pub fn own_token(&self) -> Option<String> {
         let own = self.batch(Batch::Own).marks.first().filter(|_| !self.draft.name.trim().is_empty())?;
-        Some(Token::new(&self.draft.name, &own.link).explained(&self.draft.explanation).to_string())
+        let token = Token::new(&self.draft.name, &own.link).for_assignment(&self.assignment);
+        Some(token.explained(&self.draft.explanation).to_string())
     }
 
     /// The link of the run on the map, or in the puzzle's diagram.

@@ -124,14 +124,17 @@ fn use_stored(key: String) -> (String, Callback<InputEvent>) {
 }
 
 #[component]
-fn TokenForm(Props { exercise, source, .. }: &Props) -> Html {
+fn TokenForm(Props { code, exercise, source, .. }: &Props) -> Html {
+    let assignment = use_memo((code.clone(), exercise.clone()), |(code, id)| {
+        exercises::read(code, id).expect("the card has read it")
+    });
     let (name, on_name) = use_stored(NAME_KEY.to_owned());
     let (explanation, on_explanation) = use_stored(format!("{EXPLANATION_KEY}{exercise}"));
     let link =
         use_memo((exercise.clone(), source.clone()), |(id, source)| exercises::solution_link(id, source));
     // The token that the student has last tried to copy, and whether that worked.
     let copied = use_state(|| (String::new(), false));
-    let token = Token::new(&name, &link).explained(&explanation).to_string();
+    let token = Token::new(&name, &link).for_assignment(&assignment).explained(&explanation).to_string();
     let note = match &*copied {
         (earlier, _) if *earlier != token => texts::HAS_YOUR_CODE,
         (_, true) => texts::COPIED,

@@ -100,7 +100,9 @@ fn reconcile_comment(entered: &str, row: &mut Row) {
     // The lecturer may have added to a comment that is still right.
     let is_outdated = Status::ALL.into_iter().any(|status| entered.starts_with(&opening(status)))
         && !entered.starts_with(comment.trim_end());
-    if row.token.is_some() && row.kept_grade.is_none() && (entered.trim().is_empty() || is_outdated) {
+    // The lecturer may have opened the wrong link, which is nothing to tell the student.
+    let has_result = !matches!(row.status, Status::NoToken | Status::WrongAssignment);
+    if has_result && row.kept_grade.is_none() && (entered.trim().is_empty() || is_outdated) {
         row.comment = Some(comment);
         if is_outdated {
             row.remark(&texts::comment_is_replaced(entered));

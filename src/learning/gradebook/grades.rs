@@ -48,13 +48,16 @@ pub enum Status {
     NotSolved,
     Damaged,
     NoToken,
+    WrongAssignment,
 }
 
 impl Status {
-    pub const ALL: [Self; 4] = [Self::Solved, Self::NotSolved, Self::Damaged, Self::NoToken];
+    pub const ALL: [Self; 5] =
+        [Self::Solved, Self::NotSolved, Self::Damaged, Self::NoToken, Self::WrongAssignment];
 
     pub fn words(self) -> &'static str {
-        [texts::SOLVED, texts::NOT_SOLVED, texts::DAMAGED, texts::NO_TOKEN][self as usize]
+        [texts::SOLVED, texts::NOT_SOLVED, texts::DAMAGED, texts::NO_TOKEN, texts::WRONG_ASSIGNMENT]
+            [self as usize]
     }
 }
 
@@ -141,6 +144,7 @@ impl<'a> Gradebook<'a> {
                 let details = unreadable.chain(&student.entries).find_map(without_token);
                 (Status::NoToken, None, details.unwrap_or_default())
             }
+            Some(mark) if mark.is_for_other_assignment() => (Status::WrongAssignment, None, mark.how()),
             Some(mark) if mark.is_damaged() => (Status::Damaged, None, texts::IS_DAMAGED.to_owned()),
             Some(mark) if mark.is_solved() => (Status::Solved, Some(self.points), details(mark)),
             Some(mark) => (Status::NotSolved, Some(mark.grade(self.points)), details(mark)),
@@ -164,6 +168,11 @@ impl<'a> Gradebook<'a> {
         if let Some((number, _)) = counted.filter(|_| attempts.len() > 1) {
             let last = if number == attempts.len() { texts::THE_LAST } else { texts::THE_LAST_INTACT };
             row.remark(&texts::counts(number, attempts.len(), if is_best { texts::THE_BEST } else { last }));
+            if attempts.iter().any(|token| marks[*token].is_for_other_assignment())
+                && status != Status::WrongAssignment
+            {
+                row.remark(texts::HAS_OTHER_ASSIGNMENT);
+            }
             if !is_best && !student.has_ordered_attempts() {
                 row.remark(texts::ORDER_IS_UNKNOWN);
             }
@@ -267,6 +276,12 @@ impl<'a> Gradebook<'a> {
                 row.remark(texts::FAILS_NEWER_TESTS);
             }
         }
+    }
+
+    /// The number of students with each result. The rare one is left out unless it occurs.
+    pub fn counts(&self) -> impl Iterator<Item = (Status, usize)> {
+        let all = Status::ALL.into_iter().map(|status| (status, self.count(status)));
+        all.filter(|(status, count)| *count > 0 || *status != Status::WrongAssignment)
     }
 
     pub fn count(&self, status: Status) -> usize {

@@ -60,7 +60,9 @@ fn lacking_colons(row: &str) -> Option<usize> {
     row.split(BEGINS).skip(1).fold(None, |earlier, token| {
         let all: usize = match token.get(..2) {
             Some("1:") => 3,
-            Some("2:") => 4 + usize::from(token.split(':').nth(4).is_some_and(|part| part.starts_with(WHY))),
+            Some("2:" | "3:") => {
+                4 + usize::from(token.split(':').nth(4).is_some_and(|part| part.starts_with(WHY)))
+            }
             _ => return earlier,
         };
         Some(all.saturating_sub(token.matches(':').count()))

@@ -68,6 +68,9 @@ texts! {
     NOT_SOLVED = "Not solved";
     DAMAGED = "Damaged token";
     NO_TOKEN = "No token";
+    WRONG_ASSIGNMENT = "Wrong assignment";
+    HAS_OTHER_ASSIGNMENT = "An attempt with a token for a different assignment was ignored.";
+    CHECK_THE_LINK = "Some tokens are for a different assignment, so they get no grade. Check that you opened the link that those students got, because every edit changes it.";
     misses(goal, measured) = "Goal {goal} isn’t met – {measured}.";
     partial_credit(passed, all) = "Only the {all} tests that the starter fails earn points, and this code passes {passed} of them.";
     IS_DAMAGED = "The token is incomplete or was edited.";

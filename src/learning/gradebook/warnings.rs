@@ -1,6 +1,6 @@
 //! Warnings about the whole class, which the lecturer should read before importing the grades.
 
-use crate::grades::Gradebook;
+use crate::grades::{Gradebook, Status};
 use crate::sites::Site;
 use crate::{csv, texts};
 
@@ -8,6 +8,7 @@ impl Gradebook<'_> {
     /// Sentences about input that wasn't graded, and about grades that the course site won't get as expected.
     pub fn warnings(&self) -> Vec<String> {
         let (class, mut all) = (self.class, self.class.problems.clone());
+        all.extend((self.count(Status::WrongAssignment) > 0).then(|| texts::CHECK_THE_LINK.to_owned()));
         match class.site() {
             Site::MoodleWorksheet => all.extend(self.about_worksheet()),
             Site::Canvas => all.extend(self.about_canvas()),

@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::path::Path;
 
 use netsplit_gradebook::files::{self, Document};
-use netsplit_gradebook::{Class, Counted, Gradebook, Options, Row, Status};
+use netsplit_gradebook::{Class, Counted, Gradebook, Options, Row};
 
 use super::marking::Marking;
 use super::options::GradeOptions;
@@ -52,8 +52,8 @@ pub(super) fn gradebook(
     if book.rows.is_empty() {
         return Err(error + "No students were found.\n");
     }
-    let counts =
-        Status::ALL.map(|status| format!("{} {}", book.count(status), status.words().to_lowercase()));
+    let counts: Vec<String> =
+        book.counts().map(|(status, count)| format!("{count} {}", status.words().to_lowercase())).collect();
     error += &format!("Students: {} ({})\n", book.rows.len(), counts.join(", "));
     let code = if class.has_unusable_file() { BAD_INPUT } else { 0 };
     Ok(Reply { code, out: if arguments.report { book.report() } else { book.file() }, error })

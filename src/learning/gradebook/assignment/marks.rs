@@ -41,6 +41,7 @@ pub struct Marker {
     start_link: String,
     puzzle: Option<Puzzle>,
     wants_check: bool,
+    checksum: String,
     known: Vec<(Scenario, Result<Vec<Reached>, String>)>,
     /// The latest guess that met the most goals, and the number of goals that it met.
     best: (Scenario, usize),
@@ -49,6 +50,7 @@ pub struct Marker {
 impl Marker {
     pub fn new(assignment: Assignment) -> Result<Self, String> {
         let puzzle = assignment.puzzle().map(puzzles::open).transpose()?;
+        let checksum = assignment.checksum();
         let Assignment { terms, start: start_link, wants_check } = assignment;
         let start = match &puzzle {
             Some(puzzle) => puzzle.start().scenario().clone(),
@@ -61,6 +63,7 @@ impl Marker {
             puzzle,
             terms,
             wants_check,
+            checksum,
             known: Vec::new(),
         })
     }
@@ -74,6 +77,9 @@ impl Marker {
             needed: self.terms.needed(),
             tested: None,
         };
+        if token.is_for_other_than(&self.checksum) {
+            return refuse(String::new(), texts::OTHER_LINK.to_owned());
+        }
         let run = decode_variant(&token.link, &self.start_link).map_err(first_problem);
         let is_edited = token.is_edited(self.wants_check);
         // Opening a link starts its script, but a script is refused with or without an engine.
@@ -154,7 +160,11 @@ impl Mark {
         self.reached() >= self.needed.max(1)
     }
 
-    /// Whether the token was truncated or edited, so that the student's work is unknown.
+    pub fn is_for_other_assignment(&self) -> bool {
+        self.judged.as_ref().is_err_and(|why| why == texts::OTHER_LINK)
+    }
+
+    /// Whether the token was truncated or edited, or is for another assignment, so that the student's work is unknown.
     pub fn is_damaged(&self) -> bool {
         self.link.is_empty() || self.judged.as_ref().is_err_and(|why| why == texts::EDITED)
     }
@@ -233,11 +243,15 @@ pub fn csv(marks: &[Mark]) -> String {
     let mut out = "name,solved,goals_reached,how,same_run_as,link".to_owned();
     out += if has_tests { ",details,failing_run\n" } else { "\n" };
     for (place, mark) in marks.iter().enumerate() {
-        let reached = mark.reached();
+        let result = if mark.is_for_other_assignment() {
+            ",".to_owned()
+        } else {
+            format!("{},{}", u8::from(mark.is_solved()), mark.reached())
+        };
         let same = marks[..place].iter().find(|other| !mark.link.is_empty() && other.link == mark.link);
         let [name, how, same] =
             [mark.name.as_str(), &mark.how(), same.map_or("", |other| &other.name)].map(cell);
-        out += &format!("{name},{},{reached},{how},{same},{}", u8::from(mark.is_solved()), mark.link);
+        out += &format!("{name},{result},{how},{same},{}", mark.link);
         if has_tests {
             let Tested { details, failing_run, .. } = *mark.tested.clone().unwrap_or_default();
             out += &format!(",{},{failing_run}", cell(&details));

@@ -22,6 +22,7 @@ pub struct Solution {
     exercise: String,
     /// Empty if the token was edited.
     link: String,
+    is_for_other_assignment: bool,
     #[serde(default)]
     is_first_edition: bool,
     #[serde(default)]
@@ -54,7 +55,9 @@ impl Solution {
     /// Each token's solution, in order. It is empty unless the assignment is an exercise.
     pub fn all_in(assignment: &Assignment, tokens: &[Token]) -> Vec<Self> {
         let Some((edition, exercise)) = exercises::edition_and_id(assignment) else { return Vec::new() };
+        let checksum = assignment.checksum();
         let solution = |token: &Token| Self {
+            is_for_other_assignment: token.is_for_other_than(&checksum),
             exercise: exercise.to_owned(),
             is_first_edition: edition == Edition::First,
             is_second_edition: edition == Edition::Second,
@@ -137,6 +140,7 @@ impl Testing {
         let exercise = open(&solution.exercise)?;
         let refuse = |link: String, why: &str| Err(mark(&exercise, link, Err(why.to_owned())));
         let source = match exercises::unpack(&solution.link) {
+            _ if solution.is_for_other_assignment => refuse(String::new(), texts::OTHER_LINK),
             Some((id, source)) => match Grader::new(&exercise, &source) {
                 _ if id != exercise.id => {
                     // The id is the student's text, so only a known one becomes part of an address.

@@ -32,6 +32,7 @@ texts! {
     NO_TOKENS = "No submissions were found in this text. A submission begins with “netsplit:”.";
     EARLIER_VERSION = "This assignment was made with an earlier version of Netsplit. It is graded on today’s simulator, so a borderline result may differ from what a student saw then.";
     EDITED = "This token was edited or truncated: its checksum doesn’t match its name and run.";
+    OTHER_LINK = "This token is for a different assignment, or for another version of this assignment’s link, so it gets no grade.";
     NO_SCRIPT = "The assignment doesn’t allow a custom protocol.";
     SCRIPTED_START = "a design can’t start with a custom protocol; assign an exercise instead";
 

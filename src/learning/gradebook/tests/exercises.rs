@@ -323,3 +323,35 @@ fn the_longest_token_survives_every_route() {
     let plain = Submissions::read(&wrap(&text, "\n> ")).expect("it has a token");
     assert!(Solution::all_in(&assignment, &plain.tokens) == expected);
 }
+
+#[test]
+fn a_token_for_another_assignment_gets_no_grade_and_no_comment() {
+    let design = Assignment::read(include_str!("exports/task.txt")).expect("whole");
+    // Neither a run that can't be opened nor a cut solution needs a simulation.
+    for (own, link) in [(design, "3.cut"), (Assignment::of_exercise(FIRST), "exercise.cut")] {
+        let mut other = own.clone();
+        other.terms.words.push('!');
+        let token = |assignment| Token::new("Ana", link).for_assignment(assignment).explained("Two of three");
+        let foreign = token(&other).to_string();
+        assert_eq!(crate::unwrapping::tokens(&foreign.replace(':', ":\n> ")), [token(&other)]);
+        let relabelled = foreign.replace(&other.checksum(), &own.checksum());
+        let texts = [foreign.clone(), relabelled, foreign.replace("t:3:", "t:2:"), token(&own).to_string()];
+        let rows = (1..).zip(texts).map(|(id, text)| format!("Participant {id},,10,{text},-,\n"));
+        let header = "Identifier,Grade,Maximum grade,Online text,Last modified (grade),Feedback comments\n";
+        let class = Class::read(&[document("a.csv", &(header.to_owned() + &rows.collect::<String>()))]);
+        let marks = match own.exercise() {
+            Some(_) => marks_of(&own, class.tokens()),
+            None => {
+                let mut marker = Marker::new(own).expect("it opens");
+                class.tokens().iter().map(|token| marker.mark(token)).collect()
+            }
+        };
+        let options = Options::default();
+        let book = Gradebook::new(&class, &marks, &options).expect("every token has a mark");
+        let statuses: Vec<Status> = book.rows.iter().map(|row| row.status).collect();
+        assert_eq!(statuses, [Status::WrongAssignment, Status::Damaged, Status::Damaged, Status::Damaged]);
+        assert!(book.rows[0].grade.is_none() && book.rows[0].comment.is_none());
+        assert!(book.rows[0].details.contains("different assignment") && book.warnings()[0].contains("link"));
+        assert!(marks::csv(&marks).contains("\n\"Ana\",,,"));
+    }
+}

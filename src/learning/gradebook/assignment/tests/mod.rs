@@ -156,6 +156,11 @@ fn the_checksum_never_changes() {
         Token::new("Ana Kovač", "2.any-link").to_string(),
         "netsplit:2:Ana%20Kova%C4%8D:2.any-link:9fc23af3:"
     );
+    let stored = Assignment::read(include_str!("../../tests/exports/task.txt")).expect("whole");
+    assert_eq!(
+        Token::new("Ana", "2.any-link").for_assignment(&stored).to_string(),
+        "netsplit:3:Ana:2.any-link:PINNED:"
+    );
 }
 
 #[test]
