@@ -114,7 +114,7 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
             <p class="small">{ steps }{ " " }{ texts::EMPTY_GRADES }</p>
             <p class="exports">
                 <label>{ texts::POINTS }{ typed(html! {
-                    <input type="number" min="0" step="any" data-control="marks-points" value={book.points.to_string()} onchange={set(|options, text| options.points = Options::points(&text))} />
+                    <input type="number" min="0" step="any" id="points" data-control="marks-points" value={book.points.map(|points| points.to_string()).unwrap_or_default()} onchange={set(|options, text| options.points = Options::points(&text))} />
                 }) }</label>
                 <label>{ texts::WHICH_ATTEMPT }
                     <select data-control="marks-attempt" onchange={count}>{ options(COUNTED.into_iter().zip(texts::COUNTED), COUNTED[chosen.counted as usize]) }</select>
@@ -140,7 +140,7 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
 fn table(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
     let marks = &lab.assignments.batch(Batch::Answers).marks;
     let mut rows: Vec<&Row> = book.rows.iter().collect();
-    rows.put_in_order_by_key(|row| (row.grade.is_some(), row.remarks.is_empty()));
+    rows.put_in_order_by_key(|row| (row.status.has_result(), row.remarks.is_empty()));
     let line = |row: &Row| {
         let (name, status) = (row.name.clone(), row.status as usize);
         let mark = row.token.and_then(|token| marks.get(token));

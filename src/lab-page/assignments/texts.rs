@@ -201,7 +201,7 @@ pub(super) const IMPORTS: [[&str; 2]; 5] = [
     ["Save grades for Canvas", "Import it in the course’s gradebook."],
     [
         "Save grades for Moodle",
-        "Import it in the course’s gradebook. Identify users by email address, and map the column “Netsplit” to a grade item.",
+        "Import it in the course’s gradebook. Identify users by email address, and map the column “Netsplit” to a grade item whose maximum is the points for a solution.",
     ],
     ["Save grades as CSV", "The file has each student’s row, with the grade added."],
     [

@@ -154,6 +154,10 @@ impl Assignments {
     /// Saves the file for the course site, or else the report with every student.
     pub fn save_grades(&self, out: &mut Outbox, is_report: bool) {
         let Some(book) = self.gradebook() else { return };
+        if let Some(why) = book.missing_points().filter(|_| !is_report) {
+            out.push(Effect::Show("points"));
+            return out.notify(Tone::Bad, why);
+        }
         let (name, text) = if is_report {
             ("netsplit-report.csv", book.report())
         } else {

@@ -274,7 +274,7 @@ impl Assignments {
     /// The marks of the attempts that count.
     pub fn counted_marks(&self) -> Vec<Mark> {
         let rows = self.gradebook().map(|book| book.rows).unwrap_or_default();
-        let graded = rows.iter().filter(|row| row.grade.is_some());
+        let graded = rows.iter().filter(|row| row.status.has_result());
         graded.filter_map(|row| self.batch(Batch::Answers).marks.get(row.token?).cloned()).collect()
     }
 

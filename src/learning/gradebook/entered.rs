@@ -26,7 +26,7 @@ pub(crate) fn canvas_assignments<'a>(class: &'a Class, title: &str) -> Vec<Canva
     tables.map(in_table).find(|found| !found.is_empty()).unwrap_or_default()
 }
 
-/// The maximum grade in Canvas's gradebook or Moodle's worksheet.
+/// The maximum grade in Canvas's gradebook, or in Moodle's worksheet or quiz.
 pub(crate) fn maximum(class: &Class, assignments: &[CanvasAssignment<'_>]) -> Option<f64> {
     let maximum = match (class.site(), assignments) {
         (Site::Canvas, [assignment]) => number(assignment.points_possible),
@@ -34,9 +34,21 @@ pub(crate) fn maximum(class: &Class, assignments: &[CanvasAssignment<'_>]) -> Op
             let mut rows = class.students.iter().flat_map(|student| class.rows(student).rev());
             rows.find_map(|(table, cells)| number(cells.get(table.worksheet?.maximum?)?))
         }
+        (Site::MoodleQuiz, _) => class.tables.iter().rev().find_map(|table| number(table.quiz_maximum()?)),
         _ => None,
     };
     maximum.filter(|maximum| maximum.is_finite() && *maximum > 0.0)
+}
+
+/// Whether a course site compares the grades with a maximum of its own. Grades on a scale are never written.
+pub(crate) fn site_has_maximum(class: &Class) -> bool {
+    match class.site() {
+        Site::Canvas | Site::MoodleQuiz => true,
+        Site::MoodleWorksheet => {
+            class.tables.iter().any(|table| table.worksheet.is_some_and(|sheet| sheet.maximum.is_some()))
+        }
+        Site::Table | Site::None => false,
+    }
 }
 
 /// A grade with a decimal point or a decimal comma. Of several separators, the last is the decimal one.

@@ -11,7 +11,7 @@ use crate::{entered, texts};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Options {
-    /// For a solution. By default it is the maximum in Moodle's worksheet or Canvas's gradebook, or else 1.
+    /// For a solution. By default it is the course site's maximum, or 1 without such a site.
     pub points: Option<f64>,
     pub counted: Counted,
     /// The title of the column of grades, by which Canvas finds the assignment. It may be empty.
@@ -59,6 +59,11 @@ impl Status {
         [texts::SOLVED, texts::NOT_SOLVED, texts::DAMAGED, texts::NO_TOKEN, texts::WRONG_ASSIGNMENT]
             [self as usize]
     }
+
+    /// Whether the student has an intact token for this assignment.
+    pub fn has_result(self) -> bool {
+        matches!(self, Self::Solved | Self::NotSolved)
+    }
 }
 
 /// One student's result.
@@ -68,7 +73,7 @@ pub struct Row {
     /// An email address, an id, or a file's name. It tells namesakes apart.
     pub identity: String,
     pub status: Status,
-    /// `None` without an intact token, so that the lecturer decides.
+    /// `None` without an intact token, so that the lecturer decides, or without [`Gradebook::points`].
     pub grade: Option<f64>,
     /// The grade that the export already has, if it stays in place of [`Self::grade`].
     pub kept_grade: Option<String>,
@@ -105,7 +110,8 @@ pub struct Gradebook<'a> {
     pub(crate) options: &'a Options,
     /// In the order of the class's students.
     pub rows: Vec<Row>,
-    pub points: f64,
+    /// `None` if the course site's export has no maximum, until the lecturer gives the points.
+    pub points: Option<f64>,
     /// The assignment's maximum grade, if the export has it.
     pub(crate) maximum: Option<f64>,
     /// The assignments in Canvas's gradebook that have the chosen title.
@@ -120,7 +126,7 @@ impl<'a> Gradebook<'a> {
         }
         let assignments = entered::canvas_assignments(class, options.title());
         let maximum = entered::maximum(class, &assignments);
-        let points = options.points.or(maximum).unwrap_or(1.0);
+        let points = options.points.or(maximum).or((!entered::site_has_maximum(class)).then_some(1.0));
         let mut book = Self { class, options, rows: Vec::new(), points, maximum, assignments };
         book.rows = class.students.iter().map(|student| book.row(student, marks)).collect();
         book.compare_rows();
@@ -146,8 +152,8 @@ impl<'a> Gradebook<'a> {
             }
             Some(mark) if mark.is_for_other_assignment() => (Status::WrongAssignment, None, mark.how()),
             Some(mark) if mark.is_damaged() => (Status::Damaged, None, texts::IS_DAMAGED.to_owned()),
-            Some(mark) if mark.is_solved() => (Status::Solved, Some(self.points), details(mark)),
-            Some(mark) => (Status::NotSolved, Some(mark.grade(self.points)), details(mark)),
+            Some(mark) if mark.is_solved() => (Status::Solved, self.points, details(mark)),
+            Some(mark) => (Status::NotSolved, self.points.map(|points| mark.grade(points)), details(mark)),
         };
         let submitted = token.map(|token| self.class.tokens()[token].clone()).unwrap_or_default();
         let mut row = Row {
@@ -219,7 +225,7 @@ impl<'a> Gradebook<'a> {
         let mut owners: BTreeMap<Option<usize>, Vec<usize>> = BTreeMap::new();
         for (index, row) in self.rows.iter().enumerate() {
             *names.entry(row.name.clone()).or_default() += 1;
-            if row.grade.is_some() {
+            if row.status.has_result() {
                 owners.entry(row.token).or_default().push(index);
             }
         }

@@ -77,7 +77,7 @@ impl<'a> Gradebook<'a> {
             |cells: [&str; 5], last: String| cells.map(str::to_owned).into_iter().chain([last]).collect();
         let (title, maximum) = match &self.assignments[..] {
             [assignment] => (assignment.title, assignment.points_possible.to_owned()),
-            _ => (self.options.title(), self.points.to_string()),
+            _ => (self.options.title(), self.points.map(|points| points.to_string()).unwrap_or_default()),
         };
         let mut rows: Vec<Vec<String>> =
             vec![owned(CANVAS, title.to_owned()), owned(["Points Possible", "", "", "", ""], maximum)];

@@ -56,10 +56,10 @@ texts! {
     comment_is_replaced(comment) = "The earlier comment is replaced. It was “{comment}”";
     BACKSLASH_IN_COMMENT = "A space is added after a backslash in your comment, because Moodle would otherwise misread the file.";
     formulas_are_guarded(title) = "In the column “{title}”, an apostrophe is put before text that a spreadsheet could run as a formula.";
-    gradebook_is_missing(title, points) = "Netsplit can’t see how many points “{title}” is worth in Canvas, or which grades it already has. This file gives a solution {points}, and replaces those grades. Add the gradebook’s export to keep them and to use the assignment’s points.";
+    gradebook_is_missing(title) = "Netsplit can’t see how many points “{title}” is worth in Canvas, or which grades it already has, so the import replaces those grades. Add the gradebook’s export to keep them and to use the assignment’s points.";
     assignment_is_new(title) = "The gradebook has no assignment called “{title}”, so Canvas will propose a new one.";
     assignment_is_ambiguous(titles) = "Several assignments have this title, so the file for Canvas has no grades. Enter one of these titles: {titles}.";
-    has_no_maximum(title) = "“{title}” has no points in Canvas, so a solution gets 1 unless you set the points.";
+    POINTS_ARE_MISSING = "There are no grades yet, because these files don’t say how many points the assignment is worth. Enter the points for a solution.";
 }
 
 // Results.

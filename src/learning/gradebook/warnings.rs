@@ -2,13 +2,14 @@
 
 use crate::grades::{Gradebook, Status};
 use crate::sites::Site;
-use crate::{csv, texts};
+use crate::{csv, entered, texts};
 
 impl Gradebook<'_> {
     /// Sentences about input that wasn't graded, and about grades that the course site won't get as expected.
     pub fn warnings(&self) -> Vec<String> {
         let (class, mut all) = (self.class, self.class.problems.clone());
         all.extend((self.count(Status::WrongAssignment) > 0).then(|| texts::CHECK_THE_LINK.to_owned()));
+        all.extend(self.missing_points().map(str::to_owned));
         match class.site() {
             Site::MoodleWorksheet => all.extend(self.about_worksheet()),
             Site::Canvas => all.extend(self.about_canvas()),
@@ -27,10 +28,15 @@ impl Gradebook<'_> {
         all
     }
 
+    /// Why there are no grades, if the lecturer has yet to give the points.
+    pub fn missing_points(&self) -> Option<&'static str> {
+        self.points.is_none().then_some(texts::POINTS_ARE_MISSING)
+    }
+
     fn about_worksheet(&self) -> Option<String> {
         match self.maximum {
-            None => Some(texts::USES_A_SCALE.to_owned()),
-            Some(maximum) => (self.points > maximum).then(|| texts::above_maximum(maximum)),
+            None => (!entered::site_has_maximum(self.class)).then(|| texts::USES_A_SCALE.to_owned()),
+            Some(maximum) => (self.points > Some(maximum)).then(|| texts::above_maximum(maximum)),
         }
     }
 
@@ -40,8 +46,8 @@ impl Gradebook<'_> {
         match &self.assignments[..] {
             [] if has_gradebook => Some(texts::assignment_is_new(title)),
             [] if self.options.column.trim().is_empty() => None,
-            [] => Some(texts::gradebook_is_missing(title, self.points)),
-            [one] => self.options.points.or(self.maximum).is_none().then(|| texts::has_no_maximum(one.title)),
+            [] => Some(texts::gradebook_is_missing(title)),
+            [_] => None,
             several => {
                 let titles: Vec<String> = several.iter().map(|one| format!("“{}”", one.title)).collect();
                 Some(texts::assignment_is_ambiguous(titles.join(", ")))

@@ -55,6 +55,14 @@ pub(super) fn gradebook(
     let counts: Vec<String> =
         book.counts().map(|(status, count)| format!("{count} {}", status.words().to_lowercase())).collect();
     error += &format!("Students: {} ({})\n", book.rows.len(), counts.join(", "));
+    if book.points.is_none() {
+        error += "Use --points to give the points for a solution.\n";
+        return Ok(Reply {
+            code: BAD_INPUT,
+            out: if arguments.report { book.report() } else { String::new() },
+            error,
+        });
+    }
     let code = if class.has_unusable_file() { BAD_INPUT } else { 0 };
     Ok(Reply { code, out: if arguments.report { book.report() } else { book.file() }, error })
 }
@@ -62,10 +70,10 @@ pub(super) fn gradebook(
 /// A line about a student whom the lecturer should look at.
 fn remark(row: &Row) -> Option<String> {
     let identity = if row.identity.is_empty() { String::new() } else { format!(" ({})", row.identity) };
-    let details = if row.grade.is_none() { &row.details } else { "" };
+    let details = if row.status.has_result() { "" } else { &row.details };
     let notes: Vec<&str> = [details, &row.remarks].into_iter().filter(|note| !note.is_empty()).collect();
     let line = format!("{}{identity}: {}. {}", row.name, row.status.words().to_lowercase(), notes.join(" "));
-    (row.grade.is_none() || !notes.is_empty()).then(|| line.trim_end().to_owned())
+    (!row.status.has_result() || !notes.is_empty()).then(|| line.trim_end().to_owned())
 }
 
 fn add(documents: &mut Vec<Document>, path: &Path, name: &str, depth: usize) {
@@ -118,7 +126,7 @@ mod tests {
 
     #[test]
     fn the_kind_of_export_is_named_and_can_be_chosen() {
-        let recognised = grade(&[], "cs_425_2026_fall.zip");
+        let recognised = grade(&["--points", "1"], "cs_425_2026_fall.zip");
         assert!(
             recognised.error.contains("Netsplit recognised a Canvas export. Use --from"),
             "{}",
@@ -134,6 +142,12 @@ mod tests {
         let impossible = grade(&["--from", "canvas"], "forms-tutor.csv");
         assert!(impossible.code == 64 && impossible.error.contains("can’t be read as a Canvas export"));
         assert!(grade(&["--from", "paper"], "forms-tutor.csv").error.contains("moodle-quiz"));
+    }
+
+    #[test]
+    fn a_course_site_gets_no_file_without_its_points() {
+        let reply = grade(&["--column", "Lab 2"], "canvas-plain.csv");
+        assert!(reply.code == 64 && reply.out.is_empty() && reply.error.contains("--points"), "{reply:?}");
     }
 
     #[test]

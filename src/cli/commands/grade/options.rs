@@ -21,7 +21,7 @@ pub(crate) struct GradeOptions {
     /// canvas, table or files [default: recognise it]
     #[arg(long, value_name = "KIND", requires = "gradebook", value_parser = kinds(), hide_possible_values = true, verbatim_doc_comment)]
     pub(crate) from: Option<Site>,
-    /// Points for a solution [default: the site's, or 1].
+    /// Points for a solution [default: the export's maximum].
     #[arg(long, value_name = "N", requires = "gradebook", value_parser = points)]
     pub(crate) points: Option<f64>,
     /// Count the best attempt instead of the last.

@@ -232,6 +232,12 @@ impl Table {
             .map(|(_, cell)| &**cell)
     }
 
+    /// The number in a Moodle quiz's title “Grade/10.00”.
+    pub(crate) fn quiz_maximum(&self) -> Option<&str> {
+        let mut halves = self.titles.iter().filter_map(|title| title.split_once('/'));
+        halves.find(|(word, _)| titles::GRADE.contains(&word.trim())).map(|(_, maximum)| maximum)
+    }
+
     /// The student's SIS id, SIS login and section.
     pub(crate) fn canvas_cells<'c>(&self, cells: &'c [String]) -> [&'c str; 3] {
         [titles::SIS_ID, titles::SIS_LOGIN, titles::SECTION].map(|titles| self.cell(cells, titles))

@@ -75,6 +75,10 @@ fn grade(documents: &[Document]) -> Graded {
     grade_with(documents, &Options::default())
 }
 
+fn out_of_one(documents: &[Document]) -> Graded {
+    grade_with(documents, &Options { points: Some(1.0), ..Options::default() })
+}
+
 impl Graded {
     fn statuses(&self) -> Vec<(&str, Status)> {
         self.rows.iter().map(|row| (&*row.name, row.status)).collect()
@@ -230,7 +234,7 @@ proptest! {
         let token = Token::new(&name, GOOD).explained(&why).to_string();
         let tables = ["name,id,section,8812: answer\n", "name,email,x,answer\n"];
         for header in tables {
-            let graded = grade(&[document("a.csv", &(header.to_owned() + &csv::line([&*name, "7", "A", &token], ',')))]);
+            let graded = out_of_one(&[document("a.csv", &(header.to_owned() + &csv::line([&*name, "7", "A", &token], ',')))]);
             prop_assert_eq!(graded.rows[0].status, Status::Solved);
             for file in [&graded.file, &graded.report] {
                 // This ignores quotes, so it finds every place at which any reader could begin a cell.

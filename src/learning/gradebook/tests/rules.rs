@@ -223,9 +223,12 @@ impl Course {
                 [vec![self.gradebook()], files].concat()
             }
             Export::MoodleQuiz => vec![self.attempts(
-                "First name|Last name|Email address|State|Started on|Question 1|Response 1",
+                "First name|Last name|Email address|State|Started on|Grade/20.00|Question 1|Response 1",
                 |id, name, day| {
-                    format!("{}|s{id}@uni.example|Finished|{day} May 2026|{question}", name.replace(' ', "|"))
+                    format!(
+                        "{}|s{id}@uni.example|Finished|{day} May 2026|-|{question}",
+                        name.replace(' ', "|")
+                    )
                 },
             )],
             Export::Form => vec![self.attempts(

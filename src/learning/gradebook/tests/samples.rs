@@ -29,7 +29,7 @@ fn titled(column: &str) -> Options {
 
 #[test]
 fn canvas_is_recognised_whatever_its_question_and_language() {
-    let plain = sample(&["canvas-plain.csv"]);
+    let plain = out_of_one(&open(&["canvas-plain.csv"]));
     assert_eq!(plain.statuses(), [("Ana Kovač", Solved), ("Ola Lind", NoToken)]);
     assert!(plain.file.ends_with("Ana Kovač,71,s71,,A,1\r\n") && plain.warnings.is_empty());
     let example = edited("canvas-plain.csv", "Paste your token", &format!("Such as {}", token("Kim", BAD)));
@@ -40,7 +40,7 @@ fn canvas_is_recognised_whatever_its_question_and_language() {
         vec![example],
         vec![unknown_attempt],
     ] {
-        let other = grade(&other);
+        let other = out_of_one(&other);
         assert_eq!((&other.file, &other.rows, other.warnings.len()), (&plain.file, &plain.rows, 0));
     }
 }
@@ -57,6 +57,24 @@ fn canvas_gets_the_assignments_points_and_keeps_its_grades() {
         );
         assert_eq!(graded.rows.iter().map(Row::final_grade).collect::<Vec<_>>(), ["20", "15.00", "EX"]);
         assert!(graded.warnings.is_empty());
+    }
+}
+
+#[test]
+fn the_points_come_from_the_export_or_the_lecturer_and_are_never_guessed() {
+    assert_eq!(sample(&["moodle-quiz-german.csv"]).column("Netsplit"), "10");
+    for (documents, title) in [
+        (vec![edited("moodle-quiz-german.csv", "Bewertung/10,00", "Bewertung")], ""),
+        (vec![edited("moodle-plain.csv", "10.00", "")], ""),
+        (open(&["canvas-plain.csv"]), ""),
+        (open(&["canvas-plain.csv"]), "Lab 2"),
+        (open(&["canvas-plain.csv", "canvas-gradebook.csv"]), "Lab 3"),
+    ] {
+        let graded = grade_with(&documents, &titled(title));
+        assert!(graded.rows[0].status == Solved && graded.rows.iter().all(|row| row.grade.is_none()));
+        assert_eq!(graded.warnings[0], crate::texts::POINTS_ARE_MISSING);
+        let given = grade_with(&documents, &Options { points: Some(20.0), ..titled(title) });
+        assert_eq!(given.rows[0].grade, Some(20.0));
     }
 }
 
@@ -78,7 +96,7 @@ fn an_assignment_that_is_not_found_once_in_canvas_is_announced() {
 
 #[test]
 fn a_name_like_canvas_does_not_make_a_class_one_student() {
-    let canvas = sample(&["cs_425_2026_fall.zip"]);
+    let canvas = out_of_one(&open(&["cs_425_2026_fall.zip"]));
     assert_eq!((canvas.column("ID"), canvas.column("Netsplit")), (" 71 72".into(), "1 1 0".into()));
     let loose = sample(&["loose.zip"]);
     assert_eq!((loose.site, loose.statuses()), (Site::None, vec![("Ana Kovač", Solved), ("Bo", NotSolved)]));
@@ -226,7 +244,7 @@ fn a_worksheet_survives_full_width_brackets_capitals_and_a_nul() {
 
 #[test]
 fn a_quiz_without_addresses_and_a_draft_are_announced() {
-    let quiz = sample(&["moodle-quiz-no-email.csv"]);
+    let quiz = out_of_one(&open(&["moodle-quiz-no-email.csv"]));
     assert!(quiz.warnings.len() == 1 && quiz.warnings[0].contains("no email address or id"));
     assert!(sample(&["moodle-draft.csv"]).rows[0].remarks.contains("“Draft (not submitted)”"));
 }

@@ -78,7 +78,7 @@ fn moodles_quiz_gets_one_row_for_each_user_and_ignores_the_question() {
     let graded = grade(&[document("responses.csv", &text), document("", &token("Guest", GOOD))]);
     let picked: Vec<_> =
         graded.cells().iter().map(|row| format!("{} {} {}", row[2], row[8], row[9])).collect();
-    assert_eq!(picked, ["Email address Netsplit Netsplit result", "aho@uni.example 1 Solved"]);
+    assert_eq!(picked, ["Email address Netsplit Netsplit result", "aho@uni.example 10 Solved"]);
     assert!(graded.report.contains("lind@uni.example"));
     assert!(graded.warnings[0].starts_with("Guest isn’t in"));
 }
@@ -98,7 +98,8 @@ fn canvas_gets_its_own_header_and_no_other_columns() {
         document("grades.csv", roster),
         document("s.zip/ekeva_LATE_74_text.html", &good),
     ];
-    let graded = grade_with(&files, &Options { column: "Lab 2".to_owned(), ..Options::default() });
+    let graded =
+        grade_with(&files, &Options { column: "Lab 2".to_owned(), points: Some(1.0), ..Options::default() });
     let expected = "\u{feff}Student,ID,SIS User ID,SIS Login ID,Section,Lab 2\r\nPoints Possible,,,,,1\r\n\
         Kim Aho,71,u71,,A,1\r\nKim Aho,72,u72,,B,0\r\nekeva,74,,,,1\r\n";
     assert_eq!(graded.file, expected);
