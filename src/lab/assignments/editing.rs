@@ -1,7 +1,7 @@
 //! The lecturer's changes to the open assignment.
 
 use netsplit_gradebook::assignment::outage::Outage;
-use netsplit_gradebook::assignment::{Assignment, GOALS, Goal, PUZZLE, Terms, goals};
+use netsplit_gradebook::assignment::{Assignment, GOALS, Goal, PUZZLE, Terms, exercises, goals};
 use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_scenario::{Problem, Scenario};
@@ -20,6 +20,8 @@ impl Assignments {
     pub fn change_terms(&mut self, workspace: &mut Workspace, change: &dyn Fn(&mut Terms)) {
         let (goals, words) = (self.assignment.terms.goals.len(), self.assignment.terms.words.clone());
         change(&mut self.assignment.terms);
+        // An edit makes a new link, on which no grade depends yet.
+        exercises::update_tests(&mut self.assignment);
         if let Some(code) = workspace.page.mode.assignment.clone() {
             let (from, to) = (Work::Assignment(code), Work::Assignment(self.assignment.code()));
             let field = (self.assignment.terms.words != words).then_some((0, 0));

@@ -53,6 +53,22 @@ fn the_students_link_leads_to_the_exercise_and_opens_its_grading() {
 }
 
 #[test]
+fn editing_an_older_assignment_gives_it_todays_tests_and_undo_restores_its_link() {
+    let mut lab = fresh();
+    lab.apply(|lab| {
+        lab.grade_assignment(include_str!("../../../cli/commands/grade/fixtures/exercise-task.txt"))
+    });
+    let (old, today) =
+        (lab.assignment().cloned(), netsplit_gradebook::assignment::Assignment::of_exercise(FIRST).start);
+    lab.apply(Lab::edit_assignment);
+    assert!(lab.assignment() == old.as_ref() && old.as_ref().is_some_and(|old| old.start != today));
+    lab.apply(|lab| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.push('!')));
+    assert_eq!(lab.assignment().map(|edited| &edited.start), Some(&today));
+    lab.apply(|lab| lab.workspace.undo());
+    assert_eq!(lab.assignment(), old.as_ref());
+}
+
+#[test]
 #[ignore = "slow"]
 fn each_core_gets_a_solution_and_none_is_tested_twice() {
     let (mut lab, mut workers) = (grading(), TestWorkers::default());

@@ -36,6 +36,13 @@ pub fn graded_runs(assignment: &Assignment, exercise: &Exercise) -> u32 {
     edition_and_id(assignment).map_or(Edition::Current, |(edition, _)| edition).runs(exercise)
 }
 
+/// Gives an exercise today's tests. Any other assignment stays as it is.
+pub fn update_tests(assignment: &mut Assignment) {
+    if let Some(id) = assignment.exercise() {
+        assignment.start = Assignment::of_exercise(id).start;
+    }
+}
+
 /// `None` unless the assignment is an exercise.
 pub(super) fn edition_and_id(assignment: &Assignment) -> Option<(Edition, &str)> {
     let rest = assignment.start.strip_prefix(EXERCISE)?;
