@@ -2,7 +2,6 @@
 
 use netsplit_lab::page::site_address;
 use netsplit_lab::results::reset;
-use netsplit_lab::setup::topology;
 
 use super::texts;
 use crate::widgets::buttons::phone_item;
@@ -23,7 +22,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <section class="top" aria-label={texts::LAB_CONTROLS}>
             if lab.page().has_tools() {
-                { name_field("title", texts::NAME_THIS_RUN, &lab.shown_run().session.scenario().title, handle.to(To::Each).enter(|lab, side, title| topology::retitle(&mut lab.workspace, side, &title))) }
+                { name_field("title", texts::NAME_THIS_RUN, &lab.shown_run().session.scenario().title, handle.to(To::Each).enter(|lab, side, title| lab.retitle(side, &title))) }
             }
             <div class="tools">
                 { lazy::here().map(|tools| (tools.exit)(handle)).unwrap_or_default() }

@@ -10,6 +10,7 @@ use netsplit_sim::time::Time;
 use super::{Assignments, texts};
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
+use crate::page::panels::Panel;
 use crate::page::route::Route;
 use crate::page::work::{Edit, Work};
 use crate::run::Run;
@@ -65,6 +66,26 @@ impl Assignments {
     pub fn start_from_map(&mut self, workspace: &mut Workspace) {
         let cluster = workspace.runs[Side::A].session.scenario().clone();
         self.replace_start(workspace, cluster, &|_| {}, texts::START_REPLACED);
+    }
+
+    /// Gives the starting cluster the name of the run on the map, while the lecturer sets up a design.
+    pub(crate) fn adopt_title(&mut self, workspace: &mut Workspace) {
+        let Some(start) =
+            workspace.page.assignment_start().filter(|_| workspace.page.is_open(Panel::ASSIGNMENT))
+        else {
+            return;
+        };
+        let title = workspace.runs[Side::A].session.scenario().title.clone();
+        if title != start.title
+            && let Ok(link) = encode(&SharedRun {
+                scenario: Scenario { title, ..start.clone() },
+                until: Time::ZERO,
+                hash: None,
+            })
+        {
+            self.assignment.start = link;
+            self.change_terms(workspace, &|_| {});
+        }
     }
 
     /// Makes the faults on the map the assignment's outage. They refer to the map's cluster, so students start with that.

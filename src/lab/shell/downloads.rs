@@ -22,6 +22,7 @@ pub(super) struct TeachingTools {
     /// Gets the assignment's code, the student's run, and whether that run is open already.
     pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
     pub(super) return_to_assignment: fn(&mut Lab),
+    pub(super) retitle_assignment: fn(&mut Lab),
     pub(super) mark_map: fn(&Lab, Side, &mut MapPicture),
     pub(super) prepare_steps: fn(&mut Lab) -> bool,
     pub(super) draw_step: fn(&Lab, Side, &mut MapPicture),
@@ -46,6 +47,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         lab.assignments.open(&mut lab.workspace, code, run, is_restored);
     },
     return_to_assignment: Lab::return_to_assignment,
+    retitle_assignment: |lab| lab.assignments.adopt_title(&mut lab.workspace),
     mark_map: |lab, side, picture| lab.assignments.mark_map(&lab.workspace, lab.map(side), picture),
     prepare_steps: Lab::prepare_steps,
     draw_step: |lab, side, picture| lab.stepper.draw(&lab.story, side, lab.map(side), picture),

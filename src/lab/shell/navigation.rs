@@ -153,6 +153,14 @@ impl Lab {
         self.workspace.page.open_panel(Panel::ASSIGNMENT, &mut self.workspace.out);
     }
 
+    /// Names a run, and the assignment if the teacher is setting one up.
+    pub fn retitle(&mut self, side: Side, title: &str) {
+        setup::topology::retitle(&mut self.workspace, side, title);
+        if let Some(tools) = self.teaching_tools.filter(|_| self.assignment().is_some()) {
+            (tools.retitle_assignment)(self);
+        }
+    }
+
     /// Opens the teacher's panel for a new assignment that is a puzzle.
     pub fn assign_puzzle(&mut self) {
         self.open_new(&Assignment::of_puzzle(puzzles::FIRST), |lab, route| lab.go_to(&route));

@@ -100,6 +100,21 @@ fn a_forbidden_change_does_not_happen_but_faults_and_the_lecturers_changes_do() 
 }
 
 #[test]
+fn only_the_lecturer_renames_an_assignment_and_one_undo_takes_that_back() {
+    let title = |lab: &Lab| lab.run(Side::A).session.scenario().title.clone();
+    let mut teacher = with_assignment();
+    let before = (teacher.assignments.route(None), title(&teacher));
+    teacher.apply(|lab| lab.retitle(Side::A, "Homework 2"));
+    assert!(!teacher.assignments.has_other_cluster(&teacher.workspace));
+    let mut student = reloaded(&teacher, None);
+    assert_eq!(title(&student), "Homework 2");
+    student.apply(|lab| lab.retitle(Side::A, "Mine"));
+    assert_eq!(student.assignment(), teacher.assignment());
+    teacher.apply(|lab| lab.workspace.undo());
+    assert_eq!((teacher.assignments.route(None), title(&teacher)), before);
+}
+
+#[test]
 fn a_mistyped_goal_is_not_added() {
     let mut lab = with_assignment();
     let before = lab.assignments.route(None);
