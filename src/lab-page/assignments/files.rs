@@ -38,7 +38,7 @@ pub(crate) fn read(handle: &Handle, files: Vec<File>) {
                 );
             }
         }
-        handle.act(move |lab, _| lab.assignments.add_documents(&mut lab.workspace, &all));
+        handle.act(move |lab, _| lab.open_submissions(&all));
     });
 }
 

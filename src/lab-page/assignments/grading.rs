@@ -1,6 +1,7 @@
 //! The panel that takes a class's submissions.
 
 use netsplit_gradebook::Site;
+use netsplit_gradebook::assignment::{self, Assignment, puzzles, solutions};
 use netsplit_lab::page::job_queue::Batch;
 use web_sys::HtmlInputElement;
 
@@ -24,12 +25,16 @@ pub(super) fn Grading(HandleProps { handle }: &HandleProps) -> Html {
         let handle = handle.clone();
         move |_| handle.act(|lab, _| lab.assignments.recall_submissions(&mut lab.workspace))
     });
-    if lab.assignment().is_none() {
+    let name = use_memo(lab.assignment().cloned(), |assignment| assignment.as_ref().and_then(title));
+    let Some(assignment) = lab.assignment().filter(|_| lab.takes_submissions()) else {
         return html! { <AskForLink handle={handle.clone()} /> };
-    }
+    };
     let has_any = lab.assignments.has_submissions();
     html! {
         <div class="task grading">
+            <p class="graded-assignment" data-control="graded-assignment">
+                <b>{ name.as_deref().map_or_else(|| texts::GRADING_UNTITLED.to_owned(), texts::grading) }</b>{ " " }{ assignment.terms.words.clone() }
+            </p>
             <div class="exports">
                 { chooser("answers-file", texts::OPEN_FILES, false, handle) }
                 { chooser("answers-folder", texts::OPEN_FOLDER, true, handle) }
@@ -42,7 +47,7 @@ pub(super) fn Grading(HandleProps { handle }: &HandleProps) -> Html {
                 <p>{ texts::WHAT_TO_OPEN }</p>
                 <dl class="sources">{ for texts::SOURCES.map(|[site, steps]| html! { <><dt>{ site }</dt><dd>{ steps }</dd></> }) }</dl>
                 // An exercise's tests are below the panel.
-                if lab.assignment().is_some_and(|assignment| assignment.exercise().is_none()) {
+                if assignment.exercise().is_none() {
                     <h3>{ texts::GRADED_AGAINST }</h3>
                     { goals::in_words(lab) }
                 }
@@ -52,6 +57,17 @@ pub(super) fn Grading(HandleProps { handle }: &HandleProps) -> Html {
                 { progress(lab, handle) }
             }
         </div>
+    }
+}
+
+/// The title of the exercise, the puzzle or the starting cluster.
+fn title(assignment: &Assignment) -> Option<String> {
+    match (assignment.exercise(), assignment.puzzle()) {
+        (Some(id), _) => Some(solutions::open(id).ok()?.title),
+        (_, Some(name)) => {
+            puzzles::all().into_iter().find(|(_, own, _)| *own == name).map(|(.., title)| title)
+        }
+        _ => Some(assignment::open(&assignment.start).ok()?.title).filter(|title| !title.is_empty()),
     }
 }
 

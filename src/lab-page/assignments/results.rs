@@ -97,7 +97,9 @@ const KEEP_OR_REPLACE: [&str; 2] = ["keep", "replace"];
 fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
     let (site, chosen) = (lab.assignments.class().site(), lab.assignments.options());
     let set = |set: fn(&mut Options, String)| {
-        handle.enter(move |lab, _, text| lab.assignments.change_options(|options| set(options, text)))
+        handle.enter(move |lab, _, text| {
+            lab.assignments.change_options(&mut lab.workspace.out, |options| set(options, text))
+        })
     };
     let save = |is_report| {
         handle.press(move |lab, _| lab.assignments.save_grades(&mut lab.workspace.out, is_report))

@@ -137,6 +137,8 @@ texts! {
 // Grading.
 texts! {
     GRADING = "Grading";
+    grading(title) = "Grading “{title}”.";
+    GRADING_UNTITLED = "Grading an untitled assignment.";
     PASTE_THE_LINK = "First paste the link that you gave your students, because it holds the assignment’s goals.";
     OPEN_ASSIGNMENT = "Open the assignment";
     OPEN_FILES = "Open an export or a zip";

@@ -77,6 +77,7 @@ fn storage(key: &str) -> Storage {
             | saved_runs::LAST
             | present::STORED_SCREEN
             | netsplit_lab::assignments::grading::ANSWERS
+            | netsplit_lab::assignments::grading::OPTIONS
             | netsplit_lab::assignments::solving::DRAFT
     ) {
         Storage::Session

@@ -1,7 +1,7 @@
 //! Collects a class's submissions, and keeps them for a reload. Workers grade their tokens.
 
 use netsplit_gradebook::files::Document;
-use netsplit_gradebook::{Class, Gradebook, Options, Site};
+use netsplit_gradebook::{Class, Counted, Gradebook, Options, Site};
 use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
 use super::{Assignments, Origin, texts};
@@ -16,6 +16,9 @@ use crate::workspace::Workspace;
 /// [`READ`] or [`UNREADABLE`], its name, a space, and its text or problem, both percent-encoded. A line with
 /// [`CHOSEN`] has the kind of export that the lecturer chose.
 pub const ANSWERS: &str = "netsplit.answers";
+/// The key under which this tab stores the code of the assignment that the lecturer chose to grade, and the [`Options`], with
+/// spaces between them. It is separate from the submissions, which are too long to store after every key press.
+pub const OPTIONS: &str = "netsplit.grading";
 const READ: &str = "+ ";
 const UNREADABLE: &str = "- ";
 const CHOSEN: &str = "= ";
@@ -53,8 +56,36 @@ impl Assignments {
         &self.options
     }
 
-    pub fn change_options(&mut self, change: impl FnOnce(&mut Options)) {
+    pub fn change_options(&mut self, out: &mut Outbox, change: impl FnOnce(&mut Options)) {
         change(&mut self.options);
+        self.store_options(out);
+    }
+
+    /// Whether the lecturer has chosen to grade the open assignment, by pasting its link. A draft that happens to be open may
+    /// not be what the students got.
+    pub fn is_chosen_for_grading(&self) -> bool {
+        self.has_submissions() || self.stored_submissions().is_some() || self.stored_options().is_some()
+    }
+
+    /// This also [chooses](Self::is_chosen_for_grading) the open assignment.
+    pub(crate) fn store_options(&mut self, out: &mut Outbox) {
+        let Options { points, counted, column, replaces_grades } = &self.options;
+        let (points, is_best) = (points.unwrap_or(0.0), *counted == Counted::Best);
+        self.stored_options =
+            format!("{} {points} {is_best} {replaces_grades} {column}", self.assignment.code());
+        out.push(Effect::Store(OPTIONS, self.stored_options.clone()));
+    }
+
+    /// The stored options, if they belong to the open assignment.
+    pub(super) fn stored_options(&self) -> Option<Options> {
+        let mut words = self.stored_options.splitn(5, ' ');
+        words.next().filter(|code| !code.is_empty() && *code == self.assignment.code())?;
+        Some(Options {
+            points: Options::points(words.next()?),
+            counted: if words.next()? == "true" { Counted::Best } else { Counted::Last },
+            replaces_grades: words.next()? == "true",
+            column: words.next()?.to_owned(),
+        })
     }
 
     /// The stored submissions, if they belong to the open assignment and aren't loaded yet.
@@ -127,6 +158,7 @@ impl Assignments {
     pub(super) fn replace_submissions(&mut self, out: &mut Outbox, stored: String) {
         (self.documents, self.class, self.options.replaces_grades) = Default::default();
         self.store(out, stored);
+        self.store_options(out);
         self.grade_class(out);
     }
 
@@ -144,6 +176,7 @@ impl Assignments {
             let chosen = self.class.chosen().map(|site| format!("\n{CHOSEN}{}", site.id()));
             let lines: String = self.documents.iter().map(line).chain(chosen).collect();
             self.store(out, self.assignment.code() + &lines);
+            self.store_options(out);
         }
         let tokens =
             if self.assignment.exercise().is_some() { Vec::new() } else { self.class.tokens().to_vec() };

@@ -69,6 +69,8 @@ pub struct Assignments {
     options: Options,
     /// The text stored under [`grading::ANSWERS`].
     stored_answers: String,
+    /// The text stored under [`grading::OPTIONS`].
+    stored_options: String,
 
     batches: [Marks; 3],
     testing: Testing,
@@ -201,12 +203,16 @@ impl Assignments {
     /// Loads what this tab stored before a reload.
     pub(crate) fn load_storage(&mut self, workspace: &mut Workspace, stored: fn(&str) -> Option<String>) {
         self.stored_answers = stored(grading::ANSWERS).unwrap_or_default();
+        self.stored_options = stored(grading::OPTIONS).unwrap_or_default();
         self.stored_draft = stored(solving::DRAFT).unwrap_or_default();
         self.recall(workspace);
     }
 
     fn recall(&mut self, workspace: &mut Workspace) {
         self.recall_draft();
+        if let Some(options) = self.stored_options() {
+            self.options = options;
+        }
         if workspace.page.mode.assignment.is_some() && self.stored_submissions().is_some() {
             grading::show(workspace);
         }

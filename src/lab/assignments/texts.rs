@@ -17,6 +17,7 @@ texts! {
     SCRIPTED_START = "a design can’t start with a custom protocol, so choose a built-in protocol, or assign an exercise";
 
     testing_stopped(name, why) = "Grading stopped at the solution of {name}: {why}. This doesn’t count against any student, and the finished results are kept.";
+    LINK_FIRST = "Paste the assignment’s link first, and then open the submissions.";
     NO_TOKEN_PASTED = "The pasted text has no token. A token begins with “netsplit:”.";
 }
 

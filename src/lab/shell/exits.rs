@@ -75,7 +75,7 @@ impl Lab {
     }
 
     /// Closes the assignment and the teacher's panels, and offers to return. Returns false if no assignment was open.
-    fn close_assignment(&mut self) -> bool {
+    pub(super) fn close_assignment(&mut self) -> bool {
         let is_open = self.assignment().is_some();
         if is_open {
             self.keep_work();

@@ -1,12 +1,13 @@
 //! Opens an address, which may involve a run, an assignment, a presentation and a guided scene.
 
 use netsplit_gradebook::assignment::{Assignment, code_in, exercises, puzzles};
+use netsplit_gradebook::files::Document;
 use netsplit_gradebook::level;
 use netsplit_scenes::Press;
 
 use super::{Lab, texts};
 use crate::page::effect::Effect;
-use crate::page::outbox::Tone;
+use crate::page::outbox::{Offer, Tone};
 use crate::page::panels::{Panel, PanelHeight};
 use crate::page::route::{Route, Tool};
 use crate::page::suffix::Suffix;
@@ -86,7 +87,12 @@ impl Lab {
             Tool::Puzzle => self.open_new(&Assignment::of_puzzle(puzzles::FIRST), open),
             Tool::Exercise => self.open_new(&Assignment::of_exercise(exercises::FIRST), open),
             Tool::AllModes => self.workspace.page.open_panel(Panel::ALL_MODES, &mut self.workspace.out),
-            Tool::Grading => self.show_grading(),
+            Tool::Grading => {
+                // The tab's last assignment may not be the one to grade.
+                self.close_assignment();
+                self.workspace.out.dismiss(&|notice| notice.offer == Some(Offer::ReturnToAssignment));
+                self.show_grading();
+            }
             Tool::FindFailure => self.workspace.page.open_panel(Panel::FAULT_SEARCH, &mut self.workspace.out),
         }
     }
@@ -184,6 +190,7 @@ impl Lab {
             Some(Route::Assignment(code, _)) => match Assignment::read(&code) {
                 Ok(_) => {
                     self.go_to(&Route::Assignment(code, None));
+                    self.assignments.store_options(&mut self.workspace.out);
                     self.show_grading();
                 }
                 Err(why) => self.workspace.out.notify(Tone::Bad, assignments::texts::link_unreadable(why)),
@@ -192,9 +199,21 @@ impl Lab {
         }
     }
 
-    /// Without an open assignment, the panel asks for its link.
+    /// Whether the grading panel takes submissions. Otherwise it asks for the assignment's link.
+    pub fn takes_submissions(&self) -> bool {
+        self.assignment().is_some() && self.assignments.is_chosen_for_grading()
+    }
+
+    /// Grades files that were chosen or dropped.
+    pub fn open_submissions(&mut self, documents: &[Document]) {
+        if self.takes_submissions() {
+            return self.assignments.add_documents(&mut self.workspace, documents);
+        }
+        self.show_grading();
+        self.workspace.out.notify(Tone::Bad, assignments::texts::LINK_FIRST);
+    }
+
     pub(super) fn show_grading(&mut self) {
-        self.assignments.make_homework(&mut self.workspace);
         assignments::grading::show(&mut self.workspace);
         self.workspace.out.push(Effect::Show("grading"));
     }

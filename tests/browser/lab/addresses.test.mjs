@@ -101,7 +101,7 @@ test('an address opens a tool, also when only the fragment changes', async () =>
     await page.waitForSelector(selector);
   }
   await follow(page, '#/open/grading');
-  await page.waitForSelector('[data-control="answers"]:focus');
+  await page.waitForSelector(TOOLS.grading);
   await closePage(page);
 });
 

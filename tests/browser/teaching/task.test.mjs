@@ -25,6 +25,14 @@ async function fromTeach(name) {
   return page;
 }
 
+/** Even with the assignment open, grading begins with its link. */
+async function startGrading(page, link) {
+  await control(page, 'panel-grades').click();
+  await control(page, 'grading-link').fill(link);
+  await control(page, 'grading-open').click();
+  await control(page, 'graded-assignment').waitFor();
+}
+
 async function saved(page, name) {
   const [file] = await Promise.all([page.waitForEvent('download'), control(page, name).click()]);
   return readFileSync(await file.path(), 'utf8');
@@ -136,7 +144,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
 
   const file = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'quiz.csv');
   writeFileSync(file, text, 'latin1');
-  await control(page, 'panel-grades').click();
+  await startGrading(page, link);
   await control(page, 'answers-file').setInputFiles(file);
   await control(page, 'export-recognised').getByText('recognised a Canvas export').waitFor();
   await control(page, 'export-kind').selectOption('table');
@@ -155,8 +163,11 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   assert.match(await row('=Copy Cat'), /Same token as Student 0[^]*a majority is fast/);
   assert.deepEqual(await accessibilityProblems(page), []);
 
+  await control(page, 'marks-csv').click();
+  await page.waitForSelector('[data-control="marks-points"]:focus');
   await control(page, 'marks-points').fill('10');
   await control(page, 'marks-column').fill('Lab 2');
+  await page.reload();
   const gradebook = await saved(page, 'marks-csv');
   const [header, points, ...rows] = gradebook.trimEnd().split('\r\n');
   assert.deepEqual([header, points], ['\uFEFFStudent,ID,SIS User ID,SIS Login ID,Section,Lab 2', 'Points Possible,,,,,10']);
@@ -214,7 +225,7 @@ test('a puzzle is assigned, solved on its diagram, and graded from a folder', as
   const folder = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'class');
   mkdirSync(folder);
   for (const [name, text] of Object.entries({ 'a.txt': solved, 'b.txt': unsolved, 'eze.pdf': '%PDF-1.7' })) writeFileSync(join(folder, name), text);
-  await control(page, 'panel-grades').click();
+  await startGrading(page, link);
   await control(page, 'answers-folder').setInputFiles(folder);
   await page.getByText('1 of 3 solved it').waitFor();
   await control(page, 'students').getByText('The correction overtakes').waitFor();
@@ -246,7 +257,7 @@ journey('a Moodle zip is read one upload at a time, and existing grades are repl
 test('several files are dropped at once, and what gets no grade is listed', async () => {
   const page = await open(site.url);
   for (const name of ['more', 'present', 'set-task']) await control(page, name).click();
-  await control(page, 'task-link').waitFor();
+  await startGrading(page, await control(page, 'task-link').inputValue());
   await page.evaluate(() => {
     const data = new DataTransfer();
     data.items.add(new File(['Dear lecturer'], 'essay.txt'));

@@ -17,7 +17,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::setup::Pace;
 
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{fresh, page};
+use crate::shell::tests::{fresh, page, picture};
 use crate::widgets::prelude::*;
 
 fn with_assignment() -> Lab {
@@ -97,6 +97,27 @@ fn a_forbidden_change_does_not_happen_but_faults_and_the_lecturers_changes_do() 
     teacher.apply(|lab| lab.assignments.start_from_map(&mut lab.workspace));
     assert!(!teacher.assignments.has_other_cluster(&teacher.workspace));
     assert_ne!(teacher.assignment().expect("it is set").start, start);
+}
+
+#[test]
+fn grading_asks_for_the_link_whatever_is_open_and_then_names_the_assignment() {
+    let mut first = with_assignment();
+    first.apply(|lab| lab.retitle(Side::A, "Homework 1"));
+    let link = first.assignments.link_for_students(first.page());
+    let token = Token::new("Mina", &first.assignment().expect("it is set").start).to_string();
+    let documents = [Document { name: "mina.txt".to_owned(), text: Ok(token) }];
+    for draft in ["#/open/assignment", "#/open/puzzle", "#/open/exercise", "#/challenge/shop"] {
+        let mut lab = page(draft);
+        lab.apply(|lab| lab.open_submissions(&documents));
+        assert!(!lab.assignments.has_submissions() && !lab.takes_submissions(), "{draft}");
+        lab.apply(|lab| lab.grade_assignment(&link));
+        lab.apply(|lab| lab.open_submissions(&documents));
+        assert!(lab.assignments.has_submissions(), "{draft}");
+        let (mut lab, html) = picture(lab, Panel::GRADING.0);
+        assert!(html.contains("Grading “Homework 1”."), "{html}");
+        lab.apply(|lab| lab.open_address("#/open/grading", None));
+        assert!(lab.assignment().is_none() && picture(lab, Panel::GRADING.0).1.contains("grading-link"));
+    }
 }
 
 #[test]
