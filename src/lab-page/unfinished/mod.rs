@@ -5,21 +5,34 @@ pub(crate) mod texts;
 use netsplit_lab::unfinished::{Kind, Work};
 
 use crate::widgets::buttons::press;
+use crate::widgets::fields::words_field;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
 
 pub(crate) fn offer_bar(handle: &Handle) -> Html {
     let lab = &*handle.read();
-    let Some(work) = lab.unfinished.offer() else { return Html::default() };
-    let (says, label, control) = if work.kind == Kind::Draft {
+    let (offer, asks_name) = (lab.unfinished.offer(), lab.unfinished.asks_name());
+    if offer.is_none() && !asks_name {
+        return Html::default();
+    }
+    let name = |lab: &mut Lab, _, name| {
+        lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name = name);
+    };
+    let (says, label, control) = if offer.is_some_and(|work| work.kind == Kind::Draft) {
         (texts::HAS_DRAFT, texts::CONTINUE_DRAFT, "continue-draft")
     } else {
         (texts::HAS_ATTEMPT, texts::CONTINUE_ATTEMPT, "continue-attempt")
     };
     html! {
         <section class="unfinished-bar" aria-label={texts::UNFINISHED_WORK}>
-            <p><b>{ says }</b>{ " " }<span>{ summary(lab, work) }</span></p>
-            <button type="button" class="primary" data-control={control} onclick={resume(handle, work)}>{ label }</button>
+            if asks_name {
+                <p>{ texts::ENTER_NAME }</p>
+                { words_field(handle, ("returning-student", texts::NAME_OR_NUMBER.to_owned(), &lab.assignments.draft().name), name) }
+            }
+            if let Some(work) = offer {
+                <p><b>{ says }</b>{ " " }<span>{ summary(lab, work) }</span></p>
+                <button type="button" class="primary" data-control={control} onclick={resume(handle, work)}>{ label }</button>
+            }
             { press("start-afresh", texts::START_AFRESH, handle.press(|lab, _| lab.unfinished.decline_offer())) }
         </section>
     }

@@ -4,6 +4,8 @@ use netsplit_texts::texts;
 
 texts! {
     UNFINISHED_WORK = "Unfinished work";
+    ENTER_NAME = "Worked on this before? Enter your name to continue.";
+    NAME_OR_NUMBER = "Your name or student number";
     HAS_ATTEMPT = "You’ve worked on this before.";
     CONTINUE_ATTEMPT = "Continue your attempt";
     HAS_DRAFT = "You’ve edited an assignment before.";

@@ -135,7 +135,9 @@ impl Lab {
         }
         // An attempt's address has no explanation, and the next change would store the attempt without it.
         let is_unexplained = kind == Some(Kind::Attempt) && self.assignments.draft().explanation.is_empty();
-        if let Some(work) = stored.filter(|_| is_unexplained) {
+        if let Some(work) =
+            stored.filter(|work| is_unexplained && work.is_shown_to(&self.assignments.draft().name))
+        {
             self.restore_explanation(&work);
         }
     }
@@ -165,7 +167,9 @@ impl Lab {
             None => (self.run(Side::A).session.scenario().clone(), self.cluster_summary()),
         };
         let run = fingerprint(&scenario)?;
-        let id = hash(&[&self.assignments.code(), &run]);
+        // Two students who share a browser may find the same run.
+        let code = self.assignments.code();
+        let id = if name.is_empty() { hash(&[&code, &run]) } else { hash(&[&code, &run, name, explanation]) };
         let is_blank = self.assignments.is_at_start(&self.workspace);
         // After a reload, only the address is left to tell a submission from the teacher's own attempt.
         let is_unknown = !is_blank && self.unfinished.find(Kind::Attempt, id).is_none();

@@ -1,6 +1,7 @@
 //! The list of unfinished work as the browser stores it, and its bounds. The stored text may be damaged or come from another
 //! version, so a line is either read completely or ignored.
 
+use netsplit_gradebook::assignment::token::is_same_name;
 use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
 use crate::page::route::Route;
@@ -51,6 +52,11 @@ impl Work {
     /// Whether both are attempts at the same assignment, or both are drafts, or both are runs.
     pub(super) fn is_alternative_to(&self, other: &Self) -> bool {
         self.kind == other.kind && (self.kind != Kind::Attempt || self.assignment() == other.assignment())
+    }
+
+    /// Whether a student with this name may see it. Work without a name is anyone's.
+    pub(crate) fn is_shown_to(&self, name: &str) -> bool {
+        self.name.trim().is_empty() || is_same_name(&self.name, name)
     }
 
     pub(super) fn assignment(&self) -> Option<String> {

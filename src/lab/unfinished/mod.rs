@@ -27,6 +27,8 @@ pub struct Unfinished {
     /// The id of the entry that the next change replaces.
     entry: Option<u64>,
     offer: Option<Work>,
+    /// Whether the blank that was opened has attempts that need their student's name.
+    asks_name: bool,
     /// Whether the user has been told that the browser refused the open work.
     has_warned: bool,
 }
@@ -45,6 +47,13 @@ pub(crate) struct Open {
     pub(crate) is_submission: bool,
 }
 
+impl Open {
+    /// Whether this is other work of its kind that the user may continue. Several students may share a browser.
+    fn can_switch_to(&self, work: &Work) -> bool {
+        work.is_alternative_to(&self.work) && work.id != self.work.id && work.is_shown_to(&self.work.name)
+    }
+}
+
 impl Unfinished {
     /// Loads the stored list, from the last visit or from another tab.
     pub(crate) fn load(&mut self, stored: &str) {
@@ -56,9 +65,13 @@ impl Unfinished {
         self.offer.as_ref()
     }
 
+    pub fn asks_name(&self) -> bool {
+        self.asks_name
+    }
+
     /// The work stays in the list.
     pub fn decline_offer(&mut self) {
-        self.offer = None;
+        (self.offer, self.asks_name) = (None, false);
     }
 
     /// Deletes an entry of the list, with a notice that offers Undo.
@@ -103,8 +116,7 @@ impl Unfinished {
     /// The other attempts at the open assignment, or the other drafts while the teacher edits one.
     pub fn alternatives(&self) -> Vec<&Work> {
         let Some(open) = self.tracked.as_ref().filter(|open| !open.is_submission) else { return Vec::new() };
-        let is_other = |work: &&Work| work.is_alternative_to(&open.work) && work.id != open.work.id;
-        self.list.iter().filter(is_other).collect()
+        self.list.iter().filter(|work| open.can_switch_to(work)).collect()
     }
 
     /// The changed runs, except the open one.
@@ -146,18 +158,20 @@ impl Unfinished {
     /// Stores the open work if the user has changed it.
     pub(crate) fn track(&mut self, out: &mut Outbox, open: Option<Open>) {
         let Some(mut open) = open else {
-            (self.tracked, self.entry, self.offer) = (None, None, None);
+            (self.tracked, self.entry, self.offer, self.asks_name) = (None, None, None, false);
             return;
         };
-        let stored = self.find(open.work.kind, open.work.id).map(|work| (work.id, work.goals_met));
+        let stored = self.find(open.work.kind, open.work.id).filter(|work| work.is_shown_to(&open.work.name));
+        let stored = stored.map(|work| (work.id, work.goals_met));
         let is_new = self.is_newly_opened(&open);
         match self.tracked.take().filter(|_| !is_new) {
             None => {
                 self.has_warned = false;
                 self.entry = stored.map(|(id, _)| id);
-                let is_other = |work: &&Work| work.is_alternative_to(&open.work) && work.id != open.work.id;
-                let latest = self.list.iter().find(is_other);
-                self.offer = latest.filter(|_| open.is_blank && !open.is_submission).cloned();
+                let may_offer = open.is_blank && !open.is_submission;
+                self.offer = self.list.iter().find(|work| may_offer && open.can_switch_to(work)).cloned();
+                let is_named = |work: &Work| work.is_alternative_to(&open.work) && !work.is_shown_to("");
+                self.asks_name = may_offer && open.work.name.is_empty() && self.list.iter().any(is_named);
             }
             Some(last) if last.is_submission => open.is_submission = true,
             Some(last) => {
@@ -165,14 +179,24 @@ impl Unfinished {
                 // Undo may have brought stored work back.
                 self.offer.take_if(|_| stored.is_some() && open.work.id != last.work.id);
                 let is_attempt = open.work.kind == Kind::Attempt;
+                let is_renamed = open.work.name != last.work.name;
+                if is_renamed {
+                    let is_theirs = |work: &&Work| {
+                        open.can_switch_to(work) && !work.is_shown_to("") && Some(work.id) != self.entry
+                    };
+                    let anyones = self.offer.clone().filter(|offer| offer.is_shown_to(""));
+                    self.offer = self.list.iter().find(is_theirs).cloned().or(anyones);
+                }
                 // Going back to the start, or to a whole new run, begins another attempt.
-                if is_attempt && (open.is_blank || open.run_id != last.run_id) {
+                if is_attempt && (open.is_blank && !last.is_blank || open.run_id != last.run_id) {
                     self.entry = stored.map(|(id, _)| id);
                 }
                 let is_empty = is_attempt && open.is_blank && open.work.explanation.is_empty();
                 let has_new_grade = open.work.goals_met.is_some()
                     && stored.is_some_and(|(_, goals_met)| goals_met != open.work.goals_met);
-                if !is_empty && (open.content != last.content || has_new_grade) {
+                // “Ana” is also the beginning of “Anabel”, whose next letter would replace Ana's entry.
+                let is_taken = is_renamed && stored.is_some();
+                if !is_empty && !is_taken && (open.content != last.content || has_new_grade) {
                     self.store(out, open.work.clone());
                 }
             }

@@ -7,10 +7,9 @@ use netsplit_gradebook::assignment::{WORDS, exercises};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::{browser, saving};
+use crate::{browser, saving, student};
 
 /// A student has one name, and an explanation for each exercise.
-const NAME_KEY: &str = "netsplit.student";
 const EXPLANATION_KEY: &str = "netsplit.explanation.";
 
 mod texts {
@@ -23,7 +22,6 @@ mod texts {
         NOT_TESTED = "The code in the editor hasn’t finished its tests yet.";
         PASSES_ALL = "Your code passes every test.";
         passes(passed, all) = "Your code passes {passed} of {all} tests.";
-        NAME = "Your name or student number";
         EXPLAIN = "Why does your solution work? A few sentences are enough.";
         NAME_FIRST = "Enter your name to get your token.";
         YOUR_TOKEN = "Your token: copy it, and paste it into your course site";
@@ -128,8 +126,8 @@ fn TokenForm(Props { code, exercise, source, .. }: &Props) -> Html {
     let assignment = use_memo((code.clone(), exercise.clone()), |(code, id)| {
         exercises::read(code, id).expect("the card has read it")
     });
-    let (name, on_name) = use_stored(NAME_KEY.to_owned());
-    let (explanation, on_explanation) = use_stored(format!("{EXPLANATION_KEY}{exercise}"));
+    let (name, on_name) = use_stored(student::key(student::NAME_KEY));
+    let (explanation, on_explanation) = use_stored(student::key(&format!("{EXPLANATION_KEY}{exercise}")));
     let link =
         use_memo((exercise.clone(), source.clone()), |(id, source)| exercises::solution_link(id, source));
     // The token that the student has last tried to copy, and whether that worked.
@@ -150,7 +148,7 @@ fn TokenForm(Props { code, exercise, source, .. }: &Props) -> Html {
     let has_name = !name.trim().is_empty();
     html! {
         <div class="token-form">
-            <label>{ texts::NAME }<input type="text" data-control="student" maxlength={WORDS.1.to_string()} value={name} oninput={on_name} /></label>
+            <label>{ crate::texts::NAME }<input type="text" data-control="student" maxlength={WORDS.1.to_string()} value={name} oninput={on_name} /></label>
             <label>{ texts::EXPLAIN }<textarea rows="2" data-control="explanation" maxlength={EXPLANATION.to_string()} value={explanation} oninput={on_explanation} /></label>
             if has_name {
                 <p class="token">

@@ -10,6 +10,7 @@ mod passed;
 mod results;
 mod run;
 mod saving;
+mod student;
 mod texts;
 mod worker;
 
@@ -19,6 +20,6 @@ pub use worker::serve;
 pub fn start() {
     if let Some(root) = browser::element(browser::ROOT) {
         yew::set_custom_panic_hook(Box::new(netsplit_browser::show_panic));
-        yew::Renderer::<app::App>::with_root(root).render();
+        student::identify(root, |root| _ = yew::Renderer::<app::App>::with_root(root).render());
     }
 }

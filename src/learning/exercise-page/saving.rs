@@ -9,13 +9,13 @@ use netsplit_exercises::{Exercise, address};
 use netsplit_workbench::draft::Draft;
 use yew::Callback;
 
-use crate::browser;
+use crate::{browser, student};
 
 /// The draft and the shared solution.
 type Unstored = (Option<String>, Option<String>);
 
 fn draft_key(exercise: &Exercise) -> String {
-    format!("netsplit.exercise.{}", exercise.id)
+    student::key(&format!("netsplit.exercise.{}", exercise.id))
 }
 
 pub(crate) fn stored(exercise: &Exercise) -> Option<String> {

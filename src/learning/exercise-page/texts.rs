@@ -105,3 +105,10 @@ netsplit_texts::texts! {
     fixed_by(test, added, removed) = "To fix “{test}”, you added {added} and removed {removed}.";
     SHOW_FIXED_RUN = "Show the fixed test";
 }
+
+// The student of an assignment.
+netsplit_texts::texts! {
+    ENTER_NAME = "This browser has a student’s saved work. Enter your name to continue your own work, or to start.";
+    NAME = "Your name or student number";
+    CONTINUE = "Continue";
+}

@@ -28,15 +28,34 @@ test('the lab applies the stored preferences', async () => {
   await closePage(page);
 });
 
-test('an exercise has the stored draft, name and explanation', async () => {
+test('an exercise has the stored draft, name and explanation, but not for another student', async () => {
   const assignment = '2.vLEvTvJpTU88LPzeSugTXEEbRzy8Cd17FRZJUjeglAqIJq_A3FG1XvO0emcJ2zgidjcEPNosJAySkSQ!exercise.survive-a-crash';
-  const page = await open(`exercises/survive-a-crash/#assignment=${assignment}`);
+  const other = await open(`exercises/survive-a-crash/#assignment=${assignment}`);
+  const enter = async (tab, name) => {
+    await control(tab, 'returning-student').fill(name);
+    await tab.keyboard.press('Enter');
+  };
+  await enter(other, 'Bo');
+  await expect(other.locator('[data-editor]')).toContainText('This works until the node crashes');
+  await other.locator('[data-editor] .cm-content').click();
+  await other.keyboard.insertText('// By Bo');
+  await other.reload();
+  await expect(other.locator('[data-editor]')).toContainText('// By Bo');
+  await control(other, 'hand-in').locator('summary').click();
+  await expect(control(other, 'student')).toHaveValue('Bo');
+  await expect(control(other, 'explanation')).toHaveValue('');
+  await expect(other.locator('html')).not.toContainText('größer');
+
+  const page = await other.context().newPage();
+  await page.goto(other.url());
+  await enter(page, 'ana kovač');
   await expect(page.locator('[data-editor] .cm-line')).toHaveText(['// My draft, größer ≥ 🙂', 'const value = 1;', '']);
   await control(page, 'hand-in').locator('summary').click();
   await expect(control(page, 'student')).toHaveValue('Ana Kovač');
   await expect(control(page, 'explanation')).toHaveValue('It syncs first,\nand then replies.');
-  assertClean(page);
-  await closePage(page);
+  await page.close();
+  assertClean(other);
+  await closePage(other);
 });
 
 test('“Continue” leads to the stored activity', async () => {

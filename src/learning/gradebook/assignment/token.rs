@@ -122,6 +122,11 @@ impl fmt::Display for Token {
     }
 }
 
+/// Whether two typed names are one student's, whatever their case and spacing.
+pub fn is_same_name(one: &str, other: &str) -> bool {
+    one.to_lowercase().split_whitespace().eq(other.to_lowercase().split_whitespace())
+}
+
 fn tidy(name: &str) -> String {
     name.chars().filter(|letter| !letter.is_control()).take(WORDS.1).collect()
 }

@@ -130,6 +130,8 @@ fn stored_slides_and_unfinished_work_are_restored() {
         local_storage().find(|(key, _)| *key == "netsplit.unfinished").expect("it is there");
     let address = unfinished.split(' ').find(|word| word.starts_with("#/task/")).expect("it is there");
     let mut student = Tab::open(address.rsplit_once('/').expect("it has a run").0);
+    assert!(student.lab.unfinished.offer().is_none() && student.lab.unfinished.asks_name());
+    student.enter_name("Ana Kovač");
     let attempt = student.lab.unfinished.offer().expect("an attempt is offered").clone();
     continues(&mut student, attempt, &["revision-11"]);
     let typed = student.lab.assignments.draft();

@@ -36,6 +36,15 @@ impl Tab {
         self.does(|lab| lab.continue_work(&work));
     }
 
+    /// Types it one letter at a time.
+    pub(super) fn enter_name(&mut self, name: &str) {
+        for letter in name.chars() {
+            self.does(|lab| {
+                lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name.push(letter))
+            });
+        }
+    }
+
     fn offers(&self, offer: Offer) -> bool {
         self.lab.workspace.out.notices().iter().any(|notice| notice.offer == Some(offer))
     }
@@ -76,6 +85,43 @@ fn an_attempt_is_offered_with_its_explanation_and_only_for_its_own_assignment() 
     assert!(later.lab.unfinished.offer().is_none() && later.lab.assignment().is_some());
     let continued = later.crash(2);
     assert_eq!(attempts(&link), [continued]);
+}
+
+#[test]
+fn an_attempt_with_a_name_is_hidden_until_that_name_is_entered() {
+    let link = assignment("Shared");
+    for explanation in ["Two down", ""] {
+        STORAGE.with_borrow_mut(std::collections::BTreeMap::clear);
+        let mut ana = Tab::open(&link);
+        let attempt = ana.crash(0);
+        ana.enter_name("Ana");
+        ana.does(|lab| {
+            lab.assignments
+                .change_draft(&mut lab.workspace.out, |draft| explanation.clone_into(&mut draft.explanation));
+        });
+
+        // Another student finds the same run, and has a name that begins with Ana's.
+        let mut anabel = Tab::open(&link);
+        let sees_nothing = |tab: &Tab| {
+            let unfinished = &tab.lab.unfinished;
+            unfinished.offer().is_none()
+                && unfinished.alternatives().is_empty()
+                && tab.lab.assignments.draft().explanation.is_empty()
+        };
+        assert!(sees_nothing(&anabel) && anabel.lab.unfinished.asks_name());
+        assert_eq!(anabel.crash(0), attempt);
+        anabel.enter_name("Anabel");
+        anabel.crash(1);
+        assert!(sees_nothing(&anabel));
+
+        let mut later = Tab::open(&link);
+        later.enter_name("ana ");
+        assert_eq!(later.lab.unfinished.alternatives().len(), 1);
+        later.continues();
+        assert_eq!((later.scenario(), later.lab.assignments.draft()), (attempt, ana.lab.assignments.draft()));
+        later.crash(2);
+        assert!(later.lab.unfinished.alternatives().is_empty() && !later.lab.unfinished.asks_name());
+    }
 }
 
 #[test]
