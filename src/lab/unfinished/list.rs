@@ -87,7 +87,7 @@ impl Work {
     }
 }
 
-pub(super) fn read(text: &str) -> Vec<Work> {
+pub(crate) fn read(text: &str) -> Vec<Work> {
     text.split_inclusive('\n').filter_map(Work::read).collect()
 }
 

@@ -3,6 +3,7 @@
 use super::*;
 
 mod back_button;
+mod homework;
 mod later_changes;
 mod linked_diagram;
 mod linked_view;

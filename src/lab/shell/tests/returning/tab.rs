@@ -23,6 +23,8 @@ pub(crate) struct Tab {
     pub(super) number: Option<u64>,
     pub(super) runs: String,
     pub(super) announced: Vec<String>,
+    /// The effects that no test has taken yet.
+    pub(super) effects: Vec<Effect>,
     /// Whether it reads and writes [`STORAGE`].
     has_storage: bool,
 }
@@ -41,6 +43,7 @@ impl Tab {
             number: None,
             runs: String::new(),
             announced: Vec::new(),
+            effects: Vec::new(),
             has_storage: false,
         }
     }
@@ -52,7 +55,8 @@ impl Tab {
         tab
     }
 
-    fn share(&self, effects: &[Effect]) {
+    fn share(&mut self, effects: &[Effect]) {
+        self.effects.extend_from_slice(effects);
         for effect in effects.iter().filter(|_| self.has_storage) {
             // The other keys belong to a single tab.
             if let Effect::Store(key @ (STORED | STORED_NEW_RUN), value) = effect {
