@@ -1,5 +1,5 @@
 //! The root component, which owns the lab. It forwards user actions and browser events, performs the effects, and runs the
-//! frame loop. Frames are requested only while something moves.
+//! frame loop. Frames stop once the lab needs no more: see `Lab::needs_frame`.
 
 pub(crate) mod announcer;
 pub(crate) mod arrival;
@@ -503,22 +503,21 @@ impl Shell {
         let budget_ms =
             if self.handle.read().is_replaying_script() { SCRIPT_REPLAY_BUDGET_MS } else { FRAME_BUDGET_MS };
         let mut has_time = || platform::clock_ms() - began < budget_ms;
-        let look = self.handle.read().look();
         self.handle.write().workspace.clock.paces_snapshots = true;
         let effects = self.handle.write().tick(passed, &mut has_time);
-        self.frame_rate.dirty |= !effects.is_empty() || look != self.handle.read().look();
+        self.frame_rate.dirty |= self.handle.read().has_changed();
         self.perform(ctx, effects);
 
-        let moves = self.handle.read().is_animating();
-        // The latency meter follows a drag even while the run is paused.
-        let is_holding = self.handle.read().is_holding();
+        // A drag counts as motion, because the latency meter follows it even while the run is paused.
+        let (moves, is_holding) = (self.handle.read().is_moving(), self.handle.read().is_holding());
+        let is_last = !self.handle.read().needs_frame();
         self.frame_rate.dirty |= !is_holding && self.news != self.handle.read().news();
-        let renders_panels = self.frame_rate.should_render(moves || is_holding, at_ms, platform::clock_ms());
+        let renders_panels = self.frame_rate.should_render(moves, is_last, at_ms, platform::clock_ms());
         if renders_panels {
             self.handle.write().take_snapshot();
             self.news = self.handle.read().news();
         }
-        let is_just_playing = moves && self.handle.read().clock().playing && !is_holding;
+        let is_just_playing = self.handle.read().clock().playing && !is_holding;
         let renews_all = self.frame_rate.should_renew_busy_maps(is_just_playing && !renders_panels, at_ms);
         let mut changed = renders_panels;
         for host in self.maps.iter_mut().filter(|host| renews_all || !host.is_busy()) {
@@ -538,7 +537,7 @@ impl Shell {
         self.moving.show(&self.handle.read());
 
         let waits = self.live_region.unsaid.is_some() || self.focus.is_some() || self.show.is_some();
-        if moves || is_holding || self.frame_rate.settles() || waits {
+        if !is_last || self.frame_rate.is_held() || waits {
             self.ask_for_frame(ctx);
         }
         changed || self.focus.is_some() || self.show.is_some()

@@ -64,7 +64,6 @@ pub(super) fn staged(slide: Slide, workspace: &Workspace) -> Slide {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenes::course;
     use netsplit_sim::action::Action;
     use netsplit_sim::ids::{NodeId, SiteId};
     use netsplit_sim::sites::SiteAction;
@@ -77,17 +76,7 @@ mod tests {
     use crate::shell::tests::{page, play_on, settle};
     use crate::stepper::Start;
     use crate::trade::table::Table;
-    use crate::trade::tests::try_remedies;
-
-    fn does(lab: &mut Lab, action: impl FnOnce(&mut Lab)) {
-        lab.apply(action);
-        // A press just after a question is ignored, because a remote may bounce.
-        for _ in 0..8 {
-            settle(lab);
-            lab.tick(100.0, &mut || true);
-        }
-        settle(lab);
-    }
+    use crate::trade::tests::{try_remedies, until_idle};
 
     fn three_cities(mode: &str) -> Lab {
         let mut lab = page("#/example/three-cities");
@@ -97,8 +86,7 @@ mod tests {
         lab
     }
 
-    fn table(lab: &mut Lab) -> Option<Table> {
-        try_remedies(lab);
+    fn table(lab: &Lab) -> Option<Table> {
         lab.trade.table(lab.run(Side::A))
     }
 
@@ -108,7 +96,7 @@ mod tests {
             lab.apply(|lab| lab.present.add_open_run(&mut lab.workspace, &lab.guided));
         }
         let mut class = page(&format!("#/present/{}", list::write(lab.present.list())));
-        does(&mut class, |_| {});
+        until_idle(&mut class, |_| {});
         class
     }
 
@@ -121,7 +109,7 @@ mod tests {
             assert!(
                 class.present.step() == Step::Revealed || table(class).is_none() && !class.shows_meters()
             );
-            does(class, Lab::advance_slide);
+            until_idle(class, Lab::advance_slide);
         }
         panic!("the slide doesn't end");
     }
@@ -143,21 +131,22 @@ mod tests {
             lab.choose_in_sentence(Phrase::Replication, "multi-leader");
             try_remedies(&mut lab);
             play_on(&mut lab, 12_000);
-            let (saved, mut class) = (table(&mut lab).expect("it is open"), present(&mut lab));
+            try_remedies(&mut lab);
+            let (saved, mut class) = (table(&lab).expect("it is open"), present(&mut lab));
             assert_eq!(class.present.showing().change.as_ref(), Some(&saved.designs));
             assert_eq!(class.present.asked_at(), last_fault.unwrap_or(lab.run(Side::A).session.now()));
             assert_eq!(class.run(Side::A).cut_links().next().is_some(), has_faults);
             assert!(class.page().mode.slide.hides_load, "it would give the answer away");
             reveal(&mut class);
-            assert_eq!(table(&mut class).as_ref(), Some(&saved));
+            assert_eq!(table(&class).as_ref(), Some(&saved));
             assert!(!class.trade.has_button());
-            does(&mut class, Lab::rewind_slide);
-            assert!(class.present.hides() && table(&mut class).is_none());
+            until_idle(&mut class, Lab::rewind_slide);
+            assert!(class.present.hides() && table(&class).is_none());
             reveal(&mut class);
             for press in [Lab::advance_slide, Lab::rewind_slide] {
-                does(&mut class, press);
+                until_idle(&mut class, press);
             }
-            assert_eq!((class.present.at(), table(&mut class)), (Some(0), Some(saved)));
+            assert_eq!((class.present.at(), table(&class)), (Some(0), Some(saved)));
         }
     }
 
@@ -167,34 +156,16 @@ mod tests {
         let crashed = lab.run(Side::A).session.now();
         lab.act(Action::Crash(NodeId(0)));
         play_on(&mut lab, 4_000);
-        does(&mut lab, |lab| lab.open_steps(Start::Step(3)));
+        until_idle(&mut lab, |lab| lab.open_steps(Start::Step(3)));
         let mut class = present(&mut lab);
         let place =
             |lab: &Lab| (lab.stepper.current().map(|(_, index)| index), lab.run(Side::A).session.now());
         assert_eq!(place(&class), (None, crashed));
         reveal(&mut class);
         assert_eq!(place(&class), place(&lab));
-        does(&mut class, Lab::advance_slide);
+        until_idle(&mut class, Lab::advance_slide);
         assert_eq!((class.present.at(), place(&class)), (Some(1), (None, crashed)));
-        does(&mut class, Lab::rewind_slide);
+        until_idle(&mut class, Lab::rewind_slide);
         assert_eq!((class.present.at(), place(&class)), (Some(0), place(&lab)));
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn every_table_of_a_lesson_is_hidden_at_first_and_final_at_the_end() {
-        let lessons =
-            course::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/course").as_ref()).unwrap();
-        let slides = lessons.into_iter().flat_map(|lesson| lesson.questions).map(|question| question.slide);
-        let slides: Vec<Slide> = slides.filter(|slide| link::of(slide).get(BEFORE).is_some()).collect();
-        assert!(slides.len() >= 4);
-        for slide in slides {
-            let mut class = page(&format!("#/present/{}", list::write(std::slice::from_ref(&slide))));
-            does(&mut class, |_| {});
-            let change = class.present.showing().change.clone().expect("the designs differ");
-            reveal(&mut class);
-            let table = table(&mut class).unwrap_or_else(|| panic!("{} has no table", slide.title));
-            assert!(!table.is_counting && table.designs == change && change[0] != "Before", "{table:?}");
-        }
     }
 }

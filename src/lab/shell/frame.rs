@@ -15,11 +15,43 @@ use crate::workspace::Workspace;
 
 /// The most real time that one frame counts for. After the tab was hidden, the run continues instead of jumping ahead.
 const LONGEST_FRAME_MS: f64 = 100.0;
+/// Frames stop after this many in a row in which nothing happened. Features tick in a fixed order, so work that one leaves
+/// for an earlier one shows only in the following frame.
+const QUIET_FRAMES: u8 = 3;
+
+/// Records what the latest frames did, so that no feature has to ask for a frame.
+#[derive(Default)]
+pub(super) struct Activity {
+    /// The number of frames since the last action, motion or change.
+    quiet_frames: u8,
+    has_changed: bool,
+}
 
 impl Lab {
     /// `real_ms` have passed since the last frame. `has_time` returns whether this frame may do more work.
     pub fn tick(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) -> Vec<Effect> {
-        let real_ms = real_ms.clamp(0.0, LONGEST_FRAME_MS);
+        let (was_moving, look) = (self.is_moving(), self.look());
+        self.tick_features(real_ms.clamp(0.0, LONGEST_FRAME_MS), has_time);
+        self.workspace.record_undo_step();
+        let effects = self.workspace.out.take_effects();
+        let has_changed = !effects.is_empty() || look != self.look();
+        let quiet_frames =
+            if was_moving || has_changed { 0 } else { self.activity.quiet_frames.saturating_add(1) };
+        self.activity = Activity { quiet_frames, has_changed };
+        effects
+    }
+
+    /// Whether the page has to run another frame, even without any input.
+    pub fn needs_frame(&self) -> bool {
+        self.is_moving() || self.activity.quiet_frames < QUIET_FRAMES
+    }
+
+    /// Whether the last frame changed something that the panels should show immediately.
+    pub fn has_changed(&self) -> bool {
+        self.activity.has_changed
+    }
+
+    fn tick_features(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
         self.workspace.clock.clock_ms += real_ms;
         self.advance_playhead(real_ms, has_time);
         self.deliver_events();
@@ -56,8 +88,6 @@ impl Lab {
             workspace.verify_pair();
         }
         self.deliver_events();
-        self.workspace.record_undo_step();
-        self.workspace.out.take_effects()
     }
 
     fn advance_playhead(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
@@ -109,8 +139,7 @@ impl Lab {
         self.workspace.runs.all().map(|run| run.account.news).sum()
     }
 
-    /// The page draws its panels in the frame in which this changes, because no more frames may follow.
-    pub fn look(&self) -> impl PartialEq + use<> {
+    fn look(&self) -> impl PartialEq + use<> {
         let link = self.share.card().map(|card| card.address.clone());
         (self.clock().playing, self.clock().rebuilding, self.trade.look(), link, self.page().mode.has_pin)
     }
@@ -136,8 +165,13 @@ impl Lab {
         }
     }
 
-    /// Whether anything would change in the next frame without any input.
-    pub fn is_animating(&self) -> bool {
+    /// Whether the user or the lab is in the middle of something that takes many frames.
+    pub fn is_moving(&self) -> bool {
+        self.is_animating() || self.is_holding()
+    }
+
+    /// Whether the lab is in the middle of something that takes many frames.
+    pub(crate) fn is_animating(&self) -> bool {
         let Workspace { runs, clock, page, .. } = &self.workspace;
         let side = runs.shown_side();
         clock.playing

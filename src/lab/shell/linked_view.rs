@@ -152,7 +152,6 @@ impl Lab {
     /// Opens the followed request or the stepper of a slide, when the presentation has come to it.
     pub(super) fn explain_slide(&mut self) {
         let Some(view) = self.present.take_explanation(&self.workspace) else { return };
-        // The frame that ended playback may be the last one, so nothing is left for the next.
         self.follow.dismiss();
         self.deliver_events();
         self.follow_linked_request(&view);
@@ -160,8 +159,6 @@ impl Lab {
         if view.get(suffix::BEFORE).is_some() {
             self.trade.open_link(&self.workspace.runs[Side::A], &view);
         }
-        self.deliver_events();
-        self.tick_follow(&mut || true);
     }
 
     fn follow_linked_request(&mut self, view: &Suffix) {

@@ -29,6 +29,7 @@ pub use self::downloads::Download;
 use self::downloads::{Deferred, TEACHING_TOOLS, TeachingTools};
 pub use self::exits::Exit;
 use self::exits::LeftAssignment;
+use self::frame::Activity;
 use self::sharding_code::SHARDING;
 pub use self::sharding_code::provide_sharding;
 use crate::all_modes::AllModes;
@@ -113,6 +114,7 @@ pub struct Lab {
     pub announcer: Announcer,
     teaching_tools: Option<&'static TeachingTools>,
     awaits_scripting: Option<Deferred>,
+    activity: Activity,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -235,6 +237,7 @@ impl Lab {
             announcer: Announcer::new(preferences.verbosity),
             teaching_tools,
             awaits_scripting: None,
+            activity: Activity::default(),
         };
         lab.invalidate(Side::A);
         if is_open {
@@ -250,6 +253,7 @@ impl Lab {
 
     /// Runs an action once for each side that it is for, and returns the effects that the page has to perform.
     pub fn dispatch(&mut self, to: To, action: &dyn Fn(&mut Self, Side)) -> Vec<Effect> {
+        self.activity = Activity::default();
         let one = [to.side(self)];
         let sides = match to {
             To::Chosen => self.workspace.runs.chosen().all(),

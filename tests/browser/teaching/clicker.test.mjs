@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { assertClean, closePage, hurry, openPage, useSite } from '../support/harness.mjs';
-import { control, openPresent, settled } from '../support/lab.mjs';
+import { control, openPresent, play, settled } from '../support/lab.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
@@ -28,29 +29,67 @@ async function press(page, key) {
   await settled(page);
 }
 
-test('a lesson from the Teach page opens on its first slide, and a clicker leads to its end and back', async () => {
-  const page = await openPage(site.browser, `${site.server.url}teach/`, LAPTOP);
-  const own = 'scene.news~Mine~~3~cluster~0~~~~outcome~0';
-  await page.evaluate(([key, list]) => localStorage.setItem(key, list), [STORED, own]);
+const table = (page) => page.locator('[data-designs="final"]');
+
+/** Adds a slide that ends on the table of two designs, and checks that the keys alone lead to that table. */
+async function presentOwnSlide(page) {
+  await hurry(page, 30);
+  await page.locator('[data-link="n1-n3"]').press('Enter');
+  await play(page, true);
+  await control(page, 'trade').filter({ hasText: 'Keep serving' }).press('Enter');
+  const saved = await table(page).textContent();
+  await openPresent(page);
+  await control(page, 'present-add').click();
+  await control(page, 'entry-question').fill('What does this cost?');
+  for (const keys of [['F5', 'PageDown', 'PageDown'], ['PageUp', 'PageDown']]) {
+    for (const key of keys) {
+      await expect(page.locator('[data-designs]')).toHaveCount(['F5', 'PageUp'].includes(key) ? 1 : 0);
+      await page.keyboard.press(key);
+    }
+    await expect(table(page)).toHaveText(saved);
+  }
+  await page.keyboard.press('Escape');
+}
+
+/** The table with which the current slide ends, if it is at its end. In chapter 1's lesson, only the scenes have none. */
+async function ending(page) {
+  const isAtEnd = /^(Next|The end)$/.test(await control(page, 'present-next').innerText());
+  return isAtEnd && await page.locator('.wall-scene, .guided').count() === 0 ? table(page).textContent() : undefined;
+}
+
+test('a clicker leads through the user’s slide and chapter 1’s lesson to each saved ending, and back', async () => {
+  const page = await openPage(site.browser, site.url, LAPTOP);
+  await presentOwnSlide(page);
+  const own = await page.evaluate((key) => localStorage.getItem(key), STORED);
+  await page.goto(`${site.server.url}teach/`);
   await page.locator('.lesson-rows').getByRole('link', { name: 'Present', exact: true }).first().click();
   const [first, slides] = await place(page);
   assert.equal(first, 1);
   assert.equal(await page.locator('.present-panel, [data-right], [data-notice]').count(), 0);
 
   await hurry(page, 30);
-  const seen = new Set();
+  const [seen, endings] = [new Set(), new Map()];
   // Playwright's isEnabled() also reads aria-disabled, which the button has for a moment after each question.
   while (await page.locator('.present-next:enabled').count()) {
     seen.add((await place(page))[0]);
     await press(page, 'PageDown');
+    const text = await ending(page);
+    if (text) endings.set((await place(page))[0], text);
   }
-  assert.equal(seen.size, slides);
+  assert.deepEqual([seen.size, new Set(endings.values()).size], [slides, 5]);
   assert.equal(await control(page, 'present-next').innerText(), 'The end');
 
   await page.reload();
   assert.deepEqual(await place(page), [slides, slides]);
   assert.equal(await page.locator('[data-right]').count(), 0, 'a reload hides the answer again');
-  while (await control(page, 'present-back').isEnabled() || (await place(page))[0] > 1) await press(page, 'PageUp');
+  endings.delete(slides);
+  while (await control(page, 'present-back').isEnabled() || (await place(page))[0] > 1) {
+    await press(page, 'PageUp');
+    const [slide] = await place(page);
+    if (endings.has(slide)) await expect(table(page)).toHaveText(endings.get(slide));
+    endings.delete(slide);
+  }
+  assert.equal(endings.size, 0);
 
   await page.keyboard.press('Escape');
   await control(page, 'present-keep').waitFor();

@@ -13,6 +13,8 @@ use crate::present::views::elections;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{packed_scenes, page};
 use crate::shell::{Lab, To};
+use crate::trade::table::Table;
+use crate::trade::tests::until_idle;
 use crate::units::SPEEDS;
 
 /// Runs an action and returns its announcements.
@@ -157,48 +159,55 @@ fn lessons() -> Vec<String> {
     slides.map(|slides| format!("#/present/{}", list::write(&slides.collect::<Vec<_>>()))).collect()
 }
 
-/// Presses a key of the remote, and runs frames until playback stops.
-fn click(lab: &mut Lab, key: fn(&mut Lab)) -> (Option<usize>, Step, u64, bool) {
-    say(lab, key);
-    for frame in 0.. {
-        lab.tick(100.0, &mut || true);
-        if !(lab.clock().playing || lab.clock().rebuilding || lab.is_holding()) {
-            break;
-        }
-        assert!(frame < 70, "no stop within seven seconds");
+/// What the class sees once the page is idle.
+#[derive(Debug, PartialEq)]
+struct Screen {
+    place: (Option<usize>, Step),
+    hash: u64,
+    is_decided: bool,
+    table: Option<Table>,
+}
+
+/// Presses a key of the remote, and gives the page no other input.
+fn click(lab: &mut Lab, key: fn(&mut Lab)) -> Screen {
+    until_idle(lab, key);
+    Screen {
+        place: seen(lab),
+        hash: lab.run(Side::A).session.hash(),
+        is_decided: lab.present.is_decided(&lab.workspace, &lab.guided),
+        table: lab.trade.table(lab.run(Side::A)),
     }
-    (
-        lab.present.at,
-        lab.present.step,
-        lab.run(Side::A).session.hash(),
-        lab.present.is_decided(&lab.workspace, &lab.guided),
-    )
+}
+
+fn start(lab: &mut Lab) {
+    lab.present.start_list(&mut lab.workspace, &mut lab.guided);
 }
 
 #[test]
 #[ignore = "slow"]
-fn the_remote_steps_through_every_lesson_and_back_to_the_same_states() {
+fn the_remote_steps_through_every_lesson_to_each_saved_ending_and_back() {
+    let mut tables = 0;
     for lesson in lessons() {
         let mut lab = page(&lesson);
-        let mut seen = vec![click(&mut lab, |lab| {
-            lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
-        })];
-        while !(lab.present.is_decided(&lab.workspace, &lab.guided) && lab.present.next_run().is_none()) {
-            seen.push(click(&mut lab, |lab| {
-                lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
-            }));
+        let mut seen = vec![click(&mut lab, start)];
+        while !(lab.is_slide_done() && lab.present.next_run().is_none()) {
+            let screen = click(&mut lab, Lab::advance_slide);
             assert_eq!(lab.present.caption(&lab.workspace).is_some(), !lab.present.hides());
             assert_eq!(lab.workspace.out.notices(), []);
+            let designs = lab.present.showing.change.as_ref().filter(|_| screen.is_decided);
+            assert_eq!(screen.table.as_ref().map(|table| &table.designs), designs, "{:?}", screen.place);
+            if let Some(table) = &screen.table {
+                assert!(!table.is_counting && table.designs[0] != "Before", "{table:?}");
+                tables += 1;
+            }
+            seen.push(screen);
         }
-        assert_eq!(seen.iter().filter(|(.., is_decided)| *is_decided).count(), lab.present.list.len());
+        assert_eq!(seen.iter().filter(|screen| screen.is_decided).count(), lab.present.list.len());
         for expected in seen.into_iter().rev().skip(1) {
-            assert_eq!(
-                click(&mut lab, |lab| lab
-                    .apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided))),
-                expected
-            );
+            assert_eq!(click(&mut lab, Lab::rewind_slide), expected);
         }
     }
+    assert!(tables >= 4);
 }
 
 #[test]
@@ -206,15 +215,10 @@ fn the_remote_steps_through_every_lesson_and_back_to_the_same_states() {
 fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
     for lesson in lessons() {
         let mut lab = page(&lesson);
-        click(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
-        say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
-        assert_eq!(
-            click(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)))
-                .1,
-            Step::Asked
-        );
-        let planned =
-            click(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
+        click(&mut lab, start);
+        say(&mut lab, Lab::advance_slide);
+        assert_eq!(click(&mut lab, Lab::advance_slide).place.1, Step::Asked);
+        let planned = click(&mut lab, Lab::advance_slide);
         say(&mut lab, |lab| {
             _ = lab.act(netsplit_sim::action::Action::Isolate(netsplit_sim::ids::NodeId(0).into()));
         });
@@ -224,10 +228,7 @@ fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
                 && lab.present.caption(&lab.workspace).is_none()
                 && !lab.present.is_decided(&lab.workspace, &lab.guided)
         );
-        assert_eq!(
-            click(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided))),
-            planned
-        );
+        assert_eq!(click(&mut lab, Lab::advance_slide), planned);
     }
 }
 

@@ -22,6 +22,7 @@ use crate::page::job_queue::JobQueue;
 use crate::results::status::result::Headline;
 use crate::results::why::tests::{ASHBURN, ASYNCHRONOUS, TOKYO, failed_over, heal, isolate, three_cities};
 use crate::run::side::Side;
+use crate::shell::To;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, play_to, settle};
 use crate::worker::{Task, Worker, report_bytes, report_of, task_bytes, task_of};
@@ -42,21 +43,45 @@ pub(crate) fn run_trials(lab: &mut Lab) -> Vec<Vec<String>> {
         let (effects, before) = (lab.tick(0.0, &mut || true), tasks.len());
         for effect in effects {
             let Effect::Work(queue, task) = effect else { continue };
-            let (mut worker, Task::Try { links, .. }) = (Worker::default(), &task) else { continue };
+            let Task::Try { links, .. } = &task else { continue };
             tasks.push(links.clone());
-            worker.begin(task_of(&task_bytes(&task)).expect("it is a task"));
-            while worker.is_busy() {
-                for report in worker.work() {
-                    lab.apply(|lab| {
-                        lab.on_report(queue, report_of(&report_bytes(&report)).expect("it is a report"));
-                    });
-                }
-            }
+            work(&task, |report| {
+                lab.apply(|lab| lab.on_report(queue, report_of(report).expect("it is a report")))
+            });
         }
         if tasks.len() == before && !lab.trade.is_preparing() && !lab.clock().rebuilding {
             return tasks;
         }
     }
+}
+
+/// Does a task as a worker would, and passes on each encoded report.
+fn work(task: &Task, mut send: impl FnMut(&[u8])) {
+    let mut worker = Worker::default();
+    worker.begin(task_of(&task_bytes(task)).expect("it is a task"));
+    while worker.is_busy() {
+        worker.work().iter().for_each(|report| send(&report_bytes(report)));
+    }
+}
+
+/// Performs an action, and then runs the trials, and only the frames that the page would run without further input.
+pub(crate) fn until_idle(lab: &mut Lab, action: impl Fn(&mut Lab)) {
+    let mut effects = lab.dispatch(To::A, &|lab, _| action(lab));
+    for _ in 0..80 {
+        for effect in std::mem::take(&mut effects) {
+            let Effect::Work(queue @ JobQueue::Trials(_), task) = effect else { continue };
+            work(&task, |report| {
+                let receive =
+                    |lab: &mut Lab, _| lab.on_report(queue, report_of(report).expect("it is a report"));
+                effects.extend(lab.dispatch(To::A, &receive));
+            });
+        }
+        if !lab.needs_frame() {
+            return;
+        }
+        effects.extend(lab.tick(100.0, &mut || true));
+    }
+    panic!("the frames don't stop within eight seconds");
 }
 
 /// The button's label, or nothing.

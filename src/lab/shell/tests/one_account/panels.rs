@@ -68,14 +68,13 @@ impl Panels {
     }
 
     pub(super) fn frame(&mut self, lab: &mut Lab) {
-        let look = lab.look();
         lab.workspace.clock.paces_snapshots = true;
-        let has_effects = !lab.tick(FRAME_MS, &mut || true).is_empty();
+        lab.tick(FRAME_MS, &mut || true);
         let is_due = lab.is_animating() && lab.clock().clock_ms - self.drawn_ms >= PANELS_EVERY_MS;
-        if has_effects || is_due || look != lab.look() || self.news != lab.news() {
+        if lab.has_changed() || is_due || self.news != lab.news() {
             self.draw(lab);
         }
-        // No further frame follows.
+        // The regular redraws have ended.
         if !lab.is_animating() && self.drawn != latest(lab) {
             self.problem =
                 Some(format!("The panels still show {:?}, and not {:?}.", self.drawn, latest(lab)));

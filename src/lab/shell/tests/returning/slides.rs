@@ -16,7 +16,9 @@ const QUESTION: &str = "What happens next?";
 fn does(lab: &mut Lab, action: impl Fn(&mut Lab)) -> Vec<Effect> {
     let effects = lab.dispatch(To::A, &|lab, _| action(lab));
     settle(lab);
-    lab.tick(0.0, &mut || true);
+    for _ in 0..2 {
+        lab.tick(0.0, &mut || true);
+    }
     effects
 }
 
@@ -128,7 +130,7 @@ fn a_request_after_a_fault_appears_at_the_stop_and_survives_editing() {
     does(&mut lab, |lab| lab.follow_request(Choice::Latest(ClientId(0))));
     let mut slide = ask(&mut lab);
     advance(&mut slide);
-    while slide.is_animating() {
+    while slide.needs_frame() {
         slide.tick(100.0, &mut || true);
     }
     assert!(slide.follow.trace().is_some());
