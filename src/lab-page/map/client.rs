@@ -77,10 +77,13 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
                 { rect("halo", area(3.0), corner + 3.0) }{ rect("body", area(0.0), corner) }
             </g>
             <g aria-hidden="true">{ heading }</g>
-            { label }
-            if let Some((label, call)) = &mark.button {
-                { send_button(mark, label, *call, Rect::new(body.right() - BUTTON.0 - 5.0, body.centre().y - BUTTON.1 / 2.0, BUTTON.0, BUTTON.1), handle) }
-            }
+            // As many children as in a client's card, so that the focus stays when one replaces the other.
+            <>
+                { label }
+                if let Some((label, call)) = &mark.button {
+                    { send_button(mark, label, *call, Rect::new(body.right() - BUTTON.0 - 5.0, body.centre().y - BUTTON.1 / 2.0, BUTTON.0, BUTTON.1), handle) }
+                }
+            </>
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
                 { menu_button(Target::Endpoint(mark.client.into()), &endpoint.name, button, handle) }
             }

@@ -59,7 +59,7 @@ pub(super) fn card(
                 { results(values, inner.right(), inner.width - 23.0 - text_width(&name, 16.0)) }
                 { for values.cache.iter().map(|one| cache(one, Rect::new(inner.x, 19.0, inner.width, CACHE_ROW - 4.0))) }
             </g>
-            { for values.buttons.iter().enumerate().map(button) }
+            <>{ for values.buttons.iter().enumerate().map(button) }</>
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
                 { menu_button(target, &endpoint.name, Point::new(body.right(), body.y), handle) }
             }

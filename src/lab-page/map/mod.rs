@@ -1,4 +1,7 @@
 //! The map, in layers: links at the bottom, then the canvas of messages, then the endpoints. One unit is one CSS pixel.
+//!
+//! Yew matches children by key only if all of them have one, and otherwise by their position from the end. So each list here
+//! has a parent of its own. A list that shared its parent would rebuild its siblings as it grew, and they would lose the focus.
 
 pub(crate) mod background;
 pub(crate) mod canvas;
@@ -130,11 +133,11 @@ pub(crate) fn lower_layer(picture: &MapPicture, prefix: &str) -> Html {
             <g class={picture.fades_links.then_some("faded")}>{ for picture.cards.iter().filter_map(pin) }</g>
             <g>{ for picture.ghost.iter().map(ghost) }</g>
             <g class={picture.fades_links.then_some("faded")}>{ for picture.links.iter().filter(|mark| mark.is_cable).map(|mark| link(mark, prefix)) }</g>
-            { for picture.cards.iter().map(|one| site_card(one, prefix)) }
+            <>{ for picture.cards.iter().map(|one| site_card(one, prefix)) }</>
             <g class={(picture.links.len() > LABELLED_LINKS).then_some("dense")}>
                 { for picture.links.iter().filter(|mark| !mark.is_cable).map(|mark| link(mark, prefix)) }
             </g>
-            { for picture.moves.iter().map(moving) }
+            <>{ for picture.moves.iter().map(moving) }</>
             <g>{ for picture.chain.iter().map(summary::arrow) }</g>
         </>
     }
@@ -144,7 +147,7 @@ pub(crate) fn lower_layer(picture: &MapPicture, prefix: &str) -> Html {
 pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
     html! {
         <>
-            { for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }
+            <>{ for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }</>
             <g aria-hidden="true">{ for picture.value_arrows.iter().map(values::arrow) }{ for picture.value_arrows.iter().filter_map(values::on_arrow) }</g>
             <g display={picture.hides_clients.then_some("none")}>
                 { for picture.clients.iter().map(|mark| match &mark.card {
@@ -152,11 +155,11 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
                     None => client(mark, picture, prefix, handle),
                 }) }
             </g>
-            { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
-            { for picture.faults.iter().map(fault::tag) }
-            { for picture.raised_pins.iter().copied().map(pin_head) }
+            <>{ for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }</>
+            <>{ for picture.faults.iter().map(fault::tag) }</>
+            <>{ for picture.raised_pins.iter().copied().map(pin_head) }</>
             { election::layer(picture) }
-            { for picture.tolerance.iter().map(summary::tolerance) }
+            <>{ for picture.tolerance.iter().map(summary::tolerance) }</>
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
             // A map of the world has no scale that is right everywhere.
             if !picture.is_tiled && picture.scale.0 > 0.0 && (picture.cards.is_empty() || picture.inside.is_some()) { { scale(picture) } }

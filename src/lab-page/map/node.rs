@@ -58,7 +58,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
     html! {
         <g key={id.clone()} {class} transform={translate(endpoint.at)}>
             // Outside the button, because a button's label would have to repeat all of its visible text.
-            { for tile.map(|(tile, code)| (code.tile)(mark, tile)) }
+            <>{ for tile.map(|(tile, code)| (code.tile)(mark, tile)) }</>
             <g {id} data-node={endpoint.name.clone()} role="button" data-state={mark.state.map(ReplicaState::id)}
                 data-voted={mark.vote.as_ref().and_then(|vote| vote.candidate.clone())}
                 data-leads={mark.leads.to_string()} data-values={mark.values.to_string()}
@@ -85,7 +85,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                     { load(mark, picture) }
                 </g>
             }
-            { for mark.shown.iter().map(|shown| values::at_node(mark, shown, picture.detail)) }
+            <>{ for mark.shown.iter().map(|shown| values::at_node(mark, shown, picture.detail)) }</>
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
                 { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, corner, handle) }
             }

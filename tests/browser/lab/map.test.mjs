@@ -83,6 +83,37 @@ test('a drag shows the limiting round trip before and after, as an estimate unti
   await closePage(page);
 });
 
+/** Presses an arrow key 40 times, with a frame after each. Returns the number of the press that lost the focus, if any did. */
+const moveFocused = (page, key) => page.evaluate(async (key) => {
+  const node = document.activeElement;
+  for (let press = 1; press <= 40; press++) {
+    node.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    await new Promise(requestAnimationFrame);
+    if (document.activeElement !== node) return press;
+  }
+  return undefined;
+}, key);
+
+test('a node keeps the focus wherever the keyboard moves it', async () => {
+  const page = await open(world(SYNCHRONOUS));
+  const moving = page.locator('.site.moving');
+  for (const name of ['n1', 'n2', 'n3']) {
+    const node = page.locator(`[data-node="${name}"]`);
+    await node.focus();
+    for (const [key, end] of [['ArrowLeft', 'Escape'], ['ArrowUp', 'Escape'], ['ArrowDown', 'Escape'], ['ArrowRight', 'Enter']]) {
+      await page.keyboard.press('Enter');
+      const start = await moving.getAttribute('transform');
+      assert.equal(await moveFocused(page, key), undefined, `${name}, ${key}`);
+      assert.notEqual(await moving.getAttribute('transform'), start);
+      await page.keyboard.press(end);
+      await expect(moving).toHaveCount(0);
+      await expect(node).toBeFocused();
+    }
+  }
+  assertClean(page);
+  await closePage(page);
+});
+
 test('the map grows with the screen, and its words stay inside their cards on a phone', async () => {
   const widths = [];
   for (const [width, height] of [[1280, 720], [1920, 1080], [390, 844]]) {
