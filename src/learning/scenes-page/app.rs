@@ -59,8 +59,6 @@ pub enum Reaction {
 
 pub(crate) struct App<P> {
     playthrough: Playthrough<P>,
-    /// Whether the screen is black, so that a class looks at its teacher.
-    is_black: bool,
     /// Whether the reader has paused the loop that plays while a beat waits.
     is_paused: bool,
     tall: bool,
@@ -137,7 +135,6 @@ impl<P: Staged> Component for App<P> {
         }
         let mut app = Self {
             playthrough,
-            is_black: false,
             is_paused: false,
             tall: browser::is_tall(),
             next: None,
@@ -220,7 +217,6 @@ impl<P: Staged> Component for App<P> {
                 if let Some(place) = browser::element(browser::CHECKLIST) {
                     { create_portal(checklist(dialogue.scene, dialogue.beat, is_through, &link.callback(|()| Msg::Restart)), place) }
                 }
-                if self.is_black { <div class="black"></div> }
             </>
         }
     }
@@ -254,10 +250,6 @@ impl<P: Staged> App<P> {
     /// One key goes forward and one back, as on a clicker. Digits choose a button.
     fn key(&mut self, ctx: &Context<Self>, key: &KeyboardEvent) -> bool {
         let name = key.key();
-        if matches!(name.as_str(), "." | "b" | "B") || self.is_black {
-            self.is_black = !self.is_black;
-            return true;
-        }
         if let Some(press) = self.playthrough.player().key_press(&name) {
             key.prevent_default();
             ctx.link().send_message(Msg::Press(press));

@@ -128,10 +128,10 @@ journey('the search loads on demand, shows several kinds of results, and works b
   const page = await openPage(browser, `${server.url}book/1/latency/`, { prepare: (page) => page.on('request', (request) => asked.push(request.url())) });
   await page.locator('#steps [data-step]').waitFor();
   assert.ok(!asked.some((url) => url.includes('search')));
-  // These letters and digits are also a scene's keys.
+  // Digits are also a scene's keys.
   await page.getByRole('searchbox').pressSequentially('zzqb1');
   await page.getByText('Nothing found for “zzqb1”').waitFor();
-  assert.equal(await page.locator('.black').count(), 0);
+  await page.locator('[data-control="previous-step"]:disabled').waitFor({ state: 'attached' });
   await page.getByRole('searchbox').fill('consensus');
   await page.locator('.site-results a', { hasText: 'Lesson plan' }).first().waitFor();
   assert.ok(new Set(await page.locator('.site-results small').allTextContents()).size >= 3);

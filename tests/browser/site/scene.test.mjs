@@ -146,17 +146,21 @@ test('a scene works without storage', async () => {
   await closePage(page);
 });
 
-test('single-key shortcuts can be turned off', async () => {
+test('single-key shortcuts can be turned off, and the keys that blank a presentation do nothing', async () => {
   const page = await visit('book/1/nines/');
   await page.getByLabel('Single-key shortcuts').uncheck();
   await page.goto(`${site.url}book/1/latency/`);
   await started(page);
-  await page.keyboard.press('b');
+  const question = await page.innerText('.say');
+  await page.keyboard.press('1');
   await drawn(page);
-  assert.equal(await page.locator('.black').count(), 0);
+  assert.equal(await page.innerText('.say'), question);
   await page.evaluate(() => localStorage.setItem('netsplit.shortcuts', 'on'));
-  await page.keyboard.press('b');
-  await page.waitForSelector('.black');
+  for (const key of ['b', '.', 'B']) await page.keyboard.press(key);
+  await drawn(page);
+  await page.getByRole('button', { name: 'About 50' }).click({ trial: true });
+  await page.keyboard.press('1');
+  await page.waitForFunction((question) => document.querySelector('.say').innerText !== question, question);
   await closePage(page);
 });
 
