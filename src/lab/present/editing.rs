@@ -89,24 +89,43 @@ impl Present {
         self.add_slide(out, address.and_then(|address| list::entry(&address, String::new(), String::new())));
     }
 
+    /// Adds the slides of a list's link.
+    pub(crate) fn add_list(&mut self, out: &mut Outbox, text: &str) {
+        let (slides, problems) = list::read(text);
+        list::report(&problems, out);
+        self.add_slides(out, slides);
+    }
+
     pub fn add_slide(&mut self, out: &mut Outbox, slide: Result<Slide, String>) {
-        let runs = self.list.len();
-        if runs + self.to_append().len() >= RUNS {
-            return out.notify(Tone::Bad, texts::list_is_full(RUNS));
-        }
         match slide {
-            Ok(mut entry) => {
-                let title = if entry.title.is_empty() { texts::untitled_run(runs + 1) } else { entry.title };
-                entry.title = list::shortened(&title);
-                out.announce(texts::is_listed(&entry.title));
-                self.change_list(out, |list| {
-                    list.push(entry);
-                    None
-                });
-                self.expanded = Some(runs);
-            }
+            Ok(slide) => self.add_slides(out, vec![slide]),
             Err(problem) => out.notify(Tone::Bad, texts::cant_be_listed(&problem)),
         }
+    }
+
+    /// Adds all of the slides, or none if the list has no room for them.
+    fn add_slides(&mut self, out: &mut Outbox, mut slides: Vec<Slide>) {
+        let runs = self.list.len();
+        if runs + self.to_append().len() + slides.len() > RUNS {
+            return out.notify(Tone::Bad, texts::list_is_full(RUNS));
+        }
+        for (number, slide) in (runs + 1..).zip(&mut slides) {
+            slide.title = if slide.title.is_empty() {
+                texts::untitled_run(number)
+            } else {
+                list::shortened(&slide.title)
+            };
+        }
+        out.announce(match slides.as_slice() {
+            [] => return,
+            [slide] => texts::is_listed(&slide.title),
+            _ => texts::slides_listed(slides.len()),
+        });
+        self.expanded = (slides.len() == 1).then_some(runs);
+        self.change_list(out, |list| {
+            list.extend(slides);
+            None
+        });
     }
 
     /// Adds the run, or both runs of a comparison, as they are now; or the open guided scene.

@@ -5,6 +5,7 @@ use netsplit_sim::time::Span;
 
 use super::link::{self as view, EXPLANATIONS};
 use super::texts;
+use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::Route;
 use crate::page::site_address;
 use crate::page::suffix::Suffix;
@@ -80,6 +81,14 @@ pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
         }
     }
     (list, problems)
+}
+
+/// Shows a notice about the runs that [`read`] has left out.
+pub(super) fn report(problems: &[String], out: &mut Outbox) {
+    if let Some(first) = problems.first() {
+        let more = if problems.len() > 1 { texts::MORE_PROBLEMS } else { "" };
+        out.notify(Tone::Bad, texts::list_incomplete(first, more));
+    }
 }
 
 /// An entry for a pasted link to a run, a comparison, a scene or a guided scene. An empty title is replaced by the scenario's.

@@ -10,6 +10,8 @@ texts! {
     list_is_full(most) = "The list is full: it holds at most {most} slides.";
     untitled_run(number) = "Slide {number}";
     is_listed(title) = "Added {title} to the list";
+    slides_listed(count) = "Added {count} slides to the list";
+    EXAMPLE_HAS_NO_RUN = "the lab has no example at this address. If it compares two designs, open one of its pictures in the lab, and add that run";
     cant_be_listed(problem) = "This can’t be added to the list: {problem}.";
     SLIDE_REMOVED = "Slide removed.";
     STOP_REMOVED = "Stop removed.";

@@ -16,6 +16,7 @@ mod linked_view;
 mod membership;
 mod navigation;
 mod offers;
+mod pasting;
 mod reports;
 mod sharding_code;
 mod stepping;

@@ -43,8 +43,7 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
                         .act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())));
                 }
                 None if address.is_empty() => {}
-                None => handle
-                    .act(move |lab, _| lab.present.add_address(&mut lab.workspace.out, Ok(address.clone()))),
+                None => handle.act(move |lab, _| lab.add_pasted(&address)),
             }
         })
     };

@@ -10,7 +10,7 @@ use netsplit_sim::time::Time;
 use super::{Present, link, texts, timing};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
-use crate::page::outbox::{Outbox, Tone};
+use crate::page::outbox::Outbox;
 use crate::page::route::{Audience, Route};
 use crate::page::suffix::Suffix;
 use crate::present::list::{self, Kind, Slide, View};
@@ -114,10 +114,7 @@ impl Present {
         } else {
             self.stop_presenting(workspace);
         }
-        if let Some(first) = problems.first() {
-            let more = if problems.len() > 1 { texts::MORE_PROBLEMS } else { "" };
-            workspace.out.notify(Tone::Bad, texts::list_incomplete(first, more));
-        }
+        list::report(&problems, &mut workspace.out);
     }
 
     /// With [`Step::Revealed`], the slide opens at its end.

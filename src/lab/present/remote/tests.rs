@@ -5,6 +5,7 @@ use netsplit_scenes::scene::Stage;
 use netsplit_sim::collections::sorting::InOrder;
 
 use super::*;
+use crate::page::outbox::Tone;
 use crate::present::STORED;
 use crate::present::list::Hidden;
 use crate::present::shelf::{Offer, Shelf, offers};

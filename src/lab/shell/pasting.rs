@@ -1,0 +1,97 @@
+//! Turns a pasted address into slides.
+
+use super::{Lab, Preferences};
+use crate::examples;
+use crate::page::route::Route;
+use crate::present::list::Slide;
+use crate::present::texts;
+
+impl Lab {
+    /// Adds a list, an example, a run, a comparison or a scene to the presentation's list.
+    pub fn add_pasted(&mut self, address: &str) {
+        let (present, out) = (&mut self.present, &mut self.workspace.out);
+        let route = Route::parse(address.split_once('#').map_or("", |(_, fragment)| fragment));
+        match (&route, example_of_page(address)) {
+            (Route::Present(list, ..), _) => present.add_list(out, list),
+            (Route::Example(id), _) => present.add_slide(out, example_slide(id)),
+            (Route::Lab, Some(id)) => present.add_slide(out, example_slide(id)),
+            _ => present.add_address(out, Ok(address.to_owned())),
+        }
+    }
+}
+
+/// The id in the address of an example's page, such as `examples/kafka/`.
+fn example_of_page(address: &str) -> Option<&str> {
+    let path = address.split(['?', '#']).next()?.trim_end_matches("index.html").trim_end_matches('/');
+    path.rsplit_once("examples/").map(|(_, id)| id).filter(|id| !id.contains('/'))
+}
+
+/// The slide that the user would get by opening the example, and adding its run.
+fn example_slide(id: &str) -> Result<Slide, String> {
+    if examples::ALL.iter().all(|example| example.id != id) {
+        return Err(texts::EXAMPLE_HAS_NO_RUN.to_owned());
+    }
+    let paused = Preferences { reduced_motion: true, ..Preferences::default() };
+    let mut lab = Lab::new("", &Route::Example(id.to_owned()).print(), &paused);
+    while lab.clock().rebuilding {
+        lab.tick(0.0, &mut || true);
+    }
+    lab.present.add_open_run(&mut lab.workspace, &lab.guided);
+    Ok(lab.present.list().first().cloned().expect("every example fits into a link"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::route::Audience;
+    use crate::present::list::{self, RUNS};
+    use crate::shell::tests::driver::Driver;
+    use crate::shell::tests::{BASE, lab, page, settle};
+
+    #[test]
+    fn an_example_gets_the_same_slide_by_either_address_as_from_the_lab() {
+        for id in ["three-cities", "read-your-own-write"] {
+            let mut opened = page(&format!("#/example/{id}"));
+            settle(&mut opened);
+            opened.present.add_open_run(&mut opened.workspace, &opened.guided);
+            for path in ["lab/#/example/ID", "examples/ID/", "examples/ID/index.html?from=mail#try"] {
+                let mut lab = lab();
+                lab.add_pasted(&(BASE.to_owned() + &path.replace("ID", id)));
+                assert_eq!(
+                    (lab.present.list(), lab.workspace.out.notices()),
+                    (opened.present.list(), &[][..])
+                );
+            }
+        }
+        let mut lab = lab();
+        lab.add_pasted(&format!("{BASE}examples/sync-or-async/"));
+        assert!(lab.present.list().is_empty());
+        assert!(lab.workspace.out.notices()[0].text.contains(texts::EXAMPLE_HAS_NO_RUN));
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn every_example_can_be_pasted() {
+        for example in examples::ALL {
+            assert_eq!(example_slide(example.id).map(|slide| slide.title), Ok(example.title.to_owned()));
+        }
+    }
+
+    #[test]
+    fn a_list_is_added_whole_as_one_step_or_not_at_all() {
+        let slides = list::read("scene.news~News~Who%20knows%3F,guided.leader~Leader~").0;
+        let link = |slides: &[Slide], audience| {
+            format!("{BASE}lab/{}", Route::Present(list::write(slides), 1, audience).print())
+        };
+        let mut lab = lab();
+        for audience in [Audience::Class, Audience::Student] {
+            lab.apply(|lab| lab.add_pasted(&link(&slides, audience)));
+        }
+        assert_eq!(lab.present.list(), [slides.clone(), slides.clone()].concat());
+        lab.undo();
+        assert_eq!(lab.present.list(), slides);
+        lab.add_pasted(&link(&vec![slides[0].clone(); RUNS - 1], Audience::Class));
+        assert_eq!(lab.present.list(), slides);
+        assert_eq!(lab.workspace.out.notices().last().unwrap().text, texts::list_is_full(RUNS));
+    }
+}
