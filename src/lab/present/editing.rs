@@ -43,6 +43,10 @@ impl Present {
         let from = self.work();
         let field = change(&mut self.list);
         self.list.extend(own);
+        // The user may be halfway through typing a title.
+        if field.is_none() {
+            renumber(&mut self.list);
+        }
         self.is_from_link = false;
         self.stored = list::write(&self.list);
         out.push(Effect::Store(STORED, self.stored.clone()));
@@ -189,6 +193,15 @@ impl Present {
 
     pub fn set_preparing(&mut self, preparing: bool) {
         (self.preparing, self.draft, self.shared) = (preparing, None, None);
+    }
+}
+
+/// Gives each slide that has a default title the number of its position.
+fn renumber(list: &mut [Slide]) {
+    for (number, slide) in (1..).zip(list) {
+        if (1..=RUNS).any(|old: usize| slide.title == texts::untitled_run(old)) {
+            slide.title = texts::untitled_run(number);
+        }
     }
 }
 

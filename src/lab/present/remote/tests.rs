@@ -153,6 +153,21 @@ fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
     );
 }
 
+#[test]
+fn default_titles_follow_their_slides_and_the_users_titles_stay() {
+    let mut lab = prepared();
+    say(&mut lab, |lab| lab.present.add_address(&mut lab.workspace.out, Ok(link(13))));
+    let titles = |lab: &Lab| -> Vec<String> {
+        list::read(&lab.present.stored).0.into_iter().map(|slide| slide.title).collect()
+    };
+    say(&mut lab, |lab| lab.present.swap(&mut lab.workspace.out, 0));
+    assert_eq!(titles(&lab), ["Slide 1", "First", "Slide 3"]);
+    say(&mut lab, |lab| lab.present.remove(&mut lab.workspace.out, 0));
+    assert_eq!(titles(&lab), ["First", "Slide 2"]);
+    say(&mut lab, |lab| lab.present.set_title(&mut lab.workspace.out, 0, "Slide 7"));
+    assert_eq!(titles(&lab)[0], "Slide 7", "the user may go on typing");
+}
+
 /// The addresses of the lesson plans, each with all its questions but without its scenes.
 fn lessons() -> Vec<String> {
     let lessons = crate::present::views::tests::LESSONS.iter();
