@@ -40,7 +40,9 @@ export function drawWithResvg(svg) {
  * @returns {Promise<PNG>}
  */
 export async function drawWithChromium(page, svg, { width, height }) {
-  const withFonts = svg.replace(/<\/svg>\s*$/, `<style>${FONT_FACES.join('')}text{font-family:Site!important}</style></svg>`);
+  // Without `geometricPrecision`, a full Chromium fits letters to the pixel grid, unlike its headless shell and resvg.
+  const style = `<style>${FONT_FACES.join('')}text{font-family:Site!important;text-rendering:geometricPrecision}</style>`;
+  const withFonts = svg.replace(/<\/svg>\s*$/, `${style}</svg>`);
   await page.setViewportSize({ width, height });
   await page.setContent(`<body style="margin:0;background:#fff"><img width="${width}" height="${height}" src="data:image/svg+xml;base64,${Buffer.from(withFonts).toString('base64')}">`);
   return PNG.sync.read(await page.screenshot());

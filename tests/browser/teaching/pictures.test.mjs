@@ -11,7 +11,7 @@ import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
-/** The fraction of pixels that may differ. The renderers place letters slightly differently, which changes up to 0.4%. */
+/** The fraction of pixels that may differ. The renderers place letters slightly differently, which changes up to 0.5%. */
 const TOLERANCE = 0.006;
 
 // It has each kind of mark: cuts in both directions, a crash, stale reads and failed requests.
