@@ -131,7 +131,7 @@ impl Lab {
         let changed = opened.filter(|_| is_changed && stored.is_none()).map(|open| open.work.clone());
         self.unfinished.track(&mut self.workspace.out, open);
         if let Some(work) = changed {
-            self.unfinished.store(&mut self.workspace.out, work);
+            self.unfinished.store(&mut self.workspace.out, &work);
         }
         // An attempt's address has no explanation, and the next change would store the attempt without it.
         let is_unexplained = kind == Some(Kind::Attempt) && self.assignments.draft().explanation.is_empty();

@@ -6,9 +6,8 @@ use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
 use crate::page::route::Route;
 
-/// The most attempts at one assignment. Drafts and runs have the same bound.
-pub(crate) const MOST: usize = 5;
-pub(crate) const MOST_BYTES: usize = 200_000;
+const MOST_RUNS: usize = 5;
+const MOST_BYTES: usize = 200_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -95,26 +94,19 @@ pub(super) fn write(list: &[Work]) -> String {
     list.iter().map(Work::write).collect()
 }
 
-/// Puts the work first, drops whatever exceeds the bounds, and returns the text to store.
-pub(super) fn add(list: &mut Vec<Work>, work: Work) -> String {
-    list.retain(|other| !other.is(work.kind, work.id));
-    loop {
-        let alternatives = || list.iter().enumerate().filter(|(_, other)| other.is_alternative_to(&work));
-        // The oldest of the worst goes, so that a few slips can't push out a solution.
-        let worst = alternatives().rev().min_by_key(|(_, other)| other.goals_met).map(|(index, _)| index);
-        let Some(index) = worst.filter(|_| alternatives().count() >= MOST) else { break };
-        list.remove(index);
+/// The list with the work at its start, in place of the entry with the id `replaced`. Only runs are dropped to make room, the oldest
+/// first. `None` if that isn't enough.
+pub(super) fn with(list: &[Work], work: &Work, replaced: Option<u64>) -> Option<Vec<Work>> {
+    let is_replaced =
+        |old: &Work| old.is(work.kind, work.id) || Some(old.id) == replaced && old.is_alternative_to(work);
+    let others = list.iter().filter(|old| !is_replaced(old));
+    let mut list: Vec<Work> = [work].into_iter().chain(others).cloned().collect();
+    let is_run = |work: &Work| work.kind == Kind::Run;
+    while list.iter().filter(|work| is_run(work)).count() > MOST_RUNS || write(&list).len() > MOST_BYTES {
+        let oldest_run = list.iter().rposition(is_run).filter(|index| *index > 0)?;
+        list.remove(oldest_run);
     }
-    list.insert(0, work);
-    loop {
-        let text = write(list);
-        if text.len() <= MOST_BYTES {
-            return text;
-        }
-        // Playing in the lab must not push out homework.
-        let oldest_run = list.iter().rposition(|other| other.kind == Kind::Run);
-        list.remove(oldest_run.unwrap_or(list.len() - 1));
-    }
+    Some(list)
 }
 
 #[cfg(test)]
@@ -145,23 +137,28 @@ mod tests {
         }
     }
 
-    #[test]
-    fn slips_push_out_neither_the_best_attempt_nor_another_assignment() {
-        let mut list = vec![attempt("a", 1, 3), attempt("b", 2, 0)];
-        for id in 10..20 {
-            add(&mut list, attempt("a", id, 1));
-        }
-        assert_eq!(list.iter().map(|work| work.id).collect::<Vec<_>>(), [19, 18, 17, 16, 1, 2]);
+    fn ids(list: &[Work]) -> Vec<u64> {
+        list.iter().map(|work| work.id).collect()
     }
 
     #[test]
-    fn a_full_list_drops_runs_before_attempts() {
-        let address = format!("#/lab/{}", "x".repeat(60_000));
-        let mut list = vec![attempt("a", 1, 0)];
-        for id in 10..15 {
-            let run = Work { kind: Kind::Run, address: address.clone(), ..attempt("a", id, 0) };
-            assert!(add(&mut list, run).len() <= MOST_BYTES);
+    fn a_sixth_run_drops_the_first_but_a_sixth_draft_or_attempt_drops_nothing() {
+        for (kind, kept) in [(Kind::Run, 5), (Kind::Draft, 8), (Kind::Attempt, 8)] {
+            let add = |list: Vec<Work>, id| with(&list, &Work { kind, ..attempt("a", id, 0) }, None);
+            let list = (0..8).try_fold(Vec::new(), add).expect("there is room");
+            assert_eq!(ids(&list), (0..8).rev().take(kept).collect::<Vec<_>>());
         }
-        assert_eq!(list.iter().map(|work| work.id).collect::<Vec<_>>(), [14, 13, 12, 1]);
+    }
+
+    #[test]
+    fn a_full_list_drops_runs_and_then_refuses_new_work() {
+        let large = |kind, id| Work { kind, explanation: "x".repeat(60_000), ..attempt("a", id, 0) };
+        let mut list = vec![large(Kind::Run, 3), large(Kind::Run, 2), large(Kind::Draft, 1)];
+        for (id, kept) in [(4, [4, 3, 1]), (5, [5, 4, 1])] {
+            list = with(&list, &large(Kind::Attempt, id), None).expect("a run makes room");
+            assert_eq!(ids(&list), kept);
+        }
+        assert!(Kind::ALL.into_iter().all(|kind| with(&list, &large(kind, 6), None).is_none()));
+        assert_eq!(ids(&with(&list, &large(Kind::Attempt, 6), Some(4)).expect("it replaces one")), [6, 5, 1]);
     }
 }

@@ -29,7 +29,7 @@ pub struct Unfinished {
     offer: Option<Work>,
     /// Whether the blank that was opened has attempts that need their student's name.
     asks_name: bool,
-    /// Whether the user has been told that the browser refused the open work.
+    /// Whether the user has been told that the open work isn't stored.
     has_warned: bool,
 }
 
@@ -104,12 +104,18 @@ impl Unfinished {
         out.push(Effect::Store(STORED, list::write(&self.list)));
     }
 
-    /// Call it when the browser has refused to store the list. It warns once for each attempt or draft. Playing with a run
-    /// gets no warning, because every visitor with storage turned off would see it at their first gesture.
+    /// Call it when the browser has refused to store the list.
     pub fn report_not_stored(&mut self, out: &mut Outbox) {
-        let is_homework = self.tracked.as_ref().is_some_and(|open| open.work.kind != Kind::Run);
-        if is_homework && !std::mem::replace(&mut self.has_warned, true) {
-            out.notify(Tone::Bad, texts::NOT_STORED);
+        if let Some(kind) = self.tracked.as_ref().map(|open| open.work.kind) {
+            self.warn(out, kind, texts::NOT_STORED);
+        }
+    }
+
+    /// Warns once for each attempt or draft. Playing with a run gets no warning, because every visitor with storage turned off would
+    /// see it at their first gesture.
+    fn warn(&mut self, out: &mut Outbox, kind: Kind, text: &str) {
+        if kind != Kind::Run && !std::mem::replace(&mut self.has_warned, true) {
+            out.notify(Tone::Bad, text);
         }
     }
 
@@ -197,7 +203,7 @@ impl Unfinished {
                 // “Ana” is also the beginning of “Anabel”, whose next letter would replace Ana's entry.
                 let is_taken = is_renamed && stored.is_some();
                 if !is_empty && !is_taken && (open.content != last.content || has_new_grade) {
-                    self.store(out, open.work.clone());
+                    self.store(out, &open.work);
                 }
             }
         }
@@ -205,13 +211,14 @@ impl Unfinished {
     }
 
     /// Stores work in place of the entry that it grew from.
-    pub(crate) fn store(&mut self, out: &mut Outbox, work: Work) {
-        if let Some(id) = self.entry.replace(work.id) {
-            self.list.retain(|old| !(old.id == id && old.is_alternative_to(&work)));
-        }
+    pub(crate) fn store(&mut self, out: &mut Outbox, work: &Work) {
+        let Some(list) = list::with(&self.list, work, self.entry) else {
+            return self.warn(out, work.kind, texts::NO_ROOM);
+        };
+        (self.list, self.entry) = (list, Some(work.id));
         if work.kind == Kind::Run {
             out.push(Effect::Store(STORED_NEW_RUN, "new".to_owned()));
         }
-        out.push(Effect::Store(STORED, list::add(&mut self.list, work)));
+        out.push(Effect::Store(STORED, list::write(&self.list)));
     }
 }

@@ -14,7 +14,7 @@ use crate::run::side::Side;
 use crate::shell::texts::{PROGRESS_NOT_SAVED, SUBMISSIONS_NOT_SAVED};
 use crate::shell::{Exit, Lab};
 use crate::unfinished::STORED;
-use crate::unfinished::texts::NOT_STORED;
+use crate::unfinished::texts::{NO_ROOM, NOT_STORED};
 use crate::{To, compare};
 
 impl Tab {
@@ -335,6 +335,17 @@ fn full_storage_is_reported_once_for_an_attempt_and_not_for_a_run() {
     let mut student = Tab::without_storage(&assignment("Full"));
     assert_eq!([0, 1].map(|node| warns(&mut student, node)), [true, false]);
     assert!(!warns(&mut Tab::without_storage("#/lab"), 0));
+}
+
+#[test]
+fn an_attempt_that_has_no_room_is_reported_and_deletes_nothing() {
+    let link = assignment("No room");
+    let full = format!("draft 1  {link} {}  \n", "x".repeat(199_950 - link.len()));
+    STORAGE.with_borrow_mut(|storage| storage.insert(STORED, full.clone()));
+    let mut student = Tab::open(&link);
+    student.crash(0);
+    assert!(student.lab.workspace.out.notices().iter().any(|notice| notice.text == NO_ROOM));
+    assert_eq!(stored(STORED), Some(full));
 }
 
 /// Whether an action leads to this warning in a browser that refuses every write.
