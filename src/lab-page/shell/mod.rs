@@ -385,6 +385,9 @@ impl Shell {
     }
 
     fn dispatch(&mut self, ctx: &Context<Self>, command: &Request) {
+        if let Some(tools) = lazy::here().filter(|_| !command.follows) {
+            (tools.catch_up_with_tabs)(&mut self.handle.write());
+        }
         // The caption names the message under the pointer, and the band names the key.
         let pointing = |lab: &Lab| (lab.maps[Side::A].pointed_message(), lab.pointing(command.to.side(lab)));
         let pointed = pointing(&self.handle.read());

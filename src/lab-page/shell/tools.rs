@@ -53,6 +53,7 @@ pub(crate) static TOOLS: Tools = Tools {
         lab.add_teaching_tools();
         lab.load_storage(platform::stored);
     },
+    catch_up_with_tabs: |lab| lab.catch_up_with_tabs(platform::stored),
     arrive_outside_assignment: Lab::arrive_outside_assignment,
     resume_presentation: |lab, stored| lab.present.resume_after_reload(&mut lab.workspace, stored),
     try_again: |lab, side| lab.retry_jobs(side),

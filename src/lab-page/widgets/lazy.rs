@@ -49,6 +49,7 @@ pub(crate) struct Tools {
     pub(crate) new_lab: fn(&str, &str, &Preferences) -> Lab,
     /// Gives the lab the teaching tools, and loads their stored data. Calling it again reloads that data.
     pub(crate) add_to_lab: fn(&mut Lab),
+    pub(crate) catch_up_with_tabs: fn(&mut Lab),
     pub(crate) arrive_outside_assignment: fn(&mut Lab),
     pub(crate) resume_presentation: fn(&mut Lab, &str),
     pub(crate) try_again: fn(&mut Lab, Side),

@@ -51,6 +51,8 @@ pub struct Present {
     stored: String,
     /// The older list that the browser still has, while it refuses to store the current one.
     last_saved: Option<String>,
+    /// The list that the browser had when this tab last read it.
+    last_read: String,
     not_saved_notice: Option<usize>,
     /// The index of the slide whose stops and answers are open in the editor.
     expanded: Option<usize>,
@@ -245,8 +247,16 @@ impl Present {
         }
     }
 
+    /// Loads the stored list only if another tab has changed it, because reading a list decodes all of its links.
+    pub(crate) fn catch_up(&mut self, stored: &str) {
+        if std::mem::replace(&mut self.last_read, stored.to_owned()) != stored && stored != self.stored {
+            self.remember(stored);
+        }
+    }
+
     /// Loads the stored list, from the last visit or from another tab.
     pub fn remember(&mut self, stored: &str) {
+        stored.clone_into(&mut self.last_read);
         // Changes that the browser has refused exist only here.
         self.stored = match &mut self.last_saved {
             Some(saved) => {

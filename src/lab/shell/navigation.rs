@@ -14,7 +14,7 @@ use crate::page::suffix::Suffix;
 use crate::run::side::Side;
 use crate::share::files;
 use crate::workspace::Workspace;
-use crate::{assignments, present, setup};
+use crate::{assignments, present, setup, unfinished};
 
 /// How much of an unknown address its notice quotes.
 const QUOTED_BYTES: usize = 24;
@@ -132,6 +132,12 @@ impl Lab {
         }
         self.assignments.load_storage(&mut self.workspace, stored);
         self.load_unfinished(stored);
+    }
+
+    /// Call it before each action, which may overwrite a list that all tabs share. A browser can be slow to report another tab's write.
+    pub fn catch_up_with_tabs(&mut self, stored: fn(&str) -> Option<String>) {
+        self.present.catch_up(&stored(present::STORED).unwrap_or_default());
+        self.unfinished.catch_up(&stored(unfinished::STORED).unwrap_or_default());
     }
 
     pub fn press_scene_button(&mut self, press: Press) {

@@ -21,6 +21,8 @@ pub const STORED_NEW_RUN: &str = "netsplit.unfinished-run";
 pub struct Unfinished {
     /// The latest first.
     list: Vec<Work>,
+    /// The list that the browser had when this tab last read it.
+    last_read: String,
     /// The counters that [`Self::is_outdated`] saw last.
     counters: Option<[u64; 8]>,
     tracked: Option<Open>,
@@ -58,6 +60,14 @@ impl Unfinished {
     /// Loads the stored list, from the last visit or from another tab.
     pub(crate) fn load(&mut self, stored: &str) {
         self.list = list::read(stored);
+        stored.clone_into(&mut self.last_read);
+    }
+
+    /// Loads the stored list only if it has changed, so that work which the browser has refused stays in this tab.
+    pub(crate) fn catch_up(&mut self, stored: &str) {
+        if stored != self.last_read {
+            self.load(stored);
+        }
     }
 
     /// Earlier work in place of the blank that was opened. It stays on offer while the user changes the blank, which may be a slip.

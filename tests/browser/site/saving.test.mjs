@@ -119,3 +119,18 @@ test('with full storage, slides are reported as unsaved, and are saved once ther
   assertClean(page);
   await closePage(page);
 });
+
+test('a slide that another tab has just added is kept, even before the browser reports it', async () => {
+  const first = await open('lab/#/open/lessons');
+  const second = await first.context().newPage();
+  await second.addInitScript(() => addEventListener('storage', (event) => event.stopImmediatePropagation()));
+  await second.goto(`${site.url}lab/#/open/lessons`);
+  await control(second, 'present-add').waitFor();
+  const slides = (page) => page.evaluate(() => localStorage.getItem('netsplit.present')?.split(',').length);
+  for (const [index, page] of [first, second].entries()) {
+    await control(page, 'present-add').click();
+    for (const tab of [first, second]) await expect.poll(() => slides(tab)).toBe(index + 1);
+  }
+  assertClean(first);
+  await closePage(first);
+});
