@@ -24,9 +24,9 @@ pub fn reset(workspace: &mut Workspace) {
     let (mut scenario, speed) = (workspace.runs[Side::A].session.scenario().clone(), workspace.clock.speed);
     scenario.script.retain(|step| !is_reset(&workspace.runs[Side::A], step));
     scenario.bookmarks.clear();
-    // A title such as “Look: the leader dies” may describe the faults, so only the title of an example without faults is kept.
-    let is_true = |example: &Example| example.has_title(&scenario.title) && example.is_played_in(&scenario);
-    if !examples::origin(&scenario).is_some_and(is_true) {
+    // An example's title may describe its faults. Any other title is the user's.
+    let is_outdated = |example: &Example| example.has_title(&scenario.title) && !example.is_played_in(&scenario);
+    if examples::ALL.iter().any(is_outdated) {
         scenario.title.clear();
     }
     let key = workspace.chosen_key();
@@ -58,8 +58,9 @@ mod tests {
     use crate::page::effect::Effect;
     use crate::results::why::lost_writes;
     use crate::results::why::tests::failed_over;
+    use crate::setup::topology::retitle;
     use crate::shell::To;
-    use crate::shell::tests::{play_on, settle};
+    use crate::shell::tests::{page, play_on, settle};
 
     #[test]
     fn reset_clears_the_faults_and_back_leads_to_the_old_run() {
@@ -74,5 +75,17 @@ mod tests {
             lab.run(Side::A).session.scenario().script.is_empty() && lab.run(Side::A).session.now() < now
         );
         assert!(!can_reset(&lab.workspace) && lost_writes::count(lab.run_mut(Side::A)) == 0);
+    }
+
+    #[test]
+    fn reset_keeps_the_users_title_but_not_that_of_an_example_with_faults() {
+        for (typed, kept) in [(Some("My run"), "My run"), (None, "")] {
+            let mut lab = page("#/example/first-one-fails");
+            if let Some(title) = typed {
+                lab.dispatch(To::A, &|lab, side| retitle(&mut lab.workspace, side, title));
+            }
+            lab.dispatch(To::A, &|lab, _| reset(&mut lab.workspace));
+            assert_eq!(lab.run(Side::A).session.scenario().title, kept);
+        }
     }
 }
