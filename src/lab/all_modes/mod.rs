@@ -114,6 +114,7 @@ pub fn open_cell(workspace: &mut Workspace, side: Side, code: &str, at: Time) {
         && link::decode(code).is_ok_and(|shared| workspace.load(shared.scenario))
     {
         workspace.play_new_run_to(at);
+        workspace.push_address();
         workspace.page.close_panel(&mut workspace.out);
         workspace.refit(Side::A);
     }

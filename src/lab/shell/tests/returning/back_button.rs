@@ -5,12 +5,12 @@ use netsplit_sim::ids::NodeId;
 
 use super::tab::Tab;
 use super::*;
-use crate::compare;
 use crate::guided::player::open_in_lab;
 use crate::page::outbox::Tone;
 use crate::playback::branches;
 use crate::shell::tests::driver::Driver;
 use crate::workspace::saved_runs::SceneProgress;
+use crate::{all_modes, compare};
 
 impl Tab {
     fn scripts(&mut self) -> [usize; 2] {
@@ -78,6 +78,18 @@ fn back_restores_the_previous_run() {
     assert!(matches!(script(&tab.lab)[..], [_, _, StepAction::Do(Action::HealAll)]));
     tab.does(|lab| lab.apply(|lab| branches::switch(&mut lab.workspace, 0)));
     assert_eq!(script(&tab.lab).len(), 1);
+}
+
+#[test]
+fn back_leaves_a_run_from_the_table_of_all_modes() {
+    let mut tab = Tab::new();
+    let measured = tab.lab.run(Side::A).session.link().expect("short");
+    build(&mut tab);
+    let own = tab.seen();
+    tab.does(|lab| all_modes::open_cell(&mut lab.workspace, Side::A, &measured, Time::ZERO));
+    assert_ne!(tab.seen(), own);
+    tab.back();
+    assert_eq!(tab.seen(), own);
 }
 
 #[test]
