@@ -9,7 +9,7 @@ use netsplit_sim::time::Time;
 use super::Workspace;
 use super::clock::FIRST_SEEK;
 use super::links::{Opening, PairOpening};
-use super::saved_runs::{OPEN, SavedPair, SavedRun};
+use super::saved_runs::{OPEN, SavedPair, SavedRun, read_choices, write_choices};
 use super::undo::history::{Direction, RunHistory};
 use crate::page::effect::Effect;
 use crate::page::route::Route;
@@ -64,6 +64,7 @@ impl Workspace {
         let is_borrowed = self.borrowed == Some((self.run_id(), self.runs.edit_revision()));
         let has_more = compared.is_some() && !is_borrowed
             || !self.branches.is_empty()
+            || self.runs[Side::A].chosen_replicas.is_some()
             || progress.guide != Guide::default();
         // A scene's address has no playhead. Neither has “Lab” in the menu, by which the user comes back from a scene.
         let has_playhead = progress.slug.is_none() && !self.page.route.is_chapter();
@@ -74,8 +75,13 @@ impl Workspace {
         if has_more || is_own {
             let (kept, branches, history) =
                 (session.save(), self.branches.clone(), self.history.runs.clone());
-            self.saved.save(SavedRun { kept, branches, compared, history, progress, stored: false });
+            let choices = self.choices();
+            self.saved.save(SavedRun { kept, branches, compared, history, progress, choices, stored: false });
         }
+    }
+
+    fn choices(&self) -> String {
+        self.runs.all().map(write_choices).collect::<Vec<_>>().join(",")
     }
 
     fn save_b(&self) -> Option<SavedPair> {
@@ -111,6 +117,9 @@ impl Workspace {
         self.history.runs = saved.history;
         if let Some(compared) = &saved.compared {
             self.restore_b(compared, saved.stored);
+        }
+        for (&side, word) in self.runs.sides().iter().zip(saved.choices.split(',')) {
+            read_choices(&mut self.runs[side], word);
         }
         match (route, &saved.compared) {
             (Route::Run(code) | Route::Assignment(_, Some(code)), _) if saved.stored => {
@@ -158,7 +167,7 @@ impl Workspace {
         }
         let revision = |run: &Run| run.session.edit_revision() + 1;
         let (a, b) = (revision(&self.runs[Side::A]), self.runs.both().map_or(0, |[_, b]| revision(b)));
-        let state = ([self.run_id(), a, b, self.branches.touched], self.scene.clone());
+        let state = ([self.run_id(), a, b, self.branches.touched], self.scene.clone(), self.choices());
         if self.saved.written.as_ref() == Some(&state) {
             return None;
         }
@@ -168,6 +177,7 @@ impl Workspace {
             compared: self.save_b(),
             history: RunHistory::default(),
             progress: state.1.clone(),
+            choices: state.2.clone(),
             stored: false,
         };
         self.saved.written = Some(state);

@@ -4,11 +4,13 @@
 //! For a reload, the browser stores the latest runs as text. That text may come from another version, or be truncated or
 //! forged, so a run in it is either read completely or ignored.
 
+use netsplit_experiments::replication_modes::MODES;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
 use netsplit_scenes::cluster::Guide;
 
 use crate::on_demand::has_scripting;
+use crate::run::Run;
 use crate::workspace::branches::{Branches, NOTHING};
 use crate::workspace::undo::history::RunHistory;
 
@@ -48,6 +50,17 @@ pub fn needs_scripting(runs: &str, number: u64) -> bool {
 pub struct SceneProgress {
     pub(crate) slug: Option<String>,
     pub(crate) guide: Guide,
+}
+
+/// The user's last choices in a run's sentence, as one word. Its scenario can't tell a choice from a default.
+pub(super) fn write_choices(run: &Run) -> String {
+    format!("{}:{}", run.chosen_replicas.unwrap_or(0), run.chosen_mode.map_or("", |mode| mode.id))
+}
+
+pub(super) fn read_choices(run: &mut Run, word: &str) {
+    let (replicas, mode) = word.split_once(':').unwrap_or_default();
+    run.chosen_replicas = replicas.parse().ok().filter(|count| *count > 0);
+    run.chosen_mode = MODES.iter().find(|other| other.id == mode);
 }
 
 pub struct SavedPair {
@@ -100,6 +113,8 @@ pub struct SavedRun {
     pub history: RunHistory,
     /// The guided scene that it belongs to, and the user's progress in it.
     pub progress: SceneProgress,
+    /// The output of `write_choices` for each side, separated by commas.
+    pub choices: String,
     /// Whether it was read from storage. Then its address may be newer.
     pub stored: bool,
 }
@@ -123,7 +138,8 @@ impl SavedRun {
             let (guide, current, count) =
                 (self.progress.guide.write(), self.branches.current, branches.lines().count());
             Some(format!(
-                "{RUN}{number} {scene} {guide} {current} {count} {run} {compared}{mark}\n{branches}"
+                "{RUN}{number} {scene} {guide} {current} {count} {run} {compared} {}{mark}\n{branches}",
+                self.choices
             ))
         };
         DETAIL_LEVELS.into_iter().filter_map(text).find(|text| text.len() <= room)
@@ -143,8 +159,9 @@ impl SavedRun {
             NOTHING => None,
             compared => Some(SavedPair::read(compared, &kept)?),
         };
+        let choices = words.next().unwrap_or_default().to_owned();
         let branches = Branches::read(branches, current, &kept)?;
-        Some(Self { kept, branches, compared, history: RunHistory::default(), progress, stored: true })
+        Some(Self { kept, branches, compared, history: RunHistory::default(), progress, choices, stored: true })
     }
 }
 
@@ -168,9 +185,9 @@ pub struct SavedRuns {
     /// The highest number that a run has had.
     highest: u64,
     slots: Vec<(u64, Slot)>,
-    /// The state at the last call of [`SavedRuns::write`]: the open run, the changes of each side and of the branches, and the
-    /// progress in a guided scene.
-    pub(crate) written: Option<([u64; 4], SceneProgress)>,
+    /// The state at the last call of [`SavedRuns::write`]: the open run, the changes of each side and of the branches, the
+    /// progress in a guided scene, and the choices in the sentence.
+    pub(crate) written: Option<([u64; 4], SceneProgress, String)>,
 }
 
 impl SavedRuns {
@@ -296,6 +313,7 @@ mod tests {
             compared: Some(compared),
             history: RunHistory::default(),
             progress,
+            choices: String::new(),
             stored: false,
         }
     }
@@ -361,6 +379,7 @@ mod tests {
             compared: None,
             history: RunHistory::default(),
             progress: SceneProgress::default(),
+            choices: String::new(),
             stored: false,
         };
         for seed in 1..12 {

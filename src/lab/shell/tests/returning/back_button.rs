@@ -8,6 +8,7 @@ use super::*;
 use crate::guided::player::open_in_lab;
 use crate::page::outbox::Tone;
 use crate::playback::branches;
+use crate::setup::headline::{self, Phrase};
 use crate::shell::tests::driver::Driver;
 use crate::workspace::saved_runs::SceneProgress;
 use crate::{all_modes, compare};
@@ -101,6 +102,31 @@ fn an_example_that_is_chosen_again_is_another_run() {
     assert!(tab.lab.workspace.branches.tree().is_empty());
     tab.back();
     assert_eq!(tab.seen(), first);
+}
+
+#[test]
+fn the_chosen_number_of_replicas_survives_a_reload_and_the_back_button() {
+    let choose = |tab: &mut Tab, word, id: &str| {
+        let index = headline::choices(tab.lab.run(Side::A), word).iter().position(|choice| choice.id == id);
+        tab.does(|lab| lab.choose_phrase(word, index.expect("the menu has it")));
+    };
+    for reloads in [true, false] {
+        let mut tab = Tab::new();
+        tab.load("#/example/three-cities");
+        choose(&mut tab, Phrase::Sharding, "ring");
+        tab.store();
+        choose(&mut tab, Phrase::Replicas, "2");
+        if reloads {
+            tab.store();
+            tab.reload();
+        } else {
+            tab.does(|lab| lab.open_example(2));
+            tab.back();
+        }
+        choose(&mut tab, Phrase::Nodes, "6");
+        choose(&mut tab, Phrase::Replication, "quorum");
+        assert_eq!(tab.lab.run(Side::A).session.group_size(), 2);
+    }
 }
 
 #[test]
