@@ -116,11 +116,8 @@ impl Mode {
         }
     }
 
-    fn final_results(&self) -> Option<&[bool]> {
-        match self {
-            Self::Quiz { results, .. } if self.asked().is_none() => Some(results),
-            _ => None,
-        }
+    fn is_finished_quiz(&self) -> bool {
+        matches!(self, Self::Quiz { .. }) && self.asked().is_none()
     }
 
     fn asked(&self) -> Option<&Asked> {
@@ -240,7 +237,7 @@ impl Component for App {
             self.keep_quiz_in_address();
         }
         if self.own_chapter.is_some() {
-            browser::announce_end(self.mode.final_results());
+            browser::announce_end(self.mode.is_finished_quiz());
         }
         browser::show_scores(&self.scores);
         if std::mem::take(&mut self.moves_focus) {
@@ -262,11 +259,15 @@ impl App {
         // Another tab may have added results.
         self.scores = browser::stored_scores().unwrap_or_else(|| self.scores.clone());
         self.scores.add(kind, is_right);
-        browser::store_scores(&self.scores);
-        if let Mode::Quiz { quiz, results, current, .. } = &mut self.mode {
+        if let Mode::Quiz { quiz, questions, results, current } = &mut self.mode {
             results.push(is_right);
             browser::store_results(*quiz, results, *current);
+            // The last answer stores the score. The score's page must not, because the Back button can show an older one.
+            if let Some(chapter) = self.own_chapter.filter(|_| results.len() == questions.len()) {
+                self.scores.set_quiz(chapter, score::right_answers(results), results.len());
+            }
         }
+        browser::store_scores(&self.scores);
     }
 
     /// `static/scripts/site/sharing.js` runs the two buttons.

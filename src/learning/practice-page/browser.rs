@@ -7,7 +7,6 @@ use netsplit_practice::scores::Scores;
 use web_sys::{Element, HtmlElement, Window};
 use yew::NodeRef;
 
-use crate::score::right_answers;
 use crate::texts;
 
 pub(crate) const ROOT: &str = "#practice";
@@ -51,16 +50,10 @@ pub(crate) fn scene(id: &str) -> Option<(String, String)> {
     Some((entry.get_attribute("data-path")?, entry.text_content()?))
 }
 
-/// Tells the page's scripts the results of a finished quiz, or that none is finished.
-pub(crate) fn announce_end(results: Option<&[bool]>) {
-    let Some(root) = element(":root") else { return };
-    // These calls fail only for an invalid name. The scripts read the score when `data-end` appears, so the score comes first.
-    let _ = match results {
-        Some(results) => root
-            .set_attribute("data-score", &format!("{}/{}", right_answers(results), results.len()))
-            .and_then(|()| root.set_attribute("data-end", "")),
-        None => root.remove_attribute("data-end").and_then(|()| root.remove_attribute("data-score")),
-    };
+/// Tells the page's scripts whether a quiz is finished.
+pub(crate) fn announce_end(is_finished: bool) {
+    // Fails only for an invalid name.
+    let _ = element(":root").map(|root| root.toggle_attribute_with_force("data-end", is_finished));
 }
 
 /// Below a bound.

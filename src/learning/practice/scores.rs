@@ -31,8 +31,17 @@ impl Scores {
 
     pub fn add(&mut self, kind: &Kind, is_right: bool) {
         let results = format!("{}{}", self.results(kind), u8::from(is_right));
-        self.0.retain(|(id, _)| id != kind.id);
-        self.0.push((kind.id.to_owned(), results[results.len().saturating_sub(KEPT)..].to_owned()));
+        self.set(kind.id, &results[results.len().saturating_sub(KEPT)..]);
+    }
+
+    /// Replaces the score of a chapter's quiz.
+    pub fn set_quiz(&mut self, chapter: u32, right: usize, asked: usize) {
+        self.set(&format!("quiz-{chapter}"), &("1".repeat(right) + &"0".repeat(asked - right)));
+    }
+
+    fn set(&mut self, id: &str, results: &str) {
+        self.0.retain(|(other, _)| other != id);
+        self.0.push((id.to_owned(), results.to_owned()));
     }
 
     /// The numbers of right answers and of all answers that are kept.

@@ -41,17 +41,9 @@
 
   const thisCard = all('[data-this-card]')[0]?.dataset.thisCard;
 
-  /** A quiz's score is stored among the practice scores, so that a progress code includes it. */
-  function storeScore() {
-    const [right, asked] = page.dataset.score.split('/').map(Number);
-    const updated = scores().set(quizKey(thisCard), '1'.repeat(right).padEnd(asked, '0'));
-    return local.set(KEYS.practice, [...updated].map((row) => row.join('=')).join(' '));
-  }
-
   new MutationObserver(() => {
     if (!thisCard || !page.hasAttribute('data-end')) return;
-    const isStored = (isDone(thisCard) || addPlayed([thisCard.split('|')[0]])) && (!page.dataset.score || storeScore());
-    if (!isStored) browserStorage.reportUnsaved();
+    if (!isDone(thisCard) && !addPlayed([thisCard.split('|')[0]])) browserStorage.reportUnsaved();
     show();
   }).observe(page, { attributeFilter: ['data-end'] });
 

@@ -66,7 +66,7 @@ test('on a phone, the main button or Skip leads from the start page through each
       if (id.startsWith('quiz.')) {
         const asked = await takeQuiz(page);
         assert.deepEqual(asked.filter((scene) => !met.includes(scene)), [], id);
-        score = `${parseInt(await page.getAttribute('html', 'data-score'), 10)} of ${asked.length} right`;
+        score = `${await page.getAttribute('[data-quiz-score]', 'data-quiz-score')} of ${asked.length} right`;
       } else {
         await finish(page);
       }
@@ -153,8 +153,8 @@ test('a takeaway has three exits in view, and the others under “More on this t
 
 test('a progress link carries a quiz’s tick and score', async () => {
   const page = await visit('book/1/quiz/');
-  await takeQuiz(page);
-  const score = (await page.getAttribute('html', 'data-score')).replace('/', ' of ');
+  const asked = await takeQuiz(page);
+  const score = `${await page.getAttribute('[data-quiz-score]', 'data-quiz-score')} of ${asked.length}`;
   await page.goto(`${site.url}progress/`);
   const other = await visit((await page.inputValue('#progress-link:visible')).slice(site.url.length));
   await other.getByText('Added 1 quiz score').waitFor();

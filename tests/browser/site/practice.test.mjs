@@ -111,12 +111,22 @@ test('a chapter’s quiz page keeps its quiz, and reports a score only for that 
     await control(page, index ? 'submit' : 'give-up').tap();
     await page.locator('.question[data-result] [data-main]').tap();
   }
-  await expect(page.locator('html[data-end]')).toHaveAttribute('data-score', '3/4');
+  await expect(page.locator('html[data-end] [data-quiz-score]')).toHaveAttribute('data-quiz-score', '3');
   await expect(page.locator('.quiz-results .review')).toHaveCount(4);
   await expect(page.locator('#practice .filled')).toHaveCount(0);
   await assertGood(page, '#practice');
   await control(page, 'new-quiz').tap();
-  await expect(page.locator('html:not([data-end], [data-score]) .question')).toBeVisible();
+  await expect(page.locator('html:not([data-end]) .question')).toBeVisible();
+  const storedScore = () => page.evaluate(() => /quiz-1=(\d+)/.exec(localStorage.getItem('netsplit.practice'))[1]);
+  assert.equal(await storedScore(), '1110');
+  while (await page.locator('.question').count()) {
+    await control(page, 'give-up').tap();
+    await page.locator('.question[data-result] [data-main]').tap();
+    await page.locator('html[data-end], [data-control="give-up"]').waitFor();
+  }
+  await page.goBack();
+  await expect(page.locator('html[data-end] [data-quiz-score]')).toHaveAttribute('data-quiz-score', '3');
+  assert.match(await storedScore(), /^0+$/, 'going back to an older score keeps the latest one');
   assertClean(page);
   await closePage(page);
 });
