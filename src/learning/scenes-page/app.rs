@@ -239,7 +239,7 @@ impl<P: Staged> App<P> {
     fn sync(&mut self, ctx: &Context<Self>) {
         self.is_paused = false;
         let is_done = self.playthrough.is_at_end_card();
-        browser::report_prediction(self.playthrough.prediction());
+        browser::report_prediction(&self.playthrough.player().dialogue().prediction());
         browser::show_end_card(is_done, is_done.then(|| self.lab()).flatten().as_deref());
         browser::report_fragment(&self.playthrough.fragment());
         browser::show_link_notice(None);
@@ -302,6 +302,8 @@ impl<P: Staged> App<P> {
             }
             None => {}
         }
+        // The verdict appears when the animation ends.
+        browser::report_prediction(&self.playthrough.player().dialogue().prediction());
         true
     }
 

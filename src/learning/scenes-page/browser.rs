@@ -2,7 +2,7 @@
 
 use js_sys::futures::JsFuture;
 use netsplit_browser::Storage;
-use netsplit_scenes::player::playthrough::{LINK_PREFIX, Prediction};
+use netsplit_scenes::player::playthrough::LINK_PREFIX;
 use netsplit_scenes::theatre::shape::ROUTE;
 use netsplit_scenes::{Press, Scene};
 use wasm_bindgen::{JsCast, JsValue};
@@ -89,13 +89,12 @@ pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
     }
 }
 
-/// Tells `static/scripts/site/predictions.js` the reader's answer, after `right ` or `wrong `, and the right answer.
-pub(crate) fn report_prediction(prediction: Option<&Prediction>) {
-    let value = prediction.map(|one| [if one.is_right { "right " } else { "wrong " }, &one.answer].concat());
-    if let Some(page) = element(":root") {
+/// `static/scripts/site/predictions.js` watches the attribute.
+pub(crate) fn report_prediction(prediction: &str) {
+    const NAME: &str = "data-prediction";
+    if let Some(page) = element(":root").filter(|page| page.get_attribute(NAME).as_deref() != Some(prediction)) {
         // Fails only for invalid names.
-        let _ = page.set_attribute("data-right-answer", prediction.map_or("", |one| &one.right_answer));
-        let _ = page.set_attribute("data-prediction", &value.unwrap_or_default());
+        let _ = page.set_attribute(NAME, prediction);
     }
 }
 

@@ -194,6 +194,21 @@ impl<'a> Dialogue<'a> {
         self.answer().filter(|_| tells && !self.awaits_proof()).map(|_| self.right_index() == self.bet)
     }
 
+    /// The reader's answer to the scene's [prediction](Scene::prediction), for `static/scripts/site/predictions.js`. It is `open|ANSWER`
+    /// until the verdict, and `right|ANSWER|RIGHT ANSWER` or `wrong|…` while the verdict is shown. Otherwise it is empty.
+    pub fn prediction(&self) -> String {
+        let is_asked = |(_, answers)| !self.scene.is_play && std::ptr::eq(answers, self.answers());
+        let answer = self.answer().filter(|_| self.scene.prediction_with_answers().is_some_and(is_asked));
+        match (answer, self.bet_won()) {
+            (Some(answer), Some(is_right)) => {
+                let right = self.right_answer().map_or("", |right| &right.say);
+                [if is_right { "right" } else { "wrong" }, &answer.say, right].join("|")
+            }
+            (Some(answer), None) if !self.is_bet_revealed() => ["open", &answer.say].join("|"),
+            _ => String::new(),
+        }
+    }
+
     /// The caption for the end of the beat.
     fn result(&self) -> Option<&'a Caption> {
         let is_true = |caption: &&Caption| caption.when.as_ref().is_none_or(|when| self.holds(when));

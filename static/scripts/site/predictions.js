@@ -4,13 +4,18 @@
 
   const page = document.documentElement;
 
-  // The player writes `right ANSWER` or `wrong ANSWER` (src/learning/scenes-page/browser.rs).
+  // `Dialogue::prediction` describes the attribute (src/learning/scenes/dialogue.rs).
   new MutationObserver(() => {
     const id = document.querySelector('[data-this-card]:not(.deeper)')?.getAttribute('data-this-card').split('|')[0];
-    const [result, ...answer] = page.dataset.prediction.split(' ');
+    const [result, latest, rightAnswer] = page.dataset.prediction.split('|');
     if (!id || !result || page.dataset.wall || browserStorage.predictions()[id]) return;
-    const prediction = { answer: answer.join(' '), isRight: result === 'right', rightAnswer: page.dataset.rightAnswer };
-    if (!browserStorage.addPredictions({ [id]: prediction })) browserStorage.reportUnsaved();
+    // The reader may go back before the verdict, and answer again.
+    const key = `netsplit.answer.${id}`;
+    const answer = browserStorage.session.get(key) ?? latest;
+    browserStorage.session.set(key, result === 'open' ? answer : null);
+    if (result === 'open') return;
+    const isRight = answer === latest ? result === 'right' : answer === rightAnswer;
+    if (!browserStorage.addPredictions({ [id]: { answer, isRight, rightAnswer } })) browserStorage.reportUnsaved();
   }).observe(page, { attributeFilter: ['data-prediction'] });
 
   const score = /** @type {HTMLElement | null} */ (document.querySelector('p[data-score]'));

@@ -67,7 +67,7 @@ test('full storage is reported for a prediction, a finished scene and a practice
   await fillStorage(page);
   await page.getByRole('button', { name: 'About 50' }).click();
   // A prediction is stored once the scene reveals the answer.
-  for (await drawn(page); !(await page.getAttribute('html', 'data-prediction')); await drawn(page)) {
+  for (await drawn(page); !/^(right|wrong)/.test(await page.getAttribute('html', 'data-prediction')); await drawn(page)) {
     await page.keyboard.press('PageDown');
   }
   await warning.waitFor();

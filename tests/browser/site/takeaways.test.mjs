@@ -89,6 +89,22 @@ test('a prediction from an earlier version still counts, but isn’t shown again
   await closePage(page);
 });
 
+for (const [moment, reducedMotion] of [['after', 'reduce'], ['before', 'no-preference']]) {
+  test(`a second try doesn’t count if the reader went back ${moment} the verdict`, async () => {
+    const page = await openPage(site.browser, `${site.url}1/latency/`, { prepare() {}, reducedMotion });
+    await started(page);
+    await page.getByRole('button', { name: 'Under 1' }).click();
+    await says(page, moment === 'after' ? 'Not quite' : 'Watch the news');
+    await control(page, 'previous-step').click();
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.getByRole('button', { name: 'About 50' }).click();
+    await says(page, 'still showed');
+    const stored = await page.evaluate(() => JSON.parse(localStorage.getItem('netsplit.predictions')));
+    assert.deepEqual(stored, { news: { answer: 'Under 1', isRight: false, rightAnswer: 'About 50' } });
+    await closePage(page);
+  });
+}
+
 test('the chapter ends with the reader’s first predictions, a sheet to print, a share button and chapter 2', async () => {
   const page = await openPage(site.browser, `${site.url}1/`, { prepare() {} });
   const cards = await page.locator('[data-card]').count();

@@ -61,26 +61,6 @@ pub trait Performer: 'static {
     }
 }
 
-/// A reader's answer to a scene's question.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Prediction {
-    pub answer: String,
-    pub is_right: bool,
-    /// Empty if the run supports none of the answers.
-    pub right_answer: String,
-}
-
-impl Prediction {
-    /// `None` unless the scene is showing the verdict.
-    fn revealed_in(dialogue: &Dialogue<'_>) -> Option<Self> {
-        Some(Self {
-            is_right: dialogue.bet_won()?,
-            answer: dialogue.answer()?.say.clone(),
-            right_answer: dialogue.right_answer().map(|answer| answer.say.clone()).unwrap_or_default(),
-        })
-    }
-}
-
 /// The position is whether it is the scene's game, the beat, and whether that waits for its cue.
 pub(crate) fn checksum(edition: u32, words: &str, (is_play, beat, waits): (bool, usize, bool)) -> u32 {
     let add = |sum: u32, byte: u8| (sum * 257 + u32::from(byte)) % 99_991;
@@ -96,7 +76,6 @@ pub struct Playthrough<P = Player> {
     /// The presses for a link, each followed by a full stop, and the position just after the last of them.
     shared: (String, Position),
     is_at_end_card: bool,
-    prediction: Option<Prediction>,
 }
 
 impl<P: Performer> Playthrough<P> {
@@ -108,7 +87,6 @@ impl<P: Performer> Playthrough<P> {
             presses: Vec::new(),
             shared: Default::default(),
             is_at_end_card: false,
-            prediction: None,
         }
     }
 
@@ -208,11 +186,6 @@ impl<P: Performer> Playthrough<P> {
         self.is_at_end_card
     }
 
-    /// The reader's first prediction, once the reader has moved past its result.
-    pub fn prediction(&self) -> Option<&Prediction> {
-        self.prediction.as_ref()
-    }
-
     /// The current step, from 1, and the number of steps. The scene's game counts as its last step.
     pub fn step(&self) -> (usize, usize) {
         let steps = self.scene.beats.len();
@@ -223,9 +196,6 @@ impl<P: Performer> Playthrough<P> {
     pub fn press(&mut self, press: Press) {
         let before = self.position();
         let dialogue = self.player.dialogue();
-        if self.prediction.is_none() {
-            self.prediction = Prediction::revealed_in(&dialogue);
-        }
         let (is_over, game) = (dialogue.is_over(), dialogue.scene.play.clone());
         // A link skips predictions, as a clicker does, because they are personal. But the choice of a seat changes the run.
         let is_prediction = matches!(press, Press::Answer(_))

@@ -25,13 +25,11 @@ fn assert_links_open<P: Performer>(scene: &Rc<Scene>, bundle: &'static Bundle) {
         // The sender doesn't wait for the animation.
         let link = sender.fragment();
         let place = format!("{} {link}", scene.slug);
-        let mut recipient = Playthrough::<P>::open_link(Rc::clone(scene), bundle, &link).expect(&place);
+        let recipient = Playthrough::<P>::open_link(Rc::clone(scene), bundle, &link).expect(&place);
         sender.player_mut().settle();
         assert_eq!(seen(&recipient), seen(&sender), "{place}");
         assert!(!recipient.is_at_end_card(), "{place}");
-        // A prediction is reported at the press after its verdict.
-        recipient.press(Press::Go);
-        assert_eq!(recipient.prediction(), None, "{place}");
+        assert_eq!(recipient.player().dialogue().prediction(), "", "{place}");
     }
 }
 

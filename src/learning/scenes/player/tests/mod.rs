@@ -222,19 +222,16 @@ fn a_prediction_is_reported_with_the_right_answer_and_skipping_is_not_saved() {
     for press in [Press::Skip, Press::Go, Press::Answer(0), Press::Skip] {
         reader.press(press);
     }
-    assert_eq!(reader.prediction(), None, "the goal isn’t met yet");
+    assert_eq!(reader.player().dialogue().prediction(), "open|Both", "the goal isn’t met yet");
     assert_eq!(reader.save(), "g a0");
     assert_eq!(reader.player().result().expect("a result").label, "Both served");
     reader.press(Press::Hint);
     assert_eq!(reader.save(), "g a0 h");
     let resumed = Playthrough::<DiagramPlayer>::resume(scene, &COURSE, "g a0 h");
     assert_eq!(resumed.player().buttons(), reader.player().buttons());
-    [Press::Go; 2].into_iter().for_each(|press| reader.press(press));
-    let prediction = reader.prediction().expect("the verdict was shown");
-    assert_eq!(
-        (&*prediction.answer, prediction.is_right, &*prediction.right_answer),
-        ("Both", false, "Only Ada")
-    );
+    reader.press(Press::Go);
+    reader.player_mut().settle();
+    assert_eq!(reader.player().dialogue().prediction(), "wrong|Both|Only Ada");
 }
 
 #[test]
