@@ -1,4 +1,5 @@
-//! A guided scene as one part of a scene's page, in a frame. That page shows the steps and the end card.
+//! A guided scene as one part of a scene's page, in a frame. That page shows the steps and the end card, and
+//! stores the reader's place and prediction.
 //! `static/scripts/site/part.js` is the other end of the message channel.
 
 use gloo::events::EventListener;
@@ -17,19 +18,34 @@ use crate::widgets::prelude::*;
 /// Reports the step to the scene's page and takes its commands. At the end of the scene, it draws the last two buttons.
 #[component]
 pub(super) fn Part(HandleProps { handle }: &HandleProps) -> Html {
+    // Reports wait for the stored place, which they would overwrite.
+    let is_resumed = use_state_eq(|| false);
     use_effect_with((), {
-        let handle = handle.clone();
+        let (handle, is_resumed) = (handle.clone(), is_resumed.setter());
         move |()| {
-            let listener = commands(handle);
+            let listener = commands(handle, is_resumed);
+            tell("ready");
             move || drop(listener)
         }
     });
     let lab = &*handle.read();
-    let dialogue = lab.guided.current(&lab.workspace).map(|(scene, guide)| guide.dialogue(scene));
+    let current = lab.guided.current(&lab.workspace).filter(|_| *is_resumed);
+    let dialogue = current.map(|(scene, guide)| guide.dialogue(scene));
     let step = dialogue.as_ref().map(|dialogue| {
         format!("step {} {} {}", dialogue.beat + 1, dialogue.scene.beats.len(), can_go_back(&lab.workspace))
     });
-    use_effect_with(step, |step| step.iter().for_each(|step| tell(step)));
+    let prediction = dialogue.as_ref().map(|dialogue| format!("prediction {}", dialogue.prediction()));
+    let version = (*is_resumed && !lab.is_holding()).then(|| lab.guided.place_version(&lab.workspace));
+    use_effect_with(version, {
+        let handle = handle.clone();
+        move |version| {
+            let lab = handle.read();
+            if let Some(place) = version.as_ref().and_then(|_| lab.guided.place(&lab.workspace)) {
+                tell(&format!("place {place}"));
+            }
+        }
+    });
+    use_effect_with([prediction, step], |messages| messages.iter().flatten().for_each(|text| tell(text)));
     html! {
         if let Some(dialogue) = dialogue.filter(|dialogue| dialogue.is_over()) {
             if !column::leads_to_lab(&dialogue) {
@@ -64,14 +80,27 @@ fn tell(message: &str) {
     }
 }
 
-fn commands(handle: Handle) -> EventListener {
+fn commands(handle: Handle, is_resumed: UseStateSetter<bool>) -> EventListener {
     EventListener::new(&window(), "message", move |event| {
         let message: &MessageEvent = event.unchecked_ref();
         let is_own = message.source().map(JsCast::unchecked_into) == scene_page();
-        match message.data().as_string().filter(|_| is_own).as_deref() {
-            Some("previous-step") => handle.act(|lab, _| lab.guided.previous_step(&mut lab.workspace)),
-            Some("start-over") => handle.act(|lab, _| lab.guided.start_over(&mut lab.workspace)),
-            Some("next-step") => handle.act(|lab, _| next_step(lab)),
+        let text = message.data().as_string().filter(|_| is_own).unwrap_or_default();
+        match text.split(' ').collect::<Vec<_>>()[..] {
+            ["previous-step"] => handle.act(|lab, _| lab.guided.previous_step(&mut lab.workspace)),
+            ["start-over"] => handle.act(|lab, _| lab.guided.start_over(&mut lab.workspace)),
+            ["next-step"] => handle.act(|lab, _| next_step(lab)),
+            ["resume", is_revisit, was_at_end, place] => {
+                let (is_revisit, was_at_end) = (is_revisit == "true", was_at_end == "true");
+                let place = place.to_owned();
+                handle.act(move |lab, _| {
+                    lab.guided.resume(&mut lab.workspace, &place, is_revisit);
+                    let current = lab.guided.current(&lab.workspace);
+                    if was_at_end && current.is_some_and(|(scene, guide)| guide.dialogue(scene).is_over()) {
+                        show_takeaway(lab);
+                    }
+                });
+                is_resumed.set(true);
+            }
             _ => {}
         }
     })

@@ -187,8 +187,7 @@ impl Guided {
             clock.playing = false;
             workspace.out.announce(dialogue.sentence());
         }
-        // A scene's page records the progress itself, when it shows the takeaway.
-        if dialogue.is_over() && !workspace.page.is_part {
+        if dialogue.is_over() {
             self.record_played(&mut workspace.out, scene.slug.clone());
         }
     }
@@ -279,7 +278,7 @@ fn apply(workspace: &mut Workspace, scene: &Scene, update: RunUpdate) {
     }
 }
 
-fn play(workspace: &mut Workspace, speed: f64) {
+pub(super) fn play(workspace: &mut Workspace, speed: f64) {
     workspace.clock.play_at(speed);
     workspace.clock.playing = true;
 }
@@ -599,6 +598,41 @@ mod tests {
         assert_eq!(lab.workspace.runs[Side::A].lost_writes().overwritten.len(), 1);
         go(lab);
         assert!(click_link(lab, 0, 1).contains("as siblings"));
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn every_scene_resumes_at_every_step_with_its_run_and_its_earlier_steps() {
+        let seen = |lab: &mut Lab| {
+            watch(lab);
+            let hashes: Vec<u64> = lab.workspace.runs.all().map(|run| run.session.hash()).collect();
+            (offered(lab), hashes, lab.guided.place(&lab.workspace))
+        };
+        let packed = packed_scenes(Stage::Cluster);
+        let reopened = |slug: &str, place: &str, is_revisit| {
+            let mut lab = open_from(slug, &packed);
+            lab.dispatch(To::A, &|lab, _| lab.guided.resume(&mut lab.workspace, place, is_revisit));
+            lab
+        };
+        for scene in open("").guided.scenes() {
+            let mut lab = open_from(&scene.slug, &packed);
+            let start = seen(&mut lab);
+            while !offered(&lab).2 {
+                let dialogue = lab.workspace.scene.guide.dialogue(scene);
+                let press = dialogue.next_press(&dialogue.buttons(Vec::new())).expect("a way on");
+                drop(dialogue);
+                lab.dispatch(To::A, &|lab, _| lab.press_scene_button(press));
+                let playing = lab.guided.place(&lab.workspace).expect("short");
+                let ended = seen(&mut lab);
+                for place in [&playing, ended.2.as_ref().expect("short")] {
+                    assert_eq!(seen(&mut reopened(&scene.slug, place, true)), ended, "{}", scene.slug);
+                }
+            }
+            let end = lab.guided.place(&lab.workspace).expect("short");
+            for (place, is_revisit) in [(&*end, false), (&format!("9{end}"), true), (&format!("{end};x"), true)] {
+                assert_eq!(seen(&mut reopened(&scene.slug, place, is_revisit)), start, "{}", scene.slug);
+            }
+        }
     }
 
     #[test]

@@ -95,7 +95,7 @@ pub struct Workspace {
     pub(crate) branches: Branches,
     /// The guided scene that the run belongs to. It is saved and restored with the run.
     pub(crate) scene: SceneProgress,
-    /// The steps of that scene that the user can go back to. They aren't saved.
+    /// The steps of that scene that the user can go back to. They aren't saved with the run.
     pub(crate) earlier_steps: Vec<EarlierStep>,
     saved: SavedRuns,
     history: History,

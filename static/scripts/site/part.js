@@ -53,12 +53,18 @@
   /** @type {string | undefined} */
   let shown;
   let progress = { step: 1, count: 1, canGoBack: false };
+  let [stepsSoFar, isRevisit] = ['', false];
   /** The drawn scene's end card, which comes back when the reader leaves “Go deeper”. */
   let drawn = { isAtEnd: false, lab: '' };
 
   /** @param {string} command */
   const tell = (command) => frame?.contentWindow.postMessage(command, '*');
   const isAtEnd = () => page.hasAttribute('data-end');
+
+  // An embed always starts at its beginning.
+  const session = page.hasAttribute('data-embed') ? undefined : browserStorage.session;
+  const placeKey = () => `netsplit.part.${shown.split('/').pop()}`;
+  const savePlace = () => session?.set(placeKey(), `${isAtEnd()} ${stepsSoFar}`);
 
   function showSteps() {
     const { step, count, canGoBack } = progress;
@@ -77,6 +83,7 @@
   /** @param {boolean} isShown */
   function showEndCard(isShown) {
     page.toggleAttribute('data-end', isShown);
+    savePlace();
     tell(isShown ? 'hide-caption' : 'show-caption');
     showSteps();
     (isShown ? /** @type {HTMLElement} */ (document.querySelector('#end-card')) : frame).focus({ preventScroll: true });
@@ -106,6 +113,9 @@
     place.replaceChildren();
     frame = undefined;
     if (!address) return;
+    // As in a drawn scene, the mark tells a reload or the Back button from a new visit.
+    isRevisit = history.state === true;
+    history.replaceState(true, '');
     frame = Object.assign(document.createElement('iframe'), { name: FRAME, title: 'The scene on a simulated cluster' });
     frame.setAttribute('src', address);
     place.append(frame);
@@ -116,7 +126,15 @@
   addEventListener('message', ({ source, data }) => {
     if (source !== frame?.contentWindow) return;
     const [kind, ...rest] = String(data).split(' ');
-    if (kind === 'step') {
+    if (kind === 'ready') {
+      tell(`resume ${isRevisit} ${session?.get(placeKey()) ?? 'false '}`);
+    } else if (kind === 'place') {
+      stepsSoFar = rest[0];
+      savePlace();
+    } else if (kind === 'prediction') {
+      // Only the main part's prediction counts. predictions.js watches the attribute.
+      if (shown === place.dataset.main) page.dataset.prediction = rest.join(' ');
+    } else if (kind === 'step') {
       progress = { step: Number(rest[0]), count: Number(rest[1]), canGoBack: rest[2] === 'true' };
       showSteps();
     } else if (kind === 'end') {

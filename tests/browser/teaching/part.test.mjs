@@ -43,11 +43,10 @@ for (const [device, options] of sample('devices', [['a laptop', LAPTOP], ['a pho
     await steps(page, /^Go deeper: step 1 of \d+$/);
     assert.equal(await part.locator('.site-header, .top, .embed-foot').locator('visible=true').count(), 0);
     assert.ok(await isInView(page, '#part iframe'));
-    await finish(part);
-    assert.equal(await part.getByText('More scenes').count(), 0);
-    assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), null);
     // Another tab may have finished a scene meanwhile.
     await page.evaluate(() => localStorage.setItem('netsplit.played', 'elsewhere'));
+    await finish(part);
+    assert.equal(await part.getByText('More scenes').count(), 0);
     const [{ hash }, { height }] = [await run(part), await part.locator('.stage').boundingBox()];
     await control(part, 'takeaway').click();
     await steps(page, 'Done');
@@ -55,7 +54,9 @@ for (const [device, options] of sample('devices', [['a laptop', LAPTOP], ['a pho
     assert.equal((await part.locator('.stage').boundingBox()).height, height, 'the map keeps its size above the takeaway');
     assert.ok(await isInView(page, '.lesson-learned'));
     assert.deepEqual(await accessibilityProblems(page, '#end-card, #part-steps'), []);
-    assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'elsewhere news');
+    assert.match(await page.evaluate(() => localStorage.getItem('netsplit.played')), /^elsewhere \S+$/);
+    assert.equal(await page.locator('.reminder.done').count(), 1);
+    assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.predictions')), null);
     await page.click('#open-in-lab');
     await page.waitForSelector(`.with-tools [data-run-hash="${hash}"]`);
     assertClean(page);
@@ -89,6 +90,10 @@ test('in “Break a cluster”, the reader buys, drags, cuts, keeps serving and 
   await says('every rule has a price');
   await control(part, 'open-in-lab').click();
   await page.getByRole('button', { name: 'Keep reads fresh' }).waitFor();
+  await page.goBack();
+  await steps(page, 'Step 7 of 7');
+  await page.goto(`${site.url}book/1/takeaways/`);
+  assert.equal(await page.locator('.main-path .done[data-done="cut-link"], [data-predicted="cut-link"].right').count(), 2);
   assertClean(page);
   await closePage(page);
 });

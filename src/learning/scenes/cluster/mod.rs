@@ -243,6 +243,11 @@ impl Guide {
         self.progress.waits()
     }
 
+    /// Seconds of the run per second, for the current beat.
+    pub fn speed(&self, scene: &Scene) -> f64 {
+        speed(&scene.beats[self.progress.beat()])
+    }
+
     pub fn starts_at(&self) -> Time {
         self.from
     }
