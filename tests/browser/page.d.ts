@@ -43,6 +43,11 @@ interface Progress {
   predictions: Map<string, Prediction>;
   practice: Map<string, string>;
   drafts: Map<string, string>;
+  /** By storage key: the name and the explanations for submitted exercises. */
+  submissions: Map<string, string>;
+  slides: string[];
+  /** Attempts, drafts of assignments and changed runs. */
+  unfinished: string[];
 }
 interface ImportedProgress extends Progress { hasUnknownFields: boolean }
 

@@ -58,6 +58,11 @@ fn summary(links: &Links<'_>) -> Html {
                 <li><b data-count="prediction">{ "0" }</b>{ "Predictions" }</li>
                 <li><b data-count="practice topic">{ "0" }</b><a href={links.to("practice/")}>{ "Practised topics" }</a></li>
                 <li><b data-count="draft">{ "0" }</b>{ "Exercise drafts" }</li>
+                <li><b data-count="explanation">{ "0" }</b>{ "Exercise explanations" }</li>
+                <li><b data-count="attempt">{ "0" }</b>{ "Attempts" }</li>
+                <li><b data-count="changed run">{ "0" }</b>{ "Changed runs" }</li>
+                <li><b data-count="slide">{ "0" }</b>{ "Slides" }</li>
+                <li><b data-count="assignment draft">{ "0" }</b>{ "Assignment drafts" }</li>
             </ul>
             <ol class="chapter-tallies">{ for chapters.map(item) }</ol>
         </div>
@@ -76,7 +81,7 @@ fn export() -> Html {
                     <button class="action" data-control="download-progress">{ "Download a file" }</button>
                 </div>
                 <p class="note">
-                    { "Both contain your progress so far, but only the file includes your exercise drafts." }
+                    { "Both contain your progress so far, but only the file includes your own work, such as drafts, attempts and slides." }
                 </p>
                 <p id="local-link" class="note" hidden=true>{ "This link points to your disk. On another device, paste it into Netsplit’s progress page." }</p>
             </div>

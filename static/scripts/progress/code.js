@@ -6,7 +6,7 @@ const progressCode = (() => {
 
   const NAME = 'netsplit-progress';
   const VERSION = 1;
-  /** The limit for a file, a pasted text and a decompressed code. Only drafts need more than 10 kB. */
+  /** The limit for a file, a pasted text and a decompressed code. Only a file needs more than 10 kB. */
   const MAX_BYTES = 2_000_000;
 
   const TOO_LARGE = `It is too large: progress takes at most ${MAX_BYTES / 1e6} MB.`;
@@ -20,13 +20,16 @@ const progressCode = (() => {
    * @param {Progress} progress
    * @param {boolean} isCompressed
    */
-  async function encode({ played, predictions, practice, drafts }, isCompressed) {
+  async function encode({ played, predictions, practice, drafts, submissions, slides, unfinished }, isCompressed) {
     const rows = [...predictions].map(([id, { answer, isRight, rightAnswer }]) => [id, answer, isRight, ...(rightAnswer === undefined ? [] : [rightAnswer])]);
     const json = new Blob([JSON.stringify({
       played: [...played],
       predictions: rows,
       practice: practice.size ? [...practice] : undefined,
       drafts: drafts.size ? [...drafts] : undefined,
+      submissions: submissions.size ? [...submissions] : undefined,
+      slides: slides.length ? slides : undefined,
+      unfinished: unfinished.length ? unfinished : undefined,
     })]).stream();
     const bytes = await bytesOf(isCompressed ? json.pipeThrough(new CompressionStream('deflate')) : json);
     const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
@@ -34,12 +37,15 @@ const progressCode = (() => {
     return `${NAME}.${VERSION}.${data}.${checksum(data)}`;
   }
 
+  /** The fields that only a file has, all empty. */
+  const noWork = () => ({ drafts: new Map(), submissions: new Map(), slides: [], unfinished: [] });
+
   /**
-   * Drafts would make a link too long for a chat or an email.
+   * The reader's own work would make a link too long for a chat or an email.
    * @param {Progress} progress
    */
   const toFragment = (progress) =>
-    encode({ ...progress, drafts: new Map() }, 'CompressionStream' in globalThis);
+    encode({ ...progress, ...noWork() }, 'CompressionStream' in globalThis);
 
   /**
    * A file isn't compressed, so that browsers without DecompressionStream can read it too.
@@ -65,21 +71,27 @@ const progressCode = (() => {
     if (!codes.length) throw new Error(NOT_PROGRESS);
     /** @type {ImportedProgress} */
     const progress = {
-      played: new Set(), predictions: new Map(), practice: new Map(), drafts: new Map(),
+      played: new Set(), predictions: new Map(), practice: new Map(), ...noWork(),
       hasUnknownFields: false,
     };
     for (const code of codes) {
-      const { played = [], predictions = [], practice = [], drafts = [], ...unknown } = await decode(code);
+      const { played = [], predictions = [], practice = [], drafts = [], submissions = [], slides = [], unfinished = [], ...unknown } = await decode(code);
       if (!Array.isArray(played) || !played.every(isId)) throw new Error('Its list of scenes and levels is damaged.');
       if (!Array.isArray(predictions) || !predictions.every(isPrediction)) throw new Error('Its list of predictions is damaged.');
       if (!Array.isArray(practice) || !practice.every(isScore)) throw new Error('Its list of practice scores is damaged.');
       if (!Array.isArray(drafts) || !drafts.every(isDraft)) throw new Error('Its list of drafts is damaged.');
+      if (!Array.isArray(submissions) || !submissions.every((row) => isDraft(row) && isSubmissionKey(row[0]))) throw new Error('Its list of explanations is damaged.');
+      if (!Array.isArray(slides) || !slides.every(isWithout(','))) throw new Error('Its list of slides is damaged.');
+      if (!Array.isArray(unfinished) || !unfinished.every(isWithout('\n'))) throw new Error('Its list of unfinished work is damaged.');
       for (const id of played) progress.played.add(id);
       for (const [id, answer, isRight, rightAnswer] of predictions) {
         if (!progress.predictions.has(id)) progress.predictions.set(id, { answer, isRight, rightAnswer });
       }
       for (const [id, results] of practice) if (!progress.practice.has(id)) progress.practice.set(id, results);
       for (const [id, source] of drafts) if (!progress.drafts.has(id)) progress.drafts.set(id, source);
+      for (const [key, text] of submissions) if (!progress.submissions.has(key)) progress.submissions.set(key, text);
+      progress.slides = progress.slides.concat(slides.filter((slide) => !progress.slides.includes(slide)));
+      progress.unfinished = [...new Set([...progress.unfinished, ...unfinished])];
       progress.hasUnknownFields ||= Object.keys(unknown).length > 0;
     }
     return progress;
@@ -156,5 +168,11 @@ const progressCode = (() => {
   /** @param {unknown} row */
   const isDraft = (row) => Array.isArray(row) && isId(row[0]) && typeof row[1] === 'string';
 
-  return { toFragment, toFile, fromText, fromFile, isPrediction };
+  /** @type {(separator: string) => (item: unknown) => boolean} */
+  const isWithout = (separator) => (item) => typeof item === 'string' && item !== '' && !item.includes(separator);
+
+  /** @param {string} key of the browser's storage (src/learning/exercise-page/assignment.rs) */
+  const isSubmissionKey = (key) => /^netsplit\.(student$|explanation\.)/.test(key);
+
+  return { toFragment, toFile, fromText, fromFile, isPrediction, isSubmissionKey };
 })();

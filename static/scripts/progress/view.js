@@ -17,7 +17,7 @@
    * @param {Progress} progress
    * @returns {Record<string, number>}
    */
-  const countsOf = ({ played, predictions, practice, drafts }) => ({
+  const countsOf = ({ played, predictions, practice, drafts, submissions, slides, unfinished }) => ({
     scene: cards.filter((ids) => ids.some((id) => played.has(id))).length,
     level: [...played].filter((id) => id.startsWith('level.')).length,
     exercise: [...played].filter((id) => id.startsWith('exercise.')).length,
@@ -25,6 +25,11 @@
     'quiz score': [...practice.keys()].filter((id) => id.startsWith('quiz-')).length,
     'practice topic': [...practice.keys()].filter((id) => !id.startsWith('quiz-')).length,
     draft: drafts.size,
+    explanation: [...submissions.keys()].filter((key) => key.includes('.explanation.')).length,
+    slide: slides.length,
+    attempt: unfinished.filter((line) => line.startsWith('attempt ')).length,
+    'assignment draft': unfinished.filter((line) => line.startsWith('draft ')).length,
+    'changed run': unfinished.filter((line) => line.startsWith('run ')).length,
   });
 
   /** @type {(text: string, isError?: boolean) => void} */
@@ -41,7 +46,7 @@
       for (const [noun, count] of Object.entries(countsOf(progress))) document.querySelector(`[data-count="${noun}"]`).textContent = String(count);
       link.value = `${address}#${await progressCode.toFragment(progress)}`;
       control('copy-progress').textContent = copyLabel;
-      const isEmpty = Object.values(progress).every(({ size }) => size === 0);
+      const isEmpty = Object.values(progress).every((entries) => [...entries].length === 0);
       document.querySelector('div#export').hidden = isEmpty;
       document.querySelector('p#no-progress').hidden = !isEmpty;
     } catch (error) {
@@ -73,6 +78,9 @@
       const names = new Intl.ListFormat('en-GB').format(kept.map(([id]) => `“${id}”`));
       sentences.push(`This browser kept its own draft of ${names}.`);
       sentences.push('To use the file’s draft, select “Reset” in that exercise, and import the file again.');
+    }
+    if (imported.slides.some((slide) => !now.slides.includes(slide))) {
+      sentences.push('Some slides didn’t fit, because your list is full. Remove some in “My lessons”, and import the file again.');
     }
     if (imported.hasUnknownFields) sentences.push('Some of the progress needs a newer version of Netsplit, so import it again after an update.');
     return sentences.join(' ');

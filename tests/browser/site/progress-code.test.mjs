@@ -27,11 +27,12 @@ iXSxbInF1aXotMSIsIjExMTAiXV0sImRyYWZ0cyI6W1sic3Vydml2ZS1hLWNyYXNoIiwiLy8
 gTXkgZHJhZnQsIGdyw7bDn2VyIOKJpSDwn5mCXG5jb25zdCB2YWx1ZSA9IDE7XG4iXV19.08
 fa695f
 `;
+const NO_WORK = { drafts: new Map(), submissions: new Map(), slides: [], unfinished: [] };
 const SAMPLE = {
   played: new Set(['news', 'town', 'level.shop', 'from-the-future']),
   predictions: new Map([['news', { answer: '≈ 50 ms', isRight: false, rightAnswer: 'It can’t' }], ['town', { answer: 'Yes', isRight: true, rightAnswer: undefined }]]),
   practice: new Map(),
-  drafts: new Map(),
+  ...NO_WORK,
   hasUnknownFields: false,
 };
 const PRACTISED = { ...SAMPLE, practice: new Map([['merge', '101'], ['delivery', '0']]) };
@@ -81,9 +82,31 @@ test('stored progress keeps every field, in local storage, in a link and in a fi
     drafts: new Map([['survive-a-crash', '// My draft, größer ≥ 🙂\nconst value = 1;\n']]),
   };
   const predictions = new Map([...progress.predictions, ['town', { answer: 'Yes', isRight: true }]]);
-  assert.deepEqual(load(storageOf(LOCAL_STORAGE)).read(), { ...progress, predictions });
-  assert.deepEqual(await fromFile(new Blob([FULL_FILE])), { ...progress, hasUnknownFields: false });
-  assert.deepEqual(await fromText(FULL_LINK), { ...progress, drafts: new Map(), hasUnknownFields: false });
+  assert.deepEqual({ ...load(storageOf(LOCAL_STORAGE)).read(), ...NO_WORK }, { ...progress, ...NO_WORK, predictions });
+  assert.deepEqual(await fromFile(new Blob([FULL_FILE])), { ...NO_WORK, ...progress, hasUnknownFields: false });
+  assert.deepEqual(await fromText(FULL_LINK), { ...progress, ...NO_WORK, hasUnknownFields: false });
+});
+
+test('a file restores everything that the reader wrote, and a link has none of it', async () => {
+  const progress = load(storageOf(LOCAL_STORAGE)).read();
+  const link = await fromText(await toFragment(progress));
+  assert.deepEqual(link, { ...link, ...NO_WORK });
+  const [imported, items] = [await fromFile(new Blob([await toFile(progress)])), {}];
+  for (let time = 0; time < 2; time++) load(storageOf(items)).merge(imported);
+  for (const name of ['exercise.survive-a-crash', 'student', 'explanation.survive-a-crash', 'present', 'unfinished']) {
+    assert.equal(items[`netsplit.${name}`], LOCAL_STORAGE[`netsplit.${name}`], name);
+  }
+});
+
+test('imported slides and unfinished work follow the browser’s own, and can’t write other keys', async () => {
+  const slides = Array.from({ length: 60 }, (_, index) => `scene.s${index}`);
+  const items = { 'netsplit.present': 'mine,scene.s0', 'netsplit.unfinished': 'draft 1 mine\n' };
+  load(storageOf(items)).merge({ ...SAMPLE, slides, unfinished: ['draft 1 theirs', 'attempt 1 theirs'] });
+  assert.equal(items['netsplit.present'], ['mine', ...slides.slice(0, 49)].join(','));
+  assert.equal(items['netsplit.unfinished'], 'draft 1 mine\nattempt 1 theirs\n');
+  for (const json of ['{"submissions":[["netsplit.theme","dark"]]}', '{"slides":["a,b"]}', '{"unfinished":[1]}']) {
+    await assert.rejects(fromText(codeOf(json)), /list of .* is damaged/);
+  }
 });
 
 test('a link that is cut off or changed at any character is rejected', async () => {
@@ -104,7 +127,7 @@ test('newer, oversized and malformed codes are rejected with the reason, but new
   ];
   for (const [text, reason] of cases) await assert.rejects(fromText(text), reason);
   await assert.rejects(fromFile(new Blob([new Uint8Array(2_000_001)])), /too large/);
-  assert.deepEqual(await fromText(codeOf('{"played":["news"],"scores":{}}')), { played: new Set(['news']), predictions: new Map(), practice: new Map(), drafts: new Map(), hasUnknownFields: true });
+  assert.deepEqual(await fromText(codeOf('{"played":["news"],"scores":{}}')), { played: new Set(['news']), predictions: new Map(), practice: new Map(), ...NO_WORK, hasUnknownFields: true });
 });
 
 test('a browser without compression can export links and import files', async () => {
@@ -121,7 +144,7 @@ test('an import only adds', () => {
   assert.equal(items['netsplit.played'], 'year town news level.shop from-the-future');
   assert.deepEqual(JSON.parse(items['netsplit.predictions']), { ...own, town: { answer: 'Yes', isRight: true } });
   assert.deepEqual([...read().predictions.keys()], ['news', 'town']);
-  assert.deepEqual(merge(SAMPLE), { played: new Set(), predictions: new Map(), practice: new Map(), drafts: new Map() });
+  assert.deepEqual(merge(SAMPLE), { played: new Set(), predictions: new Map(), practice: new Map(), ...NO_WORK });
 });
 
 test('practice scores are exported, and imported only for topics that have none', async () => {

@@ -8,7 +8,7 @@ import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 const reports = (page, text) => page.locator('#import-result', { hasText: text }).waitFor();
-const counts = (page) => page.locator('[data-count]').allInnerTexts();
+const counts = async (page) => (await page.locator('[data-count]').allInnerTexts()).join(' ');
 
 /** Opens the contents with storage of its own. */
 async function openWith(items, options) {
@@ -25,14 +25,14 @@ journey('progress moves to another browser as a link, and back as a file', async
   await laptop.getByText('Copied').waitFor();
   const link = await laptop.evaluate(() => navigator.clipboard.readText());
 
-  const onPhone = { 'netsplit.played': 'year', 'netsplit.exercise.paxos': '// Mine' };
+  const onPhone = { 'netsplit.played': 'year', 'netsplit.exercise.paxos': '// Mine', 'netsplit.present': 'scene.news~Latency' };
   const phone = await openWith(onPhone, { viewport: { width: 390, height: 844 } });
   await phone.goto(link.slice(0, -20));
   await reports(phone, 'cut off');
-  assert.deepEqual(await counts(phone), ['1', '0', '0', '0', '0', '0', '1']);
+  assert.equal(await counts(phone), '1 0 0 0 0 0 1 0 0 0 1 0');
   await phone.goto(link);
   await reports(phone, 'Added 2 scenes, 1 level, 1 exercise, 1 prediction and 1 practice topic.');
-  assert.deepEqual(await counts(phone), ['3', '1', '1', '0', '1', '1', '1']);
+  assert.equal(await counts(phone), '3 1 1 0 1 1 1 0 0 0 1 0');
   assert.equal(await phone.locator('.tally').first().innerText(), '4 of 9 done', 'three scenes and the level');
   await phone.waitForURL(`${site.url}progress/`);
   await assertGood(phone);
@@ -43,7 +43,7 @@ journey('progress moves to another browser as a link, and back as a file', async
   const [download] = await Promise.all([phone.waitForEvent('download'), control(phone, 'download-progress').click()]);
   const [chooser] = await Promise.all([laptop.waitForEvent('filechooser'), control(laptop, 'choose-progress').click()]);
   await chooser.setFiles(await download.path());
-  await reports(laptop, 'Added 1 scene and 1 draft.');
+  await reports(laptop, 'Added 1 scene, 1 draft and 1 slide.');
   for (const page of [laptop, phone]) {
     assertClean(page);
     await closePage(page);
@@ -59,7 +59,7 @@ test('a solved level or exercise doesn’t count as a finished scene, but it can
   page.once('dialog', (dialog) => (dialog.message().includes('solved levels') ? dialog.accept() : dialog.dismiss()));
   await control(page, 'reset-progress').click();
   await page.getByText('nothing to export').waitFor();
-  assert.deepEqual(await counts(page), ['0', '0', '0', '0', '0', '0', '0']);
+  assert.equal(await counts(page), '0 0 0 0 0 0 0 0 0 0 0 0');
   await closePage(page);
 });
 
