@@ -14,6 +14,9 @@
   const addresses = new Map();
   /** The file of the page that is shown. */
   let shown = 'index.html';
+  /** What precedes a page's path in a link for others. Without a site, a link can only continue the address of their own file. */
+  let linkRoot = '?';
+  const isOnDisk = location.protocol === 'file:';
   const text = (path) => new TextDecoder().decode(files.get(path));
   const addressOf = (parts, type) => URL.createObjectURL(new Blob(parts, { type }));
   const typeOf = (path) => TYPES[path.split('.').pop()];
@@ -62,7 +65,8 @@
   }
 
   async function unpack() {
-    const { lengths, stepsAt, digits, size, packed } = JSON.parse(document.querySelector('#files').textContent);
+    const { publicSite, lengths, stepsAt, digits, size, packed } = JSON.parse(document.querySelector('#files').textContent);
+    linkRoot = publicSite ?? linkRoot;
     const bytes = new Uint8Array(fromBase85(packed, digits), 0, size);
     const content = await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
     const all = withRepeats(new Uint8Array(content), stepsAt, lengths.reduce((sum, [, length]) => sum + length, 0));
@@ -158,11 +162,19 @@
     };
   }
 
+  // Pages make links from their own address, but no one else can open a path on this disk.
+  function copyPublicLinks() {
+    const [own] = location.href.split(/[?#]/);
+    const { clipboard } = navigator;
+    const write = clipboard?.writeText.bind(clipboard);
+    if (write) clipboard.writeText = (copied) => write(copied.replaceAll(`${own}?`, own).replaceAll(own, linkRoot));
+  }
+
   function show() {
     // This file has a policy of its own, and can't be installed. Addresses are replaced only within tags, because a text may quote HTML.
     const page = text(shown)
       .replace(/<meta http-equiv="Content-Security-Policy".*?>|<link rel="manifest".*?>/g, '')
-      .replace('<html', '<html data-single="true"')
+      .replace('<html', `<html data-single="true"${isOnDisk ? ` data-link-root="${linkRoot}"` : ''}`)
       .replace(/<[a-z][^>]*>/g, (tag) => tag.replace(/ (href|src)="(.*?)"/g, (_, name, address) => ` ${name}="${inside(address)}"`));
     document.open();
     // The browser looked for the anchor before the page was there.
@@ -181,6 +193,7 @@
       return;
     }
     standInForHost();
+    if (isOnDisk) copyPublicLinks();
     shown = pageAt(location.search.slice(1)) || shown;
     show();
   });

@@ -55,8 +55,12 @@ pub(crate) fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
+/// The lab's address in links. The single file names another one than its own path on the disk (`static/scripts/single.js`).
 pub(crate) fn base() -> String {
-    lab_base(&window().location().href().unwrap_or_default())
+    match gloo::utils::document_element().get_attribute("data-link-root") {
+        Some(root) => root + "lab/",
+        None => lab_base(&window().location().href().unwrap_or_default()),
+    }
 }
 
 /// The address's fragment, or else the route that this page opens with.
@@ -359,7 +363,7 @@ pub(crate) fn remember_run(address: String, is_resumable: bool) {
 /// history state, because the page stores more about the run than the address holds.
 pub(crate) fn keep_run() {
     ADDRESS.with_borrow_mut(|shown| {
-        let here = hash();
+        let (here, href) = (hash(), window().location().href().unwrap_or_default());
         let address = match Route::parse(&here) {
             Route::Lab
             | Route::Run(_)
@@ -367,19 +371,18 @@ pub(crate) fn keep_run() {
             | Route::Assignment(..)
             | Route::Example(_)
             | Route::Homework(_)
-            | Route::Open(_) => Some(shown.run.as_str()),
+            | Route::Open(_) => shown.run.find('#').map(|start| lab_base(&href) + &shown.run[start..]),
             Route::Chapter { .. } | Route::Present(..) => None,
             _ => return,
         };
-        let is_there =
-            address.is_none_or(|address| window().location().href().is_ok_and(|here| here == address));
+        let is_there = address.as_ref().is_none_or(|address| *address == href);
         let is_kept = is_there && run_number() == Some(shown.number);
         if is_kept || !shown.is_current || shown.hash != Some(here) {
             return;
         }
         if let Ok(history) = window().history() {
             // An embedding page may forbid this, in which case the run restarts.
-            let _ = history.replace_state_with_url(&(shown.number as f64).into(), "", address);
+            let _ = history.replace_state_with_url(&(shown.number as f64).into(), "", address.as_deref());
         }
         shown.hash = Some(hash());
     });

@@ -25,6 +25,7 @@ pub(super) fn Dialog(Props { handle, link: Link { address, title } }: &Props) ->
         let _ = dialog.show_modal();
     });
     let code = use_memo(address.clone(), |address| code(address).ok());
+    let about_code = code.as_ref().as_ref().map_or(texts::TOO_LONG_FOR_A_CODE, |code| &code.words);
     let close = handle.on(|lab, _, ()| lab.present.close_sharing());
     let select = |event: MouseEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {
@@ -42,8 +43,7 @@ pub(super) fn Dialog(Props { handle, link: Link { address, title } }: &Props) ->
                     <CopyButton control="student-copy" label={texts::COPY_LINK} text={address.clone()} copies_when_shown=true />
                     <a href={address.clone()} target="_blank" rel="noopener" data-control="student-open">{ texts::TRY_THE_LINK }</a>
                 </p>
-                <p class="small">{ code.as_ref().as_ref().map_or(texts::TOO_LONG_FOR_A_CODE, |code| &code.words) }</p>
-                if let Some(warning) = local_address_warning(address) { <p class="small">{ warning }</p> }
+                <p class="small">{ local_address_warning(address).unwrap_or(about_code) }</p>
             </div>
         </dialog>
     }

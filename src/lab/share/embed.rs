@@ -53,7 +53,7 @@ impl Share {
         }
     }
 
-    /// `scene` is the guided scene on screen, if any. `None` for a comparison, and for a run without a link.
+    /// `scene` is the guided scene on screen, if any. `None` for a comparison, and for a run without a whole link.
     /// If the run `has_recovery`, the map opens at its first step, because the last frame would look uneventful. But
     /// the steps would take the place of a table of two designs.
     pub fn snippet(
@@ -63,7 +63,7 @@ impl Share {
         scene: Option<&Scene>,
         has_recovery: bool,
     ) -> Option<String> {
-        let (card, base) = (self.card.as_ref()?, &page.base);
+        let (card, base) = (self.card.as_ref().filter(|_| !super::is_incomplete(&page.base))?, &page.base);
         let (address, title) = match scene {
             Some(scene) => {
                 let page = base.split('?').next().unwrap_or_default();

@@ -99,12 +99,19 @@ impl Card {
     }
 }
 
-/// A warning if the address works only on this computer.
+/// Why others can't open the address, if they can't.
 pub fn local_address_warning(address: &str) -> Option<&'static str> {
+    if is_incomplete(address) {
+        return Some(texts::NO_WEB_ADDRESS);
+    }
     let host = address.split_once("://")?.1;
     let is_own = |own: &&str| host.strip_prefix(own).is_some_and(|rest| rest.starts_with([':', '/']));
-    (address.starts_with("file:") || ["localhost", "127.0.0.1", "[::1]"].iter().any(is_own))
-        .then_some(texts::ONLY_HERE)
+    ["localhost", "127.0.0.1", "[::1]"].iter().any(is_own).then_some(texts::ONLY_HERE)
+}
+
+/// Whether the address is from a single file that knows no site, so that it has only the part after the file's name.
+fn is_incomplete(address: &str) -> bool {
+    address.starts_with('?')
 }
 
 /// What the browser accepted when the user copied the picture and the link.

@@ -22,6 +22,9 @@ pub struct Code {
 }
 
 pub fn code(address: &str) -> Result<Code, String> {
+    if super::is_incomplete(address) {
+        return Err(texts::NO_CODE_WITHOUT_ADDRESS.to_owned());
+    }
     let segments = QrSegment::make_segments(address);
     let (least, most) = (Version::MIN, Version::MAX);
     let code = QrCode::encode_segments_advanced(&segments, QrCodeEcc::Low, least, most, None, false);

@@ -20,6 +20,8 @@ texts! {
     PICTURE_DOWNLOADED = "Your browser can’t copy the picture, so it’s in your downloads instead. The link is on your clipboard.";
     NOTHING_COPIED = "Your browser blocked access to the clipboard, so the picture is in your downloads. Select the link and copy it yourself.";
     COPY_IT_YOURSELF = "Your browser blocked access to the clipboard. Select the text and copy it yourself.";
+    NO_WEB_ADDRESS = "This copy of Netsplit has no web address, so it can’t make a whole link. Others can add this text to the address of their own netsplit.html.";
+    NO_CODE_WITHOUT_ADDRESS = "There is no QR code, because this copy of Netsplit has no web address.";
     ONLY_HERE = "This link works only on this computer. To share it, host Netsplit on a web server (see its README) and create the link there.";
 
     EMBED_OMITS_REQUEST = "An embed can’t show the request that you’re following. To keep it, share the link instead.";

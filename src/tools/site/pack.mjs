@@ -1,5 +1,6 @@
 // Packs a built site for a static host: its files under content-based addresses, service-worker.js, and netsplit.html.
 //   node pack.mjs FROM TO       the last step of `make build`; it replaces the site in TO
+// The single file's links lead to the address in the environment variable SITE_URL.
 
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -131,6 +132,7 @@ function singleFile(site) {
   const lengths = [...site].map(([path, content]) => [path, content.length]);
   const { stepsAt, content } = withoutRepeats(Buffer.concat([...site.values()]));
   const packed = gzipSync(content, { level: 9 });
+  const publicSite = process.env.SITE_URL ? new URL(process.env.SITE_URL.replace(/\/*$/, '/')).href : undefined;
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -145,7 +147,7 @@ function singleFile(site) {
 <body>
   <p role="status">Opening Netsplit…</p>
   <noscript>Please open this file in a browser, with JavaScript switched on.</noscript>
-  <script id="files" type="application/json">${JSON.stringify({ lengths, stepsAt, digits: DIGITS, size: packed.length, packed: base85(packed) })}</script>
+  <script id="files" type="application/json">${JSON.stringify({ publicSite, lengths, stepsAt, digits: DIGITS, size: packed.length, packed: base85(packed) })}</script>
 </body>
 </html>
 `;

@@ -168,6 +168,20 @@ test('a scene in the one file stays current while it is translated', async () =>
   await closePage(page);
 });
 
+test('links from the one file lead to the site, and not to the disk', async () => {
+  const [file, root] = [pathToFileURL(join(deployed, 'netsplit.html')), process.env.SITE_URL.replace(/\/*$/, '/')];
+  const page = await open(`${file}?book/1/latency/`);
+  await page.locator('.copy-link').click();
+  await page.getByText('Copied').waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${root}book/1/latency/`);
+  await page.goto(`${file}?lab/`);
+  await control(page, 'share').click();
+  assert.ok((await control(page, 'link').inputValue()).startsWith(`${root}lab/#/lab/`));
+  await page.waitForURL((url) => url.href.startsWith(`${file}?lab/#/lab/`));
+  assertClean(page);
+  await closePage(page);
+});
+
 test('the one file opens its earlier addresses, anchors, and scenes within a presentation', async () => {
   const file = String(pathToFileURL(join(deployed, 'netsplit.html')));
   const page = await open(file);

@@ -113,11 +113,19 @@ fn a_replay_that_differs_is_explained() {
 fn a_local_address_gets_a_warning() {
     let warns = |address| crate::share::local_address_warning(address).is_some();
     assert!(
-        ["http://127.0.0.1:8080/lab.html", "http://localhost/", "file:///E:/netsplit.html"]
+        ["http://127.0.0.1:8080/lab.html", "http://localhost/", "?lab/#/lab"]
             .into_iter()
             .all(warns)
     );
     assert!(!["https://localhost.example/", "https://netsplit.example/#/localhost/"].into_iter().any(warns));
+}
+
+#[test]
+fn a_single_file_without_a_site_offers_no_qr_code_and_no_embed() {
+    let mut lab = Lab::new("?lab/", "#/lab", &Preferences::default());
+    lab.share.open(&mut lab.workspace);
+    assert!(lab.share.card().expect("it is open").code().is_err());
+    assert_eq!(lab.snippet(Side::A), None);
 }
 
 #[test]
