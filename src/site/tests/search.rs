@@ -234,6 +234,7 @@ fn the_manual_answers_questions_about_netsplit_itself() {
     for (query, address) in [
         ("manual", "manual/"),
         ("grade submissions", "manual/grade-submissions/"),
+        ("keyboard shortcuts", "manual/accessibility/#keyboard-shortcuts"),
         ("embed in moodle", "manual/embed/#moodle"),
         ("maelstrom", "manual/histories/#open-a-maelstrom-failure"),
     ] {
@@ -276,12 +277,28 @@ fn the_manual_does_not_reorder_the_other_results() {
 
 #[test]
 #[ignore = "slow"]
-fn a_documented_setting_is_found_in_the_manual() {
-    for query in ["jitter", "backoff_jitter", "think_ms", "zipf"] {
-        let found = paths(query);
-        assert!(found.iter().any(|path| path.starts_with(manual::PATH)), "{query}: {found:?}");
-        assert!(!INDEX.status(query, found.len()).contains('“'), "{query}");
+fn every_documented_setting_is_found_where_the_manual_lists_it() {
+    let mut count = 0;
+    for article in &MANUAL.articles {
+        let in_sections = article.sections().iter().flat_map(|section| &section.names);
+        let is_setting = |name: &&String| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
+        for name in article.names().iter().chain(in_sections).filter(is_setting) {
+            let hits = INDEX.find(name);
+            let place = hits.iter().position(|hit| hit.entry.path == article.path).expect(name);
+            assert!(hits[place].excerpt.concat().contains(name), "{name}: {:?}", hits[place].excerpt);
+            let others = hits[..place].iter().filter(|hit| !hit.entry.path.starts_with(manual::PATH));
+            assert!(others.count() <= if name.contains('_') { 0 } else { 4 }, "{name}: {:?}", paths(name));
+            assert!(!INDEX.status(name, hits.len()).contains('“'), "{name}");
+            count += 1;
+        }
     }
+    assert!(count > 150, "{count}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_common_word_lists_all_of_its_pages() {
+    assert!(paths("quorum").contains(&"book/5/quorum-reads/"), "{:?}", paths("quorum"));
 }
 
 #[test]

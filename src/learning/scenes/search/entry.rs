@@ -91,6 +91,13 @@ impl Entry {
         self.kind == MANUAL
     }
 
+    /// The index of the passage that lists the names in one of the manual's tables, if the query is one of them.
+    pub(super) fn table_with(&self, query: &str) -> Option<usize> {
+        let has_name = |names: &str| names.split(", ").any(|name| name == query.trim());
+        let lists_it = |(field, text): &(Field, String)| *field == Field::Sentence && has_name(text);
+        self.is_manual().then(|| self.passages.iter().position(lists_it))?
+    }
+
     /// The following passages are in the element with this id. An empty id means the top of the page.
     pub fn start_part(&mut self, anchor: &str) {
         self.anchors.retain(|(first, _)| *first < self.passages.len());

@@ -10,15 +10,16 @@ const ADDED: f64 = 0.2;
 
 impl Index {
     /// Its excerpt is the sentence with the most of those query words that the entry's name lacks, or else its summary.
-    pub(super) fn hit(&self, entry: usize, words: &[Wanted]) -> Hit<'_> {
+    pub(super) fn hit(&self, entry: usize, query: &str, words: &[Wanted]) -> Hit<'_> {
         let (page, tokens) = (&self.entries[entry], &self.passages[entry]);
         let margin =
             if page.is_term() { 0.0 } else { ADDED } * words.iter().map(|word| word.weight).sum::<f64>();
-        let mut best = (-1.0, 0);
+        let (mut best, table) = ((-1.0, 0), page.table_with(query));
         for (place, (field, _)) in page.passages.iter().enumerate() {
             let unnamed = words.iter().filter(|word| word.found_in(&tokens[0]) == 0.0);
             let found: f64 = unnamed.map(|word| word.weight * word.found_in(&tokens[place])).sum();
             let score = match field {
+                _ if table == Some(place) => f64::INFINITY,
                 Field::Question => found * QUESTION,
                 Field::Summary => found + margin,
                 Field::Sentence => found,

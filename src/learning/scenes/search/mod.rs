@@ -42,7 +42,8 @@ const TYPO: f64 = 0.75;
 const WEAK: f64 = 0.55;
 /// A finished word needs this many letters to match the words that it begins.
 const SHORTEST_PREFIX: usize = 4;
-const MOST_RESULTS: usize = 8;
+/// The most results above a page of the manual that the query names.
+const ABOVE_MANUAL: usize = 4;
 /// The most unknown words that the line above the results names.
 const MOST_NAMED: usize = 3;
 /// A result needs this fraction of the best score.
@@ -181,7 +182,7 @@ impl Index {
     /// The best results first.
     pub fn find(&self, query: &str) -> Vec<Hit<'_>> {
         let words = self.query_words(query);
-        self.ranked(query, &words).into_iter().map(|entry| self.hit(entry, &words)).collect()
+        self.ranked(query, &words).into_iter().map(|entry| self.hit(entry, query, &words)).collect()
     }
 
     fn ranked(&self, query: &str, words: &[Wanted]) -> Vec<usize> {
@@ -208,18 +209,24 @@ impl Index {
         let least = ranked.first().map_or(0.0, |(best, _)| best * CUTOFF);
         ranked.retain(|(score, entry)| *score >= least || compared.rank(*entry) > 0);
         ranked.put_in_order_by(|(_, a), (_, b)| compared.rank(*b).cmp(&compared.rank(*a)));
-        self.shortened(ranked.into_iter().map(|(_, entry)| entry).collect(), words)
+        self.with_manual_in_view(ranked.into_iter().map(|(_, entry)| entry).collect(), query, words)
     }
 
-    /// Keeps the last place for the manual's page that the query names, because terms and examples can fill all the others.
-    fn shortened(&self, mut ranked: Vec<usize>, words: &[Wanted]) -> Vec<usize> {
-        let named =
-            ranked.iter().position(|entry| self.entries[*entry].is_manual() && self.is_named(*entry, words));
-        if let Some(place) = named.filter(|place| *place >= MOST_RESULTS) {
-            ranked.swap(MOST_RESULTS - 1, place);
-        }
-        ranked.truncate(MOST_RESULTS);
-        ranked
+    /// Moves up the manual's pages that document the typed setting, or else the page that the query names, because terms and examples
+    /// can fill the screen.
+    fn with_manual_in_view(&self, mut ranked: Vec<usize>, query: &str, words: &[Wanted]) -> Vec<usize> {
+        let all = 0..self.entries.len();
+        let mut moved: Vec<usize> =
+            all.filter(|entry| self.entries[*entry].table_with(query).is_some()).collect();
+        let is_named = |entry: &&usize| self.entries[**entry].is_manual() && self.is_named(**entry, words);
+        let named = ranked.iter().find(is_named).filter(|entry| !moved.contains(entry));
+        moved.splice(..0, named.copied());
+        // Only a setting has an underscore.
+        let limit = if query.contains('_') { 0 } else { ABOVE_MANUAL };
+        let mut rest = ranked.split_off(limit.min(ranked.len()));
+        moved.retain(|entry| !ranked.contains(entry));
+        rest.retain(|entry| !moved.contains(entry));
+        [ranked, moved, rest].concat()
     }
 
     /// Whether even the best result has only scattered words of the query.
