@@ -34,7 +34,7 @@ fn generated_runs_and_tables_agree_with_the_textbook() {
 #[ignore = "slow"]
 fn clients_that_never_fail_over_disagree_with_the_textbook() {
     let stay = |scenario: &mut Scenario| {
-        scenario.clients.iter_mut().for_each(|client| client.failover = Failover::Off)
+        scenario.clients.iter_mut().for_each(|client| client.failover = Failover::Off);
     };
     let wrong = (0..100).filter(|seed| runs::check(&Case::new(*seed), stay).is_err()).count();
     assert!(wrong >= 5, "only {wrong} of 100 cases notice");
@@ -61,7 +61,7 @@ fn the_tables_of_the_examples_are_plausible() {
 #[ignore = "slow"]
 fn a_client_that_takes_lossy_links_in_turn_does_harm() {
     let take_turns = |scenario: &mut Scenario| {
-        (scenario.clients[0].home, scenario.clients[0].failover) = (Home::RoundRobin, Failover::Off)
+        (scenario.clients[0].home, scenario.clients[0].failover) = (Home::RoundRobin, Failover::Off);
     };
     assert!((0..20).any(|seed| lossy::check(&lossy::scenario(seed), take_turns).is_err()));
 }

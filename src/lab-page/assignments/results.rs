@@ -98,7 +98,7 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
     let (site, chosen) = (lab.assignments.class().site(), lab.assignments.options());
     let set = |set: fn(&mut Options, String)| {
         handle.enter(move |lab, _, text| {
-            lab.assignments.change_options(&mut lab.workspace.out, |options| set(options, text))
+            lab.assignments.change_options(&mut lab.workspace.out, |options| set(options, text));
         })
     };
     let save = |is_report| {

@@ -629,7 +629,9 @@ mod tests {
                 }
             }
             let end = lab.guided.place(&lab.workspace).expect("short");
-            for (place, is_revisit) in [(&*end, false), (&format!("9{end}"), true), (&format!("{end};x"), true)] {
+            for (place, is_revisit) in
+                [(&*end, false), (&format!("9{end}"), true), (&format!("{end};x"), true)]
+            {
                 assert_eq!(seen(&mut reopened(&scene.slug, place, is_revisit)), start, "{}", scene.slug);
             }
         }

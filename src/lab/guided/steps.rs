@@ -58,8 +58,9 @@ impl Guided {
     pub fn resume(&self, workspace: &mut Workspace, place: &str, is_revisit: bool) {
         let Some((scene, _)) = self.current(workspace) else { return };
         let Some(steps) = place.strip_prefix(&format!("{};", scene.edition)) else { return };
-        let fits =
-            |step: &EarlierStep| step.guide.fits(scene) && step.runs.iter().all(|run| run.title == scene.title);
+        let fits = |step: &EarlierStep| {
+            step.guide.fits(scene) && step.runs.iter().all(|run| run.title == scene.title)
+        };
         let steps = steps.split(';').map(|step| EarlierStep::read(step).filter(fits));
         let mut steps = steps.collect::<Option<Vec<_>>>().unwrap_or_default();
         if let Some(step) = steps.pop().filter(|step| is_revisit || !step.guide.dialogue(scene).is_over()) {

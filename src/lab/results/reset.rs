@@ -25,7 +25,8 @@ pub fn reset(workspace: &mut Workspace) {
     scenario.script.retain(|step| !is_reset(&workspace.runs[Side::A], step));
     scenario.bookmarks.clear();
     // An example's title may describe its faults. Any other title is the user's.
-    let is_outdated = |example: &Example| example.has_title(&scenario.title) && !example.is_played_in(&scenario);
+    let is_outdated =
+        |example: &Example| example.has_title(&scenario.title) && !example.is_played_in(&scenario);
     if examples::ALL.iter().any(is_outdated) {
         scenario.title.clear();
     }

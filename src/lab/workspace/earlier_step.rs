@@ -39,6 +39,10 @@ impl EarlierStep {
         let mut words = text.split(',');
         let guide = Guide::read(words.next()?)?;
         let runs: Vec<SharedRun> = words.map(|code| link::decode(code).ok()).collect::<Option<_>>()?;
-        Some(Self { guide, now: runs.first()?.until, runs: runs.into_iter().map(|run| run.scenario).collect() })
+        Some(Self {
+            guide,
+            now: runs.first()?.until,
+            runs: runs.into_iter().map(|run| run.scenario).collect(),
+        })
     }
 }

@@ -161,7 +161,15 @@ impl SavedRun {
         };
         let choices = words.next().unwrap_or_default().to_owned();
         let branches = Branches::read(branches, current, &kept)?;
-        Some(Self { kept, branches, compared, history: RunHistory::default(), progress, choices, stored: true })
+        Some(Self {
+            kept,
+            branches,
+            compared,
+            history: RunHistory::default(),
+            progress,
+            choices,
+            stored: true,
+        })
     }
 }
 

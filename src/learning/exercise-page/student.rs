@@ -30,7 +30,8 @@ pub(crate) fn identify(root: Element, start: fn(Element)) {
         return start(root);
     }
     if names().iter().all(|name| is_same_name(name, "")) {
-        Storage::Session.set(SUFFIX_KEY, "");
+        // If this is refused, a reload only asks for the name.
+        _ = Storage::Session.set(SUFFIX_KEY, "");
         return start(root);
     }
     let (says, label, button) = (texts::ENTER_NAME, texts::NAME, texts::CONTINUE);

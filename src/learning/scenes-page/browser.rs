@@ -92,7 +92,9 @@ pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
 /// `static/scripts/site/predictions.js` watches the attribute.
 pub(crate) fn report_prediction(prediction: &str) {
     const NAME: &str = "data-prediction";
-    if let Some(page) = element(":root").filter(|page| page.get_attribute(NAME).as_deref() != Some(prediction)) {
+    if let Some(page) =
+        element(":root").filter(|page| page.get_attribute(NAME).as_deref() != Some(prediction))
+    {
         // Fails only for invalid names.
         let _ = page.set_attribute(NAME, prediction);
     }

@@ -197,8 +197,9 @@ impl<'a> Dialogue<'a> {
     /// The reader's answer to the scene's [prediction](Scene::prediction), for `static/scripts/site/predictions.js`. It is `open|ANSWER`
     /// until the verdict, and `right|ANSWER|RIGHT ANSWER` or `wrong|…` while the verdict is shown. Otherwise it is empty.
     pub fn prediction(&self) -> String {
-        let is_asked = |(_, answers)| !self.scene.is_play && std::ptr::eq(answers, self.answers());
-        let answer = self.answer().filter(|_| self.scene.prediction_with_answers().is_some_and(is_asked));
+        let asked = self.scene.prediction_with_answers().filter(|_| !self.scene.is_play);
+        let answer =
+            self.answer().filter(|_| asked.is_some_and(|(_, all)| std::ptr::eq(all, self.answers())));
         match (answer, self.bet_won()) {
             (Some(answer), Some(is_right)) => {
                 let right = self.right_answer().map_or("", |right| &right.say);

@@ -172,7 +172,7 @@ const progressCode = (() => {
   const isWithout = (separator) => (item) => typeof item === 'string' && item !== '' && !item.includes(separator);
 
   /** @param {string} key of the browser's storage (src/learning/exercise-page/assignment.rs) */
-  const isSubmissionKey = (key) => /^netsplit\.(student$|explanation\.)/.test(key);
+  const isSubmissionKey = (key) => /^netsplit\.(student(\.\d+)?$|explanation\.)/.test(key);
 
   return { toFragment, toFile, fromText, fromFile, isPrediction, isSubmissionKey };
 })();

@@ -109,7 +109,7 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     };
     let is_numbered = played.session.scenario().has_numbered_messages();
     let error =
-        shared.is_earlier.then(|| wrapped(&describe::earlier_version(is_numbered), 0)).unwrap_or_default();
+        if shared.is_earlier { wrapped(&describe::earlier_version(is_numbered), 0) } else { String::new() };
     Ok(Reply { code: u8::from(fails || replay == Some("differs")), out, error })
 }
 

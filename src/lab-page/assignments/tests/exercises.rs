@@ -56,7 +56,7 @@ fn the_students_link_leads_to_the_exercise_and_opens_its_grading() {
 fn editing_an_older_assignment_gives_it_todays_tests_and_undo_restores_its_link() {
     let mut lab = fresh();
     lab.apply(|lab| {
-        lab.grade_assignment(include_str!("../../../cli/commands/grade/fixtures/exercise-task.txt"))
+        lab.grade_assignment(include_str!("../../../cli/commands/grade/fixtures/exercise-task.txt"));
     });
     let (old, today) =
         (lab.assignment().cloned(), netsplit_gradebook::assignment::Assignment::of_exercise(FIRST).start);

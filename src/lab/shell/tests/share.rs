@@ -112,11 +112,7 @@ fn a_replay_that_differs_is_explained() {
 #[test]
 fn a_local_address_gets_a_warning() {
     let warns = |address| crate::share::local_address_warning(address).is_some();
-    assert!(
-        ["http://127.0.0.1:8080/lab.html", "http://localhost/", "?lab/#/lab"]
-            .into_iter()
-            .all(warns)
-    );
+    assert!(["http://127.0.0.1:8080/lab.html", "http://localhost/", "?lab/#/lab"].into_iter().all(warns));
     assert!(!["https://localhost.example/", "https://netsplit.example/#/localhost/"].into_iter().any(warns));
 }
 

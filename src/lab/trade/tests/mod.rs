@@ -46,7 +46,7 @@ pub(crate) fn run_trials(lab: &mut Lab) -> Vec<Vec<String>> {
             let Task::Try { links, .. } = &task else { continue };
             tasks.push(links.clone());
             work(&task, |report| {
-                lab.apply(|lab| lab.on_report(queue, report_of(report).expect("it is a report")))
+                lab.apply(|lab| lab.on_report(queue, report_of(report).expect("it is a report")));
             });
         }
         if tasks.len() == before && !lab.trade.is_preparing() && !lab.clock().rebuilding {

@@ -150,10 +150,10 @@ fn solve(
 ) -> String {
     let mut steps: Vec<Step> = vec![
         Box::new(move |lab| {
-            lab.assignments.change_draft(&mut lab.workspace.out, |draft| name.clone_into(&mut draft.name))
+            lab.assignments.change_draft(&mut lab.workspace.out, |draft| name.clone_into(&mut draft.name));
         }),
         Box::new(|lab| {
-            lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.explanation += "It works.")
+            lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.explanation += "It works.");
         }),
         Box::new(move |lab| lab.retitle(Side::A, name)),
     ];

@@ -40,7 +40,7 @@ impl Tab {
     pub(super) fn enter_name(&mut self, name: &str) {
         for letter in name.chars() {
             self.does(|lab| {
-                lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name.push(letter))
+                lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name.push(letter));
             });
         }
     }
