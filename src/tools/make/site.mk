@@ -96,7 +96,7 @@ build: $(OPTIMISED)/netsplit-lab-page.js
 # Only the preview images need a browser.
 	@[ -z "$$SITE_URL" ] || $(MAKE) --no-print-directory previews
 	@$(STAGE) 'pack the site' node src/tools/site/pack.mjs $(UNPACKED) $(DIST)
-	@echo 'The site is in dist/: any static host can serve it, from any path.'
+	@echo 'The site is in $(DIST)/: any static host can serve it, from any path.'
 	$(SUMMARY)
 
 previews: $(NODE_MODULES) $(CHROMIUM)

@@ -41,15 +41,18 @@ IS_RELEASE := $(filter release,$(BUILD))
 BROWSER := native-build $(NODE_MODULES) $(CHROMIUM)
 TESTED_SITE := $(if $(IS_RELEASE),build,site)
 PROBE := $(if $(IS_RELEASE),$(RELEASE_PROBE),$(DEV_PROBE))
-ON_RELEASE := NETSPLIT_SITE='$(CURDIR)/$(DIST)/' NETSPLIT_PROBE_WASM='$(CURDIR)/$(RELEASE_PROBE)'
-ON_TESTED_SITE := $(if $(IS_RELEASE),$(ON_RELEASE),NETSPLIT_PROBE_WASM='$(CURDIR)/$(DEV_PROBE)')
+ON_RELEASE = NETSPLIT_SITE='$(CURDIR)/$(DIST)/' NETSPLIT_PROBE_WASM='$(CURDIR)/$(RELEASE_PROBE)'
+ON_TESTED_SITE = $(if $(IS_RELEASE),$(ON_RELEASE),NETSPLIT_PROBE_WASM='$(CURDIR)/$(DEV_PROBE)')
 # What a file of the browser tests needs besides the site.
 needed_by = $(if $(filter %/probe.test.mjs,$(1)),$(2)) $(if $(filter %/trunk.test.mjs,$(1)),$(TRUNK))
 chosen = $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(1))
 
 release-modules: $(call needed_by,$(SUITE_FILES),$(RELEASE_PROBE))
 
-browser-suite test-journeys test-browser test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
+# The tested build has a made-up address, so it must not replace the one in dist/.
+SITE_TESTS := browser-suite test-journeys test-browser test-release engines
+$(SITE_TESTS): export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
+$(SITE_TESTS): DIST := target/tested
 
 # Each stage is a target of its own, so that `make --keep-going` reports every failure.
 BROWSER_ONLY := $(if $(IS_CI_SUITE),browser-suite,$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),test-release,test-browser))
@@ -84,11 +87,8 @@ native-tests: native-build
 doc-tests: native-build
 	@$(STAGE) --tests 'doc tests' cargo test $(WORKSPACE) --doc --no-fail-fast
 
-NOTE_ADDRESS = echo "$(DIST)/ now names $$SITE_URL as its address. Run make build again before you deploy it elsewhere."
-
 # With one call of Node, each file starts its browser once.
 browser-suite: $(BROWSER) build $(call needed_by,$(or $(ONLY_FILE),$(SUITE_FILES)),$(RELEASE_PROBE))
-	@$(NOTE_ADDRESS)
 	@rm -f $(SAMPLES_LOG)
 	@NETSPLIT_TIER=$(SUITE) NETSPLIT_LEFT_OUT='$(CURDIR)/$(SAMPLES_LOG)' $(ON_RELEASE) $(STAGE) --tests 'browser tests' $(NODE_TEST) $(call chosen,$(SUITE_FILES))
 
@@ -107,7 +107,6 @@ test-browser: $(BROWSER) $(TESTED_SITE) $(call needed_by,$(if $(ONLY),$(ONLY_FIL
 	$(SUMMARY)
 
 test-release: $(BROWSER) build $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(RELEASE_PROBE))
-	@$(NOTE_ADDRESS)
 	@$(if $(ONLY),,NETSPLIT_TIER=rest $(ON_RELEASE) $(STAGE) --tests 'other browser tests' $(NODE_TEST) $(call declaring,test))
 	@$(ON_RELEASE) $(STAGE) --tests 'release tests' $(NODE_TEST) $(call chosen,$(RELEASE_TESTS))
 	$(SUMMARY)

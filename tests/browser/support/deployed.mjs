@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 import { control, openTool, playUntil } from './lab.mjs';
 
-export const deployed = fileURLToPath(new URL('../../../dist/', import.meta.url));
+export const deployed = process.env.NETSPLIT_SITE ?? fileURLToPath(new URL('../../../dist/', import.meta.url));
 /** What `make build` packs. A test that changes a copy of it gets a second build without compiling. */
 export const unpacked = fileURLToPath(new URL('../../../target/unpacked/', import.meta.url));
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { machineWithTools, root, writePrograms } from '../support/machine.mjs';
@@ -62,9 +62,10 @@ test('a failed native test fails make test, whether or not it needs Node', () =>
 });
 
 test('CI runs the lints and a fixed selection on the release build, whatever the environment says, and lists what it left out', () => {
-  const { ci, calls } = checkoutWithTests();
+  const { checkout, ci, calls } = checkoutWithTests();
   const { status, stdout, stderr } = ci([], { ALL: '1', ONLY: 'plain', SEED_PERCENT: '1' });
   assert.equal(status, 0, stderr);
+  assert.deepEqual(['dist', 'target/tested'].map((site) => existsSync(join(checkout, site))), [false, true]);
   assert.deepEqual(starting(calls(), 'ran ').sort(), ['a budget', 'a detail', 'a journey', 'another detail', 'other browsers'].map((name) => `ran ${name} on release`));
   assert.deepEqual(starting(calls(), 'seeds '), ['seeds 20', 'seeds 20']);
   assert.match(stdout, /^Left out:\n {2}80% of .* seeds\n[^]* lab\/both: 2 of 3 screens$/m);
