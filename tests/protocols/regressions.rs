@@ -395,6 +395,39 @@ fn fallback_nodes_do_not_outrun_a_distant_replica_that_has_the_key() {
 }
 
 #[test]
+fn a_sharded_clusters_spare_node_does_nothing_until_it_joins() {
+    let scenario = r#"keys = 12
+        protocol = { name = "quorum" }
+        partitioning = { scheme = "ring", replicas = 3 }
+        nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }, { name = "n4", spare = true }]
+        clients = [{ name = "c1", home = "round-robin" }]
+        script = [{ at = "3s", action = "join", node = "n4" }]"#;
+    let is_used = |seconds| {
+        let session = run(scenario, seconds);
+        let is_its =
+            |event: &Event| matches!(event.kind, EventKind::Sent { from, .. } if from == NodeId(3).into());
+        let is_asked = session.cluster().history().operations.iter().any(|one| one.node == Some(NodeId(3)));
+        [session.cluster().trace().kept().iter().any(is_its), is_asked]
+    };
+    assert_eq!([2, 6].map(is_used), [[false; 2], [true; 2]]);
+}
+
+#[test]
+fn a_read_does_not_follow_a_writes_redirect_to_a_crashed_primary() {
+    let scenario = r#"keys = 4
+        protocol = { name = "primary-backup", acks = 0, reads = "any" }
+        partitioning = { scheme = "range", replicas = 2, routing = "redirect", blocks = [{ first = 1, owners = ["n4", "n5"] }] }
+        nodes = [{ name = "n1" }, { name = "n2" }, { name = "n3" }, { name = "n4" }, { name = "n5" }]
+        clients = [{ name = "c1", home = "n1", timeout = "500ms", pace = { kind = "silent" } }]
+        script = [
+            { at = "1s", action = "write", client = "c1", key = 1 },
+            { at = "2s", action = "crash", node = "n4" },
+            { at = "8s", action = "read", client = "c1", key = 1 },
+        ]"#;
+    assert_eq!(last_outcome(&run(scenario, 9)), Outcome::Read(Some(Value(1))));
+}
+
+#[test]
 fn repeated_crashes_are_not_taken_for_a_lossy_link() {
     let cycle = |index: u64| {
         let [crash, restart] = [2, 5].map(|at| 6 * index + at);
@@ -402,18 +435,19 @@ fn repeated_crashes_are_not_taken_for_a_lossy_link() {
             "{{ at = '{crash}s', action = 'crash', node = 'n1' }}, {{ at = '{restart}s', action = 'restart', node = 'n1' }}"
         )
     };
+    // The client is slow, so that the 64 attempts that it remembers span several outages.
     let scenario = format!(
         r#"protocol = {{ name = "quorum" }}
         nodes = [{{ name = "n1" }}, {{ name = "n2", x_km = 150 }}, {{ name = "n3", y_km = 250 }}]
-        clients = [{{ name = "c1", home = "n1", timeout = "1s", pace = {{ kind = "closed", think_ms = 100 }}, failover = true }}]
+        clients = [{{ name = "c1", home = "n1", timeout = "1s", pace = {{ kind = "closed", think_ms = 500 }}, failover = true }}]
         script = [{}]"#,
         (0..8).map(cycle).collect::<Vec<_>>().join(", ")
     );
-    // After each restart the client returns to n1, which it wouldn't do if it took the link for lossy.
     let mut session = run(&scenario, 0);
-    for second in (0..8).map(|index| 6 * index + 8) {
+    for (second, node) in (0..8).flat_map(|index| [(6 * index + 5, 1), (6 * index + 8, 0)]) {
         session.advance(Time::ZERO + Span::from_s(second), u64::MAX);
-        assert_eq!(session.cluster().fallback_node(ClientId(0)), None, "at {second} s");
+        let last = session.cluster().history().operations.last().expect("a request");
+        assert_eq!(last.node, Some(NodeId(node)), "at {second} s");
     }
 }
 
