@@ -103,6 +103,7 @@
 //! The page never calls [`parse`], so its module holds no parser of TOML: it only reads what [`crate::format::plain`] wrote.
 
 use crate::format::tree::{Tree, Value, field};
+use crate::format::upgrade::{REVISION, earlier_revision, upgrade};
 use crate::model::limits;
 use crate::problem::texts;
 use crate::{Built, Problem, Scenario};
@@ -148,6 +149,8 @@ fn has_positions(tree: &Tree) -> bool {
 pub fn read(tree: &Tree) -> Result<(Scenario, Built), Vec<Problem>> {
     let mut scenario = crate::format::read::scenario(tree)?;
     scenario.allow_removals();
+    // That may have given it a controller, which matters to the upgrade.
+    upgrade(&mut scenario, earlier_revision(tree).unwrap_or(REVISION));
     match crate::build(&scenario) {
         Ok(built) => Ok((scenario, built)),
         Err(mut problems) => {

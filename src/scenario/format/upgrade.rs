@@ -155,6 +155,12 @@ mod tests {
         let ring = "partitioning = { scheme = 'ring' }";
         assert_upgrade(14, &file(ring, "'x'"), &file(ring, "1"));
         assert_eq!(parse(&format!("revision = 14\n{}", file("", "'x'"))), parse(&file("", "'x'")));
+        let leaving = |key| {
+            file("", key)
+                .replace("raft", "chain")
+                .replace("script = [", "script = [{ at = '1s', action = 'leave', node = 'n3' }, ")
+        };
+        assert_upgrade(14, &leaving("'x'"), &leaving("1"));
     }
 
     #[test]
