@@ -8,7 +8,9 @@ use netsplit_sim::history::{Call, History, Operation, Outcome};
 use netsplit_sim::ids::Value;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::reasons;
+use netsplit_sim::setup::Home;
 use netsplit_sim::time::Time;
+use netsplit_sim::trace::EventKind;
 use serde::{Deserialize, Serialize};
 
 use crate::driver::MAX_EVENTS;
@@ -96,8 +98,13 @@ impl Checks<'_> {
             Finding::new(Cause::Error, texts::TOO_BUSY, sentence, now)
         });
         // Of two findings at the same instant, the first is taken, and an impossible read is the plainer explanation.
-        let findings =
-            self.impossible_read().into_iter().chain(violations).chain(self.unserved()).chain(too_long);
+        let findings = self
+            .impossible_read()
+            .into_iter()
+            .chain(violations)
+            .chain(self.unserved())
+            .chain(self.redirect())
+            .chain(too_long);
         findings.min_by_key(|finding| finding.at_ns).or_else(|| self.impossible_total())
     }
 
@@ -218,6 +225,21 @@ impl Checks<'_> {
                 );
                 let finding = Finding::new(Cause::ImpossibleRead, texts::IMPOSSIBLE_TOTAL, sentence, at);
                 Finding { operations: vec![read.id.0], ..finding }
+            })
+        })
+    }
+
+    fn redirect(&self) -> Option<Finding> {
+        let events = self.exercise.forbids_redirects.then(|| self.cluster.trace().kept())?;
+        events.iter().find_map(|event| {
+            let EventKind::Retried { op, node } = event.kind else { return None };
+            let client = self.history().operations[op.index()].client;
+            let is_away =
+                matches!(self.scenario.clients[client.index()].home, Home::Node(home) if home != node);
+            is_away.then(|| {
+                let sentence = texts::redirected(self.names.client(client), self.names.node(node));
+                let finding = Finding::new(Cause::Unavailable, texts::REDIRECTED, sentence, event.at);
+                Finding { operations: vec![op.0], ..finding }
             })
         })
     }

@@ -34,6 +34,8 @@ pub struct Exercise {
     pub lesson: String,
     pub starter: String,
     pub guarantees: Vec<&'static Checker>,
+    /// Whether each client's own node has to serve it. Partitions don't separate clients from nodes, so a redirect would evade them.
+    pub forbids_redirects: bool,
     /// The cost of the reference solution.
     pub reference: Option<Cost>,
     pub tests: Vec<Test>,

@@ -54,6 +54,7 @@ impl Exercise {
             lesson: paragraph(&fields.text("lesson")),
             starter: starter.to_owned(),
             guarantees: required(&mut fields, "guarantees", |fields, name| choices(fields, name, &checkers)),
+            forbids_redirects: fields.boolean("forbids_redirects").unwrap_or(false),
             reference: fields.get("reference").map(|tree| reference(reader.table("reference", tree))),
             tests: required(&mut fields, "tests", |fields, name| {
                 fields.tables(name, MAX_ITEMS, |fields| test(fields, &cluster))

@@ -38,6 +38,8 @@ netsplit_texts::texts! {
     final_reads_differ(first, value, key, second, other) = "The nodes had a second without requests or faults, but then {first} read {value} from {key}, and {second} read {other}.";
     NOTHING = "nothing";
     UNAVAILABLE = "A request wasn't served";
+    REDIRECTED = "A client was redirected";
+    redirected(client, node) = "{client} was redirected to {node}. In this exercise, each client’s own node has to serve it.";
     request_failed(client, call, outcome) = "{client} asked to {call}, but {outcome}. A solution has to serve this request.";
     NO_RECOVERY = "The nodes didn't recover";
     final_read_failed(client, call, outcome) = "After a second without faults, {client} asked to {call}, but {outcome}.";

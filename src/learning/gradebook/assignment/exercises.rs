@@ -2,6 +2,7 @@
 //! [`super::token`]. [`super::solutions`] grades their tokens.
 
 use netsplit_exercises::{Exercise, address};
+use serde::{Deserialize, Serialize};
 
 use super::{Assignment, EXERCISE, texts};
 
@@ -11,13 +12,16 @@ pub const FRAGMENT: &str = "assignment";
 pub const FIRST: &str = "survive-a-crash";
 /// The edition of the tests, which a new assignment has before its exercise's id. The first edition has no
 /// mark.
-pub(super) const EDITION: &str = "3.";
+pub(super) const EDITION: &str = "4.";
+const THIRD_EDITION: &str = "3.";
 const SECOND_EDITION: &str = "2.";
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Edition {
     First,
     Second,
+    /// The last one that allows redirects everywhere.
+    Third,
     Current,
 }
 
@@ -26,7 +30,7 @@ impl Edition {
         match self {
             Self::First => exercise.first_edition_runs(),
             Self::Second => exercise.second_edition_runs(),
-            Self::Current => exercise.search.runs,
+            Self::Third | Self::Current => exercise.search.runs,
         }
     }
 }
@@ -46,9 +50,14 @@ pub fn update_tests(assignment: &mut Assignment) {
 /// `None` unless the assignment is an exercise.
 pub(super) fn edition_and_id(assignment: &Assignment) -> Option<(Edition, &str)> {
     let rest = assignment.start.strip_prefix(EXERCISE)?;
-    [(Edition::Current, EDITION), (Edition::Second, SECOND_EDITION), (Edition::First, "")]
-        .into_iter()
-        .find_map(|(edition, mark)| Some((edition, rest.strip_prefix(mark)?)))
+    [
+        (Edition::Current, EDITION),
+        (Edition::Third, THIRD_EDITION),
+        (Edition::Second, SECOND_EDITION),
+        (Edition::First, ""),
+    ]
+    .into_iter()
+    .find_map(|(edition, mark)| Some((edition, rest.strip_prefix(mark)?)))
 }
 
 /// The address for students, from the site's root. `None` unless the assignment is an exercise.

@@ -23,10 +23,7 @@ pub struct Solution {
     /// Empty if the token was edited.
     link: String,
     is_for_other_assignment: bool,
-    #[serde(default)]
-    is_first_edition: bool,
-    #[serde(default)]
-    is_second_edition: bool,
+    edition: Edition,
 }
 
 /// The part of a mark that only a tested solution has.
@@ -59,8 +56,7 @@ impl Solution {
         let solution = |token: &Token| Self {
             is_for_other_assignment: token.is_for_other_than(&checksum),
             exercise: exercise.to_owned(),
-            is_first_edition: edition == Edition::First,
-            is_second_edition: edition == Edition::Second,
+            edition,
             link: if token.is_edited(assignment.wants_check) {
                 String::new()
             } else {
@@ -68,14 +64,6 @@ impl Solution {
             },
         };
         tokens.iter().map(solution).collect()
-    }
-
-    fn edition(&self) -> Edition {
-        match self {
-            Self { is_first_edition: true, .. } => Edition::First,
-            Self { is_second_edition: true, .. } => Edition::Second,
-            _ => Edition::Current,
-        }
     }
 }
 
@@ -137,7 +125,8 @@ pub struct Testing {
 impl Testing {
     /// Fails if there is no such exercise.
     pub fn new(solution: &Solution) -> Result<Self, String> {
-        let exercise = open(&solution.exercise)?;
+        let mut exercise = open(&solution.exercise)?;
+        exercise.forbids_redirects &= solution.edition == Edition::Current;
         let refuse = |link: String, why: &str| Err(mark(&exercise, link, Err(why.to_owned())));
         let source = match exercises::unpack(&solution.link) {
             _ if solution.is_for_other_assignment => refuse(String::new(), texts::OTHER_LINK),
@@ -155,7 +144,7 @@ impl Testing {
             }
             None => refuse(String::new(), texts::EDITED),
         };
-        let graded_runs = solution.edition().runs(&exercise);
+        let graded_runs = solution.edition.runs(&exercise);
         Ok(Self { exercise, source, tests: Vec::new(), runs: 0, graded_runs, first_failure: None })
     }
 

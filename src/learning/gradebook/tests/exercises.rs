@@ -113,6 +113,24 @@ fn a_starter_and_a_script_that_only_replies_with_null_get_zero() {
     }
 }
 
+#[test]
+#[ignore = "slow"]
+fn a_script_that_sends_every_client_to_one_node_gets_zero_unless_its_assignment_is_older() {
+    let source = "const values = new Map();
+        const serve = (kind, run) => node.serve(kind, (r) => (node.id === 'n1' ? run(r) : r.redirect('n1')));
+        serve('write', (r) => { values.set(r.key, r.value); r.reply(); });
+        serve('read', (r) => r.reply(values.get(r.key) ?? null));";
+    let mark = |assignment: Assignment| {
+        let token = Token::new("Ana", &solution_link(assignment.exercise().expect("it is one"), source));
+        marks_of(&assignment, &[token]).remove(0)
+    };
+    for id in ["last-writer-wins", "primary-backup", "quorum-register", "paxos"] {
+        let mark = mark(Assignment::of_exercise(id));
+        assert!(mark.grade(100.0) == 0.0 && mark.how().contains("redirected"), "{id}: {mark:?}");
+    }
+    assert!(mark(first_edition("3.last-writer-wins")).is_solved());
+}
+
 /// An assignment as its link was written before the tests had editions.
 fn first_edition(id: &str) -> Assignment {
     let link = include_str!("../../../cli/commands/grade/fixtures/exercise-task.txt");
@@ -133,7 +151,7 @@ fn an_assignment_keeps_its_edition_of_the_tests() {
         });
         assert_eq!(runs, expected);
     }
-    assert!(exercises::read(&first_edition("4.paxos").code(), "paxos").is_err());
+    assert!(exercises::read(&first_edition("5.paxos").code(), "paxos").is_err());
 }
 
 #[test]

@@ -1,5 +1,5 @@
-// Only the primary serves, so reads fail while it is down.
-// fails: unavailable in The primary crashes
+// Only the primary serves, so reads would fail while it is down.
+// fails: unavailable in No faults
 const primary = "n1";
 const versionOf = (key) => node.store.get(key)?.version ?? 0;
 
