@@ -108,7 +108,7 @@ fn take_own_fields(tree: &mut Tree) -> Tree {
 
 /// The payload in an address: what follows `#`, and the last `/` there. Mails and chats wrap long addresses, write
 /// `%23` for `#`, and put them in brackets or quotes or at the end of a sentence: all of that is removed.
-fn payload(link: &str) -> String {
+pub fn payload(link: &str) -> String {
     // Some chats put invisible characters between the letters.
     let is_unseen = |c| matches!(c, '\u{AD}' | '\u{200B}'..='\u{200D}' | '\u{2060}' | '\u{FEFF}');
     let decoded = percent_decoded(&percent_decoded(link)).replace(is_unseen, "");

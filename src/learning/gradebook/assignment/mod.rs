@@ -188,7 +188,8 @@ impl Assignment {
         let terms = stored::read(terms)
             .filter(|terms: &Terms| terms.goals.len() <= GOALS)
             .ok_or(texts::DAMAGED_ASSIGNMENT)?;
-        Ok(Self { terms, start: start.to_owned(), wants_check: form == "2" })
+        // A token has the checksum of the code, so nothing that a mail or a course site has added may stay in it.
+        Ok(Self { terms, start: link::payload(start), wants_check: form == "2" })
     }
 }
 

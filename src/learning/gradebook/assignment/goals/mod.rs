@@ -170,27 +170,27 @@ pub(super) fn own_measure(name: &str, session: &Session) -> Option<f64> {
     }
 }
 
-/// Like `success_share`, but a request that has waited for a second by the end counts as not served.
+/// Like `success_share`, but a request that has waited for a second by the end counts as not served. It is the mean over the
+/// clients, because a client that waits sends few requests.
 fn served_share(kind: CallKind, session: &Session) -> Option<f64> {
-    let (mut clients, mut blocked, mut served, mut decided) = (0, 0, 0, 0);
-    for client in (0..session.scenario().clients.len() as u16).map(ClientId) {
+    let is_decided = |one: &&Operation| match one.returned {
+        Some(returned) => returned >= MEASURED[0],
+        None => one.invoked + DEADLINE <= MEASURED[1],
+    };
+    let share_of = |client: ClientId| {
         let own = session.cluster().history().operations.iter().filter(|one| one.client == client);
         let of_kind = own.clone().filter(|one| one.call.kind() == kind);
-        if of_kind.clone().next().is_none() {
-            continue;
+        of_kind.clone().next()?;
+        let decided = of_kind.filter(is_decided);
+        match decided.clone().count() {
+            // It may be waiting for a request of another kind.
+            0 => own.filter(is_decided).any(|one| !one.outcome.is_success()).then_some(0.0),
+            all => Some(decided.filter(|one| one.outcome.is_success()).count() as f64 / all as f64),
         }
-        clients += 1;
-        // A client that waits through the whole window has no requests in it, so it counts with an equal weight.
-        blocked += u32::from(
-            own.clone().next_back().is_some_and(|last| last.invoked < MEASURED[0] && last.returned.is_none()),
-        );
-        for one in of_kind.filter(|one| one.invoked >= MEASURED[0]) {
-            served += u32::from(one.outcome.is_success());
-            decided += u32::from(one.returned.is_some() || one.invoked + DEADLINE <= MEASURED[1]);
-        }
-    }
-    let share = |part: u32, all: u32| f64::from(part) / f64::from(all.max(1));
-    (decided + blocked > 0).then(|| share(served, decided) * share(clients - blocked, clients))
+    };
+    let shares: Vec<f64> =
+        (0..session.scenario().clients.len() as u16).map(ClientId).filter_map(share_of).collect();
+    (!shares.is_empty()).then(|| shares.iter().sum::<f64>() / shares.len() as f64)
 }
 
 /// Refuses a goal that no cluster could meet because it is mistyped, or because its metric doesn't apply to this workload.

@@ -159,7 +159,7 @@ fn the_checksum_never_changes() {
     let stored = Assignment::read(include_str!("../../tests/exports/task.txt")).expect("whole");
     assert_eq!(
         Token::new("Ana", "2.any-link").for_assignment(&stored).to_string(),
-        "netsplit:3:Ana:2.any-link:PINNED:"
+        "netsplit:3:Ana:2.any-link:07a9d3f33816138d:"
     );
 }
 
@@ -261,14 +261,15 @@ fn a_long_timeout_meets_only_the_stored_form_of_an_availability_goal() {
     assert_eq!((stored.kind(), stored.requirement()), (goal.kind(), None));
     let terms = Terms { goals: vec![goal, stored], ..Terms::default() };
     let think = netsplit_sim::time::Span::from_ms(100);
-    for pace in [Pace::Open { per_second: 4.0 }, Pace::Closed { think }] {
+    let (open, closed) = (Pace::Open { per_second: 4.0 }, Pace::Closed { think });
+    for (pace, timeout) in [(open, 60), (closed, 60), (closed, 6), (closed, 3)] {
         // The clients of the node that is destroyed wait for it, and never try another.
         let mut start = cluster("quorum", &[]);
         for client in &mut start.clients {
-            (client.timeout, client.pace) = (netsplit_sim::time::Span::from_s(60), pace);
+            (client.timeout, client.pace) = (netsplit_sim::time::Span::from_s(timeout), pace);
         }
         let reached = judge::judge(&terms, &start).expect("it can be judged");
-        assert!(!reached[0].holds && reached[1].holds, "{pace:?}: {reached:?}");
+        assert!(!reached[0].holds && (reached[1].holds || timeout < 60), "{pace:?}: {reached:?}");
         assert!(reached[0].value.is_some_and(|share| (0.5..0.8).contains(&share)), "{pace:?}: {reached:?}");
         let calm = Terms { goals: vec![goals::KINDS[4].goal(100.0, Trial::Calm)], ..Terms::default() };
         assert!(judge::judge(&calm, &start).expect("it can be judged")[0].holds, "{pace:?}");
@@ -363,6 +364,17 @@ fn every_puzzle_can_be_assigned_and_only_its_own_solution_counts() {
         });
         for run in [forged, cluster("raft", &[])] {
             assert_eq!(mark(task.clone(), run).judged, Err(texts::NOT_THIS_PUZZLE.to_owned()), "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_suffix_that_a_course_site_adds_to_the_link_leaves_the_assignment_the_same() {
+    let design = Assignment { start: link_of(cluster("raft", &[])), ..Assignment::of_exercise("paxos") };
+    for assignment in [design, Assignment::of_exercise("paxos")] {
+        for suffix in ["?utm_source=moodle", "%2529", ").", "&from=mail"] {
+            let address = format!("https://your.host/lab/#/task/{}{suffix}", assignment.code());
+            assert_eq!(Assignment::read(&address).map(|read| read.code()), Ok(assignment.code()), "{suffix}");
         }
     }
 }
