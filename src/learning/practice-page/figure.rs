@@ -51,13 +51,17 @@ impl Inputs<'_> {
         }
     }
 
-    /// After marking: `right` for a part of the answer, and `wrong` for any other choice that was selected.
+    /// After marking: `right` for a part of the answer, `missed` for a part that is lacking among the selected choices, and
+    /// `wrong` for any other choice that was selected.
     fn verdict(&self, choice: usize) -> Option<(&'static str, &'static str, &'static str)> {
         self.marking?;
-        if self.question.choices()[choice].is_right {
-            Some(("right", "✓", texts::RIGHT_CHOICE))
-        } else {
-            self.entry.selected[choice].then_some(("wrong", "✗", texts::WRONG_CHOICE))
+        let selected = &self.entry.selected;
+        let can_miss = matches!(self.question.form, Form::Many(_)) && selected.contains(&true);
+        match (self.question.choices()[choice].is_right, selected[choice]) {
+            (true, false) if can_miss => Some(("missed", texts::WAS_MISSED, texts::MISSED_CHOICE)),
+            (true, _) => Some(("right", "✓", texts::RIGHT_CHOICE)),
+            (false, true) => Some(("wrong", "✗", texts::WRONG_CHOICE)),
+            (false, false) => None,
         }
     }
 

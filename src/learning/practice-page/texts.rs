@@ -12,6 +12,7 @@ texts! {
     revealed(answer) = "The answer is {answer}.";
     SELECT_ALL = "Select all that apply.";
     RIGHT_CHOICE = "part of the answer";
+    MISSED_CHOICE = "part of the answer, but you missed it";
     WRONG_CHOICE = "not part of the answer";
     CRASHED = "crashed";
     RUNS = "Runs";

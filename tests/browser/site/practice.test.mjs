@@ -60,6 +60,15 @@ journey('a shared quiz has the native answers, and can be finished by keyboard, 
   await closePage(page);
 });
 
+test('a right choice that was missed is labelled, and only a selected one gets a tick', async () => {
+  const page = await openPage(site.browser, site.url + QUIZ, PHONE);
+  const key = (index) => page.locator(`.question [data-choice="${index}"]`);
+  for (const index of [0, 3]) await key(index).press('Space');
+  await control(page, 'submit').tap();
+  for (const [index, sign] of [[0, '✗'], [3, '✓'], [4, 'missed']]) await expect(key(index).locator('.sign')).toHaveText(sign);
+  await closePage(page);
+});
+
 test('on a phone, a topic’s link shows its question, and a miss plays the run', async () => {
   // A topic draws its question at random, and a test has to ask the same one in every run.
   const prepare = (page) => page.addInitScript(() => { Math.random = () => 0.5; });
