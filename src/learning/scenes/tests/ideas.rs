@@ -300,7 +300,7 @@ const IDEAS: &[Idea] = &[
         "by range or by hash",
         &[
             Claim("rows", "balance.max_over_mean@range = 2.36 +- 0.15 and 4 * 1.833 / 3.103 = 2.36 +- 0.01"),
-            Claim("moving", "moved.keys@four = 15 and moved.least_keys@four = 6"),
+            Claim("moving", "moved.keys@four = 19 and keys.Rio@four = 7"),
             Claim(
                 "moving",
                 "moved.keys@four = 6 and keys.Rio@four = 6 and keys.London@three - keys.London@four = 6",

@@ -35,6 +35,8 @@ pub struct Options {
     shows_demand: bool,
     shows_scan: bool,
     shows_move: bool,
+    /// The names of the nodes in the order of the palette, for the picture of remainders.
+    colours: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -57,6 +59,7 @@ impl Options {
             shows_demand: fields.boolean("demand").unwrap_or(false),
             shows_scan: fields.boolean("scan").unwrap_or(false),
             shows_move: fields.boolean("move").unwrap_or(false),
+            colours: crate::scene::read::texts(fields, "colours"),
         }
     }
 }

@@ -28,6 +28,12 @@ pub struct KeyBox {
 }
 
 impl ShardsPicture {
+    /// A scene may order its nodes differently for a ring, and a node should have the same colour in both pictures.
+    fn colour(&self, node: NodeId) -> Colour {
+        let place = self.options.colours.iter().position(|name| name == self.names.node(node));
+        place.map_or_else(|| node_colour(node), Colour::nth)
+    }
+
     /// `None` unless one node can join, the short hashes give the true remainders, and the keys fit.
     pub(super) fn lay_out_remainders(
         &self,
@@ -70,7 +76,7 @@ impl ShardsPicture {
         for (index, node) in nodes.iter().enumerate() {
             let card = Rect::new(index as f64 * (room + GAP), top, room, bottom - top);
             let (head, colour, name) =
-                (Rect { height: 1.2 * line, ..card }, node_colour(*node), self.names.node(*node));
+                (Rect { height: 1.2 * line, ..card }, self.colour(*node), self.names.node(*node));
             let number = nodes
                 .iter()
                 .filter(|other| shards.map.nodes.contains(other))
@@ -112,7 +118,7 @@ impl ShardsPicture {
                 let text =
                     if is_example { texts::key_with_hash(&key, hash) } else { hashes[index].to_string() };
                 let class = if is_example { "key-box worked" } else { "key-box" };
-                layout.boxes.push(KeyBox { class, colour: node_colour(self.moves.keys[index].from), area });
+                layout.boxes.push(KeyBox { class, colour: self.colour(self.moves.keys[index].from), area });
                 layout.labels.push(Label::new("", &text, font, Align::Centre, area));
             }
         }

@@ -121,3 +121,24 @@ fn the_worked_key_is_the_same_before_and_after_the_join() {
         "{lines:?}"
     );
 }
+
+#[test]
+fn a_join_renumbers_no_server_so_a_key_moves_only_if_its_remainder_changes() {
+    let (mut heads, mut moved) = (Vec::new(), 0);
+    watch("5/consistent-hashing", &mut |_, picture| {
+        if !picture.is_modulo {
+            // The picture of remainders takes the ring's colours from this list.
+            assert_eq!(picture.names.nodes, picture.options.colours);
+            return;
+        }
+        let layout = picture.layout(PHONE);
+        assert!(layout.tiles.is_empty(), "the keys fit on the cards throughout the move");
+        let texts = layout.labels.into_iter().map(|label| label.text);
+        heads.extend(texts.filter(|text| text.get(1..3) == Some(": ")));
+        moved = picture.moves.keys.iter().filter(|key| key.shown_on() != key.from).count();
+    });
+    heads.sort();
+    heads.dedup();
+    assert_eq!(heads, ["0: London", "1: Cairo", "2: Tokyo", "3: Rio"]);
+    assert_eq!(moved, (0..24).map(hash::of_tag).filter(|hash| hash % 3 != hash % 4).count());
+}
