@@ -16,6 +16,8 @@ const MOST_COVERED_IF_CRAMPED: usize = 3;
 const MOST_TOLD_APART: usize = 30;
 /// Up to this many arrows, a label also tries the places just before and after its arrow. With more, those are rarely free.
 const MOST_WITH_ROOM: usize = 16;
+/// When time runs down, a label may lie on its own arrow only if the arrow is this many times as long as the label is high.
+const LEAST_LENGTH_UNDER_LABEL: f64 = 5.0;
 
 impl Drawing<'_> {
     pub(super) fn arrow_labels(&mut self, arrows: &[Arrow<'_>]) {
@@ -77,8 +79,8 @@ impl Drawing<'_> {
         let (from, to) = arrow.line;
         let length = from.distance(to).max(1e-9);
         let normal = ((to.y - from.y) / length, (from.x - to.x) / length);
-        let may_cover_more =
-            !self.is_cramped() || self.overlay.selected == Some(Target::Message(arrow.message.id));
+        let is_selected = self.overlay.selected == Some(Target::Message(arrow.message.id));
+        let may_cover_more = !self.is_cramped() || is_selected;
         let others = arrows.iter().filter(|other| {
             arrows.len() <= MOST_TOLD_APART && other.message.caption.text != arrow.message.caption.text
         });
@@ -101,6 +103,15 @@ impl Drawing<'_> {
             let own = arrow.distance(place.centre());
             others.clone().any(|other| other.crosses(place) || other.distance(place.centre()) < own)
         };
+        // When time runs down, most arrows are short and run along the text, so a label would hide much of them.
+        let hides_an_arrow = |place: Rect| {
+            let is_steep = (to.y - from.y).abs() >= LEAST_LENGTH_UNDER_LABEL * place.height;
+            let matters = |other: &&Arrow<'_>| {
+                let id = other.message.id;
+                !(self.overlay.faded.contains(&id) || is_steep && id == arrow.message.id)
+            };
+            axes.is_vertical && arrows.iter().filter(matters).any(|other| other.crosses(place))
+        };
         let place = |text: &str| {
             let text = self.view.say(text);
             let size = self.paper.measure(&text);
@@ -120,7 +131,8 @@ impl Drawing<'_> {
             let places = centres
                 .chain(in_gap)
                 .map(|centre| Rect::with_centre_and_size(centre, size))
-                .filter(|place| self.paper.is_free(*place));
+                .filter(|place| self.paper.is_free(*place))
+                .filter(|place| is_selected || tag.is_some() || !hides_an_arrow(*place));
             let places = places.map(|place| (self.paper.covered(place), place));
             let places = places.filter(|(covered, _)| may_cover_more || *covered <= MOST_COVERED_IF_CRAMPED);
             let costs = places.map(|(covered, place)| {

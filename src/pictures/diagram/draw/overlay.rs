@@ -105,12 +105,15 @@ impl Drawing<'_> {
         let Some(own) = self.grip_across(grip) else { return };
         let axes = &self.axes;
         let lane = if let Place::Lane(lane) = grip.place { axes.across(lane).unwrap_or(own) } else { own };
-        // It lies on the side of the lane that the dragged arrow doesn't use, unless that is off the picture.
-        let is_last = axes.is_vertical && lane + axes.gap / 2.0 > self.paper.size.0;
+        // It lies on the side of the lane that the dragged arrow doesn't use, unless its labels would be off the picture.
+        // Beyond a phone's last lane, they only fit if the strip is close to the band.
+        let distance = axes.band / 2.0 + if axes.is_vertical { STRIP / 2.0 + 1.0 } else { STRIP };
+        let reach = distance + STRIP / 2.0 + self.paper.measure("").1;
+        let is_at_edge = axes.is_vertical && lane + reach > self.paper.size.0;
         let has_room_before = lane > axes.band / 2.0 + 32.0;
         let side =
-            if own > lane && has_room_before || is_last || grip.place == Place::Axis { -1.0 } else { 1.0 };
-        let across = lane + side * (axes.band / 2.0 + STRIP);
+            if own > lane && has_room_before || is_at_edge || grip.place == Place::Axis { -1.0 } else { 1.0 };
+        let across = lane + side * distance;
         self.paper.areas.extend(
             stretches.first().zip(stretches.last()).map(|(first, last)| {
                 axes.strip((axes.along(first.from), axes.along(last.to)), across, STRIP)

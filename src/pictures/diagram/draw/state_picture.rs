@@ -1,7 +1,7 @@
 //! Draws the table of the nodes' state at the end of the lanes. Each node's cells are in line with its lane, so the table is
 //! transposed when time runs down.
 
-use netsplit_geometry::text_width;
+use netsplit_geometry::{shortened, text_width};
 use netsplit_sim::ids::NodeId;
 
 use super::Drawing;
@@ -24,6 +24,8 @@ pub(super) const HEADS: f64 = 2.0 * LINE;
 /// When time runs down: the distance from the time axis, and the least height of a line of cells.
 const DISTANCE_BELOW: f64 = 13.0;
 const LINE_BELOW: f64 = 20.0;
+/// When time runs down: the room on each side of a head.
+const PADDING: f64 = 3.0;
 /// The size of `sd-small` text.
 const SMALL: f64 = 0.88;
 
@@ -82,8 +84,9 @@ impl Drawing<'_> {
                 6.0,
             );
         }
+        let margin = if axes.is_vertical { self.heads_in_margin(&table, grid, edges.0) } else { 0.0 };
         for (index, column) in table.columns.iter().enumerate() {
-            self.column(&table.rows, column, grid.middle(index), grid);
+            self.column(&table.rows, column, grid.middle(index), grid, margin);
         }
         let width = if axes.is_vertical { self.paper.size.0 } else { limit - axes.end - DISTANCE };
         self.small_text(table.note_class, note, width, &[&table.note]);
@@ -122,26 +125,32 @@ impl Drawing<'_> {
         note
     }
 
-    fn column(&mut self, rows: &[NodeId], column: &Column, along: f64, grid: Grid) {
+    /// When time runs down, writes the heads to the left of the cells, which begin at `edge`. Returns the width of that margin.
+    /// The first cells give up as much as half of their width to it.
+    fn heads_in_margin(&mut self, table: &Table, grid: Grid, edge: f64) -> f64 {
+        let font = self.paper.font * SMALL;
+        let widths = table.columns.iter().map(|column| text_width(&column.short_head, font) + 2.0 * PADDING);
+        let margin = widths.fold(edge, f64::max).min(edge + grid.thickness / 2.0);
+        let (x, width) = (margin / 2.0, margin - PADDING);
+        for (index, column) in table.columns.iter().enumerate().filter(|(_, one)| !one.short_head.is_empty())
+        {
+            let texts = [column.head.join(" "), shortened(&column.short_head, font, width - PADDING)];
+            let centre = Point { x, y: grid.middle(index) };
+            self.small_text(&column.class, centre, width, &[texts[0].trim(), &texts[1]]);
+        }
+        margin
+    }
+
+    fn column(&mut self, rows: &[NodeId], column: &Column, along: f64, grid: Grid, margin: f64) {
         let is_vertical = self.axes.is_vertical;
         let length = grid.step - if is_vertical { 4.0 } else { 10.0 };
         let place = |drawing: &Self, node: NodeId| {
             // The outer lanes of a phone are close to the edges.
             let (across, width) = (drawing.row(node), drawing.axes.extents(drawing.paper.size).1);
-            let thickness = grid
-                .thickness
-                .min(2.0 * (width - across) - 4.0)
-                .min(2.0 * across - 44.0 * f64::from(is_vertical));
-            drawing.axes.strip((along - length / 2.0, along + length / 2.0), across, thickness)
+            let half = grid.thickness / 2.0;
+            let (from, to) = ((across - half).max(margin), (across + half).min(width - 2.0));
+            drawing.axes.strip((along - length / 2.0, along + length / 2.0), (from + to) / 2.0, to - from)
         };
-        if is_vertical {
-            self.small_text(
-                &format!("sd-value {}", column.class),
-                Point { x: 11.0, y: along },
-                22.0,
-                &[&column.mark],
-            );
-        }
         let cell = |node: &NodeId| column.cells.iter().find(|cell| cell.node == *node);
         for node in rows {
             let place = place(self, *node);

@@ -117,6 +117,8 @@ pub struct Operation {
     /// The number of operations in the history, from `id` on, that this bar represents.
     pub parts: u32,
     pub client: ClientId,
+    /// The node that the client asked first.
+    pub node: Option<NodeId>,
     /// Such as `write v7`.
     pub text: String,
     pub is_read: bool,

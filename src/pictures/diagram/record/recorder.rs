@@ -322,6 +322,7 @@ fn operations(history: &History, from: Time, names_keys: bool) -> Vec<Operation>
             id: operation.id,
             parts: query.map_or(1, |query| query.parts),
             client: operation.client,
+            node: operation.node,
             text,
             is_read: operation.call.kind() == CallKind::Read,
             invoked: operation.invoked,

@@ -28,7 +28,7 @@ pub(super) fn table(moment: Moment<'_>) -> Table {
         Column {
             cells: rows.iter().filter_map(cell).collect(),
             head: [texts::possessive(&name), texts::ENTRY.to_owned()],
-            mark: name.chars().take(1).collect(),
+            short_head: name,
             class,
             ..Column::default()
         }
@@ -40,7 +40,6 @@ pub(super) fn table(moment: Moment<'_>) -> Table {
     let mut columns: Vec<Column> = rows.iter().take(MOST_ENTRIES).map(entry).collect();
     columns.push(Column {
         head: [String::new(), texts::TOTAL.to_owned()],
-        mark: texts::SUM_MARK.to_owned(),
         cells: rows.iter().map(total).collect(),
         ..Column::default()
     });

@@ -32,7 +32,7 @@ fn column(moment: Moment<'_>, rows: &[NodeId], index: u64) -> Column {
     });
     Column {
         head: [String::new(), texts::index(index)],
-        mark: index.to_string(),
+        short_head: texts::index(index),
         foot: foot.unwrap_or_default(),
         cells,
         ..Column::default()

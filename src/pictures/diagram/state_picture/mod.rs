@@ -45,8 +45,8 @@ pub(crate) struct Table {
 pub(crate) struct Column {
     /// Two lines.
     pub(crate) head: [String; 2],
-    /// Replaces the head on a phone, where there is room for only a letter or a number.
-    pub(crate) mark: String,
+    /// Replaces the head on a phone if that doesn't fit. If it is empty, the cells explain themselves, and a phone shows no head.
+    pub(crate) short_head: String,
     /// The colour of the head and of the outline.
     pub(crate) class: String,
     /// Whether the cells form a set, which is drawn with an outline around them.

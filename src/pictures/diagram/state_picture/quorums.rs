@@ -101,7 +101,6 @@ fn column(moment: Moment<'_>, set: &Set<'_>) -> Column {
             ..Cell::new(member.node, view.value_colour(recording, value), view.say(&text))
         }
     };
-    let mark = if set.kind == Kind::Read { texts::READ_MARK } else { texts::WRITE_MARK };
     let replicas = set.members_at(now).filter(is_replica).count();
     let (foot, fallbacks) =
         (texts::replicas(replicas, recording.replicas.len()), set.members_at(now).count() - replicas);
@@ -110,7 +109,7 @@ fn column(moment: Moment<'_>, set: &Set<'_>) -> Column {
             texts::possessive(view.name(recording, set.operation.client.into())),
             set.kind.name().to_owned(),
         ],
-        mark: mark.to_owned(),
+        short_head: set.kind.name().to_owned(),
         class: view.colour(Some(set.operation.client)),
         is_set: true,
         foot: if fallbacks == 0 { foot } else { texts::with_fallbacks(foot, fallbacks) },
@@ -122,12 +121,10 @@ fn sets<'a>(moment: Moment<'_>, operation: &'a Operation) -> Vec<Set<'a>> {
     let messages =
         moment.recording.messages.iter().filter(|message| message.operations.contains(&operation.id));
     let messages: Vec<_> = messages.collect();
-    // The client's own messages may lie outside the window, but the coordinator still sends the most.
-    let senders = messages.iter().filter_map(|message| message.from.node());
-    let count = |node: &NodeId| senders.clone().filter(|sender| sender == node).count();
     let asked =
         messages.iter().find(|message| message.from.client().is_some()).and_then(|request| request.to.node());
-    let Some(coordinator) = asked.or_else(|| senders.clone().max_by_key(count)) else { return Vec::new() };
+    // The client's request may lie before the window.
+    let Some(coordinator) = asked.or(operation.node) else { return Vec::new() };
     let sent = || messages.iter().filter(|message| message.from == coordinator.into());
     let response = sent().find(|message| message.to.client().is_some());
     let end = response.map(|response| response.sent).or(operation.result.as_ref().map(|result| result.at));

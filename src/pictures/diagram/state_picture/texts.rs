@@ -18,8 +18,6 @@ texts! {
     WRITE = "write";
     READ = "read";
     WRITE_BACK = "write-back";
-    WRITE_MARK = "W";
-    READ_MARK = "R";
     replicas(count, all) = "{count} of {all}";
     with_fallbacks(replicas, count) = "{replicas}, and {count} fallback";
     FALLBACK = "fallback node";
@@ -61,7 +59,6 @@ texts! {
     COUNTERS = "Counter at";
     ENTRY = "entry";
     TOTAL = "total";
-    SUM_MARK = "=";
     entry(node, count) = "{node}: {count}";
     total_is(count) = "total {count}";
 }

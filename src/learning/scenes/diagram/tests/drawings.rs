@@ -6,19 +6,28 @@ use netsplit_diagram::draw::Target;
 use super::*;
 
 const LAPTOP: Canvas = Canvas { width: 1150.0, height: 380.0 };
+const PHONE: Canvas = Canvas { width: 382.0, height: 471.0 };
 
 fn scene(slug: &str) -> Scene {
     scenes().into_iter().find(|scene| scene.slug == slug).expect(slug)
 }
 
-/// The picture after a beat's question is answered, or its goal is met.
-fn solved(slug: &str, beat: usize) -> Picture {
+/// The player after a beat's question is answered, or its goal is met.
+fn after(slug: &str, beat: usize) -> DiagramPlayer {
     let mut player = at_beat(scene(slug), beat);
     let press = player.dialogue().next_press(&player.buttons()).expect("a way on");
     player.press(press);
     player.settle();
     assert_eq!(player.dialogue().beat + 1, beat);
-    player.sheet().draw(LAPTOP)
+    player
+}
+
+fn solved(slug: &str, beat: usize) -> Picture {
+    after(slug, beat).sheet().draw(LAPTOP)
+}
+
+fn has(picture: &Picture, text: &str) -> bool {
+    picture.labels.iter().any(|(own, _)| own == text)
 }
 
 #[test]
@@ -73,6 +82,55 @@ fn the_busiest_steps_have_few_arrows_and_no_label_on_two_of_them() {
             crossing.dedup_by_key(|(target, _)| *target);
             assert!(crossing.len() <= 1, "{slug}, beat {beat}: {text}");
         }
+    }
+}
+
+#[test]
+fn on_a_phone_the_labels_lie_beside_the_arrows() {
+    let mut problems = Vec::new();
+    for (player, expected) in [
+        (after("raft-election", 5), &["vote?", "no", "Cairo wins"][..]),
+        (after("raft-election", 7), &["vote?", "no", "Split vote"]),
+        (at_beat(scene("version-vectors"), 3), &["stored"]),
+        (after("version-vectors", 3), &["[London:1]", "Replaced"]),
+    ] {
+        let (sheet, step) = (player.sheet(), player.sentence());
+        let picture = sheet.draw(PHONE);
+        let is_clear = |target| matches!(target, Target::Message(id) if !sheet.overlay.faded.contains(&id));
+        let lines = picture.targets.iter().filter(|(target, _)| is_clear(*target));
+        // Cairo's band has no halo around its letters, so the arrow that passes over it stays whole.
+        let labels = picture.labels.iter().filter(|(text, _)| text != "candidate, term 2");
+        // A label's box is a little larger than its letters.
+        let covering =
+            labels.filter(|(_, place)| lines.clone().any(|(_, line)| place.grown(-2.0).is_crossed_by(*line)));
+        problems.extend(covering.map(|(text, _)| format!("“{text}” covers an arrow: {step}")));
+        let missing = expected.iter().filter(|text| !has(&picture, text));
+        problems.extend(missing.map(|text| format!("“{text}” is missing: {step}")));
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn on_a_phone_a_state_picture_names_its_rows_in_words() {
+    for (slug, beat, heads) in [
+        ("crdt-counter", 2, &["London’s entry", "Tokyo’s entry"][..]),
+        ("quorum-reads", 5, &["Ada’s write", "Bo’s read", "Chie’s read"]),
+        ("raft-election", 4, &["index 1", "index 3", "sale, term 1"]),
+        ("figure-8", 5, &["index 2", "B, term 2"]),
+    ] {
+        let picture = at_beat(scene(slug), beat).sheet().draw(PHONE);
+        assert!(heads.iter().all(|head| has(&picture, head)), "{slug}: {:?}", picture.labels);
+    }
+}
+
+#[test]
+fn a_write_that_began_before_the_window_keeps_its_column_however_late_it_ends() {
+    for ms in (100..=320).step_by(20) {
+        let mut player = at_beat(scene("quorum-reads"), 4);
+        assert!(player.press(Press::Move(0, Time::ZERO + Span::from_ms(ms))));
+        player.settle();
+        let events = player.sheet().events();
+        assert!(events.iter().any(|event| event.starts_with("Ada’s write: London sold")), "{ms}: {events:?}");
     }
 }
 
