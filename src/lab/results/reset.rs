@@ -59,9 +59,8 @@ mod tests {
     use crate::page::effect::Effect;
     use crate::results::why::lost_writes;
     use crate::results::why::tests::failed_over;
-    use crate::setup::topology::retitle;
     use crate::shell::To;
-    use crate::shell::tests::{page, play_on, settle};
+    use crate::shell::tests::{play_on, settle};
 
     #[test]
     fn reset_clears_the_faults_and_back_leads_to_the_old_run() {
@@ -76,17 +75,5 @@ mod tests {
             lab.run(Side::A).session.scenario().script.is_empty() && lab.run(Side::A).session.now() < now
         );
         assert!(!can_reset(&lab.workspace) && lost_writes::count(lab.run_mut(Side::A)) == 0);
-    }
-
-    #[test]
-    fn reset_keeps_the_users_title_but_not_that_of_an_example_with_faults() {
-        for (typed, kept) in [(Some("My run"), "My run"), (None, "")] {
-            let mut lab = page("#/example/first-one-fails");
-            if let Some(title) = typed {
-                lab.dispatch(To::A, &|lab, side| retitle(&mut lab.workspace, side, title));
-            }
-            lab.dispatch(To::A, &|lab, _| reset(&mut lab.workspace));
-            assert_eq!(lab.run(Side::A).session.scenario().title, kept);
-        }
     }
 }

@@ -193,10 +193,11 @@ fn a_link_that_locks_the_time_has_steps_but_cannot_be_rewound() {
 }
 
 #[test]
-fn reset_drops_a_title_that_may_be_about_the_faults() {
+fn reset_keeps_the_users_title_but_not_that_of_an_example_with_faults() {
     for (id, title, after) in [
         ("three-cities", None, "Three cities"),
-        ("three-cities", Some("Look: leader dies"), ""),
+        ("three-cities", Some("My run"), "My run"),
+        ("first-one-fails", Some("My run"), "My run"),
         ("first-one-fails", None, ""),
     ] {
         let mut lab = example(id);
